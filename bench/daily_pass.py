@@ -34,11 +34,11 @@ from supportable.policy.load import whole_packs
 from supportable.serve import clock
 from supportable.serve.config import Settings
 from supportable.serve.due_dates import DueDates
-from supportable.serve.kept.database import open_database, upgrade
-from supportable.serve.kept.folder import Folder
 from supportable.serve.notify import outbox, routing
 from supportable.serve.notify.settings import MAIL, Notifications, Recipient
 from supportable.serve.renewal import Renewal
+from supportable.serve.storage.database import open_database, upgrade
+from supportable.serve.storage.folder import Folder
 
 ROOT = Path(__file__).parents[1]
 sys.path.insert(0, str(ROOT / "tests"))
@@ -84,7 +84,7 @@ def reading_of(nodes: list[dict[str, str]]) -> Reading:
 
 def due_within_a_year(dates: DueDates, reading: Reading) -> Iterator[str]:
     day = FIRST
-    while (day := dates.for_reading(reading, day)) <= clock.days_on(FIRST, 365):
+    while (day := dates.for_reading(reading, day)) <= clock.add_days(FIRST, 365):
         yield day
 
 

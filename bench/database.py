@@ -19,13 +19,13 @@ from pathlib import Path
 sys.path.insert(0, str(Path(__file__).parents[1] / "tests"))
 
 from postgresql_server import shared_server
-from supportable.answer.endings import Ending
-from supportable.serve.kept import selection
-from supportable.serve.kept.answers import Judged, store_answers
-from supportable.serve.kept.database import Database, open_database, upgrade
-from supportable.serve.kept.selection import Selection
-from supportable.serve.kept.sources import Basis, Notes, Source
-from supportable.serve.kept.summaries import END, PROBLEM, PRODUCT, STATUSES, Finding, Summary
+from supportable.answer.life_cycles import Ending
+from supportable.serve.storage import selection
+from supportable.serve.storage.answers import JudgedSystem, store_answers
+from supportable.serve.storage.database import Database, open_database, upgrade
+from supportable.serve.storage.selection import Selection
+from supportable.serve.storage.sources import Basis, Notes, Source
+from supportable.serve.storage.summaries import END, PROBLEM, PRODUCT, STATUSES, Finding, Summary
 
 ANSWERS, OWNERS = 2_000, 200
 FILTERS: dict[str, dict] = {
@@ -49,8 +49,8 @@ def fill(database: Database, systems: int) -> None:
         products = tuple(f"product {kind}" for kind in draw.sample(range(30), 4))
         summaries.append(Summary(draw.choice(list(STATUSES)), f"headline {number}", (), problems, (), (), ends, "", "", products, 2))
     answers = draw.choices(range(ANSWERS), [1 / (rank + 1) for rank in range(ANSWERS)], k=systems)
-    judged = [Judged(f"c{n}", f"c{n}", f"owner {draw.randrange(OWNERS)}", answer, "x" * 400) for n, answer in enumerate(answers)]
-    database.spare_readers()
+    judged = [JudgedSystem(f"c{n}", f"c{n}", f"owner {draw.randrange(OWNERS)}", answer, "x" * 400) for n, answer in enumerate(answers)]
+    database.buffer_large_write()
     database.write("INSERT INTO fleets VALUES ('local', 'f', 'f', '', '', '', '')")
     store_answers(database, Source("local", fleet="f"), Basis("", "", "2026-12-18", ""), summaries, judged, Notes())
     database.commit()
@@ -58,7 +58,7 @@ def fill(database: Database, systems: int) -> None:
 
 def page(database: Database, chosen: Selection) -> object:
     choices = [selection.choices(database, Selection("local"), kind, 200) for kind in ("owner", END, PROBLEM, PRODUCT)]
-    chosen = selection.narrowed(database, chosen)
+    chosen = selection.with_name_resolved(database, chosen)
     counts = selection.statuses(database, chosen, most=10_000)
     return list(selection.systems(database, chosen, limit=50)), sum(counts.values()), choices
 

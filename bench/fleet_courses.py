@@ -30,14 +30,14 @@ def save_masks(normal: Path, out: Path) -> None:
     """Evaluate the normal form against all Microsoft packs, and write only the masks: the smallest possible result per row."""
     import pyarrow.parquet as pq
 
-    from supportable.fleet.engines.tables import Judging, compile_tables, result_schema
+    from supportable.fleet.engines.tables import TableRunner, compile_tables, result_schema
     from supportable.fleet.snapshots import join
     from supportable.policy.clauses import select
     from supportable.policy.load import load_packs
 
     packs = [select(pack, (), "2009-06-30", "2026-11-25") for pack in load_packs() if pack.issuer == "microsoft"]
     tables = compile_tables(join("microsoft", [packs]).pack)
-    judging = Judging(tables)
+    judging = TableRunner(tables)
     with pq.ParquetWriter(out, result_schema(tables), compression="zstd") as writer:
         for batch in pq.ParquetFile(normal).iter_batches(1 << 16):
             writer.write_batch(judging.judge(batch))

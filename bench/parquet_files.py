@@ -14,7 +14,7 @@ from threading import local
 from typing import Any
 
 from supportable.errors import EngineError
-from supportable.fleet.engines.tables import Judging, Tables
+from supportable.fleet.engines.tables import TableRunner, Tables
 from supportable.fleet.rows import KEY
 
 BATCH_ROWS = 1 << 16
@@ -28,7 +28,7 @@ def judge_files(tables: Tables, paths: Iterable[Path], threads: int = 2) -> Iter
 
     def work(path: Path, group: int) -> list[Any]:
         if not hasattr(own, "judging"):
-            own.judging, own.path, own.file = Judging(tables), None, None
+            own.judging, own.path, own.file = TableRunner(tables), None, None
         if own.path != path:
             own.file, own.path = _opened(path, tables), path
         try:

@@ -19,7 +19,7 @@ from supportable.facts.deployment import Deployment, Item, Listing, deployment_o
 from supportable.facts.fact import Known, Value
 from supportable.facts.truth import Truth
 from supportable.plan.cost_model import Model, Move, Price, Work
-from supportable.plan.path.works import Choice, Records, Unit, Works
+from supportable.plan.path.tasks import Choice, Records, Task, Tasks
 from supportable.plan.search_space import Requirements, SearchSpace, changed
 from supportable.policy.clauses import Citation, Clause, Document, Level, Pack, Tier
 from supportable.policy.compile import compile_pack, listings_of
@@ -120,7 +120,7 @@ class Proof(NamedTuple):
 
 def shortest(space: SearchSpace, choice: Choice, states_max: int = 200_000) -> Proof:
     """Return what the best path costs that one can make of single steps; all nodes must be alike."""
-    plain = _Plain(Works(space, choice))
+    plain = _Plain(Tasks(space, choice))
     start = plain.start
     best: dict[State, tuple[int, int, int]] = {start: (0, 0, 0)}
     queue: list[tuple[tuple[int, int, int], State]] = [((0, 0, 0), start)]
@@ -146,10 +146,10 @@ def shortest(space: SearchSpace, choice: Choice, states_max: int = 200_000) -> P
 
 
 class _Plain:
-    def __init__(self, works: Works) -> None:
+    def __init__(self, works: Tasks) -> None:
         self.works = works
         self.names = works.groups[0]
-        self.units: list[Unit] = works.on_nodes
+        self.units: list[Task] = works.on_nodes
         none = (0,) * len(self.units)
         self.start: State = ((0,) * len(works.whole), (none,) * len(self.names), None)
         self._below: dict[State, int | None] = {}

@@ -15,7 +15,7 @@ from path_cases import case, shortest
 from supportable.facts.deployment import Item, Listing, deployment_of, values_of
 from supportable.facts.fact import Known
 from supportable.plan.cost_model import Model, Move, Price, Work
-from supportable.plan.path.deadlines import Days
+from supportable.plan.path.deadlines import ExpiryFinder
 from supportable.plan.path.path import Path, path_to
 from supportable.plan.search_space import Requirements, SearchSpace
 from supportable.policy.clauses import Level
@@ -99,7 +99,7 @@ def full_packs(as_of: str) -> None:
         space, choice = exchange(nodes, model, ground)
         path_to(space, choice)
         found: list[tuple[float, Path]] = []
-        for days in (None, Days(ground, whole, as_of, as_of)):
+        for days in (None, ExpiryFinder(ground, whole, as_of, as_of)):
             before = process_time()
             path = path_to(space, choice, days=days)
             found.append((process_time() - before, path))

@@ -23,7 +23,7 @@ from supportable.facts.deployment import Deployment
 from supportable.plan import maxsat
 from supportable.plan.cost_model import Model
 from supportable.plan.make import load_model
-from supportable.plan.search import Found, Planner
+from supportable.plan.search import Planner, SearchResult
 from supportable.plan.search_space import Requirements, SearchSpace
 from supportable.policy.clauses import Level
 from supportable.policy.load import load_packs, prepare
@@ -32,7 +32,7 @@ from supportable.verdict.undecided import with_placeholders
 
 ROUNDS = 3
 DATES = {"as_of": "2026-11-25", "known": "2026-11-25"}
-WAYS: tuple[Callable[[SearchSpace], Found], ...] = (
+WAYS: tuple[Callable[[SearchSpace], SearchResult], ...] = (
     lambda space: Planner(space, maxsat).cheapest(),
     lambda space: maxsat.cheapest(Planner(space)),
 )
@@ -72,7 +72,7 @@ def drawn(ground: Requirements, model: Model, cases: int) -> list[Deployment]:
     seed = 0
     while len(found) < cases:
         made = with_placeholders(deployment_for(seed, ground))
-        found += [made] if Planner(SearchSpace(ground, made, model)).in_the_way_of({}) else []
+        found += [made] if Planner(SearchSpace(ground, made, model)).unmet_after({}) else []
         seed += 1
     return found
 
@@ -106,11 +106,11 @@ def at(spread: Sequence[float], share: float) -> float:
     return sorted(spread)[int(len(spread) * share)]
 
 
-def reached(ground: Requirements, model: Model, deployment: Deployment, found: Found) -> bool:
+def reached(ground: Requirements, model: Model, deployment: Deployment, found: SearchResult) -> bool:
     """Whether a plan, judged, is at the level."""
     planner = Planner(SearchSpace(ground, deployment, model))
     assert found.choice is not None
-    after = planner.space.deployment_with(found.choice, planner.unset_by(found.choice))
+    after = planner.space.deployment_with(found.choice, planner.reset_slots(found.choice))
     return all(verdict.worst is ground.level for verdict in judge(after, ground.packs) if verdict.applies)
 
 

@@ -80,4 +80,4 @@ def reset_catalogue(added=(), catalogue=_SHIPPED) -> None:
         for table, entries in zip((FIELDS, TOPICS, LISTINGS), catalogue, strict=True):
             table.clear()
             table.update(entries)
-        vocabulary.forget()
+        vocabulary.clear_caches()

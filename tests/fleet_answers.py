@@ -8,21 +8,21 @@ from hypothesis import strategies as st
 
 from judgements import HOSTILE
 from supportable.errors import Place
-from supportable.fleet.inventory.report import DuplicateKey, InventoryReport, SetAside, UnknownName
+from supportable.fleet.inventory.report import DuplicateKey, InventoryReport, SkippedRow, UnknownName
 from supportable.fleet.results import (
     KINDS,
+    AttributedChange,
+    ChangeDate,
     FleetCheck,
     FleetDiff,
     FleetForecast,
     IssuerDiff,
     IssuerForecast,
     IssuerSummary,
-    Move,
+    LevelChange,
     Reason,
     Shares,
-    Shift,
     Side,
-    Turn,
 )
 from supportable.pages.levels import LEVELS, Group
 
@@ -62,8 +62,8 @@ REPORT = InventoryReport(
     1_048_576,
     1_204,
     (
-        SetAside(Place("cmdb/2026-11.csv", 1714), "the key column `cluster_id` is empty"),
-        SetAside(Place("cmdb/2026-11.csv", 90210), "12 cells, and the header has 14"),
+        SkippedRow(Place("cmdb/2026-11.csv", 1714), "the key column `cluster_id` is empty"),
+        SkippedRow(Place("cmdb/2026-11.csv", 90210), "12 cells, and the header has 14"),
     ),
     (("the key column `cluster_id` is empty", 1_100), ("another number of cells than the header has", 104)),
     (
@@ -155,12 +155,12 @@ def forecast(days: tuple[str, ...] = ()) -> FleetForecast:
         now["undecided"] -= cleared
         steps.append((day, dict(now)))
         moves = [
-            Move("falls", "full", "unsupported", falling - falling // 3, f"contoso/mail-{at}"),
-            Move("falls", "full", "limited", falling // 3, f"fabrikam/x-{at}"),
-            Move("becomes decided", "undecided", "unsupported", cleared, f"litware/db-{at}"),
+            LevelChange("falls", "full", "unsupported", falling - falling // 3, f"contoso/mail-{at}"),
+            LevelChange("falls", "full", "limited", falling // 3, f"fabrikam/x-{at}"),
+            LevelChange("becomes decided", "undecided", "unsupported", cleared, f"litware/db-{at}"),
         ]
         moves = [move for move in moves if move.deployments]
-        turns.append(Turn(day, tuple(moves), _reasons(falling, at) if falling else (), _reasons(cleared, at + 3)[:1]))
+        turns.append(ChangeDate(day, tuple(moves), _reasons(falling, at) if falling else (), _reasons(cleared, at + 3)[:1]))
     flat = levels(20_311, 0, 4_118, 881, 1_023_266)
     fewer = levels(20_310, 0, 4_119, 881, 1_023_266)
     return FleetForecast(
@@ -171,9 +171,9 @@ def forecast(days: tuple[str, ...] = ()) -> FleetForecast:
                 "Red Hat",
                 (("2026-11-25", flat), ("2029-05-31", fewer)),
                 (
-                    Turn(
+                    ChangeDate(
                         "2029-05-31",
-                        (Move("falls", "full", "unsupported", 1, "north/ha-1"),),
+                        (LevelChange("falls", "full", "unsupported", 1, "north/ha-1"),),
                         (Reason("rhel.fencing", 1, "north/ha-1"),),
                         (),
                     ),
@@ -192,13 +192,24 @@ def forecast(days: tuple[str, ...] = ()) -> FleetForecast:
 def diff() -> FleetDiff:
     """A comparison of two inventories, with fractional shares and a negative one."""
     changes = (
-        Shift(Move("falls", "full", "unsupported", 41_200, "contoso/mail-07"), Shares(Fraction(1200), Fraction(40_000), Fraction(0))),
-        Shift(Move("falls", "full", "limited", 7_001, "fabrikam/x-1"), Shares(Fraction(7001, 3), Fraction(7001, 6), Fraction(7001, 2))),
-        Shift(Move("rises", "unsupported", "full", 903, "litware/db-9"), Shares(Fraction(1000), Fraction(-97), Fraction(0))),
-        Shift(Move("becomes undecided", "full", "undecided", 12_400, "north/ha-1"), Shares(Fraction(12_400), Fraction(0), Fraction(0))),
-        Shift(Move("moves within undecided", "undecided", "undecided", 40, "north/ha-3"), Shares(Fraction(0), Fraction(0), Fraction(40))),
-        Shift(Move("is new", "not there", "full", 2_500, "new/one"), Shares(Fraction(2_500), Fraction(0), Fraction(0))),
-        Shift(Move("is gone", "limited", "not there", 1, "old/one"), Shares(Fraction(1), Fraction(0), Fraction(0))),
+        AttributedChange(
+            LevelChange("falls", "full", "unsupported", 41_200, "contoso/mail-07"), Shares(Fraction(1200), Fraction(40_000), Fraction(0))
+        ),
+        AttributedChange(
+            LevelChange("falls", "full", "limited", 7_001, "fabrikam/x-1"), Shares(Fraction(7001, 3), Fraction(7001, 6), Fraction(7001, 2))
+        ),
+        AttributedChange(
+            LevelChange("rises", "unsupported", "full", 903, "litware/db-9"), Shares(Fraction(1000), Fraction(-97), Fraction(0))
+        ),
+        AttributedChange(
+            LevelChange("becomes undecided", "full", "undecided", 12_400, "north/ha-1"), Shares(Fraction(12_400), Fraction(0), Fraction(0))
+        ),
+        AttributedChange(
+            LevelChange("moves within undecided", "undecided", "undecided", 40, "north/ha-3"),
+            Shares(Fraction(0), Fraction(0), Fraction(40)),
+        ),
+        AttributedChange(LevelChange("is new", "not there", "full", 2_500, "new/one"), Shares(Fraction(2_500), Fraction(0), Fraction(0))),
+        AttributedChange(LevelChange("is gone", "limited", "not there", 1, "old/one"), Shares(Fraction(1), Fraction(0), Fraction(0))),
     )
     before = {**levels(600_000, 101_000, 84_000, 240_000, 11_120), "not there": 2_500}
     after = {**levels(542_802, 108_000, 124_297, 252_400, 11_120), "not there": 1}
@@ -243,13 +254,13 @@ HOSTILE_TEXTS = (
 def hostile(text: str) -> tuple[FleetCheck, FleetForecast, FleetDiff]:
     """Results in which every text from an inventory or pack is this one."""
     report = InventoryReport(
-        9, 5, 1, (SetAside(Place(text, 3), text),), ((text, 1),), (UnknownName(text, text, 1),), 1, 0, 1,
+        9, 5, 1, (SkippedRow(Place(text, 3), text),), ((text, 1),), (UnknownName(text, text, 1),), 1, 0, 1,
         (DuplicateKey(text, 2, text),), ((text, 1),), 0, (text,), (text,),
     )  # fmt: skip
     some = levels(1, 1, 1, 1, 1)
     reasons = (Reason(text, 1, text),)
-    moves = (Move("falls", "full", "limited", 1, text), Move("is new", "not there", "full", 1, text))
-    turn = Turn("2027-01-01", moves, reasons, reasons)
+    moves = (LevelChange("falls", "full", "limited", 1, text), LevelChange("is new", "not there", "full", 1, text))
+    turn = ChangeDate("2027-01-01", moves, reasons, reasons)
     third = Shares(Fraction(1, 3), Fraction(1, 3), Fraction(1, 3))
     groups = {text: (Group(text, some), Group(None, some))}
     summary = IssuerSummary(text, some, ((text, 1),), ((text, 1),), ((text, 1),), 1, groups)
@@ -268,7 +279,7 @@ def hostile(text: str) -> tuple[FleetCheck, FleetForecast, FleetDiff]:
         FleetDiff(
             side,
             side,
-            (IssuerDiff(text, some, some, tuple(Shift(move, third) for move in moves), {"falls": reasons}),),
+            (IssuerDiff(text, some, some, tuple(AttributedChange(move, third) for move in moves), {"falls": reasons}),),
             (report, report),
             {text: text},
         ),
@@ -280,7 +291,7 @@ some_levels = st.builds(levels, counts, counts, counts, counts, counts)
 names = st.one_of(st.text(max_size=40), st.sampled_from(["Contoso", "kb1.a", "x/y"]))
 positive = st.integers(1, 10**9)
 reasons_of = st.lists(st.builds(Reason, names, positive, names), max_size=4).map(tuple)
-moves_of = st.builds(Move, st.sampled_from(KINDS), st.sampled_from(LEVELS), st.sampled_from(LEVELS), positive, names)
+moves_of = st.builds(LevelChange, st.sampled_from(KINDS), st.sampled_from(LEVELS), st.sampled_from(LEVELS), positive, names)
 days_ahead = st.lists(st.integers(1, 12_000), max_size=12, unique=True).map(sorted)
 
 
@@ -313,7 +324,7 @@ def forecasts(draw) -> FleetForecast:
         days = [_day(0), *(_day(offset) for offset in ahead)]
         steps = tuple((day, draw(some_levels)) for day in days)
         moves = st.lists(moves_of, min_size=1, max_size=3).map(tuple)
-        turns = tuple(draw(st.builds(Turn, st.just(day), moves, reasons_of, reasons_of)) for day in days[1:])
+        turns = tuple(draw(st.builds(ChangeDate, st.just(day), moves, reasons_of, reasons_of)) for day in days[1:])
         issuers.append(IssuerForecast(issuer, steps, turns))
     says = draw(st.dictionaries(names, names))
     return FleetForecast(draw(names), tuple(issuers), REPORT, says, _day(0), _day(until), "2026-11-25")
@@ -333,7 +344,7 @@ def diffs(draw) -> FleetDiff:
     issuers = []
     for issuer in draw(st.lists(names, max_size=2)):
         moves = draw(st.lists(moves_of, max_size=5))
-        changes = tuple(Shift(move, draw(shares_of(move.deployments))) for move in moves)
+        changes = tuple(AttributedChange(move, draw(shares_of(move.deployments))) for move in moves)
         because = draw(st.dictionaries(st.sampled_from(KINDS), reasons_of, max_size=3))
         issuers.append(IssuerDiff(issuer, draw(some_levels), draw(some_levels), changes, because))
     side = st.builds(Side, names, names, st.just("2026-11-25"), st.just("2026-11-25"))

@@ -81,7 +81,7 @@ def spoilt_copies(seed: int, ground: Requirements, model: Model, nodes: int | No
     drawn = Planner(SearchSpace(ground, with_placeholders(deployment_for(seed, ground, nodes, 0.05)), model))
     found = maxsat.cheapest(drawn)
     if found.choice is not None:
-        good = Planner(SearchSpace(ground, drawn.space.deployment_with(found.choice, drawn.unset_by(found.choice)), model))
+        good = Planner(SearchSpace(ground, drawn.space.deployment_with(found.choice, drawn.reset_slots(found.choice)), model))
         while (spoilt := _spoilt(random, good)) is not None:
             yield spoilt
 
@@ -99,7 +99,7 @@ def _spoilt(random: Random, good: Planner) -> Deployment | None:
         else:
             facts[slot] = made.value if isinstance(made, Known) else ABSENT
         spoilt = changed(good.space.deployment, {key: value for key, value in facts.items() if key not in unknown}, unknown)
-        if number >= random.randint(1, 4) and Planner(SearchSpace(ground, spoilt, model)).in_the_way_of({}):
+        if number >= random.randint(1, 4) and Planner(SearchSpace(ground, spoilt, model)).unmet_after({}):
             return spoilt
     return None
 

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from supportable.evidence.hints import settled
+from supportable.evidence.hints import resolve_hints
 from supportable.evidence.read import gather
 from supportable.evidence.readers import open_reader
 from supportable.evidence.readers.reader import Evidence
@@ -27,7 +27,7 @@ def said(module: str, data: str | bytes, name: str = "file") -> dict[str, object
 def table(found) -> dict[str, object]:
     """Return observations as a plain table; two that disagree on one field are a failure of the test."""
     made: dict[str, object] = {}
-    for one in settled(list(found)):
+    for one in resolve_hints(list(found)):
         if isinstance(one, Unrecognised):
             continue
         key = f"all {one.listing}" if isinstance(one, Listed) else f"{one.field} of {one.item}" if one.item else one.field

@@ -21,13 +21,13 @@ from command_runs import without_pandas
 from postgresql_server import shared_server
 from schema_checks import validator_of
 from supportable.serve.api.openapi import description
-from supportable.serve.kept import keys
-from supportable.serve.kept.database import open_database
-from supportable.serve.kept.folder import LOCAL, Folder
+from supportable.serve.storage import keys
+from supportable.serve.storage.database import open_database
+from supportable.serve.storage.folder import LOCAL, Folder
 
 EXAMPLES = Path(__file__).parents[1] / "examples"
 FENCING_OFF = (EXAMPLES / "file-server" / "today.yaml").read_bytes()
-MENDED = (EXAMPLES / "file-server" / "mended.yaml").read_bytes()
+FIXED = (EXAMPLES / "file-server" / "fixed.yaml").read_bytes()
 INVENTORY = (EXAMPLES / "fleet" / "inventory.csv").read_bytes()
 MAIL = [(str(path.relative_to(EXAMPLES)), path.read_bytes()) for path in sorted((EXAMPLES / "contoso-mail").rglob("*")) if path.is_file()]
 DAY = "2026-12-18"

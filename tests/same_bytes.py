@@ -18,14 +18,14 @@ from supportable.cli import case_shared, main
 from supportable.plan import search
 from supportable.policy import packs
 
-ASKED_MAX = search.ASKED_MAX
+ASKED_MAX = search.EVALUATIONS_MAX
 
 
 def run(words: list[str]) -> tuple[int, str, str]:
     """Return the exit code, the output and the complaints of one command."""
     out, err = io.StringIO(newline=""), io.StringIO(newline="")
     solved = words[0] == "solver"
-    search.ASKED_MAX = 0 if solved else ASKED_MAX
+    search.EVALUATIONS_MAX = 0 if solved else ASKED_MAX
     with contextlib.redirect_stdout(out), contextlib.redirect_stderr(err):
         code = main(words[solved:])
     return code, out.getvalue(), err.getvalue()

@@ -14,7 +14,7 @@ from supportable.facts.fact import ABSENT, Absent, Known, Unknown
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.facts.truth import Truth
 from supportable.plan.cost_model import LOOK, Model, Move, Price, Rule, Work
-from supportable.plan.search_space import LOOKED, Requirements, SearchSpace
+from supportable.plan.search_space import CHECKED, Requirements, SearchSpace
 from supportable.policy.clauses import Level, Pack
 from supportable.policy.compile import compile_pack
 from supportable.verdict.undecided import with_placeholders
@@ -61,7 +61,7 @@ class _Draw(Random):
         for slot in slots:
             ways = 1 + len(space.options(slot)) + (len(space.options(slot, True)) if space.resetters(slot) else 0)
             if space.options(slot) and number * ways > CHOICES_MAX:
-                out.add((slot, LOOKED))
+                out.add((slot, CHECKED))
             else:
                 number *= ways
         return space.without(out)

@@ -7,15 +7,15 @@ from hashlib import sha256
 from supportable.advisor import Advisor
 from supportable.evidence.read import Reading
 from supportable.serve import clock
-from supportable.serve.kept.database import Database
-from supportable.serve.kept.folder import Folder
-from supportable.serve.kept.known import Knowledge, text_of
 from supportable.serve.renewal import Renewal
+from supportable.serve.storage.database import Database
+from supportable.serve.storage.folder import Folder
+from supportable.serve.storage.knowledge import Knowledge, knowledge_to_json
 
 
 def add_reading(database: Database, name: str, reading: Reading, *, owner: str = "", number: int = 1) -> None:
     """Store a reading without an answer, and with the first one its deployment."""
-    text = text_of(Knowledge(reading))
+    text = knowledge_to_json(Knowledge(reading))
     database.write(
         """INSERT INTO deployments (tenant, id, name, number, owner) VALUES ('local', ?, ?, ?, ?)
         ON CONFLICT (tenant, id) DO UPDATE SET number = excluded.number, owner = excluded.owner""",
@@ -29,4 +29,6 @@ def add_reading(database: Database, name: str, reading: Reading, *, owner: str =
 def renewal_of(folder: Folder, advisor: Advisor, days_ahead: int = 0) -> Renewal:
     """Return the renewal of a server with notifications, whose date may be off."""
     folder.scratch.mkdir(parents=True, exist_ok=True)
-    return Renewal(folder, advisor, lambda: advisor.question(clock.days_on(clock.today(), days_ahead) if days_ahead else None), notify=True)
+    return Renewal(
+        folder, advisor, lambda: advisor.question(clock.add_days(clock.today(), days_ahead) if days_ahead else None), notify=True
+    )

@@ -15,7 +15,7 @@ import pytest
 
 from doc_examples import PAGES, ROOT, Transcript, Typed, blocks, commands, transcripts
 from supportable.cli import main
-from supportable.cli.commands import every_command, spelled_out
+from supportable.cli.commands import every_command, with_default_subcommand
 from supportable.cli.terminal import parser_of
 
 TYPED, TRANSCRIPTS = list(commands()), list(transcripts())
@@ -96,7 +96,7 @@ def test_every_command_and_option_that_is_named_exists():
     """Wherever a page writes `supportable ...`, the command is there, with each of its options."""
     wrong = []
     for typed in TYPED:
-        path = next((path for path in COMMANDS if tuple(spelled_out(typed.words)[: len(path)]) == path), None)
+        path = next((path for path in COMMANDS if tuple(with_default_subcommand(typed.words)[: len(path)]) == path), None)
         if path is None:
             wrong += [str(typed)] if typed.words[0] not in GROUPS or len(typed.words) > 1 else []
             continue

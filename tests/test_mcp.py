@@ -147,7 +147,7 @@ def test_check_gives_the_answer_of_the_command(call, command):
     """For a file as facts and as evidence, and for a folder of evidence."""
     for path in (
         EXAMPLES / "file-server/today.yaml",
-        EXAMPLES / "file-server/mended.yaml",
+        EXAMPLES / "file-server/fixed.yaml",
         EXAMPLES / "exchange/dag.yaml",
         EXAMPLES / "contoso-mail",
     ):

@@ -26,7 +26,7 @@ from supportable.case import casework
 from supportable.case.reports import reporter
 from supportable.evidence.plain_values import values_from
 from supportable.evidence.read import Reading, read_evidence
-from supportable.facts.dates import day_after
+from supportable.facts.dates import next_date
 from supportable.facts.fact import ABSENT
 from supportable.facts.fields import FIELDS
 from supportable.pages.status import CONDITIONAL, LABELS, TONES, shown_status
@@ -35,7 +35,7 @@ from supportable.policy import load
 from supportable.policy.cache import Cache
 from supportable.policy.clauses import Level
 from supportable.policy.question import Question
-from supportable.serve.kept.summaries import STATUS_TONES, STATUSES, listed_status
+from supportable.serve.storage.summaries import STATUS_TONES, STATUSES, listed_status
 from supportable.timeline import make as timelines
 from supportable.verdict.judge import Judgement
 
@@ -132,7 +132,7 @@ def test_plan(checked):
     """What is asked of a plan does not change what it begins with, so the least is asked."""
     said = {}
     for entry in checked:
-        planned = plans.plan(entry.reading, plans.Request(level=Level.UNSUPPORTED, until=day_after(DAY), reasons=False), QUESTION)
+        planned = plans.plan(entry.reading, plans.Request(level=Level.UNSUPPORTED, until=next_date(DAY), reasons=False), QUESTION)
         said[entry.name] = planned.advice.before.status, plans.render(planned, "text", WIDE).splitlines()[1]
     assert_agrees(checked, said)
 

@@ -8,7 +8,7 @@ from collections.abc import Callable
 from textwrap import wrap
 
 from evidence_samples import SAMPLES
-from supportable.evidence.looking import look_into
+from supportable.evidence.dispatch import read_file
 from supportable.evidence.readers import open_reader
 from supportable.evidence.readers.reader import Evidence
 from supportable.evidence.unwrapping import unwrapped
@@ -80,7 +80,7 @@ def texts(*, documents: bool = False) -> list[tuple[str, str, str]]:
 
 def facts(name: str, data: bytes, without_line: int = 0) -> set[tuple[object, ...]]:
     """Return all reported facts, including the names in a complete list, except those that cite `without_line`."""
-    found = [entry for entry in look_into(unwrapped(Evidence(name, data))).found if entry.source.line != without_line]
+    found = [entry for entry in read_file(unwrapped(Evidence(name, data))).found if entry.source.line != without_line]
     said = {
         (observation.field, observation.value)
         for observation in found

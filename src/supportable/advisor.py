@@ -24,7 +24,7 @@ from supportable.checking import judge_prepared, render, with_packs
 from supportable.errors import UsageError
 from supportable.evidence.plain_values import Answers, deployment_from, with_answers
 from supportable.evidence.read import Reading
-from supportable.facts.dates import is_day
+from supportable.facts.dates import is_date
 from supportable.facts.deployment import Deployment
 from supportable.facts.schema import deployment_schema
 from supportable.files.cache import cache_folder
@@ -35,8 +35,8 @@ from supportable.policy.updates import updated_packs, updates_folder
 from supportable.policy.vocabularies import load_vocabularies
 from supportable.reference.coverage import Coverage, coverage_of
 from supportable.reference.fields import FoundField, fields_for
+from supportable.reference.rule_catalogue import Product, RuleCatalogue, catalogue_of, product_called
 from supportable.reference.rules import RuleDetails, rule_details
-from supportable.reference.shelf import Product, Shelf, product_called, shelf_of
 from supportable.reference.versions import Versions, versions_of
 from supportable.search.index import index_for
 from supportable.search.ranking import search
@@ -96,7 +96,7 @@ class Advisor:
         self._index = index_for(self._question, os.environ)
         self._lock = Lock()
         self._kept: OrderedDict[tuple[str, str], list[Compiled]] = OrderedDict()
-        self._shelved: Shelf | None = None
+        self._shelved: RuleCatalogue | None = None
 
     def ask(
         self,
@@ -199,10 +199,10 @@ class Advisor:
             self._kept.move_to_end(key)
             return self._kept[key]
 
-    def _shelf(self) -> Shelf:
+    def _shelf(self) -> RuleCatalogue:
         with self._lock:
             if self._shelved is None:
-                self._shelved = shelf_of(whole_packs(self._question.packs, (), self._question.cache), self._index)
+                self._shelved = catalogue_of(whole_packs(self._question.packs, (), self._question.cache), self._index)
             return self._shelved
 
     def _product(self, text: str) -> Product | None:
@@ -216,6 +216,6 @@ def _advice(judgement: Judgement, answers: Answers) -> Advice:
 
 
 def _day(text: str) -> str:
-    if not is_day(text):
+    if not is_date(text):
         raise UsageError(f"`{text}` is not a date", None, "write year-month-day, for example 2026-01-31")
     return text

@@ -12,8 +12,8 @@ from supportable.errors import DeploymentFileError, Problem
 from supportable.evidence.names import issuer_name
 from supportable.evidence.read import Reading, read_evidence
 from supportable.evidence.readers import open_reader
-from supportable.facts.contracts import with_lasting_contracts
-from supportable.facts.dates import NO_DAY
+from supportable.facts.contracts import with_active_contracts
+from supportable.facts.dates import NO_DATE
 from supportable.facts.deployment import Deployment, assemble
 from supportable.facts.fact import Unread
 from supportable.facts.tuples import NamedTuple
@@ -32,7 +32,7 @@ from supportable.verdict.waivers import WaiverStatus, status_of
 
 
 def judge(
-    deployment: Deployment, packs: Iterable[Pack], *, documents: Sequence[str] = (), as_of: str = NO_DAY, known: str = NO_DAY
+    deployment: Deployment, packs: Iterable[Pack], *, documents: Sequence[str] = (), as_of: str = NO_DATE, known: str = NO_DATE
 ) -> tuple[Verdict, ...]:
     """Return one strict verdict per issuer.
 
@@ -73,7 +73,7 @@ def judge_prepared(made: Prepared, question: Question, *, issuers: Sequence[str]
     compiled = of_issuers(made.compiled, issuers) if issuers else made.compiled
     judgement = Judgement(
         deployment=made.deployment,
-        verdicts=judge_deployment(with_lasting_contracts(made.deployment, question.as_of), compiled, made.standings),
+        verdicts=judge_deployment(with_active_contracts(made.deployment, question.as_of), compiled, made.standings),
         as_of=question.as_of,
         known=question.known,
         read=made.read,
@@ -143,7 +143,7 @@ def render(
 
         shown = answer_text.render(judgement.answer, judgement.deployment.name, judgement.as_of, width, colour)
         gaps = gaps_in_words(judgement.deployment, judgement.unread, judgement.answer.questions)
-        return shown + answer_text.read_on(judgement.answer, gaps, width)
+        return shown + answer_text.footer(judgement.answer, gaps, width)
     if form == "text":
         from supportable.report import text
 

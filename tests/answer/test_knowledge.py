@@ -5,9 +5,9 @@ from __future__ import annotations
 import pytest
 
 from supportable import Advisor
-from supportable.answer.ground import ground_of
+from supportable.answer.consistent_defaults import apply_defaults
+from supportable.answer.context import context_of
 from supportable.answer.sentences import question_of
-from supportable.answer.settle import settle
 from supportable.facts.fields import FIELDS
 
 DAY = "2026-12-18"
@@ -51,7 +51,10 @@ def test_defaults_break_no_clause_for_the_newest_release(system, workload, node)
     found = advice(system, workload, node=node, nodes=3 if workload and system.startswith("RHEL") else 2)
     nested = ["nested-virtualization.hosts-of-clusters"] if node and workload == {"product": "hyper-v"} else []
 
-    assert (settle(ground_of(found.judgement)).asked, [finding.clause for finding in found.answer.findings]) == (frozenset(), nested)
+    assert (apply_defaults(context_of(found.judgement)).asked, [finding.clause for finding in found.answer.findings]) == (
+        frozenset(),
+        nested,
+    )
 
 
 @pytest.mark.parametrize("year", ["2005", "2008", "2008-r2", "2012", "2014", "2016"])

@@ -5,7 +5,7 @@ from __future__ import annotations
 import random
 
 from shipped import shipped_packs
-from supportable.answer.looks import Memory
+from supportable.answer.evaluator import SharedCache
 from supportable.answer.make import answer_of, brief_answer
 from supportable.facts.deployment import derive
 from supportable.fleet.rows import deployment_of_row
@@ -29,7 +29,7 @@ def drawn_row(drawn: random.Random) -> dict:
 
 def test_an_answer_among_many_lacks_only_passed_checks_and_notes_on_documents():
     """Whatever was answered before with the same memory, the brief answer is that of `check`."""
-    packs, memory, drawn = prepare(shipped_packs(), as_of=DAY, known=DAY), Memory(), random.Random(1)
+    packs, memory, drawn = prepare(shipped_packs(), as_of=DAY, known=DAY), SharedCache(), random.Random(1)
     statuses = set()
     for _ in range(120):
         deployment = derive(deployment_of_row(drawn_row(drawn)))

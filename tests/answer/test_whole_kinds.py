@@ -10,9 +10,9 @@ import pytest
 from answer.systems import DAY, SOURCE, SYSTEMS, deployment
 from answer.test_knowledge import ADVISOR, NO, advice, sql_server
 from shipped import shipped_packs
-from supportable.answer.ground import ground_of
+from supportable.answer.consistent_defaults import apply_defaults
+from supportable.answer.context import context_of
 from supportable.answer.make import answer_of
-from supportable.answer.settle import settle
 from supportable.checking import example_deployment
 from supportable.facts.deployment import Deployment, assemble
 from supportable.facts.fact import Listed, Observation
@@ -91,7 +91,7 @@ def test_no_default_breaks_a_clause_for_any_newest_release(release):
     for *_, system in OF_SYSTEMS:
         found = advice({"release": system}, {"release": release}, nodes=3, service=service_of(system))
 
-        assert settle(ground_of(found.judgement)).asked == frozenset(), system
+        assert apply_defaults(context_of(found.judgement)).asked == frozenset(), system
 
 
 @pytest.mark.parametrize(

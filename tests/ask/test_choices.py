@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from supportable.answer.parts import OPEN, Answer, Asked
+from supportable.answer.parts import OPEN, Answer, OpenQuestion
 from supportable.ask.choices import choices_for
 from supportable.ask.next_question import questions_left
 from supportable.facts.deployment import deployment_of
@@ -36,7 +36,7 @@ def test_each_choice_states_something_of_its_own(field):
     """A question about any field reads each of its choices as the facts behind it, and no two are called the same."""
     answers = {entry.field: None for entry in asked_first() if entry.field != field}
     judgement = Judgement(deployment_of("a", {}), (), "2026-12-18", "2026-12-18")
-    question = next(questions_left(Answer(OPEN, "", questions=(Asked("?", (field,), ""),)), judgement, answers))
+    question = next(questions_left(Answer(OPEN, "", questions=(OpenQuestion("?", (field,), ""),)), judgement, answers))
 
     assert question.choices == choices_for(field, {})
     assert [question.read(choice.text) for choice in question.choices] == [{field: None, **choice.facts} for choice in question.choices]

@@ -9,7 +9,7 @@ import pytest
 from schema_checks import validator
 from supportable import Advisor
 from supportable.ask.reading import parse
-from supportable.ask.relevance import is_turning
+from supportable.ask.relevance import changes_meaning
 from supportable.language.words import word_list
 
 DAY = "2026-12-18"
@@ -56,7 +56,7 @@ def test_what_only_looks_needless_is_no_yes(words):
 
 def test_no_word_of_daily_life_denies_counts_or_compares():
     """Such a word would be passed over in the question itself."""
-    assert [word for word in sorted(word_list("everyday")) if is_turning(word) and not word.startswith("un")] == []
+    assert [word for word in sorted(word_list("everyday")) if changes_meaning(word) and not word.startswith("un")] == []
 
 
 @pytest.mark.parametrize(

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from supportable.answer.parts import Asked
+from supportable.answer.parts import OpenQuestion
 from supportable.ask.reading import deployment_of_words
 from supportable.ask.start_file import start_file
 from supportable.evidence.read import read_evidence
@@ -18,7 +18,10 @@ def test_the_file_reads_back_as_what_is_known(words, tmp_path):
     """Every fact stands in the file by a name that is read as the same value, and what is asked reads as unknown."""
     known = deployment_of_words(words)
     file = tmp_path / "cluster.yaml"
-    questions = [Asked("Is it Server Core?", ("nodes.os.server_core",), ""), Asked("Which edition?", ("nodes.os.edition",), "")]
+    questions = [
+        OpenQuestion("Is it Server Core?", ("nodes.os.server_core",), ""),
+        OpenQuestion("Which edition?", ("nodes.os.edition",), ""),
+    ]
     file.write_text(start_file(known, questions, "cluster.yaml"))
     made = read_evidence([file]).deployment
 

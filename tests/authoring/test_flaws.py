@@ -12,8 +12,8 @@ from strategies import DOCUMENT, TIERS
 from supportable.authoring.clause_flaws import clause_flaws, disagreements
 from supportable.authoring.diff import pack_changes
 from supportable.authoring.diff_effects import pack_effects
+from supportable.authoring.reachability import reachability_of
 from supportable.authoring.table_flaws import table_flaws
-from supportable.authoring.ways_out import ways_out
 from supportable.authoring.witnesses import clause_of, deployment_from, find
 from supportable.errors import Place
 from supportable.facts.conditions import All, Always, Any, Count, Every, InMatrix, Is, Matrix, Not, Order, Present, Row, Some, holds
@@ -247,7 +247,7 @@ def test_a_gap_in_a_range_is_reported_with_a_value_in_it(low, high, hole):
 def test_a_value_is_blocked_exactly_if_no_deployment_with_it_meets_everything(first, other, scope):
     """A cluster service is blocked if and only if requirements can apply to it and no deployment with it meets all of them."""
     clauses = [clause("d1.a", scope, first, "worst"), clause("d1.b", first, other, "worst")]
-    stuck = {dict(facts).get((SERVICE, None)) for facts in ways_out([pack(*clauses)], DAY).stuck}
+    stuck = {dict(facts).get((SERVICE, None)) for facts in reachability_of([pack(*clauses)], DAY).stuck}
 
     for service in ("mscs", "pacemaker"):
         every = [[(truth(c.applies, made), truth(c.requires, made)) for c in clauses] for made in everything({SERVICE: (service,)})]

@@ -13,7 +13,7 @@ from supportable import checking
 from supportable.authoring.gaps import NEEDED, find_gaps, silent_makers, witness_of
 from supportable.authoring.gaps_report import deployment_file, render, render_json
 from supportable.authoring.packs import not_found_of_makers
-from supportable.case.acts import ACTS
+from supportable.case.actions import ACTS
 from supportable.evidence.readers.deployment_file import READER
 from supportable.evidence.readers.reader import Evidence
 from supportable.facts.deployment import assemble

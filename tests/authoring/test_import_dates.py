@@ -13,7 +13,7 @@ from answer.systems import deployment
 from supportable.authoring.life_cycle_files import read_tree
 from supportable.authoring.life_cycle_packs import pack_files
 from supportable.authoring.life_cycle_products import PRODUCTS
-from supportable.authoring.life_cycles import Cell, LifeCycle, parse_life_cycle
+from supportable.authoring.life_cycles import LifeCycle, ReleaseRow, parse_life_cycle
 from supportable.authoring.packs import run_examples
 from supportable.facts.fields import FIELDS
 from supportable.files.yaml_checks import Problems
@@ -251,7 +251,7 @@ def life_cycles(draw):
     rows = []
     for release in draw(st.lists(st.sampled_from(values), min_size=1, max_size=4, unique=True)):
         packs = [None] if _has_none(product, release) else draw(st.lists(st.integers(0, 5), max_size=3, unique=True)) or [None]
-        rows += [Cell(f"{release}-{pack}", release, pack, draw(days | st.none())) for pack in packs]
+        rows += [ReleaseRow(f"{release}-{pack}", release, pack, draw(days | st.none())) for pack in packs]
     if all(row.until is None for row in rows):
         rows[0] = rows[0]._replace(until=draw(days))
     return LifeCycle(product, tuple(rows), (), draw(st.none() | st.just("2026-01-01")))

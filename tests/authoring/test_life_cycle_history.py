@@ -8,10 +8,10 @@ from authoring.test_freshness import git
 from shipped import shipped_packs
 from supportable import Advisor
 from supportable.authoring.imports import import_dates
-from supportable.authoring.keeping import followed
 from supportable.authoring.life_cycle_packs import MADE_BY
+from supportable.authoring.maintenance import compare_documents
 from supportable.authoring.packs import run_examples
-from supportable.facts.dates import day_from
+from supportable.facts.dates import add_days
 from supportable.policy.pack_files import SHIPPED
 from supportable.policy.packs import load_pack
 
@@ -93,7 +93,7 @@ def test_no_imported_release_is_supported_or_ended_before_its_end_was_known():
     for table in tables:
         for row in table.rows:
             assert row.dates.published is not None, (table.id, row.id)
-            before = table.on(row.dates.until or TODAY, day_from(row.dates.published, -1))
+            before = table.on(row.dates.until or TODAY, add_days(row.dates.published, -1))
             assert row.cells not in [row.cells for row in before.rows], (table.id, row.id)
 
 
@@ -124,7 +124,7 @@ def test_a_changed_day_of_a_life_cycle_is_a_change_and_a_new_patch_is_none(file,
     import_dates([file], tmp_path / "pack", TODAY)
     file.write_text(NOW.replace(old, new))
     git(file.parent, "commit", "-qam", "four", day="2026-02-03")
-    (document,) = followed([str(tmp_path / "pack")], (), tmp_path / "clones").followed
+    (document,) = compare_documents([str(tmp_path / "pack")], (), tmp_path / "clones").followed
 
     assert document.state == ("changed" if difference else "unchanged")
     assert [line[: len(start)] for line, start in zip(document.lines, difference, strict=True)] == difference
@@ -134,4 +134,6 @@ def test_days_that_could_not_be_compared_are_not_called_unchanged(file, tmp_path
     """A life cycle quotes no words, so without the cited commit nothing is known of it."""
     import_dates([file], tmp_path / "pack", TODAY, revision="commit 0123456789ab")
 
-    assert [document.state for document in followed([str(tmp_path / "pack")], (), tmp_path / "clones").followed] == ["not compared"]
+    assert [document.state for document in compare_documents([str(tmp_path / "pack")], (), tmp_path / "clones").followed] == [
+        "not compared"
+    ]

@@ -11,7 +11,7 @@ import pytest
 
 from prerequisites import program
 from shipped import CACHE
-from supportable.authoring.keeping import pack_table
+from supportable.authoring.maintenance import pack_table
 from supportable.authoring.sentences import sentences
 from supportable.cli import main
 from supportable.policy.pack_files import SHIPPED

@@ -12,10 +12,10 @@ from hypothesis import strategies as st
 from shipped import shipped_packs
 from supportable.authoring.life_cycle_packs import pack_files
 from supportable.authoring.life_cycle_products import PRODUCTS
-from supportable.authoring.life_cycles import OPENEOX, Cell, LifeCycle, joined
+from supportable.authoring.life_cycles import OPENEOX, LifeCycle, ReleaseRow, joined
 from supportable.authoring.openeox import EARLIER_SCHEMA, SCHEMA, document_of, file_name, parse_document, rows_of
 from supportable.authoring.packs import run_examples
-from supportable.facts.dates import NO_DAY
+from supportable.facts.dates import NO_DATE
 from supportable.files.strict_yaml import read_marked
 from supportable.files.yaml_checks import Problems
 from supportable.policy.packs import parse_files
@@ -42,9 +42,9 @@ def life_cycles(draw):
     rows = []
     for number, cycle in enumerate(draw(st.lists(st.sampled_from(CYCLES[product.name]), min_size=1, unique=True))):
         until = draw(days if number == 0 else days | st.none())
-        later = draw(st.none() | st.just(NO_DAY) | days) if until is not None else None
+        later = draw(st.none() | st.just(NO_DATE) | days) if until is not None else None
         rows.append(
-            Cell(
+            ReleaseRow(
                 cycle, *product.translate(cycle, cycle), until, later if later is not None and until is not None and later > until else None
             )
         )

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from judgements import clause, document, pack
 from supportable.authoring.flaws import NOTE
-from supportable.authoring.lint import _wordless
+from supportable.authoring.lint import _missing_messages
 from supportable.authoring.release_gaps import release_gaps
 from supportable.facts.conditions import All, Every, InMatrix, Is, Matrix, Row, Some
 from supportable.facts.dates import Dates
@@ -47,4 +47,4 @@ def test_a_requirement_without_words_for_its_failure_is_a_note():
     bare = clause("a", requires=Is("cluster.fencing_enabled", (True,)))
     worded = bare._replace(id="b", failed="Fencing is off.", fix="Switch it on.")
 
-    assert [flaw.message for flaw in _wordless(pack("vendor", (bare, worded)))] == ["`a` has no `failed` and no `fix`"]
+    assert [flaw.message for flaw in _missing_messages(pack("vendor", (bare, worded)))] == ["`a` has no `failed` and no `fix`"]

@@ -7,8 +7,8 @@ import json
 import pytest
 
 from shipped import CACHE
-from supportable.authoring import keeping
-from supportable.authoring.keeping import typical_systems
+from supportable.authoring import maintenance
+from supportable.authoring.maintenance import typical_systems
 from supportable.authoring.systems import parse_systems
 from supportable.authoring.systems_report import summary
 from supportable.files.strict_yaml import read_marked
@@ -93,8 +93,8 @@ def test_only_an_uncovered_system_without_a_recorded_search_is_a_failure(found, 
     """The first line says so, too."""
     outcome = found["RHEL 7 High Availability"]
     changed = outcome._replace(answer=outcome.answer._replace(status=status, looked_for=looked_for))
-    monkeypatch.setattr(keeping, "typical_systems", lambda *_: [changed])
-    text, whole = keeping.systems_coverage((), "text", 200)
+    monkeypatch.setattr(maintenance, "typical_systems", lambda *_: [changed])
+    text, whole = maintenance.systems_coverage((), "text", 200)
 
     assert (whole, "no recorded search" not in text) == (well, well)
 

@@ -9,7 +9,7 @@ import pytest
 
 from supportable.authoring.updating import update_packs
 from supportable.errors import SupportableError
-from supportable.facts.dates import day_from
+from supportable.facts.dates import add_days
 from supportable.policy.pack_files import SHIPPED, revision_of
 from supportable.policy.updates import updated_packs
 
@@ -142,5 +142,5 @@ def test_an_answer_warns_when_its_policy_data_is_over_six_months_old(told):
     """In the headline, which every output shows."""
     ask = ("ask", "RHEL 9 HA cluster on physical machines", "--quiet", "--as-of")
 
-    assert "over six months old" in told(*ask, day_from(NEWER[:10], 200))[1]
+    assert "over six months old" in told(*ask, add_days(NEWER[:10], 200))[1]
     assert "over six months old" not in told(*ask, NEWER[:10])[1]

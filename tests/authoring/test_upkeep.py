@@ -9,7 +9,7 @@ from supportable.files.strict_yaml import read_marked
 from supportable.files.yaml_checks import Problems
 from supportable.policy.pack_files import SHIPPED
 from supportable.policy.packs import load_upkeep
-from supportable.policy.upkeep import kept_where, parse_upkeep
+from supportable.policy.upkeep import parse_upkeep, source_of
 
 WRONG = """\
 kept_in:
@@ -40,7 +40,7 @@ def test_the_upkeep_that_ships_is_right():
 def test_a_github_address_gives_the_source_of_the_text():
     """Repository, commit and path are read from it."""
     pack = next(pack for pack in shipped_packs() if pack.id == "microsoft-sql-server-clusters")
-    kept = kept_where(pack.document("KB2681562"), load_upkeep(SHIPPED / pack.id, pack))
+    kept = source_of(pack.document("KB2681562"), load_upkeep(SHIPPED / pack.id, pack))
 
     assert kept is not None
     assert (kept.repository, kept.commit[:7]) == ("MicrosoftDocs/SupportArticles-docs", "19e6edc")

@@ -9,10 +9,10 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from cases import FULL, PARTS, SUBJECT, at, commands, duties, logs, opened, recorded
-from supportable.case.commands import Arrive, Ask, Beside, Close, Correct, Forget, Perform, Record, Reopen, Reply, Try, begin, handle
-from supportable.case.conduct import conduct, next_acts
-from supportable.case.events import append, check_log, sealed_body, unsealed
-from supportable.case.forgetting import forget, restored
+from supportable.case.commands import Arrive, Ask, Close, Correct, EntryDetails, Erase, Perform, Record, Reopen, Reply, Try, begin, handle
+from supportable.case.compliance import conduct, next_acts
+from supportable.case.erasure import plan_erasure, restored
+from supportable.case.events import append, check_log, hashed_body, with_texts
 from supportable.case.next_step import next_step
 from supportable.case.rehearsal import explore
 from supportable.case.rules import AGAINST, CONDITION_OF, NOT_MET, NOT_PROVIDED, NOT_SHOWN, State, objections
@@ -344,11 +344,11 @@ def test_erasure_removes_text_and_preserves_the_state():
     tried = {"what": "effort", "by": "customer", "when": at(1), "effort": "Eva's restart", "outcome": "pending", "text": ""}
     log = (old, append((old,), "c", at(1), "recorded", tried))
     later = Record("effort", "customer", at(2), {"effort": "Eva's restart", "outcome": "not-resolved"})
-    log = (*log, handle(log, duties(), later, at(2), "salt", Beside("Eva")))
-    removal, found = forget(log, ())
+    log = (*log, handle(log, duties(), later, at(2), "salt", EntryDetails("Eva")))
+    removal, found = plan_erasure(log, ())
     kept = [event._replace(body={}) if event.number in removal.bodies else event for event in log]
-    kept = [unsealed(event._replace(body=sealed_body(event)), "", {}) if event.number in removal.texts else event for event in kept]
-    after = (*kept, handle(log, duties(), Forget(found, "two years", "customer", at(3)), at(3), "salt"))
+    kept = [with_texts(event._replace(body=hashed_body(event)), "", {}) if event.number in removal.texts else event for event in kept]
+    after = (*kept, handle(log, duties(), Erase(found, "two years", "customer", at(3)), at(3), "salt"))
 
     assert removal == Removal(texts=(3,), bodies=(1, 2))
     assert check_log(after, log[-1].digest, 3) == []

@@ -12,7 +12,7 @@ import pytest
 
 from cases import FULL, at, duties, opened, recorded
 from supportable.case.commands import Arrive, Ask, Close, Record, Reopen, Try, handle
-from supportable.case.moments import day_typed, moment_typed
+from supportable.case.date_input import parse_date, parse_time
 from supportable.case.state import ledger_of
 
 TESTS = Path(__file__).parents[1]
@@ -256,5 +256,5 @@ def test_due_dates_are_in_the_future_and_event_times_in_the_past():
         "an hour ago": "2027-01-04T15:00",
     }
 
-    assert {text: day_typed(text, date(2026, 12, 24)) for text in due} == due
-    assert {text: moment_typed(text, datetime(2027, 1, 4, 16, tzinfo=UTC))[:16] for text in happened} == happened
+    assert {text: parse_date(text, date(2026, 12, 24)) for text in due} == due
+    assert {text: parse_time(text, datetime(2027, 1, 4, 16, tzinfo=UTC))[:16] for text in happened} == happened

@@ -102,7 +102,7 @@ def test_an_event_that_cannot_be_hashed_never_verifies():
     event = Event("c", 1, AT, "tried", {"rate": math.nan}, "", "")
 
     assert "was changed" in check_log([event])[0].message
-    assert not events.is_sealed(event)
+    assert not events.has_valid_hashes(event)
 
 
 def test_a_bottomless_value_is_refused():

@@ -13,8 +13,8 @@ import pytest
 
 from html_page import Page
 from judgements import HOSTILE
-from supportable.case import casework, evidence, rehearsing
-from supportable.case.acts import ACTS
+from supportable.case import casework, evidence, rehearsal_setup
+from supportable.case.actions import ACTS
 from supportable.case.casework import Opening
 from supportable.case.commands import Close, Perform, Record, Try
 from supportable.case.reports import reporter
@@ -92,10 +92,10 @@ def reports(kept):
             "conduct": report.conduct(case, case.conduct(DAY), DAY),
             "recorded": report.recorded(case, case.conduct(DAY)[:1]),
             "nothing held": report.recorded(case, ()),
-            "rehearsal": report.rehearsal(rehearsing.rehearse_case(case)),
+            "rehearsal": report.rehearsal(rehearsal_setup.rehearse_case(case)),
             "reproduction": report.reproduction(case, casework.decisions(case)),
             "plan": report.plan(plan(Goal(0.2))),
-            "mail": report.rehearsal(rehearsing.rehearse_evidence([MAIL], Question(documents=("KB810986",), as_of=DAY, known=DAY))),
+            "mail": report.rehearsal(rehearsal_setup.rehearse_evidence([MAIL], Question(documents=("KB810986",), as_of=DAY, known=DAY))),
         }
     return {name: (page, made["json"][name]) for name, page in made["html"].items()}
 
@@ -253,7 +253,7 @@ def test_the_same_case_gives_the_same_bytes(kept, reports):
     report = reporter("html", 132, zone)
 
     assert report.show(case) == reports["show"][0]
-    assert report.rehearsal(rehearsing.rehearse_case(case)) == reports["rehearsal"][0]
+    assert report.rehearsal(rehearsal_setup.rehearse_case(case)) == reports["rehearsal"][0]
     assert all(str(MAIL.parent.parent) not in made for made, _ in reports.values())
 
 

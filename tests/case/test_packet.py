@@ -15,7 +15,7 @@ import jsonschema
 import pytest
 
 from supportable.authoring.schemas import schema
-from supportable.case.packet_files import DESCRIPTION_MOST, SUMMARY_MOST, TO_FILL
+from supportable.case.packet_files import MAX_DESCRIPTION, MAX_SUMMARY, TO_FILL
 
 LAB = Path(__file__).parents[1] / "scenarios" / "cases" / "lab.yaml"
 EVIDENCE = """\
@@ -175,8 +175,8 @@ def test_the_request_has_the_fields_and_limits_of_tsanet(kept, command, tmp_path
     request = json.loads(made(kept, tmp_path / "q.zip")["tsanet.json"])
 
     for fields in (request, long):
-        assert len(fields["problemSummary"].encode("utf-16-le")) // 2 <= SUMMARY_MOST
-        assert len(fields["problemDescription"].encode("utf-16-le")) // 2 <= DESCRIPTION_MOST
+        assert len(fields["problemSummary"].encode("utf-16-le")) // 2 <= MAX_SUMMARY
+        assert len(fields["problemDescription"].encode("utf-16-le")) // 2 <= MAX_DESCRIPTION
         assert fields["submitterContactDetails"] == {"name": "", "email": "", "phone": ""}
         assert all(fields[name] == "" for name in TO_FILL if "." not in name)
     assert set(request) == {

@@ -9,7 +9,7 @@ from hypothesis import strategies as st
 import strategies
 from supportable.case.events import append
 from supportable.case.packets import same_findings
-from supportable.case.redaction import Redaction, fields_kept, names_of, redact_deployment, redact_event, without_secrets
+from supportable.case.redaction import Redaction, fields_to_include, names_of, redact_deployment, redact_event, without_secrets
 from supportable.facts.conditions import All, Any, Every, Is, Not, Present, Same, Some
 from supportable.facts.deployment import Item, Listing, deployment_of, values_of
 from supportable.facts.fact import Absent, Known, Source, Unknown
@@ -72,7 +72,7 @@ def redacted(deployment, pack, recipient="cluster-vendor", keep_names=False):
     rules = [(clause, pack.matrices) for clause in pack.clauses]
     names = () if keep_names else names_of((deployment,), [], recipient, rules)
     redaction = Redaction(names, rules)
-    return redact_deployment(deployment, redaction, fields_kept(rules, ())).deployment, redaction
+    return redact_deployment(deployment, redaction, fields_to_include(rules, ())).deployment, redaction
 
 
 @settings(max_examples=60)
@@ -103,7 +103,7 @@ def test_what_differed_differs_and_what_was_equal_is_equal(deployment, pack):
 def test_only_what_a_clause_reads_is_left(deployment, pack):
     """Facts that no clause reads are not in the redacted deployment, and nothing else is missing."""
     after, _ = redacted(deployment, pack)
-    kept = fields_kept([(clause, pack.matrices) for clause in pack.clauses], ())
+    kept = fields_to_include([(clause, pack.matrices) for clause in pack.clauses], ())
 
     assert set(after.facts) == set(deployment.facts) & kept
     for name, listing in after.listings.items():

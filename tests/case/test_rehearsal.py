@@ -9,8 +9,8 @@ from hypothesis import strategies as st
 
 from cases import FULL, at, duties, opened, recorded
 from supportable.case.commands import Close, Perform, Record, Try
-from supportable.case.conduct import conduct
-from supportable.case.rehearsal import END_ORDER, Move, can_go_on, end_of, explore, picture, rehearse
+from supportable.case.compliance import conduct
+from supportable.case.rehearsal import END_ORDER, Move, can_advance, end_of, explore, picture, rehearse
 from supportable.case.rules import NOT_MET, objections
 from supportable.case.state import ledger_of
 
@@ -33,7 +33,7 @@ def test_the_exploration_is_closed_and_whole():
 
 def test_no_open_state_is_without_a_next_act():
     """In every open state somebody has something to do other than the customer giving up."""
-    assert [state for state in explored().steps if state.is_open and not can_go_on(state, duties())] == []
+    assert [state for state in explored().steps if state.is_open and not can_advance(state, duties())] == []
 
 
 def test_removal_is_never_requested_without_both_conditions():

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from supportable.case import rehearsing
+from supportable.case import rehearsal_setup
 from supportable.case.rehearsal import END_ORDER, STAGES, end_of, left_undone, picture, stage_of, stages_along, within_stages
 from supportable.facts.truth import FALSE
 from supportable.policy.question import Question
@@ -19,7 +19,7 @@ MAIL = Path(__file__).parents[2] / "examples" / "contoso-mail"
 @pytest.fixture(scope="module")
 def mail():
     """The rehearsal of the example by KB 810986."""
-    return rehearsing.rehearse_evidence([MAIL], Question(documents=("KB810986",), as_of=DAY, known=DAY))
+    return rehearsal_setup.rehearse_evidence([MAIL], Question(documents=("KB810986",), as_of=DAY, known=DAY))
 
 
 def closed_by_others(rehearsed):

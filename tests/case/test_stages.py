@@ -11,8 +11,8 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from judgements import HOSTILE, clause
-from supportable.case import rehearsing, reports
-from supportable.case.acts import ACTS
+from supportable.case import rehearsal_setup, reports
+from supportable.case.actions import ACTS
 from supportable.case.mermaid import plain
 from supportable.case.rehearsal import END_ORDER, STAGES, picture, rehearse
 from supportable.case.rules import Duty
@@ -37,14 +37,14 @@ FILES = {
 def rehearsed(request, tmp_path_factory):
     """A rehearsal: a third-party cluster service, the vendor's own, nobody knows which, hardware not listed, two texts in a circle."""
     if request.param == "mail":
-        return rehearsing.rehearse_evidence([MAIL], Question(documents=("KB810986",), as_of=DAY, known=DAY))
+        return rehearsal_setup.rehearse_evidence([MAIL], Question(documents=("KB810986",), as_of=DAY, known=DAY))
     folder = tmp_path_factory.mktemp("file")
     file = folder / "d.yaml"
     if request.param == "circle":
         file.write_text(FILES["third-party"])
-        return rehearsing.rehearse_evidence([file], Question(packs=tuple(circle(folder)), as_of=DAY, known=DAY), "alpha")
+        return rehearsal_setup.rehearse_evidence([file], Question(packs=tuple(circle(folder)), as_of=DAY, known=DAY), "alpha")
     file.write_text(FILES[request.param])
-    return rehearsing.rehearse_evidence([file], Question(as_of=DAY, known=DAY), "microsoft")
+    return rehearsal_setup.rehearse_evidence([file], Question(as_of=DAY, known=DAY), "microsoft")
 
 
 def test_the_arrows_are_exactly_the_possible_transitions(rehearsed):
@@ -179,7 +179,7 @@ def test_a_hostile_name_is_no_mermaid(tmp_path):
     for name in (HOSTILE, "%%{init: {'securityLevel': 'loose'}}%%", "a\nstate b", '" as x {'):
         file = tmp_path / "d.yaml"
         file.write_text(f"deployment: {__import__('json').dumps(name)}\n{FILES['third-party']}")
-        lines = mermaid(rehearsing.rehearse_evidence([file], Question(documents=("KB810986",), as_of=DAY, known=DAY), "microsoft"))
+        lines = mermaid(rehearsal_setup.rehearse_evidence([file], Question(documents=("KB810986",), as_of=DAY, known=DAY), "microsoft"))
         assert [line for line in lines if not LINE.fullmatch(line)] == []
         assert not set(plain(name)) & set(";:#%{}\"'`<>")
 

@@ -13,7 +13,7 @@ import tree_sitter_powershell
 
 import prerequisites
 from supportable.cli.commands import FORMATS, every_command, top_commands
-from supportable.cli.completion import SCRIPTS, following
+from supportable.cli.completion import SCRIPTS, completions
 
 SHELLS = {
     "bash": """
@@ -35,7 +35,7 @@ SHELLS = {
 
 def names(*words: str) -> list[str]:
     """What can stand in place of the last word."""
-    return [name for name, _ in following(words)]
+    return [name for name, _ in completions(words)]
 
 
 def test_every_command_and_option_can_be_completed():

@@ -22,7 +22,7 @@ ROOT = Path(__file__).parents[2]
 COMMAND = Path(sys.executable).parent / "supportable"
 DAY = "2026-12-18"
 DAYS = f"--as-of {DAY} --known {DAY}"
-GOOD = re.sub(r"deployment: .*\n", "", (ROOT / "examples/file-server/mended.yaml").read_text())
+GOOD = re.sub(r"deployment: .*\n", "", (ROOT / "examples/file-server/fixed.yaml").read_text())
 BAD = (ROOT / "examples/file-server/today.yaml").read_text()
 DEPLOYMENTS = {f"clusters/site {number % 5}/db{number // 5}/deployment.yaml": BAD if number % 3 == 0 else GOOD for number in range(50)}
 """All files have one name, five folders share each name, and the unsupported ones have the same `deployment:`."""

@@ -16,7 +16,7 @@ def test_nothing_is_drawn_in_the_first_second_and_nothing_stays(capsys, monkeypa
 
     now[0] += 7
     terminal.progress("4 of 9")
-    terminal.remark("node 2 does not answer")
+    terminal.print_note("node 2 does not answer")
     terminal.print_report("done\n")
     out, drawn = capsys.readouterr()
 

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from supportable.evidence.newer import with_reading
 from supportable.evidence.read import read_files
+from supportable.evidence.updating import with_reading
 from supportable.facts.fact import Unknown
 
 RELEASE = "nodes.os.release"

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from supportable.evidence.looking import look_into
+from supportable.evidence.dispatch import read_file
 from supportable.evidence.readers.reader import Evidence
 from wrappings import facts
 
@@ -36,4 +36,4 @@ def test_an_output_far_down_in_a_post_is_cited_by_its_line(above: int, output: s
     """The words and marks above an output neither hide it nor move it."""
     text = "We have tried many things since Monday.\n" * above + output + "\n"
 
-    assert {entry.source.line for entry in look_into(Evidence("a", text.encode())).found} == {text.count("\n")}
+    assert {entry.source.line for entry in read_file(Evidence("a", text.encode())).found} == {text.count("\n")}

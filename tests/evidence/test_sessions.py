@@ -1,7 +1,7 @@
 """A text copied from a terminal or a ticket: each output goes to its reader, and each machine keeps its own."""
 
 from evidence_samples import COROSYNC, OS_RELEASE, PCS_CONFIG, PCS_STATUS
-from supportable.evidence.looking import look_into
+from supportable.evidence.dispatch import read_file
 from supportable.evidence.read import read_files
 from supportable.evidence.readers.reader import Evidence
 from supportable.facts.fact import ABSENT, Listed, Observation
@@ -21,14 +21,14 @@ TERMINAL = (
 def facts(text: bytes) -> set[tuple[object, ...]]:
     return {
         (observation.field, observation.item, observation.value)
-        for observation in look_into(Evidence("a.txt", text)).found
+        for observation in read_file(Evidence("a.txt", text)).found
         if isinstance(observation, Observation)
     }
 
 
 def test_each_output_goes_to_its_reader_and_two_machines_stay_two():
     """The prompt identifies the machine, and unrecognised lines are counted with their command."""
-    seen = look_into(Evidence("a.txt", TERMINAL))
+    seen = read_file(Evidence("a.txt", TERMINAL))
     packs = {
         observation.item: (observation.value, observation.source.line)
         for observation in seen.found
@@ -47,7 +47,7 @@ def test_fences_of_markdown_hold_outputs():
     """A ticket or a page of notes is prose with outputs in it."""
     text = b"Our cluster:\n\n```\n" + PCS_CONFIG + b"```\n\nand its file:\n\n~~~ini\n" + COROSYNC + b"~~~\n"
 
-    assert look_into(Evidence("a.md", text)).known == ("pcs-config", "corosync-conf")
+    assert read_file(Evidence("a.md", text)).known == ("pcs-config", "corosync-conf")
 
 
 def test_a_filter_takes_away_what_would_say_otherwise():
@@ -57,20 +57,20 @@ def test_a_filter_takes_away_what_would_say_otherwise():
 
     assert ("cluster.fencing_enabled", None, ABSENT) in whole - part
     assert (found, None, "freeze") in part
-    assert not [entry for entry in look_into(Evidence("a", b"$ pcs config | grep -v x\n" + text)).found if isinstance(entry, Listed)]
+    assert not [entry for entry in read_file(Evidence("a", b"$ pcs config | grep -v x\n" + text)).found if isinstance(entry, Listed)]
 
 
 def test_a_comment_that_looks_like_a_command_splits_no_deployment_file():
     """A person may write in a comment where a value came from."""
     text = b"deployment: d\ncluster:\n# pcs status\n  service: pacemaker\n"
 
-    assert look_into(Evidence("a.yaml", text)).known == ("deployment-file",)
+    assert read_file(Evidence("a.yaml", text)).known == ("deployment-file",)
 
 
 def test_a_page_that_shows_a_deployment_file_is_none():
     """A document beside the evidence must not stop the reading of everything else with a mistake in YAML."""
     page = "# How to\n\nwaivers: see below.\n\n```yaml\ncluster: {service: x\n```\n"
-    seen = look_into(Evidence("howto.md", page.encode()))
+    seen = read_file(Evidence("howto.md", page.encode()))
 
     assert seen.found == []
     assert seen.reason is not None
@@ -80,7 +80,7 @@ def test_a_command_that_was_not_read_is_named_without_its_arguments():
     """They may hold a password."""
     text = b"[root@a ~]# mysql -phunter2\nsomething\n[root@a ~]# PGPASSWORD=hunter2 psql\nsomething\n"
 
-    assert "after `mysql`, `psql`" in look_into(Evidence("a", text)).reason
+    assert "after `mysql`, `psql`" in read_file(Evidence("a", text)).reason
 
 
 def test_two_outputs_of_one_kind_without_prompts_are_not_joined():

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from supportable.evidence.hints import settled
+from supportable.evidence.hints import resolve_hints
 from supportable.evidence.read import read_files
 from supportable.evidence.readers.signs import shown_by
 from supportable.facts.deployment import assemble
@@ -79,7 +79,7 @@ def test_a_share_is_the_application_only_where_no_other_runs():
     """SQL Server keeps FILESTREAM on a file server resource."""
 
     def of(*types: str) -> tuple[object, ...]:
-        return application(assemble("a", settled(list(shown_by("resource_type", [(name, Source("a")) for name in types])))))
+        return application(assemble("a", resolve_hints(list(shown_by("resource_type", [(name, Source("a")) for name in types])))))
 
     assert of("File Server", "sql server") == ("sql-server", "failover-cluster-instance", None)
     assert of("File Server", "IP Address") == ("file-server", "file-server-for-general-use", None)

@@ -7,7 +7,7 @@ from collections.abc import Callable
 import pytest
 
 from evidence_samples import COROSYNC, CRM_CONFIGURE, HASTATUS, MAIN, MONITOR, OS_RELEASE, PCS_CONFIG, PCS_STATUS, RPM, STATUS
-from supportable.evidence.looking import look_into
+from supportable.evidence.dispatch import read_file
 from supportable.evidence.readers.reader import Evidence
 from supportable.evidence.unwrapping import unwrapped
 
@@ -50,14 +50,14 @@ def test_wrapped_text_gives_the_same_facts(name: str, wrapping: str):
     """The facts and the lines they are cited by are those of the bare text."""
     bare, around = TEXTS[name], unwrapped(Evidence(name, WRAPPINGS[wrapping](TEXTS[name].decode())))
 
-    assert look_into(around) == look_into(unwrapped(Evidence(name, bare)))
+    assert read_file(around) == read_file(unwrapped(Evidence(name, bare)))
 
 
 def test_xml_in_utf_16_is_read_whatever_its_first_line_declares():
     """A shell that redirects an output changes its encoding and not its declaration."""
     text = '<?xml version="1.0" encoding="utf-8"?>\n' + MONITOR.decode()
 
-    assert look_into(unwrapped(Evidence("a.xml", ("\ufeff" + text).encode("utf-16-le")))) == look_into(Evidence("a.xml", text.encode()))
+    assert read_file(unwrapped(Evidence("a.xml", ("\ufeff" + text).encode("utf-16-le")))) == read_file(Evidence("a.xml", text.encode()))
 
 
 @pytest.mark.parametrize("data", [b"", b"\n", b"\0\1", b"a\n> b\nc\n", b"1 a\n3 b\n9 c\n", b"  a\nb\n", b"<a>\xc2\xa0</a>"])

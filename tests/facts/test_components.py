@@ -8,13 +8,13 @@ import jsonschema
 import pytest
 import yaml
 
-from supportable.ask.described import reading_of_words
 from supportable.ask.start_file import start_file
+from supportable.ask.system_description import reading_of_words
 from supportable.authoring.schemas import deployment_schema
 from supportable.errors import DeploymentFileError, PackError, UsageError
-from supportable.evidence.newer import with_reading
 from supportable.evidence.plain_values import deployment_from, values_from
 from supportable.evidence.read import read_files
+from supportable.evidence.updating import with_reading
 from supportable.facts.component_tables import products
 from supportable.facts.fields import FIELDS
 from supportable.facts.snapshot import deployment_from as restored

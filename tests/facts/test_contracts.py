@@ -7,7 +7,7 @@ import pytest
 from shipped import shipped_packs
 from supportable.checking import example_deployment
 from supportable.errors import Place
-from supportable.facts.contracts import with_lasting_contracts
+from supportable.facts.contracts import with_active_contracts
 from supportable.facts.deployment import Deployment, assemble
 from supportable.files.strict_yaml import read_marked
 from supportable.policy.clauses import Example
@@ -43,7 +43,7 @@ def test_each_vendors_contract_counts_until_its_end_date(vendor):
     deployment = solution(vendor, f"{others}{{party: {vendor}, until: 2009-06-30}}")
 
     def outcome(day: str) -> int:
-        return outcome_of(RELATIONSHIPS, with_lasting_contracts(deployment, day), PACK.matrices)
+        return outcome_of(RELATIONSHIPS, with_active_contracts(deployment, day), PACK.matrices)
 
     assert (outcome("2009-06-30"), outcome("2009-07-01")) == (HOLDS, FAILS)
 
@@ -52,4 +52,4 @@ def test_without_contracts_nothing_changes():
     """A deployment of which no contract is known stays the same object."""
     nothing = assemble("nothing", [])
 
-    assert with_lasting_contracts(nothing, "2026-01-01") is nothing
+    assert with_active_contracts(nothing, "2026-01-01") is nothing

@@ -5,21 +5,21 @@ from __future__ import annotations
 import pytest
 
 from shipped import shipped_packs
-from supportable.answer.parts import Answer, Asked, Problem
-from supportable.fleet.answers_compared import compared
+from supportable.answer.parts import Answer, OpenQuestion, Problem
+from supportable.fleet.answers_compared import compare_answers
 
 pyarrow = pytest.importorskip("pyarrow")
 
 
 def test_rows_with_the_same_facts_are_answered_once_and_counted_together():
     """Two clusters with the same fault make one problem with both keys, and the statuses add up to the rows."""
-    from supportable.fleet.engines.answers import STATUSES, Answering
+    from supportable.fleet.engines.answers import STATUSES, AnswerCollector
     from supportable.policy.load import prepare
 
     node = {"name": "x", "nodes.os.release": "windows-server-2016"}
     row = {"workload.product": "sql-server", "workload.release": "sql-server-2025", "cluster.service": "mscs", "nodes|complete": True}
     rows = [{"key": key, **row, "nodes": [{**node, "name": f"{key}1"}, {**node, "name": f"{key}2"}]} for key in ("B", "C")]
-    answering = Answering(prepare(shipped_packs(), as_of="2026-12-18", known="2026-12-18"), "2026-12-18")
+    answering = AnswerCollector(prepare(shipped_packs(), as_of="2026-12-18", known="2026-12-18"), "2026-12-18")
     answering.take(pyarrow.Table.from_pylist(rows).to_batches()[0])
     found = answering.found()
 
@@ -34,7 +34,7 @@ def test_a_fleet_in_which_too_many_differ_has_no_answers():
     """Beyond the stated number of different deployments nothing is answered."""
     from supportable.fleet.engines import answers
 
-    answering = answers.Answering([], "2026-12-18", different_max=1)
+    answering = answers.AnswerCollector([], "2026-12-18", different_max=1)
     rows = [{"key": "a", "cluster.service": "mscs"}, {"key": "b", "cluster.service": "pacemaker"}]
     answering.take(pyarrow.Table.from_pylist(rows).to_batches()[0])
 
@@ -50,7 +50,7 @@ def test_names_do_not_affect_answers(monkeypatch):
         return {"key": key, "customer|label": customer, "cluster.name": key, "nodes": nodes}
 
     rows = [row("a", "X", ["rhel-8", "rhel-9"]), row("b", "Y", ["rhel-9", "rhel-8"]), row("c", "Y", ["rhel-9", "rhel-9"])]
-    answering = answers.Answering([], "2026-12-18")
+    answering = answers.AnswerCollector([], "2026-12-18")
     for number in range(3):
         answering.take(pyarrow.Table.from_pylist(rows[number : number + 1]).to_batches()[0])
     made = []
@@ -66,7 +66,7 @@ def test_names_do_not_affect_answers(monkeypatch):
 
 def test_rows_are_grouped_only_if_their_answers_must_be_equal():
     """The name of a shared domain is irrelevant; differing domains, a swapped fact and an extra node are not."""
-    from supportable.fleet.engines.marks import Marking
+    from supportable.fleet.engines.row_digests import RowDigester
 
     def nodes(*rows):
         return {"nodes": [dict(zip(("nodes.domain", "nodes.os.release", "nodes.virtual"), row, strict=True)) for row in rows]}
@@ -80,7 +80,7 @@ def test_rows_are_grouped_only_if_their_answers_must_be_equal():
         nodes(("a", "rhel-8", True), (None, "rhel-9", False)),
         nodes(("a", "rhel-8", True), ("a", "rhel-9", False), (None, None, None)),
     ]
-    marking, batch = Marking(shipped_packs()), pyarrow.RecordBatch.from_pylist(rows)
+    marking, batch = RowDigester(shipped_packs()), pyarrow.RecordBatch.from_pylist(rows)
     marks = marking.marks(batch).tolist()
 
     assert [marks.index(mark) for mark in marks] == [0, 0, 2, 3, 4, 5, 6]
@@ -90,7 +90,7 @@ def test_rows_are_grouped_only_if_their_answers_must_be_equal():
 def test_expired_extended_support_is_the_reason_for_a_worse_answer():
     """If the end of support was already known, the change is that extended support no longer covers it."""
     before = Answer("open", "", findings=(problem("A ended.")._replace(unless="you bought more"),))
-    (found,) = compared({"a": before}, {"a": Answer("limited", "", findings=(problem("A ended."),))})
+    (found,) = compare_answers({"a": before}, {"a": Answer("limited", "", findings=(problem("A ended."),))})
 
     assert (found.kind, found.why) == ("worse", "A ended. Extended support no longer covers it.")
 
@@ -107,10 +107,10 @@ def test_a_comparison_gives_the_reason_for_each_change():
         (problem("A ended."), problem("B fails.")),
     )
     before = {"worse": fine, "better": ended, "open": fine, "same": ended, "more": ended, "gone": fine}
-    asked = Answer("open", "", questions=(Asked("Which system?", (), ""),))
+    asked = Answer("open", "", questions=(OpenQuestion("Which system?", (), ""),))
     after = {"worse": ended, "better": fine, "open": asked, "same": ended, "more": Answer("limited", "", findings=two), "new": ended}
 
-    assert [(change.kind, change.why, change.keys) for change in compared(before, after)] == [
+    assert [(change.kind, change.why, change.keys) for change in compare_answers(before, after)] == [
         ("worse", "A ended.", ("worse",)),
         ("worse", "B fails.", ("more",)),
         ("open", "Which system?", ("open",)),

@@ -8,11 +8,11 @@ from itertools import permutations, product
 from hypothesis import given
 from hypothesis import strategies as st
 
-from supportable.fleet.changes import MIXES, kind_of, shares
+from supportable.fleet.changes import COMBINATIONS, kind_of, shares
 from supportable.fleet.results import KINDS, NOT_THERE
 from supportable.pages.levels import LEVELS
 
-STATES = st.fixed_dictionaries({mix: st.sampled_from("abc") for mix in MIXES})
+STATES = st.fixed_dictionaries({mix: st.sampled_from("abc") for mix in COMBINATIONS})
 
 
 @given(STATES)
@@ -38,7 +38,7 @@ def test_shares_are_the_mean_over_all_orders(states):
 @given(STATES, st.integers(0, 2))
 def test_an_irrelevant_factor_has_no_share(states, factor):
     """A factor that never changes the state gets a share of zero."""
-    same = {mix: states[tuple(0 if at == factor else side for at, side in enumerate(mix))] for mix in MIXES}
+    same = {mix: states[tuple(0 if at == factor else side for at, side in enumerate(mix))] for mix in COMBINATIONS}
     assert shares(same)[factor] == 0
 
 

@@ -22,7 +22,7 @@ from supportable.facts.truth import FALSE
 from supportable.fleet.inventory.inventories import open_inventory
 from supportable.fleet.inventory.mapping_files import load_mapping
 from supportable.fleet.inventory.normalise import Fleet
-from supportable.fleet.judging import Asked, check_fleet
+from supportable.fleet.judging import FleetQuestion, check_fleet
 from supportable.fleet.rows import KEY, deployment_of_row
 from supportable.policy.compile import UNKNOWN
 from supportable.policy.evaluate import evaluate
@@ -40,7 +40,7 @@ def inventory(tmp_path_factory) -> tuple[Path, Path]:
 def test_every_deployment_is_judged_as_by_the_reference(inventory, documents, tmp_path):
     """Level, both ends, failing and unknown requirements of each row are those of the reference evaluator on its facts and what follows."""
     table, mapping = inventory
-    asked = Asked(str(table), mapping, documents, (), "2026-11-25", "2026-11-25", searches=8, alone=False)
+    asked = FleetQuestion(str(table), mapping, documents, (), "2026-11-25", "2026-11-25", searches=8, alone=False)
     found = check_fleet(asked, tmp_path / "out.jsonl", lambda _: None, None)
     rows = {(row[KEY], row["issuer"]): row for row in map(json.loads, (tmp_path / "out.jsonl").read_text().splitlines())}
     compiled = prepare(shipped_packs(), documents, "2026-11-25", "2026-11-25")
@@ -124,7 +124,7 @@ def test_parquet_holds_the_same_rows(inventory, tmp_path):
     import pyarrow.parquet as pq
 
     table, mapping = inventory
-    asked = Asked(str(table), mapping, ("KB810986",), (), "2026-11-25", "2026-11-25")
+    asked = FleetQuestion(str(table), mapping, ("KB810986",), (), "2026-11-25", "2026-11-25")
     for name in ("out.parquet", "out.jsonl"):
         check_fleet(asked, tmp_path / name, lambda _: None, None)
 

@@ -37,14 +37,14 @@ STATUSES = {key: status for key, (_, status) in CLUSTERS.items()}
 
 
 @pytest.fixture
-def asked(tmp_path) -> judging.Asked:
+def asked(tmp_path) -> judging.FleetQuestion:
     rows = "".join(f"{key},{cells}\n" * 2 for key, (cells, _) in CLUSTERS.items())
     (tmp_path / "a.csv").write_text(f"cluster,os,software,app,valid,again,fences\n{rows}")
     (tmp_path / "m.yaml").write_text(MAPPING)
-    return judging.Asked(str(tmp_path / "a.csv"), tmp_path / "m.yaml", as_of=DAY, known=DAY, searches=0, alone=False)
+    return judging.FleetQuestion(str(tmp_path / "a.csv"), tmp_path / "m.yaml", as_of=DAY, known=DAY, searches=0, alone=False)
 
 
-def statuses(asked: judging.Asked) -> dict[str, str]:
+def statuses(asked: judging.FleetQuestion) -> dict[str, str]:
     return {answered.key: answered.status for answered in judging.check_fleet(asked, None, lambda _: None, None).answers.each}
 
 

@@ -9,9 +9,9 @@ import pytest
 
 from html_page import Page
 from supportable.fleet import judging, over_time, plan
-from supportable.fleet.actions import Work, actions_of
+from supportable.fleet.actions import FirstTask, actions_of
 from supportable.fleet.answered import PLANS_MAX
-from supportable.fleet.engines.answers import Answering
+from supportable.fleet.engines.answers import AnswerCollector
 from supportable.fleet.reports import summary
 from supportable.plan.make import Request
 
@@ -37,15 +37,15 @@ def asked(tmp_path_factory):
     lines = [f"m{at},{system},{owner}" for at, (system, owner) in enumerate(ROWS)]
     (folder / "machines.csv").write_text("\n".join(["Name,Operating system,Customer", *lines]), encoding="utf-8")
     (folder / "mapping.yaml").write_text(judging.start_mapping(str(folder / "machines.csv")), encoding="utf-8")
-    return judging.Asked(str(folder / "machines.csv"), folder / "mapping.yaml", as_of=DAY, known=DAY, searches=0, alone=False)
+    return judging.FleetQuestion(str(folder / "machines.csv"), folder / "mapping.yaml", as_of=DAY, known=DAY, searches=0, alone=False)
 
 
 @pytest.fixture(scope="module")
 def checked(asked):
     """The result with plans, and the different answers behind it."""
-    kinds, own = [], Answering.kinds
+    kinds, own = [], AnswerCollector.kinds
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(Answering, "kinds", lambda self: kinds.extend(own(self)) or kinds)
+        patch.setattr(AnswerCollector, "kinds", lambda self: kinds.extend(own(self)) or kinds)
         return judging.check_fleet(asked._replace(plans_max=PLANS_MAX), None, quietly, None), kinds
 
 
@@ -82,7 +82,9 @@ def test_planning_is_bounded_and_the_page_says_so(checked):
     found, kinds = checked
     for plans_max, plans, unplanned in ((9, 4, 0), (2, 2, 2), (1, 0, 21)):
         calls = []
-        actions = actions_of(kinds, "2027-12-26", lambda at, _, calls=calls: calls.append(at) or Work(("Do",), None, "Why.", 8), plans_max)
+        actions = actions_of(
+            kinds, "2027-12-26", lambda at, _, calls=calls: calls.append(at) or FirstTask(("Do",), None, "Why.", 8), plans_max
+        )
 
         assert (len(calls), actions.unplanned, sum(action.deployments for action in actions.ranked)) == (plans, unplanned, 21)
         assert ("no plan or estimate was made" in parts_of(found._replace(actions=actions))[0]) == bool(unplanned)

@@ -8,7 +8,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from supportable.fleet import impact
-from supportable.fleet.impact import Change, Liftable, Lifting
+from supportable.fleet.impact import Change, ChangeRanker, Liftable
 
 CHANGES = [Change("look", "cluster.service"), *(Change("change", "workload.service_pack", number) for number in range(5))]
 WAYS = st.lists(st.frozensets(st.sampled_from(CHANGES), min_size=1, max_size=4), max_size=3).map(tuple)
@@ -25,7 +25,7 @@ def lifted(found: list[Liftable], done: set[Change]) -> int:
 def test_the_order_counts_what_it_lifts(found):
     """After each round as many are lifted as have a way among the changes so far, at their own cost; at the end all that have a way."""
     done, points = set[Change](), 0
-    for step in Lifting(found).rounds():
+    for step in ChangeRanker(found).rounds():
         done.update(step.changes)
         points += step.points
         assert (step.in_all, step.steps) == (lifted(found, done), len(done))
@@ -40,7 +40,7 @@ def test_the_order_counts_what_it_lifts(found):
 @given(FOUND)
 def test_the_best_sets_are_those_of_trying_all(found):
     """What the best set of so many changes lifts is the most that any set of so many does, and the set that is named lifts it."""
-    for step in Lifting(found).rounds():
+    for step in ChangeRanker(found).rounds():
         tried = [lifted(found, set(some)) for size in range(step.steps + 1) for some in combinations(CHANGES, size)]
 
         assert step.most == max(tried) == lifted(found, set(step.best))
@@ -51,7 +51,7 @@ def test_the_best_sets_are_those_of_trying_all(found):
 @given(FOUND)
 def test_each_plan_is_listed_with_the_number_that_it_lifts(found):
     """Each complete set of changes appears once, largest number first."""
-    told = Lifting(found).alone()
+    told = ChangeRanker(found).alone()
 
     assert {frozenset(changes) for changes, _ in told} == {way for liftable in found for way in liftable.ways}
     assert all(count == lifted(found, set(changes)) for changes, count in told)
@@ -61,7 +61,7 @@ def test_each_plan_is_listed_with_the_number_that_it_lifts(found):
 def test_beyond_few_changes_nothing_is_claimed(monkeypatch):
     """With too many sets to try, no best set is reported, and the order is unchanged."""
     found = [Liftable(at + 1, 1, (frozenset([change]),)) for at, change in enumerate(CHANGES)]
-    whole = Lifting(found).rounds()
+    whole = ChangeRanker(found).rounds()
     monkeypatch.setattr(impact, "TRIES_MAX", 10)
 
-    assert Lifting(found).rounds() == tuple(step._replace(most=None, best=()) for step in whole)
+    assert ChangeRanker(found).rounds() == tuple(step._replace(most=None, best=()) for step in whole)

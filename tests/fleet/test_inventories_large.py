@@ -17,12 +17,12 @@ from hypothesis import strategies as st
 from supportable.errors import InventoryError, Place
 from supportable.facts.fact import ABSENT
 from supportable.facts.fields import FIELDS
-from supportable.fleet.inventory.cells import IS_ABSENT, Cells, FieldCoder, Translator, kept_as_text
+from supportable.fleet.inventory.cells import IS_ABSENT, Cells, FieldCoder, Translator, stored_as_text
 from supportable.fleet.inventory.columns import propose_mapping
 from supportable.fleet.inventory.inventories import open_inventory
 from supportable.fleet.inventory.mapping import Column
 from supportable.fleet.inventory.mapping_files import load_names, read_mapping
-from supportable.fleet.inventory.mapping_proposal import ColumnLook, proposed_mapping
+from supportable.fleet.inventory.mapping_proposal import ColumnProfile, proposed_mapping
 from supportable.fleet.inventory.normalise import Fleet
 from supportable.fleet.inventory.report import Tally
 from supportable.fleet.inventory.workspace import Workspace
@@ -96,7 +96,7 @@ WORDS = st.one_of(
 def test_a_column_is_translated_as_the_core_translates_each_cell(name, texts, worded):
     """Whatever is done by columns is what `Column.meaning` says of each cell, and what it does not know is counted."""
     column = Column("c", (name,), {}, frozenset({"?"}), frozenset({"-"})) if worded else Column("c", (name,))
-    tally, codes = Tally(), {name: FieldCoder(name)} if not kept_as_text(name) else {}
+    tally, codes = Tally(), {name: FieldCoder(name)} if not stored_as_text(name) else {}
     cells = Translator(column, codes, tally).cells(pyarrow.array(texts, pyarrow.string()), Place("a"))[name]
 
     meanings = [column.meaning(text) if text is not None else {} for text in texts]
@@ -193,7 +193,7 @@ def test_any_columns_give_a_mapping_that_is_read(columns):
     """Whatever columns are called and hold, the proposal is YAML whose only problem may be that nothing was recognised."""
     from supportable.errors import MappingError
 
-    looks = [ColumnLook(name, "text", tuple((value, 1) for value in values), len(values), len(values), 9) for name, values in columns]
+    looks = [ColumnProfile(name, "text", tuple((value, 1) for value in values), len(values), len(values), 9) for name, values in columns]
     try:
         read_mapping(proposed_mapping("any", looks, load_names()), "proposed.yaml")
     except MappingError as error:

@@ -69,7 +69,7 @@ def fleet(tmp_path_factory):
     with (folder / "a.csv").open("w", newline="") as file:
         csv.writer(file).writerows([["cluster", "customer", "host", *COLUMNS], *rows])
     (folder / "m.yaml").write_text(MAPPING)
-    asked = judging.Asked(str(folder / "a.csv"), folder / "m.yaml", as_of=DAY, known=DAY, searches=0, alone=False)
+    asked = judging.FleetQuestion(str(folder / "a.csv"), folder / "m.yaml", as_of=DAY, known=DAY, searches=0, alone=False)
     packs, answers = compiled_packs(asked.question(None)), {}
     for key, cluster in clusters.items():
         deployment = observed(*cluster)
@@ -147,7 +147,7 @@ def test_what_is_remembered_of_other_clusters_changes_no_answer(tmp_path, monkey
     inventory = pytest.importorskip("inventory")
     inventory.write(tmp_path / "a.csv", inventory.rows_of_nodes(300))
     (tmp_path / "m.yaml").write_text(inventory.MAPPING_OF_NODES)
-    asked = judging.Asked(str(tmp_path / "a.csv"), tmp_path / "m.yaml", as_of=DAY, known=DAY)
+    asked = judging.FleetQuestion(str(tmp_path / "a.csv"), tmp_path / "m.yaml", as_of=DAY, known=DAY)
     packs, rows = compiled_packs(asked.question(None)), []
     answering = judging.answering_for(asked, packs, each=True)
     with judging.opened_fleet(asked) as (opened, _):

@@ -15,8 +15,8 @@ import pytest
 
 from sample_fleet import write_sample
 from supportable.answer.sentences import day_in_words
-from supportable.facts.dates import day_from
-from supportable.fleet.judging import Asked, check_fleet
+from supportable.facts.dates import add_days
+from supportable.fleet.judging import FleetQuestion, check_fleet
 from supportable.fleet.over_time import diff_fleets, forecast_fleet, render_forecast
 from supportable.fleet.results import NOT_THERE
 from supportable.pages.levels import LEVELS
@@ -36,8 +36,8 @@ def quiet(_: int) -> None:
     pass
 
 
-def asked(inventory, as_of: str, known: str = KNOWN) -> Asked:
-    return Asked(str(inventory[0]), inventory[1], (), (), as_of, known)
+def asked(inventory, as_of: str, known: str = KNOWN) -> FleetQuestion:
+    return FleetQuestion(str(inventory[0]), inventory[1], (), (), as_of, known)
 
 
 @cache
@@ -185,7 +185,7 @@ def test_a_forecast_is_written_in_every_format(inventory, forecast, command, tmp
     said = json.loads(render_forecast(forecast, "json", 80))
     days = sorted({turn["day"] for issuer in said["issuers"] for turn in issuer["turns"]})
     assert days
-    lasts = {day_from(loss["day"], 1): loss["day"] for loss in said["losses"]}
+    lasts = {add_days(loss["day"], 1): loss["day"] for loss in said["losses"]}
     for form in ("text", "html"):
         text = render_forecast(forecast, form, 80, full=True)
         assert all(day_in_words(day) in text for day in days)

@@ -12,7 +12,7 @@ from hypothesis import strategies as st
 
 from fleet_answers import counts, days_ahead, forecasts, levels, some_levels
 from supportable.fleet.reports.pictures import APART, curve
-from supportable.fleet.results import IssuerForecast, Move, Turn
+from supportable.fleet.results import ChangeDate, IssuerForecast, LevelChange
 from supportable.pages.levels import Group, by_level, largest
 from supportable.pages.numbers import number, tenths
 from supportable.pages.pictures import AXIS_MOST, bar, percent
@@ -64,8 +64,8 @@ def test_every_turn_has_a_mark_where_its_day_is(ahead, more):
     """Marks are numbered as the turns are, stand at the day's part of the span, and two numbers never stand on each other."""
     until = max([1, *ahead]) + more
     days = [(FIRST + timedelta(days=offset)).isoformat() for offset in ahead]
-    move = Move("falls", "full", "limited", 1, "a")
-    turns = tuple(Turn(day, (move,), (), ()) for day in days)
+    move = LevelChange("falls", "full", "limited", 1, "a")
+    turns = tuple(ChangeDate(day, (move,), (), ()) for day in days)
     forecast = IssuerForecast("one", ((FIRST.isoformat(), levels(9, 0, 0, 0, 0)),), turns)
     drawn = curve(forecast, FIRST.isoformat(), (FIRST + timedelta(days=until)).isoformat())
 

@@ -14,7 +14,7 @@ from shipped import shipped_packs
 from supportable.cli import main
 from supportable.evidence.read import read_evidence
 from supportable.fleet import plan as fleet_plan
-from supportable.fleet.judging import Asked
+from supportable.fleet.judging import FleetQuestion
 from supportable.fleet.plan import plan_fleet, render
 from supportable.fleet.rows import deployment_of_row
 from supportable.plan.make import Planning, Request, load_model
@@ -40,7 +40,7 @@ def planned(inventory, tmp_path_factory):
     """What is planned for it, and the rows."""
     table, mapping = inventory
     out = tmp_path_factory.mktemp("out") / "rows.jsonl"
-    found = plan_fleet(Asked(str(table), mapping, ("KB810986",), (), DAY, DAY), Request(), out, lambda _: None, None)
+    found = plan_fleet(FleetQuestion(str(table), mapping, ("KB810986",), (), DAY, DAY), Request(), out, lambda _: None, None)
     return found, [json.loads(line) for line in out.read_text().splitlines()]
 
 
@@ -95,7 +95,7 @@ def test_blockers_are_reported(inventory):
     """If no required change is allowed, deployments below the level have no plan, and the blocking clause is reported."""
     table, mapping = inventory
     fields = Requirements(prepare(shipped_packs(), ("KB810986",), DAY, DAY), Request().level, (), load_model(None).rules).fields
-    asked = Asked(str(table), mapping, ("KB810986",), (), DAY, DAY)
+    asked = FleetQuestion(str(table), mapping, ("KB810986",), (), DAY, DAY)
     found = plan_fleet(asked, Request(keep=fields), None, lambda _: None, None)
 
     assert found.deployments["no way"] > 0
@@ -113,7 +113,9 @@ def test_nothing_is_planned_for_unknown_software(inventory, tmp_path):
         written.writeheader()
         written.writerows({**row, "product": "", "os": "", "service": ""} for row in rows[:12])
     out = tmp_path / "rows.jsonl"
-    found = plan_fleet(Asked(str(tmp_path / "nodes.csv"), mapping, ("KB810986",), (), DAY, DAY), Request(), out, lambda _: None, None)
+    found = plan_fleet(
+        FleetQuestion(str(tmp_path / "nodes.csv"), mapping, ("KB810986",), (), DAY, DAY), Request(), out, lambda _: None, None
+    )
 
     assert found.deployments["not known"] == found.planned > 0
     assert all(json.loads(line)["changes"] is None for line in out.read_text().splitlines())
@@ -173,7 +175,7 @@ def test_a_deployment_at_the_level_needs_no_change(inventory):
     table, mapping = inventory
     from supportable.fleet.judging import opened_fleet
 
-    asked = Asked(str(table), mapping, ("KB810986",), (), DAY, DAY)
+    asked = FleetQuestion(str(table), mapping, ("KB810986",), (), DAY, DAY)
     compiled = prepare(shipped_packs(), ("KB810986",), DAY, DAY)
     with opened_fleet(asked) as (fleet, _):
         rows = [row for batch in fleet for row in batch.to_pylist()]
@@ -202,7 +204,7 @@ def test_each_row_has_the_plan_that_it_would_get_alone(tmp_path, capsys):
     lines = [",".join((key, f"{key}-{node}", *facts)) for key, facts in CLUSTERS.items() for node in "ab"]
     table.write_text("\n".join(["Cluster,Host name,Application,Operating system,Cluster software,Hypervisor", *lines]) + "\n")
     assert main(["fleet", "init", str(table), "-o", str(mapping)]) == 0
-    found = plan_fleet(Asked(str(table), mapping, (), (), DAY, DAY), Request(), out, lambda _: None, None)
+    found = plan_fleet(FleetQuestion(str(table), mapping, (), (), DAY, DAY), Request(), out, lambda _: None, None)
     planning = Planning(Request(reasons=False), Question(as_of=DAY, known=DAY))
 
     for row in map(json.loads, out.read_text().splitlines()):
@@ -222,6 +224,6 @@ def test_each_row_has_the_plan_that_it_would_get_alone(tmp_path, capsys):
 def test_unplanned_configurations_are_counted(inventory, monkeypatch):
     """Where more configurations differ than get a plan, the report says for how many clusters none was made."""
     monkeypatch.setattr(fleet_plan, "CONFIGURATIONS_MAX", 1)
-    found = plan_fleet(Asked(str(inventory[0]), inventory[1], ("KB810986",), (), DAY, DAY), Request(), None, lambda _: None, None)
+    found = plan_fleet(FleetQuestion(str(inventory[0]), inventory[1], ("KB810986",), (), DAY, DAY), Request(), None, lambda _: None, None)
 
     assert f"For {found.deployments['not searched']} clusters, no plan was made" in render(found, "text", 200)

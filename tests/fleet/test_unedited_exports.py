@@ -11,8 +11,8 @@ import yaml
 from shipped import CACHE
 from supportable.answer.make import answer_of
 from supportable.facts.deployment import derive
-from supportable.fleet.answered import ENDED, IN_SUPPORT, standing_of
-from supportable.fleet.engines.answers import Answering
+from supportable.fleet.answered import ENDED, IN_SUPPORT, refined_status
+from supportable.fleet.engines.answers import AnswerCollector
 from supportable.fleet.inventory.columns import propose_mapping
 from supportable.fleet.inventory.doubts import with_doubts
 from supportable.fleet.inventory.inventories import open_inventory, open_mapped
@@ -66,7 +66,7 @@ def packs():
 
 
 def answers(batches, packs):
-    answering = Answering(packs, DAY)
+    answering = AnswerCollector(packs, DAY)
     for batch in batches:
         answering.take(batch)
     return answering.by_key()
@@ -78,7 +78,7 @@ def test_four_of_five_systems_get_a_useful_answer_and_no_fact_is_invented(shared
     for name, (systems, stated) in STATED.items():
         batches, rows, _ = read(shared / "faults" / "inputs" / "fleets" / f"{name}.csv")
         assert (name, len(rows), {field for row in rows.values() for field in facts(row)}) == (name, systems, set(stated.split()))
-        standings += map(standing_of, answers(batches, packs).values())
+        standings += map(refined_status, answers(batches, packs).values())
 
     assert standings.count("open") <= 0.2 * len(standings) and "supported" not in standings
 
@@ -100,7 +100,7 @@ def test_a_machine_gets_its_life_cycle_and_a_cluster_the_question(tmp_path, pack
     batches, rows, report = read(written(tmp_path, content))
     found = answers(batches, packs)
 
-    assert {key: standing_of(answer) for key, answer in found.items()} == {
+    assert {key: refined_status(answer) for key, answer in found.items()} == {
         **dict.fromkeys(("web", "sap", "db", "kasse"), IN_SUPPORT), "A": "open", "old": ENDED, "pc": "not-covered",
     }  # fmt: skip
     assert found["web"].headline == "Windows Server 2022 is in support until 14 October 2031; whether it is in a cluster is not known"

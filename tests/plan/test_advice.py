@@ -9,12 +9,12 @@ import pytest
 
 from shipped import CACHE
 from supportable.evidence.read import read_evidence
-from supportable.facts.dates import day_from
+from supportable.facts.dates import add_days
 from supportable.facts.fact import ABSENT
 from supportable.plan import make, text
 from supportable.plan.aim import GAIN_DAYS
 from supportable.plan.make import Request
-from supportable.plan.said import said_of
+from supportable.plan.summary import summary_of
 from supportable.policy.defaults import AS_REQUIRED, defaults
 from supportable.policy.question import Question
 
@@ -92,8 +92,8 @@ def test_a_plan_lasts_as_long_as_was_asked_or_nothing_lasts_longer(planned):
         if not made.plan.ways or last.until is None or last.until >= made.until:
             continue
         short += 1
-        more = planned(seed, day_from(last.until, GAIN_DAYS)).advice.last
-        assert more.until is not None and more.until < day_from(last.until, GAIN_DAYS), drawn(seed)
+        more = planned(seed, add_days(last.until, GAIN_DAYS)).advice.last
+        assert more.until is not None and more.until < add_days(last.until, GAIN_DAYS), drawn(seed)
     assert short < SYSTEMS // 2
 
 
@@ -151,7 +151,7 @@ def advised(tmp_path):
     def said(workload: str, system: str, *, cluster: str = "WSFC", node: str = "virtual: false", day: str = DAY):
         nodes = ", ".join(f"{{name: {name}, os: {system}, {node}}}" for name in "ab")
         (tmp_path / "one.yaml").write_text(f"workload: {workload}\ncluster: {{service: {cluster}}}\nnodes: [{nodes}]\n")
-        return said_of(planning("", day).plan(read_evidence([tmp_path / "one.yaml"]).deployment))
+        return summary_of(planning("", day).plan(read_evidence([tmp_path / "one.yaml"]).deployment))
 
     return said
 
@@ -238,7 +238,7 @@ def test_fencing_is_switched_on_only_when_each_node_has_its_device(advised):
 def test_a_node_of_which_nothing_is_known_is_replaced_with_the_others(tmp_path):
     """No plan hopes that it has the new release already."""
     (tmp_path / "one.yaml").write_text("workload: other\ncluster: {service: pacemaker}\nnodes: [{name: a, os: RHEL 8.10}, {name: b}]\n")
-    (phase,) = said_of(planning("", DAY).plan(read_evidence([tmp_path / "one.yaml"]).deployment)).phases
+    (phase,) = summary_of(planning("", DAY).plan(read_evidence([tmp_path / "one.yaml"]).deployment)).phases
     assert phase.title.startswith("By 31 May 2029") and "to replace a and b" in phase.steps[0].title
 
 
@@ -246,7 +246,7 @@ def said_for(folder, facts: str):
     """The plan for facts which, as a row of an export, do not say that their nodes are all."""
     (folder / "one.yaml").write_text(facts)
     known = read_evidence([folder / "one.yaml"]).deployment
-    return said_of(planning("", DAY).plan(known._replace(listings={"nodes": known.listing("nodes")._replace(complete=False)})))
+    return summary_of(planning("", DAY).plan(known._replace(listings={"nodes": known.listing("nodes")._replace(complete=False)})))
 
 
 def test_a_single_machine_is_not_replaced_by_a_cluster(tmp_path):

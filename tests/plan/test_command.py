@@ -18,7 +18,7 @@ from supportable.facts.fact import Known
 from supportable.plan.make import Request, load_model
 from supportable.plan.make import plan as planned
 from supportable.plan.search import Planner
-from supportable.plan.search_space import NOBODY_SPEAKS, Requirements, SearchSpace
+from supportable.plan.search_space import NO_POLICY_APPLIES, Requirements, SearchSpace
 from supportable.plan.target import wanted
 from supportable.policy.clauses import Level
 from supportable.policy.load import prepare
@@ -216,7 +216,7 @@ def test_wanted_values_do_not_count_as_an_applicable_policy():
     ground = Requirements([*packs, wanted({"workload.product": ("other",)})], Level.FULL)
     planner = Planner(SearchSpace(ground, deployment_of("small", small, {"nodes": Listing((), True)}), load_model(None)))
 
-    assert planner.in_the_way_of({}) == [NOBODY_SPEAKS]
+    assert planner.unmet_after({}) == [NO_POLICY_APPLIES]
 
 
 def test_a_blocked_plan_names_the_clause_and_the_constraint(capsys):

@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from shipped import shipped_packs
-from supportable.answer.suppose import SUPPOSED
+from supportable.answer.defaults import ASSUMED
 from supportable.facts.deployment import assemble
 from supportable.facts.fact import Observation, Source
-from supportable.plan.by_day import PacksByDay
-from supportable.plan.path.deadlines import Days
+from supportable.plan.dated_packs import PacksByDay
+from supportable.plan.path.deadlines import ExpiryFinder
 from supportable.plan.requirements import Requirements
-from supportable.policy.clauses import Level, Selecting
+from supportable.policy.clauses import Level, PackSelector
 from supportable.policy.question import Question
 
 DAY = "2026-12-18"
@@ -19,7 +19,7 @@ QUESTION = Question(as_of=DAY, known=DAY)
 def test_the_pack_of_a_later_day_has_the_clauses_and_rows_of_that_day():
     """On every day on which a pack that ships changes."""
     compared = 0
-    for dated, written in zip(PacksByDay(QUESTION).dated(), map(Selecting, shipped_packs()), strict=True):
+    for dated, written in zip(PacksByDay(QUESTION).dated(), map(PackSelector, shipped_packs()), strict=True):
         for day in (day for day in written.calendar.as_of if DAY < day < "2040"):
             found, expected = dated.on(day).pack, written.on(as_of=day, known=DAY)
             assert [(clause.id, clause.applies) for clause in found.clauses] == [(clause.id, clause.applies) for clause in expected.clauses]
@@ -32,7 +32,7 @@ def test_the_pack_of_a_later_day_has_the_clauses_and_rows_of_that_day():
 def test_the_end_of_an_assumed_release_is_no_deadline():
     """vSphere 8.0 ends before Windows Server 2022. That counts where it was named, and not where it was assumed."""
     packs, issuers = PacksByDay(QUESTION), ("microsoft", "broadcom")
-    days = Days(Requirements(packs.on(DAY, issuers), Level.FULL), packs.dated(issuers), DAY, DAY, surely=True)
+    days = ExpiryFinder(Requirements(packs.on(DAY, issuers), Level.FULL), packs.dated(issuers), DAY, DAY, surely=True)
 
     def last_day(source: Source, unnamed: tuple[str, ...] = ()) -> str | None:
         stated = [
@@ -44,4 +44,4 @@ def test_the_end_of_an_assumed_release_is_no_deadline():
         return days.last(assemble("c", [*seen, Observation("nodes.hypervisor_version", "8.0", source, "a")]), unnamed=unnamed).day
 
     assert last_day(Source("file")) == "2027-10-11"
-    assert last_day(SUPPOSED) == last_day(Source("file"), ("nodes.hypervisor_version",)) == "2031-10-14"
+    assert last_day(ASSUMED) == last_day(Source("file"), ("nodes.hypervisor_version",)) == "2031-10-14"

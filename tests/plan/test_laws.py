@@ -15,9 +15,9 @@ import pytest
 
 from shipped import CACHE, shipped_packs
 from supportable import checking
-from supportable.answer.coverage import is_life_cycle
 from supportable.answer.parts import Answer
-from supportable.answer.unnamed import with_unnamed
+from supportable.answer.required_questions import is_life_cycle
+from supportable.answer.unattributed import with_unattributed
 from supportable.ask.start_file import start_file
 from supportable.authoring.systems import parse_systems
 from supportable.errors import SupportableError
@@ -33,7 +33,7 @@ from supportable.files.yaml_checks import Problems
 from supportable.plan import apply, make
 from supportable.plan.planned import Planned
 from supportable.plan.releases import UPDATES_OF, releases_for
-from supportable.plan.said import said_of
+from supportable.plan.summary import summary_of
 from supportable.policy.clauses import matrices_read
 from supportable.policy.load import compiled_packs
 from supportable.policy.question import Question
@@ -97,7 +97,9 @@ def checked(deployment: Deployment, day: str) -> Answer | None:
 
 
 def case(name: str, deployment: Deployment, day: str = DAY) -> Case:
-    return Case(name, day, checked(deployment, day), planning(day, topics_of(deployment)).plan(deployment), with_unnamed(deployment)[0])
+    return Case(
+        name, day, checked(deployment, day), planning(day, topics_of(deployment)).plan(deployment), with_unattributed(deployment)[0]
+    )
 
 
 def written() -> Iterator[Case]:
@@ -114,7 +116,7 @@ def real(evidence: Path) -> Iterator[Case]:
     seen = set()
     for path in (*bundles, *single):
         deployment = read_evidence([path]).deployment
-        nodes = with_unnamed(deployment)[0].listing("nodes").items
+        nodes = with_unattributed(deployment)[0].listing("nodes").items
         key = (frozenset(deployment.values.items()), frozenset(frozenset(node.values.items()) for node in nodes), min(len(nodes), 3))
         if key not in seen and (deployment.values or nodes):
             seen.add(key)
@@ -213,7 +215,7 @@ def test_applying_a_plan_gives_the_status_that_it_promised(cases, tmp_path):
 def test_a_plan_asks_for_no_known_fact_and_says_where_a_document_is_lacking(cases):
     """No question is only about known facts; every step names a source, or says that the vendor has none."""
     for name, _, _, planned, known in cases:
-        said = said_of(planned)
+        said = summary_of(planned)
         nodes = [node.values for node in known.listing("nodes").items]
         assert said.questions or not planned.plan.first, name
         for asked in said.questions:

@@ -55,7 +55,7 @@ def test_search_and_solver_find_the_same_cost_and_the_level_is_reached(ground, m
             assert search.at_least <= solver.cost
         for found in (solver,) if search.choice == solver.choice else (search, solver):
             if found.choice is not None:
-                after = judge(planner.space.deployment_with(found.choice, planner.unset_by(found.choice)), ground.packs)
+                after = judge(planner.space.deployment_with(found.choice, planner.reset_slots(found.choice)), ground.packs)
                 assert planner.cost(found.choice) == found.cost, seed
                 assert any(verdict.surely_applies for verdict in after), seed
                 assert all(verdict.worst is Level.FULL for verdict in after if verdict.applies), seed
@@ -78,4 +78,4 @@ def test_a_planner_that_can_fall_back_proves_every_answer(ground, model):
             assert maxsat.cheapest(planner, found.cost, set(core) - {number}).choice is not None, seed
         if found.choice is not None:
             more, _ = others(planner, found, 3)
-            assert all(planner.cost(choice) == found.cost and not planner.in_the_way_of(choice) for choice in more), seed
+            assert all(planner.cost(choice) == found.cost and not planner.unmet_after(choice) for choice in more), seed

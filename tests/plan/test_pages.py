@@ -21,12 +21,12 @@ from shipped import CACHE
 from supportable.cli import main
 from supportable.pages.mermaid import label
 from supportable.plan import make
-from supportable.plan.path.deadlines import Last
-from supportable.plan.path.path import At, PathStep, Stage, StepChange
+from supportable.plan.path.deadlines import LastDay
+from supportable.plan.path.path import EvaluatedState, PathStep, Stage, StepChange
 from supportable.plan.path.path import Path as Way
 from supportable.plan.path.pictures import OUT, Row, picture
+from supportable.plan.path.tasks import RUN
 from supportable.plan.path.words import clause_name, deadlines, path_page, ranges, state_at
-from supportable.plan.path.works import RUN
 from supportable.plan.planned import Planned
 from supportable.plan.words import page_of
 from supportable.policy.question import Question
@@ -284,9 +284,9 @@ def dated(path: Way, days: list[str | None]) -> Way:
     then = tuple(unmet.requirement for unmet in path.steps[0].after.in_the_way[:1])
     left = iter(days)
 
-    def until(at: At) -> At:
+    def until(at: EvaluatedState) -> EvaluatedState:
         day = next(left)
-        return at._replace(in_the_way=(), nobody_speaks=False, last=Last(day, then if day else ()))
+        return at._replace(in_the_way=(), nobody_speaks=False, last=LastDay(day, then if day else ()))
 
     start = until(path.start)
     stages = tuple(stage._replace(steps=tuple(step._replace(after=until(step.after)) for step in stage.steps)) for stage in path.stages)

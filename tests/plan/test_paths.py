@@ -11,7 +11,7 @@ from hypothesis import strategies as st
 
 from strategies import DAYS, DOCUMENT, SOURCE, TIERS, VALUES, clause, dates, deployments, packs
 from supportable.facts.conditions import Always, Any, Every, InMatrix, Is, Matrix, Not, Order, Row, Same, Some
-from supportable.facts.dates import day_from
+from supportable.facts.dates import add_days
 from supportable.facts.deployment import Item, Listing, deployment_of, values_of
 from supportable.facts.fact import Known
 from supportable.facts.truth import Truth
@@ -19,9 +19,9 @@ from supportable.files.strict_yaml import read_marked
 from supportable.files.yaml_checks import Problems
 from supportable.plan.cost_model import Model, Move, Price, Rule, Work
 from supportable.plan.parse_cost_model import EMPTY, parse_changing
-from supportable.plan.path.deadlines import Days
+from supportable.plan.path.deadlines import ExpiryFinder
 from supportable.plan.path.path import path_to
-from supportable.plan.path.works import RUN, Works
+from supportable.plan.path.tasks import RUN, Tasks
 from supportable.plan.search_space import Requirements, SearchSpace
 from supportable.policy.clauses import Level, Pack, select
 from supportable.policy.compile import FALSE, UNKNOWN, UNKNOWN_BUT_HARMLESS, compile_pack
@@ -116,7 +116,7 @@ def test_every_step_has_the_level_that_the_reference_evaluator_gives_it(drawn):
 def test_a_broken_rule_is_on_no_path(drawn):
     """No deployment on a path breaks a rule that held before; where no path is left, the rule is named."""
     space, choice = drawn
-    works, path = Works(space, choice), path_to(space, choice)
+    works, path = Tasks(space, choice), path_to(space, choice)
     for step in path.steps:
         made = step.after.deployment
         listings = {name: (tuple(item.values for item in found.items), found.complete) for name, found in made.listings.items()}
@@ -266,10 +266,10 @@ def test_the_last_day_at_the_level_is_the_one_before_the_first_that_judging_find
 
     assume(met(as_of))
     ground = Requirements([compile_pack(select(pack, (), as_of, known))], Level.FULL)
-    later = sorted(day for base in DAYS for days in (-1, 0, 1) for day in [day_from(base, days)] if day > as_of)
+    later = sorted(day for base in DAYS for days in (-1, 0, 1) for day in [add_days(base, days)] if day > as_of)
     first = next((day for day in later if not met(day)), None)
 
-    assert Days(ground, [pack], as_of, known).last(deployment).day == (day_from(first, -1) if first is not None else None)
+    assert ExpiryFinder(ground, [pack], as_of, known).last(deployment).day == (add_days(first, -1) if first is not None else None)
 
 
 def test_a_model_says_where_a_key_about_paths_is_wrong():

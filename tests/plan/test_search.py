@@ -14,7 +14,7 @@ from supportable.facts.truth import Truth
 from supportable.plan import maxsat
 from supportable.plan.lower_bounds import NEVER
 from supportable.plan.search import Planner, core_of, others, work_of
-from supportable.plan.search_space import NOBODY_SPEAKS
+from supportable.plan.search_space import NO_POLICY_APPLIES
 from supportable.policy.evaluate import evaluate
 from supportable.verdict.judge import judge_by_reference
 from supportable.verdict.undecided import merged_ends
@@ -31,7 +31,11 @@ def resetters(space, slot):
     for move in space.model.moves.values():
         for source in space.slots_of([move.field]) if field in move.resets and move.field in space.ground.fields else ():
             together = FIELDS[move.field].listing == FIELDS[field].listing
-            if (source[1] == owner or not together) and (space.held_now(source) is not None or space.certain) and space.options(source):
+            if (
+                (source[1] == owner or not together)
+                and (space.current_value(source) is not None or space.certain)
+                and space.options(source)
+            ):
                 found.append(source)
     return found
 
@@ -49,7 +53,7 @@ class Everything:
             choice = {slot: value for slot, value in picked if value is not None}
             cost = self.cost(choice)
             if cost is not None:
-                self.choices.append((cost, choice, frozenset(self.planner.in_the_way_of(choice))))
+                self.choices.append((cost, choice, frozenset(self.planner.unmet_after(choice))))
 
     def both(self, slot):
         again = self.space.options(slot, True) if self.resetters[slot] else ()
@@ -57,7 +61,7 @@ class Everything:
 
     def own(self, choice, slot):
         """Whether the slot's own work is done: it changes, and no other work sets it anew."""
-        return slot in choice and (self.space.held_now(slot) is not None or self.space.certain) and not self.anew(choice, slot)
+        return slot in choice and (self.space.current_value(slot) is not None or self.space.certain) and not self.anew(choice, slot)
 
     def anew(self, choice, slot):
         return any(self.own(choice, by) for by in self.resetters[slot])
@@ -79,7 +83,7 @@ class Everything:
     @cached_property
     def cores(self):
         """The smallest sets of requirements that no cheaper choice meets together."""
-        to_hit = {left for cost, _, left in self.choices if cost < self.cheapest and NOBODY_SPEAKS not in left}
+        to_hit = {left for cost, _, left in self.choices if cost < self.cheapest and NO_POLICY_APPLIES not in left}
         numbers = sorted(set(chain.from_iterable(to_hit)))
         for size in range(len(numbers) + 1):
             found = [combination for combination in combinations(numbers, size) if all(not left.isdisjoint(combination) for left in to_hit)]
@@ -118,7 +122,7 @@ def test_nothing_is_unmet_exactly_if_the_verdict_is_at_the_level(everything):
     for seed, every in enumerate(everything):
         space, broken = every.space, broken_rules(every.space, every.space.deployment)
         for _, choice, left in Random(seed).sample(every.choices, min(10, len(every.choices))):
-            after = space.deployment_with(choice, every.planner.unset_by(choice))
+            after = space.deployment_with(choice, every.planner.reset_slots(choice))
             assert (not left) == (at_the_level(space, after) and broken_rules(space, after) <= broken), seed
 
 
@@ -132,7 +136,7 @@ def test_the_cheapest_choice_costs_what_trying_everything_costs(everything, way)
         assert found.cost == every.cheapest, seed
         if found.choice is not None:
             assert every.cost(found.choice) == every.planner.cost(found.choice) == found.cost, seed
-            after = every.space.deployment_with(found.choice, every.planner.unset_by(found.choice))
+            after = every.space.deployment_with(found.choice, every.planner.reset_slots(found.choice))
             assert at_the_level(every.space, after), seed
             assert broken_rules(every.space, after) <= broken_rules(every.space, every.space.deployment), seed
 
@@ -140,7 +144,7 @@ def test_the_cheapest_choice_costs_what_trying_everything_costs(everything, way)
 def test_a_bound_never_exceeds_what_a_choice_costs(everything):
     """The lower bound for the unmet requirements, singly and together, never exceeds the cost of a choice that meets them."""
     for seed, every in enumerate(everything):
-        now = every.planner.in_the_way_of({})
+        now = every.planner.unmet_after({})
         for number in now:
             alone = min((cost for cost, _, left in every.choices if number not in left), default=NEVER)
             assert every.planner.bound([number]) <= alone, seed

@@ -13,7 +13,7 @@ from supportable import checking
 from supportable.answer.make import answer_of
 from supportable.evidence.read import read_evidence
 from supportable.facts.conditions import Matrix
-from supportable.facts.dates import NO_DAY
+from supportable.facts.dates import NO_DATE
 from supportable.facts.truth import Truth
 from supportable.policy import cache as cache_module
 from supportable.policy import packs as pack_store
@@ -210,7 +210,7 @@ def test_a_form_serves_every_day_with_the_same_clauses(cache):
     kept = Cache(cache)
     for folder in pack_folders():
         whole = kept.whole(folder)
-        for day in (DAYS[0], "2026-12-18", "2031-01-01", NO_DAY) if any(table.dated for table in whole.matrices) else ():
+        for day in (DAYS[0], "2026-12-18", "2031-01-01", NO_DATE) if any(table.dated for table in whole.matrices) else ():
             found, wanted = kept.compiled(folder, (), day, DAYS[1]), select(whole, (), day, DAYS[1])
             assert found.pack == wanted
             assert all(table in wanted.matrices for table in found.constants.values() if isinstance(table, Matrix))

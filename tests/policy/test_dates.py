@@ -7,14 +7,14 @@ from hypothesis import strategies as st
 from tests.strategies import DAYS, dated_packs
 
 from supportable.facts.conditions import InMatrix, Is, Matrix, Row
-from supportable.facts.dates import Dates, day_from
+from supportable.facts.dates import Dates, add_days
 from supportable.facts.deployment import deployment_of
 from supportable.facts.fact import Known, Source
 from supportable.facts.truth import Truth
 from supportable.policy.clauses import calendar_of, select
 from supportable.policy.evaluate import evaluate
 
-NEAR = st.sampled_from([day_from(day, days) for day in DAYS for days in (-1, 0, 1)])
+NEAR = st.sampled_from([add_days(day, days) for day in DAYS for days in (-1, 0, 1)])
 
 
 @given(dated_packs(), NEAR, NEAR, NEAR, NEAR)

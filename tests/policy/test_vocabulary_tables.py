@@ -29,7 +29,7 @@ from supportable.policy.endings import ending_of
 from supportable.policy.pack_files import SHIPPED
 from supportable.policy.packs import load_pack
 from supportable.policy.parse_vocabulary import parse_vocabularies
-from supportable.policy.sayings import places_of
+from supportable.policy.templates import placeholders_of
 
 ROOT = Path(__file__).parents[2]
 REASONS = "says: a, why: b, source: c"
@@ -120,9 +120,9 @@ derived:
   - {when: {cluster.workgroup: {is_not: false}}, then: {nodes.saved_state: true}, why: second}
   - {when: {cluster.links: {at_least: 2, at_most: 3}}, then: {cluster.workgroup: true}, why: first}
 """)["derived"]
-    request.addfinalizer(vocabulary.forget)
+    request.addfinalizer(vocabulary.clear_caches)
     monkeypatch.setattr(derived, "ranked", lambda key: tuple(rules))
-    vocabulary.forget()
+    vocabulary.clear_caches()
     node = {"nodes.virtual": Known(True)}
     nodes = {"nodes": Listing(tuple(Item(name, node, values_of(node)) for name in "ab"), True, "")}
     fleet = [deployment_of(f"d{links}", {"cluster.links": Known(links)}, nodes) for links in (1, 2, 4)]
@@ -174,7 +174,7 @@ def test_the_reference_names_every_table_and_its_examples_load():
 
 def test_every_sentence_about_a_past_end_has_one_for_plans():
     """Or a plan would quote the rule in place of naming what ends."""
-    rules = [rule for pack in shipped_packs() for rule in (*pack.clauses, *pack.topic_rules) if "end" in places_of(rule.failed)]
+    rules = [rule for pack in shipped_packs() for rule in (*pack.clauses, *pack.topic_rules) if "end" in placeholders_of(rule.failed)]
 
     assert len(rules) > 40
     assert [rule.id for rule in rules if not ending_of(rule.id)] == []

@@ -11,12 +11,12 @@ from running_console import DAY, Console
 from shipped import CACHE
 from supportable import Advisor
 from supportable.policy.question import Question
-from supportable.serve.kept import changes
-from supportable.serve.kept.backup import check_folder, restore_backup
-from supportable.serve.kept.database import open_database, upgrade
-from supportable.serve.kept.folder import Folder
-from supportable.serve.kept.selection import Selection, systems
 from supportable.serve.renewal import Renewal, policy_digest
+from supportable.serve.storage import changes
+from supportable.serve.storage.backup import check_folder, restore_backup
+from supportable.serve.storage.database import open_database, upgrade
+from supportable.serve.storage.folder import Folder
+from supportable.serve.storage.selection import Selection, systems
 
 MADE = Path(__file__).parent / "6a6ff35"
 

@@ -42,8 +42,8 @@ def check(tmp_path, capsys):
 @pytest.mark.parametrize(
     ("name", "arguments", "code", "own_rules"),
     [
-        ("examples/file-server/mended.yaml", ACTION, 0, set()),
-        ("examples/file-server/mended.yaml", (), 11, set()),
+        ("examples/file-server/fixed.yaml", ACTION, 0, set()),
+        ("examples/file-server/fixed.yaml", (), 11, set()),
         ("examples/file-server/today.yaml", ACTION, 10, set()),
         ("ended", ACTION, 11, {"supportable.open-question"}),
         ("limited", ACTION, 0, set()),

@@ -10,7 +10,7 @@ from concurrent.futures import ThreadPoolExecutor
 from icalendar import Calendar
 from openapi_spec_validator import validate
 
-from running_console import DAY, FENCING_OFF, INVENTORY, MAIL, MENDED, Console
+from running_console import DAY, FENCING_OFF, FIXED, INVENTORY, MAIL, Console
 from supportable import Advisor, read_files
 from supportable.serve.entries import ENTRIES
 from team_server import bundle
@@ -69,7 +69,7 @@ def test_the_console_answers_as_the_library(console):
     advisor, days = Advisor(), {"as_of": DAY, "known": DAY}
 
     assert console.api.post("/judgements", json={"words": SQL}).json()["answer"] == advisor.ask(SQL, **days).plain()
-    for name, files in (("same mail", MAIL), ("same files", [("mended.yaml", MENDED)])):
+    for name, files in (("same mail", MAIL), ("same files", [("fixed.yaml", FIXED)])):
         assert (
             console.api.get(f"/deployments/{console.keep(name, files)}").json()["answer"]
             == advisor.check(read_files(files), **days).plain()
@@ -170,7 +170,7 @@ def test_the_status_follows_the_calendar_and_keys_end(tmp_path):
     assert (str(events[0].start), events[0]["summary"]) == ("2027-01-12", "Windows Server 2016 reaches end of support: 1 system")
 
     # Nothing sweeps old keys here, so it is their end that refuses them.
-    unswept = "from supportable.serve.kept.database import Database as D; w = D.write\n"
+    unswept = "from supportable.serve.storage.database import Database as D; w = D.write\n"
     unswept += "D.write = lambda s, q, *v: 'ends_at <=' in q or w(s, q, *v)"
     with Console(tmp_path / "data", day="2027-02-01", before=unswept) as later:
         (row,) = later.api.get("/deployments").json()["items"]
@@ -239,7 +239,7 @@ def test_every_kind_of_entry_is_recorded_as_the_command_reads_it(console, comman
 
 def test_a_case_of_the_command_is_found_whatever_its_name(console, command, tmp_path):
     """A case that the command opened, with a slash and an umlaut in its id, has its page and its packet."""
-    (tmp_path / "a.yaml").write_bytes(MENDED)
+    (tmp_path / "a.yaml").write_bytes(FIXED)
     command("case", "open", tmp_path / "a.yaml", "--issue", "x", "--name", "Köln/7 %", "--store", console.store)
     path = "/cases/K%C3%B6ln%2F7%20%25"
 

@@ -15,13 +15,13 @@ from supportable.evidence.read import Reading, read_evidence
 from supportable.serve import cooperation, renewal
 from supportable.serve.config import Settings
 from supportable.serve.cooperation import BackgroundLock
-from supportable.serve.kept import selection
-from supportable.serve.kept.database import open_database, upgrade
-from supportable.serve.kept.folder import Folder
-from supportable.serve.kept.selection import Selection
 from supportable.serve.notify import events, notifier, outbox
 from supportable.serve.notify.settings import MAIL, Notifications, Recipient
 from supportable.serve.notify.settings import MailServer as MailSettings
+from supportable.serve.storage import selection
+from supportable.serve.storage.database import open_database, upgrade
+from supportable.serve.storage.folder import Folder
+from supportable.serve.storage.selection import Selection
 
 WINDOWS_2016 = {"nodes": [{"name": "a", "os": {"release": "Windows Server 2016"}}], "cluster": {"service": "mscs"}}
 
@@ -71,7 +71,7 @@ def the_system(database):
 
 def test_the_policies_of_the_last_start_count_and_the_other_server_only_hands_work_over(database, start, monkeypatch):
     """A reading that it receives changes the owner at once, and the answer later. If the newer server is gone, it takes over."""
-    broken, fixed = (read_evidence([EXAMPLES / "file-server" / name]) for name in ("today.yaml", "mended.yaml"))
+    broken, fixed = (read_evidence([EXAMPLES / "file-server" / name]) for name in ("today.yaml", "fixed.yaml"))
     add_reading(database, "files", broken)
     database.commit()
     old, new = start("old"), start("new")

@@ -11,8 +11,8 @@ from playwright.sync_api import expect, sync_playwright
 from prerequisites import program
 from running_console import EXAMPLES, FENCING_OFF, INVENTORY, MAIL
 from supportable.serve.application import ROUTES
-from supportable.serve.kept.answers import system_id
-from supportable.serve.kept.sources import Source
+from supportable.serve.storage.answers import system_id
+from supportable.serve.storage.sources import Source
 
 SQL = "SQL Server 2019 availability group on Windows Server 2016"
 WHICH = "Which Exchange runs on Windows Server 2025?"

@@ -10,9 +10,9 @@ import psutil
 import pytest
 
 from running_console import FENCING_OFF, INVENTORY, Console, serve
-from supportable.serve.kept.backup import check_folder
-from supportable.serve.kept.database import STEPS
-from supportable.serve.kept.folder import Folder
+from supportable.serve.storage.backup import check_folder
+from supportable.serve.storage.database import STEPS
+from supportable.serve.storage.folder import Folder
 
 
 def killed_at(statement: str, after: str = "") -> str:
@@ -92,7 +92,7 @@ def test_killed_in_an_entry(filled, folder, statement, entries):
 def test_killed_in_an_upgrade(filled, folder, process):
     """A later version that is killed in its upgrade leaves the data as it was; started again it upgrades, and this version refuses."""
     step = "CREATE TABLE moved AS SELECT * FROM readings; DELETE FROM readings; INSERT INTO readings SELECT * FROM moved;"
-    later = f"from supportable.serve.kept.database import STEPS; STEPS.append({step!r})"
+    later = f"from supportable.serve.storage.database import STEPS; STEPS.append({step!r})"
     with serve(folder, before=later + killed_at("INSERT INTO readings")) as killed:
         assert killed.wait(60) == -signal.SIGKILL
     assert (folder / "console.sqlite-journal").exists() and check_folder(Folder(folder)).schema == len(STEPS)

@@ -14,13 +14,13 @@ from supportable.evidence.read import Reading, read_evidence
 from supportable.evidence.waiver import Ending, Waiver
 from supportable.facts.fact import Source
 from supportable.serve import clock, deployment_answers
-from supportable.serve.kept import selection
-from supportable.serve.kept.database import open_database, upgrade
-from supportable.serve.kept.folder import Folder
-from supportable.serve.kept.known import Knowledge, knowledge_from, text_of
-from supportable.serve.kept.selection import Selection
-from supportable.serve.kept.summaries import summary_of
 from supportable.serve.notify import events
+from supportable.serve.storage import selection
+from supportable.serve.storage.database import open_database, upgrade
+from supportable.serve.storage.folder import Folder
+from supportable.serve.storage.knowledge import Knowledge, knowledge_from_json, knowledge_to_json
+from supportable.serve.storage.selection import Selection
+from supportable.serve.storage.summaries import summary_of
 
 
 def cluster(name, system, service, *, nodes=("first", "second"), domains=("a.example",) * 2, node=None, **more):
@@ -73,7 +73,7 @@ def stored(folder):
 def judged(advisor, readings):
     found = {}
     for name, reading in readings.items():
-        answer, judgement, *_ = advisor.check(knowledge_from(text_of(Knowledge(reading))).reading)
+        answer, judgement, *_ = advisor.check(knowledge_from_json(knowledge_to_json(Knowledge(reading))).reading)
         found[name] = (clock.today(), summary_of(answer, judgement.deployment, deployment_answers.endings_of(judgement)))
     return found
 
@@ -108,7 +108,7 @@ def test_judging_only_what_is_due_stores_the_same_as_judging_everything(tmp_path
     }
     days = ["2026-12-30", "2026-12-31", "2027-01-01", "2027-01-12", "2027-01-13", "2027-01-14"]
     days += [f"2027-02-{day:02}" for day in (1, 2, 3, 20, 21, 22)]
-    days += [clock.days_on("2027-03-01", offset) for offset in sorted(random.Random(40).sample(range(1000), 6))]
+    days += [clock.add_days("2027-03-01", offset) for offset in sorted(random.Random(40).sample(range(1000), 6))]
     folder, counting, renewal = prepared(tmp_path, advisor, readings)
     checks, changed, before = {}, set(), {}
     for day in days:

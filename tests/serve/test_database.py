@@ -11,12 +11,12 @@ import pytest
 
 from postgresql_server import ENCODED, PASSWORD
 from supportable.errors import StoreError, UsageError
-from supportable.serve.kept import copying, keys, serving
-from supportable.serve.kept import database as databases
-from supportable.serve.kept.backup import NOT_BACKED_UP, check_backup, restore_backup, save_backup
-from supportable.serve.kept.database import open_database, open_session, upgrade
-from supportable.serve.kept.folder import Folder
-from supportable.serve.kept.schema import STEPS
+from supportable.serve.storage import copying, keys, serving
+from supportable.serve.storage import database as databases
+from supportable.serve.storage.backup import NOT_BACKED_UP, check_backup, restore_backup, save_backup
+from supportable.serve.storage.database import open_database, open_session, upgrade
+from supportable.serve.storage.folder import Folder
+from supportable.serve.storage.schema import STEPS
 
 RELEASED = Path(__file__).parents[1] / "released" / "6a6ff35"
 
@@ -172,7 +172,7 @@ def test_a_move_is_all_or_nothing(server, command, tmp_path, monkeypatch):
     with pytest.raises(UsageError, match="serve move"), serving.serving(source._replace(url=url), print):
         pass
     with monkeypatch.context() as patch:
-        session = sys.modules["supportable.serve.kept.postgresql"].PostgresqlSession
+        session = sys.modules["supportable.serve.storage.postgresql"].PostgresqlSession
         patch.setattr(
             session, "load", lambda self, table, rows, load=session.load: load(self, table, [] if table.name == "texts" else rows)
         )
@@ -223,7 +223,7 @@ def test_sqlite_needs_no_psycopg(tmp_path):
     """Preparing, using and backing up a SQLite console imports no PostgreSQL driver."""
     program = f"""
 import sys, pathlib, supportable.cli.serve
-from supportable.serve.kept import backup, folder, serving
+from supportable.serve.storage import backup, folder, serving
 data = folder.Folder(pathlib.Path({str(tmp_path)!r}))
 with serving.serving(data, print):
     serving.open_cases(data.cases_of("local")).close()

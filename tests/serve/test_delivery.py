@@ -20,10 +20,10 @@ from mail_server import MailServer, WebhookReceiver, certificate, eventually, st
 from running_console import database_for
 from supportable.errors import UsageError
 from supportable.serve.config import read_config
-from supportable.serve.kept.database import open_database, upgrade
-from supportable.serve.kept.folder import Folder
 from supportable.serve.notify import content, events, notifier, outbox, webhook
 from supportable.serve.notify.outbox import Audience, Undelivered
+from supportable.serve.storage.database import open_database, upgrade
+from supportable.serve.storage.folder import Folder
 
 KEY = b"k" * 32
 HOSTILE = (
@@ -252,8 +252,8 @@ KILLED_AT_EVERY_COMMIT = """
 import itertools, os, signal, sys, time
 from pathlib import Path
 from supportable.serve.config import read_config
-from supportable.serve.kept.database import Database, open_database
-from supportable.serve.kept.folder import Folder
+from supportable.serve.storage.database import Database, open_database
+from supportable.serve.storage.folder import Folder
 from supportable.serve.notify import events, notifier, outbox
 
 folder, commit, notifier.POLL_S = Folder(Path(sys.argv[1])), Database.commit, 0.02

@@ -13,12 +13,12 @@ from supportable.evidence.plain_values import deployment_from
 from supportable.evidence.read import Reading
 from supportable.facts.fields import FIELDS
 from supportable.serve.api.openapi import description
-from supportable.serve.asking import question_about
 from supportable.serve.changes import changes_between, is_same, reverted
-from supportable.serve.correcting import corrected
+from supportable.serve.corrections import corrected
 from supportable.serve.fact_rows import fact_groups, forms_for
-from supportable.serve.identity import name_for, why_alike
-from supportable.serve.kept.known import Knowledge, knowledge_from, text_of
+from supportable.serve.identity import duplicate_reason, name_for
+from supportable.serve.questions import question_about
+from supportable.serve.storage.knowledge import Knowledge, knowledge_from_json, knowledge_to_json
 
 SQL = "SQL Server 2019 availability group on Windows Server 2016"
 TYPED = {"integer": 3, "version": "8.0", "date": "2026-01-31", "text": "abc"}
@@ -42,7 +42,7 @@ def test_every_field_can_be_stated_shown_taken_back_and_undone():
         question = question_about(field, before.reading.deployment)
         choice = next((choice for choice in question.choices if choice.facts.get(field, "none") != "none"), None)
         answers = question.read(choice.text) if choice else {field: TYPED[question.kind]}
-        after = knowledge_from(text_of(corrected(before, field, answers, item="b" if FIELDS[field].listing else "")))
+        after = knowledge_from_json(knowledge_to_json(corrected(before, field, answers, item="b" if FIELDS[field].listing else "")))
         later = corrected(after, "cluster.name", {"cluster.name": "later"}, item="")
         rows = [row for group in fact_groups(after.reading.deployment, is_saved=True).values() for row in group if row.field == field]
         checks = {
@@ -84,10 +84,10 @@ def test_uploads_are_named_and_recognised_by_what_they_hold():
         "RHEL 9 on a, b and 2 more",
         "RHEL 9",
     ]
-    assert why_alike(cluster("", "A.example.org"), cluster("c", "a", "b")) == "both have the node a"
-    assert why_alike(cluster("c", "a", partial=True), cluster("c", "b", partial=True)) == "both clusters are called c"
+    assert duplicate_reason(cluster("", "A.example.org"), cluster("c", "a", "b")) == "both have the node a"
+    assert duplicate_reason(cluster("c", "a", partial=True), cluster("c", "b", partial=True)) == "both clusters are called c"
     for new, old in ((("c", "a"), ("c", "b")), (("c", "a"), ("d", "a")), (("", "node 1"), ("", "node 1"))):
-        assert why_alike(cluster(*new), cluster(*old)) == ""
+        assert duplicate_reason(cluster(*new), cluster(*old)) == ""
 
 
 def test_corrections_make_steps_that_say_what_changed_and_can_be_undone(console):

@@ -5,7 +5,7 @@ import re
 
 import pytest
 
-from running_console import MENDED
+from running_console import FIXED
 
 
 def systeminfo(name, system="Windows Server 2022 Standard", version="10.0.20348"):
@@ -37,7 +37,7 @@ def test_one_machine_takes_the_place_of_one_node_of_a_question(console):
 
 def test_no_node_is_made_up_overwritten_or_silently_dropped(console):
     """Output without a name needs one, and a list without a known node needs a confirmation."""
-    path, shown = f"/deployments/{console.keep('two', [('a.yaml', MENDED)])}", 'ID="rhel"\nVERSION_ID="7.9"\n'
+    path, shown = f"/deployments/{console.keep('two', [('a.yaml', FIXED)])}", 'ID="rhel"\nVERSION_ID="7.9"\n'
     alone = {"facts": {"nodes": [{"name": "fs2"}]}}
 
     assert add(console, path, pasted=shown)["status"] == 422
@@ -55,7 +55,7 @@ def test_no_node_is_made_up_overwritten_or_silently_dropped(console):
 )
 def test_a_system_that_no_policy_names_ends_the_old_release(console, files):
     """What a node ran before is no longer known once its evidence shows something else."""
-    path = f"/deployments/{console.keep(files[0][0], [('a.yaml', MENDED)])}"
+    path = f"/deployments/{console.keep(files[0][0], [('a.yaml', FIXED)])}"
 
     found = console.api.post(f"{path}/readings", files=[("files", file) for file in files]).json()
 

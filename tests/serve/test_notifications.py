@@ -11,22 +11,22 @@ import time_machine
 
 from running_console import EXAMPLES, database_for
 from shipped import CACHE
-from supportable.answer.endings import Ending
+from supportable.answer.life_cycles import Ending
 from supportable.case import casework
-from supportable.case.commands import Beside, Record
+from supportable.case.commands import EntryDetails, Record
 from supportable.policy.question import Question
 from supportable.serve import clock
 from supportable.serve.access import people
 from supportable.serve.access.roles import Grant
 from supportable.serve.config import Settings
-from supportable.serve.kept import due
-from supportable.serve.kept.answers import Judged, Storing, store_answers
-from supportable.serve.kept.database import open_database, upgrade
-from supportable.serve.kept.sources import Basis, Notes, Source
-from supportable.serve.kept.summaries import Finding, Summary
 from supportable.serve.notify import content, outbox, routing, scans
 from supportable.serve.notify.reminders import finish_pass
 from supportable.serve.notify.settings import MAIL, Notifications, Recipient
+from supportable.serve.storage import due
+from supportable.serve.storage.answers import JudgedSystem, StoreOptions, store_answers
+from supportable.serve.storage.database import open_database, upgrade
+from supportable.serve.storage.sources import Basis, Notes, Source
+from supportable.serve.storage.summaries import Finding, Summary
 
 ORIGIN = "https://support.example.com"
 GOOD = Summary("supported", "Supported", (), (), (), (), (), "", "", (), 2)
@@ -52,9 +52,9 @@ def database(tmp_path, time):
 def store(database, systems, *, tenant="local", notify=True, facts="", policy=""):
     """Store a fleet whose `systems` are pairs of an owner and a summary, by name."""
     database.write("INSERT INTO fleets VALUES (?, 'f', 'f', '', '', '', '') ON CONFLICT DO NOTHING", tenant)
-    judged = [Judged(name, name, owner, place) for place, (name, (owner, _)) in enumerate(systems.items())]
+    judged = [JudgedSystem(name, name, owner, place) for place, (name, (owner, _)) in enumerate(systems.items())]
     basis, summaries = Basis(facts or repr(systems), "", clock.today(), policy), [summary for _, summary in systems.values()]
-    store_answers(database, Source(tenant, fleet="f"), basis, summaries, judged, Notes(), Storing("9999", notify))
+    store_answers(database, Source(tenant, fleet="f"), basis, summaries, judged, Notes(), StoreOptions("9999", notify))
 
 
 def settings_of(*recipients, **more):
@@ -179,13 +179,13 @@ def test_each_reminder_is_sent_once_and_only_the_one_that_is_due(database, time)
     ends = {"steady": 185, "arrives": 100, "missed": 400}
     store(
         database,
-        {name: ("", GOOD._replace(endings=(Ending(clock.days_on(clock.today(), days), "A ends"),))) for name, days in ends.items()},
+        {name: ("", GOOD._replace(endings=(Ending(clock.add_days(clock.today(), days), "A ends"),))) for name, days in ends.items()},
     )
     found, day = [], 0
     for next_day in (0, 0, 4, 5, 6, 9, 10, 11, 70, 71, 95, 101, 154, 155, 156, 186, 380, 381, 401):
         time.shift(timedelta(days=next_day - day))
         day = next_day
-        due.move_on(database, clock.today(), "")
+        due.advance_unchanged(database, clock.today(), "")
         finish_pass(database, clock.today())
         items = [item for payload in messages(database, EVERYBODY).get("all", ()) for item in payload["data"]["items"]]
         found += [(item["name"], item["reminder"], item["days_left"]) for item in items]
@@ -249,10 +249,10 @@ def test_cases_reach_their_assignee_only_at_an_allowed_address_and_if_they_may_s
             return subjects(database, RED, BLUE, personal_domains=("example.com",))
 
         def record(case, what, **details):
-            return casework.add(cases, case, Record(what, "customer", clock.now(), details), clock.now(), beside=Beside("Eva"))
+            return casework.add(cases, case, Record(what, "customer", clock.now(), details), clock.now(), beside=EntryDetails("Eva"))
 
         opening = casework.Opening((str(EXAMPLES / "contoso-mail"),), "It hangs", question, name="c", owner="Eva")
-        case = casework.open_case(cases, opening, clock.now(), Beside("Eva"))
+        case = casework.open_case(cases, opening, clock.now(), EntryDetails("Eva"))
         database.write("INSERT INTO case_systems VALUES ('local', 'c', '', 'Red')")
         assert scanned() == {}
         database.commit()

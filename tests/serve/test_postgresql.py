@@ -11,14 +11,14 @@ import httpx
 import pytest
 
 from doc_examples import ROOT, blocks
-from running_console import FENCING_OFF, MENDED, Console
-from supportable.serve.kept.backup import restore_backup
-from supportable.serve.kept.folder import Folder
+from running_console import FENCING_OFF, FIXED, Console
+from supportable.serve.storage.backup import restore_backup
+from supportable.serve.storage.folder import Folder
 
 BACKUP = Path(__file__).parents[1] / "released" / "6a6ff35" / "console.zip"
 KILLED_BEFORE_COMMIT = """
 import os
-from supportable.serve.kept.database import Database
+from supportable.serve.storage.database import Database
 def commit(self, commit=Database.commit):
     if self.row("SELECT 1 FROM deployments WHERE name = 'fatal'"): os.kill(os.getpid(), 9)
     commit(self)
@@ -110,7 +110,7 @@ def test_two_servers_act_as_one(consoles):
     at_once(f"/cases/{case}/events", json={"kind": "note", "text": "only once"}, headers=headers)
     assert second.api.get(f"/cases/{case}", headers=first.api.headers).text.count("only once") == 1
 
-    evidence = {"data": {"kind": "evidence"}, "files": {"files": ("a.yaml", MENDED)}}
+    evidence = {"data": {"kind": "evidence"}, "files": {"files": ("a.yaml", FIXED)}}
     first.api.post(
         f"/cases/{case}/events", **evidence, headers={"if-match": first.api.get(f"/cases/{case}").headers["etag"]}
     ).raise_for_status()

@@ -16,14 +16,14 @@ from dockerfile_parse import DockerfileParser
 from doc_examples import ROOT, blocks, commands
 from prerequisites import program
 from running_console import Console
-from supportable.cli.commands import every_command, spelled_out
+from supportable.cli.commands import every_command, with_default_subcommand
 from supportable.cli.terminal import parser_of
 
 PAGE, API_PAGE = ROOT / "docs" / "console-operation.md", ROOT / "docs" / "api.md"
 
 
 def start_options(words):
-    return parser_of("", every_command()["serve", "start"]).parse_args(spelled_out(words)[2:])
+    return parser_of("", every_command()["serve", "start"]).parse_args(with_default_subcommand(words)[2:])
 
 
 def test_the_examples_of_the_docs_run_and_a_backup_brings_everything_back(tmp_path, command):

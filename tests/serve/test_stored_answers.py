@@ -6,13 +6,13 @@ from fnmatch import fnmatchcase
 
 import pytest
 
-from supportable.answer.endings import Ending
-from supportable.serve.kept import changes, selection
-from supportable.serve.kept.answers import NO_OWNER, Judged, store_answers, system_id
-from supportable.serve.kept.database import open_database, upgrade
-from supportable.serve.kept.selection import Selection
-from supportable.serve.kept.sources import Basis, Notes, Source
-from supportable.serve.kept.summaries import END, PROBLEM, STATUSES, Finding, Summary, change_of
+from supportable.answer.life_cycles import Ending
+from supportable.serve.storage import changes, selection
+from supportable.serve.storage.answers import NO_OWNER, JudgedSystem, store_answers, system_id
+from supportable.serve.storage.database import open_database, upgrade
+from supportable.serve.storage.selection import Selection
+from supportable.serve.storage.sources import Basis, Notes, Source
+from supportable.serve.storage.summaries import END, PROBLEM, STATUSES, Finding, Summary, change_of
 
 ENDS = [Ending("2027-01-12", "A ends"), Ending("2027-01-31", "B ends"), Ending("2029-05-01", "C ends")]
 OWNERS, PROBLEMS, PRODUCTS = ("Ann", "Bö", ""), ("It is old.", "It is off."), ("A", "B", "C")
@@ -27,7 +27,7 @@ def summary(status="supported", problems=(), endings=(), products=()):
 
 def store(database, systems, *, tenant="local", fleet="f", **basis):
     database.write("INSERT INTO fleets VALUES (?, ?, ?, '', '', '', '') ON CONFLICT DO NOTHING", tenant, fleet, fleet)
-    judged = [Judged(name, name, owner, place) for place, (name, owner, _) in enumerate(systems)]
+    judged = [JudgedSystem(name, name, owner, place) for place, (name, owner, _) in enumerate(systems)]
     made = Basis("facts", "mapping", "2026-12-18", "policy")._replace(**basis)
     store_answers(database, Source(tenant, fleet=fleet), made, [answer for *_, answer in systems], judged, Notes())
 
@@ -96,7 +96,7 @@ def test_counts_and_pages_are_those_of_the_systems(database):
         chosen = Selection("local", **{name: draw.choice(values[name]) for name in draw.sample(list(values), draw.randrange(4))})
         wanted = [(fleet, *system) for fleet, own in stored.items() for system in own if fits(chosen, fleet, *system)]
         wanted = [entry for entry in wanted if chosen.fleet or entry[:2] not in kept]
-        chosen = selection.narrowed(database, chosen, few=draw.choice((0, 300))) if draw.random() < 0.7 else chosen
+        chosen = selection.with_name_resolved(database, chosen, few=draw.choice((0, 300))) if draw.random() < 0.7 else chosen
         listed, paged = list(selection.systems(database, chosen)), []
         while page := list(selection.systems(database, chosen, after=paged[-1].place if paged else (), limit=17)):
             paged += page

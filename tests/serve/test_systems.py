@@ -9,7 +9,7 @@ from datetime import timedelta
 import pytest
 from icalendar import Calendar
 
-from running_console import DAY, INVENTORY, MENDED
+from running_console import DAY, FIXED, INVENTORY
 
 ODD = "=1+<script>"
 FIRST = INVENTORY.replace(b"Fabrikam", b"@Fabrikam") + b"".join(
@@ -24,7 +24,7 @@ NEWER = FIRST.replace(b"SQL Server 2019 Enterprise", b"SQL Server 2012").replace
 def systems(console):
     console.api.post("/fleets", files={"export": ("all.csv", FIRST)}).raise_for_status()
     console.keep("share")
-    console.api.post("/deployments/share/readings", files={"files": ("mended.yaml", MENDED)}).raise_for_status()
+    console.api.post("/deployments/share/readings", files={"files": ("fixed.yaml", FIXED)}).raise_for_status()
     console.ready("/systems.csv")
     console.api.patch("/fleets/all", files={"export": ("all.csv", NEWER)}).raise_for_status()
     console.ready("/systems.csv")

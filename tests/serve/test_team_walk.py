@@ -10,8 +10,8 @@ from mail_server import MailServer, eventually
 from openid_provider import config_for, real_provider
 from prerequisites import program
 from real_cluster import Cluster, alone, cluster_script
-from supportable.serve.kept.database import open_database
 from supportable.serve.notify import outbox
+from supportable.serve.storage.database import open_database
 from team_server import RHEL, Server, bundle, free_port
 
 OWNER = {"sub": "owner", "preferred_username": "owner", "email": "owner@example.com", "groups": ["contoso-viewers"]}

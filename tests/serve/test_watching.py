@@ -6,7 +6,7 @@ import os
 import pytest
 
 from mail_server import MailServer, WebhookReceiver, eventually, status
-from running_console import FENCING_OFF, MENDED, Console
+from running_console import FENCING_OFF, FIXED, Console
 from two_packs import HEAD
 
 WINDOWS_2016 = {"nodes": [{"name": "a", "os": {"release": "Windows Server 2016"}}], "cluster": {"service": "mscs"}}
@@ -61,7 +61,7 @@ def test_evidence_a_date_and_a_policy_update_each_send_a_mail(tmp_path, command,
             assert smtp.wait_for(1)[0].subject == "old: support ends in 25 days, on 12 January 2027"
             files = first.keep("files", [("files.yaml", FENCING_OFF)])
             smtp.on_mail = lambda _: (first.process.kill(), first.process.wait())
-            first.api.post(f"/deployments/{files}/readings", data={"replace": "true"}, files={"files": ("files.yaml", MENDED)})
+            first.api.post(f"/deployments/{files}/readings", data={"replace": "true"}, files={"files": ("files.yaml", FIXED)})
             fixed = smtp.wait_for(2)[1]
             smtp.on_mail = lambda _: None
         assert fixed.subject.endswith("(was: Not supported)") and f"Cause: new evidence.\n  {first.origin}/deployments/files" in fixed.text

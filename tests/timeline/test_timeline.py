@@ -16,17 +16,17 @@ import pytest
 
 from html_page import Page
 from supportable import checking
-from supportable.authoring.clause_dates import row_standing
+from supportable.authoring.clause_dates import row_status
 from supportable.authoring.schemas import schema
 from supportable.cli import main
-from supportable.facts.dates import day_from
+from supportable.facts.dates import add_days
 from supportable.policy.clauses import select
 from supportable.policy.load import whole_packs
 from supportable.policy.question import Question
 from supportable.timeline import make
-from supportable.timeline.answers import gist
+from supportable.timeline.answers import period_key
+from supportable.timeline.period_text import describe_periods
 from supportable.timeline.pictures import picture
-from supportable.timeline.said import said_periods
 from supportable.verdict.spans import EACH_DAY, state_of
 
 ROOT = Path(__file__).parents[2]
@@ -61,12 +61,12 @@ def test_each_date_agrees_with_check(name, known):
     turns = [turn.day for course in found.strict.courses for turn in course.turns]
     chance = random.Random(name + known)
     days = [*chance.sample(turns, min(1, len(turns))), f"{chance.randint(1996, 2036)}-{chance.randint(1, 12):02}-17"]
-    days += [day_from(days[0], -1)]
+    days += [add_days(days[0], -1)]
     for day in days:
         told = {course.issuer: state_of(span.verdict) for course in found.strict.courses if (span := course.on(day)) is not None}
         checked = checking.check([evidence], as_of=day, known=day if known == EACH_DAY else known, cache=CACHE)
         assert told == {verdict.issuer: state_of(verdict) for verdict in checked.verdicts}
-        assert [gist(period.answer) for period in found.periods if period.has(day)] == [gist(checked.answer)]
+        assert [period_key(period.answer) for period in found.periods if period.has(day)] == [period_key(checked.answer)]
     assert all(cause.events for course in found.strict.courses for turn in course.turns for cause in turn.causes)
 
 
@@ -208,7 +208,7 @@ def test_what_explain_says_of_rows_is_what_tables_do():
             table = matrix.on(as_of, known)
             there = {row.id: row.over for row in (*table.rows, *table.ended)}
             for row in matrix.rows:
-                word = row_standing(row, as_of, known).split(":")[0].split(" until ")[0]
+                word = row_status(row, as_of, known).split(":")[0].split(" until ")[0]
                 if word == "ended" and not row.listed:  # a row that ruled something out until then is gone
                     word = "not in force"
                 assert word == ("not in force" if row.id not in there else "ended" if there[row.id] else "in force")
@@ -257,7 +257,7 @@ def test_a_period_names_the_product_that_causes_its_status(tmp_path):
     node = "os: Windows Server 2016 Standard, hypervisor: vSphere 7.0"
     file.write_text(f"workload: SQL Server 2016 SP3\ncluster: WSFC\nnodes: [{{name: a, {node}}}, {{name: b, {node}}}]\n")
     periods = make.timeline_of([file], TODAY).periods
-    said = list(zip(periods, said_periods(periods, TODAY.as_of), strict=True))
+    said = list(zip(periods, describe_periods(periods, TODAY.as_of), strict=True))
 
     (early,) = [words.news for period, words in said if period.has("2021-01-01")]
     assert [("SQL Server" in text, "Windows Server" in text) for text, _ in early] == [(True, False)]

@@ -13,7 +13,7 @@ from supportable.facts.fact import Known
 from supportable.facts.truth import Truth
 from supportable.policy.clauses import Pack
 from supportable.policy.compile import FALSE, NOT_APPLICABLE, TRUE, UNKNOWN, UNKNOWN_BUT_HARMLESS, compile_pack, listings_of
-from supportable.verdict.ambiguity import odd_facts_of, read_both_ways
+from supportable.verdict.ambiguity import ambiguous_facts_of, read_both_ways
 from supportable.verdict.deciding import assigned
 from supportable.verdict.judge import judge
 from supportable.verdict.undecided import search_for
@@ -21,7 +21,7 @@ from supportable.verdict.undecided import search_for
 
 def _read(pack, deployment):
     requirements = [clause for clause in pack.clauses if clause.kind == "requirement"]
-    read = read_both_ways(requirements, pack.matrices, odd_facts_of(deployment, requirements, pack.matrices))
+    read = read_both_ways(requirements, pack.matrices, ambiguous_facts_of(deployment, requirements, pack.matrices))
     return [compile_pack(pack._replace(clauses=(*read.alike, *way), matrices=read.matrices)) for way in (read.lenient, read.strict)]
 
 

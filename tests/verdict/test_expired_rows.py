@@ -6,7 +6,7 @@ import pytest
 
 from shipped import shipped_packs
 from supportable.checking import example_deployment
-from supportable.facts.dates import NO_DAY, day_from
+from supportable.facts.dates import NO_DATE, add_days
 from supportable.policy.clauses import Pack, select
 from supportable.verdict.expired_rows import endings
 from supportable.verdict.judge import outcome_of
@@ -27,7 +27,7 @@ def test_a_row_is_named_where_its_end_is_why(clause, example):
     for row in found:
         assert row.until < example.as_of
         before = tuple(matrix.on(row.until, example.known or row.until) for matrix in LIFE_CYCLES.matrices)
-        after = tuple(matrix.on(day_from(row.until, 1), example.known or row.until) for matrix in LIFE_CYCLES.matrices)
+        after = tuple(matrix.on(add_days(row.until, 1), example.known or row.until) for matrix in LIFE_CYCLES.matrices)
         assert row not in endings(clause, before, deployment)
         assert row in endings(clause, after, deployment)
         assert outcome_of(clause, deployment, after) in (0, 3)
@@ -58,4 +58,4 @@ def test_without_a_day_nothing_is_said_of_what_depends_on_the_day():
 
     assert aside == {clause.id for clause in LIFE_CYCLES.clauses} - timeless
     assert {clause.id for clause in chosen.clauses} == timeless
-    assert len(select(LIFE_CYCLES, (), "2026-11-24", NO_DAY).clauses) == len(LIFE_CYCLES.clauses)
+    assert len(select(LIFE_CYCLES, (), "2026-11-24", NO_DATE).clauses) == len(LIFE_CYCLES.clauses)

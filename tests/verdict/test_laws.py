@@ -17,8 +17,8 @@ from supportable.facts.truth import Truth
 from supportable.policy.clauses import Pack
 from supportable.policy.compile import compile_pack, listings_of
 from supportable.policy.evaluate import evaluate
+from supportable.verdict.bounds import merged_ends
 from supportable.verdict.deciding import assigned
-from supportable.verdict.ends import merged_ends
 from supportable.verdict.explain import Explainer, explanation_of, generate
 from supportable.verdict.judge import evaluate_clause, judge, judge_by_reference
 from supportable.verdict.undecided import search_for

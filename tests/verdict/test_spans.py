@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 
 from strategies import DAYS, dated_packs, deployments
 from supportable.evidence.waiver import Ending, Waiver
-from supportable.facts.dates import day_after, day_from
+from supportable.facts.dates import add_days, next_date
 from supportable.facts.fact import Source
 from supportable.policy.clauses import select
 from supportable.policy.compile import compile_pack
@@ -19,7 +19,7 @@ from supportable.verdict.judge import judge
 from supportable.verdict.spans import EACH_DAY, DaysAsked, state_of, timeline
 from supportable.verdict.waivers import status_of
 
-NEAR = [day_from(day, days) for day in DAYS for days in (-1, 0, 1)]
+NEAR = [add_days(day, days) for day in DAYS for days in (-1, 0, 1)]
 KNOWN = st.sampled_from([EACH_DAY, EACH_DAY, *NEAR])
 BOUNDS = st.tuples(st.sampled_from([None, *NEAR]), st.sampled_from([None, *NEAR])).filter(
     lambda found: found[0] is None or found[1] is None or found[0] <= found[1]
@@ -33,7 +33,7 @@ def waivers_of(draw, packs):
     for pack in packs:
         for clause in draw(st.lists(st.sampled_from(pack.clauses), max_size=2, unique=True)):
             granted, last = sorted(draw(st.tuples(st.sampled_from(DAYS), st.sampled_from(DAYS))))
-            end = Ending(last, f"{day_after(last)}T00:00:00Z")
+            end = Ending(last, f"{next_date(last)}T00:00:00Z")
             leaves, digest = draw(st.sampled_from(["", "middle"])), draw(st.sampled_from(["", "", "another"]))
             given = (clause.id, "issuer", f"W-{clause.id}", "A", "r", granted, f"{last}Z", end, digest, (), leaves, Source("w.yaml", 1))
             found.append(Waiver(*given))
@@ -59,7 +59,7 @@ def test_every_day_has_the_answer_that_judging_it_gives(asked, near, anywhere):
     """The span of a day has the level, the ends, the words and the waivers of the verdict for that day, by what is known on it."""
     packs, deployment, days, waivers = asked
     course = timeline(deployment, packs, days, waivers).courses[0]
-    own = [day for turn in course.turns for day in (turn.day, day_from(turn.day, -1))]
+    own = [day for turn in course.turns for day in (turn.day, add_days(turn.day, -1))]
     for day in (near, anywhere, *own):
         span = course.on(day)
         outside = (days.since is not None and day < days.since) or (days.until is not None and day > days.until)
@@ -80,7 +80,7 @@ def test_spans_follow_each_other_and_each_turn_has_a_cause_that_happened(asked):
     assert (course.spans[0].first, course.spans[-1].last) == (days.since, days.until)
     assert len(course.turns) == len(course.spans) - 1
     for (before, after), turn in zip(pairwise(course.spans), course.turns, strict=True):
-        assert before.last is not None and day_after(before.last) == after.first == turn.day
+        assert before.last is not None and next_date(before.last) == after.first == turn.day
         assert state_of(before.verdict) != state_of(after.verdict)
         assert turn.causes
         assert all(cause.events for cause in turn.causes)

@@ -6,12 +6,12 @@ import re
 from collections.abc import Iterator, Sequence
 from enum import IntEnum
 
-from supportable.answer.coverage import Judged, is_life_cycle
-from supportable.answer.ground import Ground, are_hosts
-from supportable.answer.looks import Looks
-from supportable.answer.parts import Assumed
-from supportable.answer.settle import Settled, supposed_in
-from supportable.answer.unreleased import taken_for_released
+from supportable.answer.consistent_defaults import WithDefaults, assumed_fields
+from supportable.answer.context import Context, are_hosts
+from supportable.answer.evaluator import Evaluator
+from supportable.answer.parts import Assumption
+from supportable.answer.required_questions import Judged, is_life_cycle
+from supportable.answer.unreleased import assume_released
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT
 from supportable.facts.fields import FIELDS, LISTINGS
@@ -23,7 +23,7 @@ from supportable.policy.defaults import AS_REQUIRED, Default
 ALWAYS_NAMED = ("workload.product", "nodes.virtual", "nodes.hypervisor")
 """These fields determine which vendors are involved, so an assumption about them is always listed."""
 
-_ALL_NODES = Assumed(
+_ALL_NODES = Assumption(
     text="there are no other nodes, or they are configured like those listed",
     fields=("nodes",),
     value=None,
@@ -42,7 +42,7 @@ class Weight(IntEnum):
     READ_BY_NO_RULE = 4
 
 
-def assumptions(ground: Ground, settled: Settled, strict: Sequence[Judged], *, answered: set[str]) -> tuple[Assumed, ...]:
+def assumptions(ground: Context, settled: WithDefaults, strict: Sequence[Judged], *, answered: set[str]) -> tuple[Assumption, ...]:
     """Return one assumption per wording and value. `answered` are the fields that a passing clause reads."""
     entries = settled.supposed.entries
     weights = _weights(ground, settled, strict)
@@ -57,17 +57,17 @@ def assumptions(ground: Ground, settled: Settled, strict: Sequence[Judged], *, a
     ordered = sorted((name for name in entries if name in weights), key=lambda name: ("{" not in entries[name].says, weights[name]))
     listed = _listed(ordered, settled, ground.known)
     nodes = [_ALL_NODES] if settled.supposed.nodes and "nodes" in weights else []
-    return (*listed, *nodes, *taken_for_released(strict, unnamed))
+    return (*listed, *nodes, *assume_released(strict, unnamed))
 
 
-def _listed(fields: Sequence[str], settled: Settled, known: Deployment) -> Iterator[Assumed]:
+def _listed(fields: Sequence[str], settled: WithDefaults, known: Deployment) -> Iterator[Assumption]:
     together: dict[tuple[str, object], tuple[Default, list[str]]] = {}
     for field in fields:
         entry = settled.supposed.entries[field]
         together.setdefault((entry.says, next(iter(entry.usual(field)), None)), (entry, []))[1].append(field)
     for (says, value), (entry, names) in together.items():
         text = _with_values(says, known) + " (except as stated)" * _is_contradicted(entry, known)
-        yield Assumed(text=text, fields=tuple(names), value=value, ask=_is_asked(entry, known), why=entry.why, if_so=entry.if_so)  # type: ignore[arg-type]
+        yield Assumption(text=text, fields=tuple(names), value=value, ask=_is_asked(entry, known), why=entry.why, if_so=entry.if_so)  # type: ignore[arg-type]
 
 
 def _with_values(says: str, known: Deployment) -> str:
@@ -91,7 +91,7 @@ def _is_contradicted(entry: Default, known: Deployment) -> bool:
     return any(usual and type(value) is not int and value not in (ABSENT, *usual) for usual, value in stated)
 
 
-def _weights(ground: Ground, settled: Settled, strict: Sequence[Judged]) -> dict[str, Weight]:
+def _weights(ground: Context, settled: WithDefaults, strict: Sequence[Judged]) -> dict[str, Weight]:
     """Return the weight of each assumed field that an otherwise undecided requirement depends on.
 
     If several assumed fields each stop a clause from applying, only one is listed, because none can change the result alone. A field that
@@ -116,11 +116,11 @@ def _weights(ground: Ground, settled: Settled, strict: Sequence[Judged]) -> dict
     return found
 
 
-def _assumed_for(judged: Judged, looks: Looks) -> tuple[Weight | None, frozenset[str]]:
+def _assumed_for(judged: Judged, looks: Evaluator) -> tuple[Weight | None, frozenset[str]]:
     """Return the weight and the assumed fields behind a clause's outcome; the weight is `None` if they stop it from applying."""
     applies, requires = looks.at(judged)
-    scope = supposed_in(applies.reads)
-    fields = frozenset(scope | supposed_in(requires.reads))
+    scope = assumed_fields(applies.reads)
+    fields = frozenset(scope | assumed_fields(requires.reads))
     if applies.truth is FAILS:
         # If a node's fact already excludes the clause, the completeness of the node list is irrelevant.
         return None, fields.difference(LISTINGS) or fields

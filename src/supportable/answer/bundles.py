@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from supportable.answer.parts import Asked, Assumed
+from supportable.answer.parts import Assumption, OpenQuestion
 from supportable.answer.sentences import joined
 from supportable.facts.deployment import Deployment, Item, item_key, values_of
 from supportable.facts.fact import Unknown, Unread
@@ -17,16 +17,16 @@ _SYSTEM = "nodes.os.release"
 _FIELDS = ("nodes",)
 
 
-def nodes_left(deployment: Deployment) -> tuple[str, ...]:
+def uncollected_nodes(deployment: Deployment) -> tuple[str, ...]:
     """Return the nodes that have neither a bundle nor a known operating system; empty if no node was collected."""
     collected = {item_key("nodes", bundle.machine) for bundle in deployment.collected}
     nodes = deployment.listing("nodes").items if collected else ()
     return tuple(node.name for node in nodes if item_key("nodes", node.name) not in collected and _SYSTEM not in node.facts)
 
 
-def with_nodes_left(deployment: Deployment) -> tuple[Deployment, Assumed | None]:
+def with_uncollected_nodes(deployment: Deployment) -> tuple[Deployment, Assumption | None]:
     """Copy the first collected node's facts to the uncollected nodes; return the deployment and that assumption."""
-    left = nodes_left(deployment)
+    left = uncollected_nodes(deployment)
     nodes = deployment.listing("nodes")
     model = next((node for node in nodes.items if node.name not in left), None) if left else None
     if model is None:
@@ -36,17 +36,17 @@ def with_nodes_left(deployment: Deployment) -> tuple[Deployment, Assumed | None]
     own = {field: fact for field, fact in model.facts.items() if not of_all.issuperset(source.file for source in fact.sources)}
     items = tuple(Item(node.name, facts := {**own, **node.facts}, values_of(facts)) if node.name in left else node for node in nodes.items)
     alike = f"{_few(left)} {'is' if len(left) == 1 else 'are'} set up like {model.name}"
-    assumed = Assumed(text=alike, fields=_FIELDS, value=None, ask=True, why="Not every node was collected.", if_so=alike)
+    assumed = Assumption(text=alike, fields=_FIELDS, value=None, ask=True, why="Not every node was collected.", if_so=alike)
     return deployment._replace(listings={**deployment.listings, "nodes": nodes._replace(items=items)}), assumed
 
 
-def collect_there(deployment: Deployment) -> Asked:
+def collect_question(deployment: Deployment) -> OpenQuestion:
     """Return the question that asks for the bundles of the uncollected nodes."""
-    text = f"What does `supportable collect` find on {_few(nodes_left(deployment))}?"
-    return Asked(text, _FIELDS, "Run it there too, and pass all bundles to `check` together")
+    text = f"What does `supportable collect` find on {_few(uncollected_nodes(deployment))}?"
+    return OpenQuestion(text, _FIELDS, "Run it there too, and pass all bundles to `check` together")
 
 
-def gaps_in_words(deployment: Deployment, unread: Sequence[Unread], questions: Sequence[Asked]) -> Iterator[str]:
+def gaps_in_words(deployment: Deployment, unread: Sequence[Unread], questions: Sequence[OpenQuestion]) -> Iterator[str]:
     """Yield sentences about unread files, uncollected files, and uncollected nodes that no question mentions."""
     kept = {f"{bundle.folder}/{name}".removeprefix("/") for bundle in deployment.collected for name, _ in bundle.kept}
     unasked = {f"{bundle.folder}/{name}".removeprefix("/") for bundle in deployment.collected for name in bundle.unasked}
@@ -63,8 +63,8 @@ def gaps_in_words(deployment: Deployment, unread: Sequence[Unread], questions: S
         yield f"{others} {'file was' if others == 1 else 'files were'} not fully read."
     if unasked and any(question.fields[0].startswith("workload.") for question in questions):
         yield "No database was queried: `supportable collect --login` may answer the questions about the application."
-    left = nodes_left(deployment)
-    if left and collect_there(deployment) not in questions:
+    left = uncollected_nodes(deployment)
+    if left and collect_question(deployment) not in questions:
         yield f"Run `supportable collect` on {_few(left)} too."
 
 

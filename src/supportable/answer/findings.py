@@ -5,14 +5,14 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from functools import partial
 
-from supportable.answer.coverage import Judged, can_answer
-from supportable.answer.looks import Looks
-from supportable.answer.parts import LIMITED, NOT_SUPPORTED, Problem, Where
-from supportable.answer.sentences import Places, reads_that_fail
+from supportable.answer.evaluator import Evaluator
+from supportable.answer.parts import LIMITED, NOT_SUPPORTED, Location, Problem
+from supportable.answer.required_questions import Judged, can_answer
+from supportable.answer.sentences import Placeholders, reads_that_fail
 from supportable.facts.conditions import Matrix, Row
-from supportable.facts.dates import day_from
+from supportable.facts.dates import add_days
 from supportable.facts.deployment import Deployment
-from supportable.facts.fact import ABSENT, ASKED, Absent
+from supportable.facts.fact import ABSENT, USER_INPUT, Absent
 from supportable.facts.scopes import atoms_of
 from supportable.facts.truth import FALSE, TRUE
 from supportable.facts.tuples import NamedTuple
@@ -109,22 +109,22 @@ def matrices_of(judged: Judged) -> Mapping[str, Matrix]:
     return {matrix.id: matrix for matrix in judged.pack.matrices}
 
 
-def problem_of(failure: Failure, looks: Looks) -> Problem:
+def problem_of(failure: Failure, looks: Evaluator) -> Problem:
     """Return a failed requirement as a problem, with its fix and the vendor's quotation."""
-    return worded(failure, looks)[0]
+    return problem_and_wording(failure, looks)[0]
 
 
-def worded(failure: Failure, looks: Looks) -> tuple[Problem, bool]:
+def problem_and_wording(failure: Failure, looks: Evaluator) -> tuple[Problem, bool]:
     """Return the problem for a failure, and whether its text is the clause's own `failed` sentence."""
     unless = f"you bought {failure.offer.name}" if failure.offer is not None and not failure.bought else None
     return looks.worded(failure.judged, (failure.level, unless), work=partial(_in_words, failure, looks, unless))
 
 
-def _in_words(failure: Failure, looks: Looks, unless: str | None) -> tuple[Problem, bool]:
+def _in_words(failure: Failure, looks: Evaluator, unless: str | None) -> tuple[Problem, bool]:
     judged = failure.judged
     clause, document = judged.clause, judged.pack.document(judged.clause.citation.document)
     reads, ended = _why_failed(judged, looks)
-    places = Places(judged.pack.issuer, looks.deployment, reads, ended, _ended_by(judged, looks.deployment))
+    places = Placeholders(judged.pack.issuer, looks.deployment, reads, ended, _ended_by(judged, looks.deployment))
     own, words = places.fill(clause.failed) if clause.failed else None, clause.citation.words
     problem = Problem(
         issuer=judged.pack.issuer,
@@ -142,13 +142,15 @@ def _in_words(failure: Failure, looks: Looks, unless: str | None) -> tuple[Probl
     return problem, bool(own)
 
 
-def matter_of(clause: Clause, pack: Pack, deployment: Deployment) -> str:
+def describe_failure(clause: Clause, pack: Pack, deployment: Deployment) -> str:
     """Describe a failed requirement: its `failed` sentence, or else the rule marked as not met."""
     judged = Judged(clause, pack, FAILED)
-    return _matter(clause, Places(pack.issuer, deployment, *_why_failed(judged, Looks(deployment)), _ended_by(judged, deployment)))
+    return _failure_text(
+        clause, Placeholders(pack.issuer, deployment, *_why_failed(judged, Evaluator(deployment)), _ended_by(judged, deployment))
+    )
 
 
-def _matter(clause: Clause, places: Places) -> str:
+def _failure_text(clause: Clause, places: Placeholders) -> str:
     return (places.fill(clause.failed) if clause.failed else None) or _not_met(clause)
 
 
@@ -156,7 +158,7 @@ def _not_met(clause: Clause) -> str:
     return f"Not met: {clause.says}"
 
 
-def _why_failed(judged: Judged, looks: Looks) -> tuple[tuple[Read, ...], str | None]:
+def _why_failed(judged: Judged, looks: Evaluator) -> tuple[tuple[Read, ...], str | None]:
     """Return the facts behind a failed requirement, and the date on which their support ended."""
     clause, pack, deployment = judged.clause, judged.pack, looks.deployment
     # For one node, the earliest matching row ends support; if rows lapse, the latest does.
@@ -194,10 +196,10 @@ def _end_of(row: Row) -> str | None:
     if row.over:
         return row.dates.until
     since = row.dates.since
-    return day_from(since, -1) if not row.listed and since is not None and since != row.dates.published else None
+    return add_days(since, -1) if not row.listed and since is not None and since != row.dates.published else None
 
 
-def _where(reads: Iterable[Read]) -> list[Where]:
+def _where(reads: Iterable[Read]) -> list[Location]:
     sources = dict.fromkeys(source for read in reads for source in read.fact.sources)
-    found = (Where(None, words=source.place) if source.file == ASKED else Where(source.file, source.line) for source in sources)
+    found = (Location(None, words=source.place) if source.file == USER_INPUT else Location(source.file, source.line) for source in sources)
     return list(dict.fromkeys(found))

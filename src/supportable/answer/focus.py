@@ -6,15 +6,15 @@ from collections.abc import Collection, Iterator, Sequence
 from functools import cached_property
 from typing import NamedTuple
 
-from supportable.answer.coverage import NAMING, Judged
+from supportable.answer.consistent_defaults import WithDefaults, apply_defaults, assumed_fields
+from supportable.answer.context import context_of
 from supportable.answer.findings import failures, problem_of
-from supportable.answer.ground import ground_of
 from supportable.answer.hints import how_to_find
-from supportable.answer.parts import LIMITED, NOT_COVERED, NOT_SUPPORTED, OPEN, SUPPORTED, Answer, Asked
+from supportable.answer.parts import LIMITED, NOT_COVERED, NOT_SUPPORTED, OPEN, SUPPORTED, Answer, OpenQuestion
 from supportable.answer.questions import IDENTITY, is_known
+from supportable.answer.required_questions import IDENTIFYING_FIELDS, Judged
 from supportable.answer.sentences import question_of
-from supportable.answer.settle import Settled, settle, supposed_in
-from supportable.answer.unnamed import with_unnamed
+from supportable.answer.unattributed import with_unattributed
 from supportable.errors import UsageError, nearest
 from supportable.facts import derived
 from supportable.facts.conditions import Count
@@ -55,7 +55,7 @@ class Focus(NamedTuple):
     about: tuple[str, ...]
     status: str
     rules: tuple[Outcome, ...]
-    questions: tuple[Asked, ...]
+    questions: tuple[OpenQuestion, ...]
     not_covered: tuple[str, ...]
 
 
@@ -64,11 +64,11 @@ class Inspection:
 
     def __init__(self, judgement: Judgement, answer: Answer) -> None:
         self._answer, self._judgement = answer, judgement
-        self._ground = ground_of(judgement._replace(deployment=with_unnamed(judgement.deployment)[0]))
+        self._ground = context_of(judgement._replace(deployment=with_unattributed(judgement.deployment)[0]))
 
     @cached_property
-    def _settled(self) -> Settled:
-        return settle(self._ground)
+    def _settled(self) -> WithDefaults:
+        return apply_defaults(self._ground)
 
     @cached_property
     def _reads(self) -> list[tuple[Judged, set[str]]]:
@@ -76,7 +76,11 @@ class Inspection:
         inputs: dict[str, set[str]] = {}
         present = _facts_of(self._ground.known)
         for rule in derived.rules():
-            if rule.field in present and derived.follows(rule.field, present[rule.field]) and all(name in present for name, _ in rule.when):
+            if (
+                rule.field in present
+                and derived.is_derived(rule.field, present[rule.field])
+                and all(name in present for name, _ in rule.when)
+            ):
                 inputs.setdefault(rule.field, set()).update(field for field, _ in rule.when)
         found = []
         for judged in self._settled.judged:
@@ -94,8 +98,8 @@ class Inspection:
         around = (values, *(node.values for node in self._judgement.deployment.listing("nodes").items))
         stated = {field for known in around for field, value in known.items() if value is not ABSENT and field not in TOPICS}
         stated = {field for field in stated if FIELDS[field].kind != "text"}
-        stated -= {field for field in stated if derived.follows(field, present[field])}
-        return tuple(in_order((stated | topics_of(self._judgement.deployment)) - read - set(NAMING)))
+        stated -= {field for field in stated if derived.is_derived(field, present[field])}
+        return tuple(in_order((stated | topics_of(self._judgement.deployment)) - read - set(IDENTIFYING_FIELDS)))
 
     def focus(self, names: Sequence[str]) -> Focus:
         """Return the verdict on fields, groups of fields, topics and rules; raise `UsageError` for any other name."""
@@ -144,7 +148,7 @@ class Inspection:
         applies, requires = self._settled.looks.at(judged)
         reads = (*applies.reads, *requires.reads)
         # A complete node list is always assumed, but matters only to a rule on the number of nodes.
-        assumed = tuple(sorted(supposed_in(requires.reads) - (LISTINGS.keys() - _counted(judged))))
+        assumed = tuple(sorted(assumed_fields(requires.reads) - (LISTINGS.keys() - _counted(judged))))
         # A pass by an assumption about the very thing that was asked about is no answer.
         guessed = tuple(field for field in assumed if field in fields or not fields)
         counts = self._ground.counts(judged)
@@ -172,9 +176,9 @@ class Inspection:
         problem = next(shown, None) or problem_of(failure, self._settled.looks)
         return made._replace(outcome=FAILED, text=problem.text, status=problem.status, fix=problem.fix, unless=problem.unless)
 
-    def _question(self, field: str) -> Asked:
+    def _question(self, field: str) -> OpenQuestion:
         asked = next((asked for asked in self._answer.questions if field in asked.fields), None)
-        return asked or Asked(question_of(field), (field,), how_to_find(field, self._ground.known, read_by=self._ground.read_by))
+        return asked or OpenQuestion(question_of(field), (field,), how_to_find(field, self._ground.known, read_by=self._ground.read_by))
 
 
 def _judged_fields(judged: Judged) -> set[str]:

@@ -13,7 +13,7 @@ from typing import NamedTuple
 from supportable.answer.parts import LIMITED, NOT_COVERED, NOT_SUPPORTED, OPEN, Answer
 from supportable.answer.sentences import day_in_words, joined
 from supportable.evidence.names import issuer_name
-from supportable.facts.dates import day_from
+from supportable.facts.dates import add_days
 
 STALE_AFTER_DAYS = 183
 """The headline warns about policy data older than this."""
@@ -61,7 +61,7 @@ def as_sentence(text: str) -> str:
 
 @cache
 def _stale_after(read_on: str) -> str:
-    return day_from(read_on, STALE_AFTER_DAYS)
+    return add_days(read_on, STALE_AFTER_DAYS)
 
 
 def _draft(answer: Answer) -> _Draft:

@@ -10,9 +10,9 @@ from supportable.facts.fields import collect_hint
 from supportable.facts.scopes import truth_for
 from supportable.facts.truth import FALSE
 from supportable.facts.vocabulary import table
-from supportable.facts.ways import Way, ways_in_words
+from supportable.facts.ways import CollectionMethod, describe_methods
 
-_NOT_IN_IT = Way("the output you provided does not show it: add it to a deployment file")
+_NOT_IN_IT = CollectionMethod("the output you provided does not show it: add it to a deployment file")
 
 
 def how_to_find(field: str, known: Deployment, *, read_by: Collection[str] = ()) -> str:
@@ -23,10 +23,10 @@ def how_to_find(field: str, known: Deployment, *, read_by: Collection[str] = ())
     fact = known.fact(field)
     if isinstance(fact, Unknown) and fact.disputed:
         return f"{fact.reason[:1].upper()}{fact.reason[1:]}. If these are separate systems, check them separately"
-    ways = next((ways for name, ways in table("collect") if name == field), None) or (Way(collect_hint(field)),)
+    ways = next((ways for name, ways in table("collect") if name == field), None) or (CollectionMethod(collect_hint(field)),)
     # A node whose system is unknown would keep the commands of every system.
     nodes = [{**known.values, **node.values} for node in known.listing("nodes").items if "nodes.os.release" in node.values]
     possible = [way for way in ways if any(truth_for(way.when, values) is not FALSE for values in nodes or [known.values])]
     untried = [way for way in possible if way.read_by not in read_by]
-    text = ways_in_words([_NOT_IN_IT] if possible and not untried else untried)
+    text = describe_methods([_NOT_IN_IT] if possible and not untried else untried)
     return text[:1].upper() + text[1:]

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from supportable.answer.parts import ONE_SYSTEM, Answer, Asked, Assumed, Problem, Rule
+from supportable.answer.parts import ONE_SYSTEM, Answer, Assumption, OpenQuestion, Problem, Rule
 from supportable.facts.fact import ABSENT
 
 
@@ -58,11 +58,11 @@ def _problem(problem: Problem) -> dict[str, Any]:
     return {**{key: value for key, value in problem._asdict().items() if key != "part_of"}, "where": where}
 
 
-def _asked(question: Asked) -> dict[str, Any]:
+def _asked(question: OpenQuestion) -> dict[str, Any]:
     return {"text": question.text, "fields": list(question.fields), "how": question.how}
 
 
-def _assumed(assumption: Assumed) -> dict[str, Any]:
+def _assumed(assumption: Assumption) -> dict[str, Any]:
     return {
         "text": assumption.text,
         "fields": list(assumption.fields),

@@ -6,8 +6,8 @@ follow.
 
 from __future__ import annotations
 
-from supportable.answer.suppose import SUPPOSED
-from supportable.answer.whatever import with_fact
+from supportable.answer.defaults import ASSUMED
+from supportable.answer.fails_for_all import with_fact
 from supportable.evidence.names import name_of
 from supportable.facts.deployment import Deployment
 from supportable.facts.signs import signs_named
@@ -24,5 +24,5 @@ def likely_system(deployment: Deployment) -> tuple[str, Deployment] | None:
         return None
     for field, value in shown.items():
         if isinstance(value, (str, int)):
-            deployment = with_fact(deployment, field, value, source=SUPPOSED)
+            deployment = with_fact(deployment, field, value, source=ASSUMED)
     return name_of(RELEASE, shown[RELEASE]) + (f".{shown[MINOR]}" if MINOR in shown else ""), deployment

@@ -7,21 +7,21 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from supportable.answer.coverage import is_life_cycle
-from supportable.answer.ends import last_day, release_name
+from supportable.answer.consistent_defaults import apply_defaults, assumed_fields
+from supportable.answer.context import Context
+from supportable.answer.defaults import ASSUMED
+from supportable.answer.end_dates import last_day, release_name
+from supportable.answer.fails_for_all import ANY_APPLICATION, PRODUCT, with_fact
 from supportable.answer.findings import matrices_of
-from supportable.answer.ground import Ground
 from supportable.answer.minor_fixes import fixes_ended
 from supportable.answer.parts import NOT_COVERED, OPEN, Answer
 from supportable.answer.questions import is_known
+from supportable.answer.required_questions import is_life_cycle
 from supportable.answer.sentences import day_in_words, joined
-from supportable.answer.settle import settle, supposed_in
-from supportable.answer.suppose import SUPPOSED
-from supportable.answer.whatever import ANY_APPLICATION, PRODUCT, with_fact
 from supportable.evidence.names.keys import label
 from supportable.facts.deployment import Deployment
 from supportable.facts.derived import rules
-from supportable.facts.fact import ABSENT, ASKED, Unknown
+from supportable.facts.fact import ABSENT, USER_INPUT, Unknown
 from supportable.facts.fields import FIELDS
 from supportable.facts.tuples import NamedTuple
 from supportable.policy.compile import TRUE
@@ -42,7 +42,7 @@ def implies_cluster(field: str) -> bool:
     return field.startswith("cluster.") or field == "workload.topology"
 
 
-def with_life_cycle(answer: Answer, ground: Ground, *, as_of: str) -> Answer:
+def with_life_cycle(answer: Answer, ground: Context, *, as_of: str) -> Answer:
     """Return the answer with `life_cycle`, if it is about a machine whose releases are all in support."""
     known = ground.known
     alone = known.values.get(SERVICE) is ABSENT
@@ -68,28 +68,28 @@ def is_machine(known: Deployment) -> bool:
         len(known.listing("nodes").items) < 2
         and not (isinstance(service, Unknown) and service.disputed)
         and not any(implies_cluster(field) and value is not ABSENT for field, value in stated.items())
-        and not any(words.source.file == ASKED for words in known.words)
+        and not any(words.source.file == USER_INPUT for words in known.words)
     )
 
 
-def _in_support(ground: Ground) -> Iterator[_Supported]:
+def _in_support(ground: Context) -> Iterator[_Supported]:
     """Yield the system and the application with their end dates; nothing unless every stated release has one."""
     known = ground.known
     # An operating system's life-cycle rules need the application, which may have its own rules.
-    known = known if PRODUCT in known.values else with_fact(known, PRODUCT, ANY_APPLICATION, source=SUPPOSED)
+    known = known if PRODUCT in known.values else with_fact(known, PRODUCT, ANY_APPLICATION, source=ASSUMED)
     if known.listing("nodes").items:
         known = known._replace(listings={**known.listings, "nodes": known.listing("nodes")._replace(complete=True)})
     ground = ground._replace(known=known, packs=tuple(pack for pack in ground.packs if is_life_cycle(pack.pack)))
     strict = ground.run(known)
     certain = {outcome.clause.id for outcome in strict if outcome.code == TRUE}
-    settled = settle(ground, strict=strict)
+    settled = apply_defaults(ground, strict=strict)
     found: dict[str, _Supported] = {}
     for judged in (outcome for outcome in settled.judged if outcome.code == TRUE and ground.counts(outcome)):
         end = last_day(judged.clause, matrices_of(judged), settled.deployment)
         if end is None or (release := release_name(end, judged, known)) is None:
             continue
         field, name = release
-        assumed = set() if judged.clause.id in certain else supposed_in(settled.looks.at(judged)[1].reads)
+        assumed = set() if judged.clause.id in certain else assumed_fields(settled.looks.at(judged)[1].reads)
         made = _Supported(end.day, name, tuple(sorted(assumed & FIELDS.keys())))
         found[field] = min(made, found.get(field, made))
     named = {field for field in (SYSTEM, RELEASE) if is_known(field, known)}

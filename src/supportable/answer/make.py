@@ -11,17 +11,19 @@ from collections.abc import Iterable, Iterator, Sequence
 from typing import Any
 
 from supportable.answer.assumptions import assumptions
-from supportable.answer.bundles import collect_there, with_nodes_left
-from supportable.answer.coverage import Judged, is_life_cycle
-from supportable.answer.covered import covered
-from supportable.answer.ends import End, last_day, release_field, release_name
-from supportable.answer.findings import Failure, matrices_of, matter_of, problem_of, worded
-from supportable.answer.ground import Ground, are_hosts, ground_among_many, ground_of
+from supportable.answer.bundles import collect_question, with_uncollected_nodes
+from supportable.answer.completeness import check_completeness
+from supportable.answer.consistent_defaults import WithDefaults, apply_defaults
+from supportable.answer.context import Context, are_hosts, context_among_many, context_of
+from supportable.answer.end_dates import End, last_day, release_field, release_name
+from supportable.answer.evaluator import Evaluator, SharedCache
+from supportable.answer.fails_for_all import application_in_doubt, surely_failing
+from supportable.answer.findings import Failure, describe_failure, matrices_of, problem_and_wording, problem_of
 from supportable.answer.headline import with_headline
 from supportable.answer.hints import how_to_find
-from supportable.answer.looks import Looks, Memory
 from supportable.answer.machines import with_life_cycle
 from supportable.answer.minor_fixes import with_minor_release
+from supportable.answer.missing_documents import with_missing_documents
 from supportable.answer.other_systems import other_systems, what_runs
 from supportable.answer.parts import (
     LIMITED,
@@ -30,26 +32,24 @@ from supportable.answer.parts import (
     OPEN,
     SUPPORTED,
     Answer,
-    Asked,
-    Fine,
+    Interpretation,
+    OpenQuestion,
+    PassedCheck,
     Problem,
-    Understood,
     end_of_support,
 )
 from supportable.answer.precedence import with_precedence
 from supportable.answer.questions import IDENTITY, is_known
 from supportable.answer.ranking import QUESTIONS_MAX, ranked_questions
 from supportable.answer.recommendations import advice_of
+from supportable.answer.required_questions import Judged, is_life_cycle
 from supportable.answer.sentences import day_in_words
-from supportable.answer.settle import Settled, settle
-from supportable.answer.silence import with_silence
 from supportable.answer.third_party import component_notes
-from supportable.answer.unnamed import with_unnamed
+from supportable.answer.unattributed import with_unattributed
 from supportable.answer.unreleased import only_announced
-from supportable.answer.whatever import application_in_doubt, surely_failing
 from supportable.evidence.names import issuer_name
 from supportable.facts.deployment import Deployment
-from supportable.facts.fact import ASKED
+from supportable.facts.fact import USER_INPUT
 from supportable.policy.clauses import Level
 from supportable.policy.compile import FALSE, TRUE, Compiled
 from supportable.verdict.judge import Judgement
@@ -57,20 +57,20 @@ from supportable.verdict.judge import Judgement
 _OF_HOSTS = "only the release and the stated features of the hosts were checked"
 
 
-def answer_of(judgement: Judgement, memory: Memory | None = None) -> Answer:
+def answer_of(judgement: Judgement, memory: SharedCache | None = None) -> Answer:
     """Return the answer for a judgement. A `memory` saves work where similar deployments are answered by the same packs."""
-    whole, alike = with_unnamed(judgement.deployment)
-    whole, left = with_nodes_left(whole)
-    ground = ground_of(judgement._replace(deployment=whole))._replace(memory=memory)
+    whole, alike = with_unattributed(judgement.deployment)
+    whole, left = with_uncollected_nodes(whole)
+    ground = context_of(judgement._replace(deployment=whole))._replace(memory=memory)
     answer = _answer(ground, whole, brief=False)._replace(**_typed(whole))
     if alike is not None and answer.status != NOT_SUPPORTED:
         answer = answer._replace(assumed=(alike, *answer.assumed))
     if answer.status == OPEN and answer.questions and answer.questions[0].fields == (IDENTITY[0].field,):
         answer = _with_likely_system(answer, judgement._replace(deployment=whole))
     if left is not None and answer.status != NOT_SUPPORTED:
-        questions = (*answer.questions[: QUESTIONS_MAX - 1], collect_there(judgement.deployment))
+        questions = (*answer.questions[: QUESTIONS_MAX - 1], collect_question(judgement.deployment))
         answer = answer._replace(assumed=(left, *answer.assumed), questions=questions)
-    return _headed(answer, ground, judgement.as_of)
+    return _finished(answer, ground, judgement.as_of)
 
 
 def _with_likely_system(answer: Answer, judgement: Judgement) -> Answer:
@@ -81,21 +81,21 @@ def _with_likely_system(answer: Answer, judgement: Judgement) -> Answer:
     if (likely := likely_system(judgement.deployment)) is None:
         return answer
     name, supposed = likely
-    ground = ground_of(judgement._replace(deployment=supposed))
-    then = _headed(_answer(ground, supposed, brief=True), ground, judgement.as_of)
+    ground = context_of(judgement._replace(deployment=supposed))
+    then = _finished(_answer(ground, supposed, brief=True), ground, judgement.as_of)
     remains = then.status == OPEN and then.questions and not then.findings
     outcome = f" If so, the next question is: {then.questions[0].text}" if remains else f" If so: {then.headline}"
     question = answer.questions[0]._replace(text=f"Do the nodes run {name}, for which the cluster software was built?{outcome}")
     return answer._replace(questions=(question, *answer.questions[1:]))
 
 
-def brief_answer(deployment: Deployment, packs: Sequence[Compiled], *, as_of: str, memory: Memory) -> Answer:
+def brief_answer(deployment: Deployment, packs: Sequence[Compiled], *, as_of: str, memory: SharedCache) -> Answer:
     """Return the answer for one of many deployments, without passed checks and notes on documents."""
-    ground = ground_among_many(deployment, packs, memory)
-    return _headed(_answer(ground, deployment, brief=True), ground, as_of)._replace(fine=())
+    ground = context_among_many(deployment, packs, memory)
+    return _finished(_answer(ground, deployment, brief=True), ground, as_of)._replace(fine=())
 
 
-def _headed(answer: Answer, ground: Ground, as_of: str) -> Answer:
+def _finished(answer: Answer, ground: Context, as_of: str) -> Answer:
     answer = with_minor_release(answer, ground, as_of=as_of)._replace(
         involved=ground.involved, read_on=ground.read_on, unsigned=ground.unsigned
     )
@@ -108,22 +108,22 @@ def _typed(deployment: Deployment) -> dict[str, Any]:
     if not deployment.words:
         return {}
     # Imported here because a file of identifiers needs no names, and the command must start fast.
-    from supportable.evidence.names.telling import says_more
+    from supportable.evidence.names.descriptions import adds_information
 
-    informative = (words for words in deployment.words if words.fields and says_more(words))
-    understood = tuple(Understood(words.words, words.text, dict(words.fields), words.implied) for words in informative)
+    informative = (words for words in deployment.words if words.fields and adds_information(words))
+    understood = tuple(Interpretation(words.words, words.text, dict(words.fields), words.implied) for words in informative)
     left = tuple(f"{words.words} ({words.text}?)" if words.text else words.words for words in deployment.words if not words.fields)
     return {"understood": understood, "not_understood": left}
 
 
-def _answer(ground: Ground, whole: Deployment, *, brief: bool) -> Answer:
+def _answer(ground: Context, whole: Deployment, *, brief: bool) -> Answer:
     strict = ground.run(ground.known)
     failed = surely_failing(ground, strict)
     standing = [failure for failure in failed if failure.stands]
     perhaps = [failure for failure in failed if not failure.stands and not failure.bought]
     bought = (*(_bought(failure) for failure in failed if failure.bought), *_waived(ground, strict))
-    looks = Looks(whole, ground.memory)
-    problems = (*_worst_first(standing, looks), *_once(problem_of(failure, looks) for failure in perhaps))
+    looks = Evaluator(whole, ground.memory)
+    problems = (*_worst_first(standing, looks), *_distinct(problem_of(failure, looks) for failure in perhaps))
     if not standing and (others := other_systems(whole)):
         silent = tuple(f"Does any vendor support this on {system}?" for system in others)
         return Answer(
@@ -133,7 +133,7 @@ def _answer(ground: Ground, whole: Deployment, *, brief: bool) -> Answer:
         unknown := [identity for identity in IDENTITY if not is_known(identity.field, ground.known)] + application_in_doubt(ground)
     ):
         asked = tuple(
-            Asked(identity.question, (identity.field,), how_to_find(identity.field, ground.known, read_by=ground.read_by))
+            OpenQuestion(identity.question, (identity.field,), how_to_find(identity.field, ground.known, read_by=ground.read_by))
             for identity in unknown
         )
         notes = () if brief else component_notes(ground.known, strict)
@@ -141,8 +141,8 @@ def _answer(ground: Ground, whole: Deployment, *, brief: bool) -> Answer:
     unsupported = bool(standing) and standing[0].level is Level.UNSUPPORTED
     if brief and unsupported:
         return Answer(NOT_SUPPORTED, "", findings=problems, fine=bought)
-    settled = settle(ground, strict=strict)
-    found = covered(ground, settled, strict=strict, brief=brief)
+    settled = apply_defaults(ground, strict=strict)
+    found = check_completeness(ground, settled, strict=strict, brief=brief)
     caveats = (*only_announced(strict), *([_OF_HOSTS] if are_hosts(ground.known) else []))
     offers = tuple(dict.fromkeys(failure.offered for failure in failed if failure.bought))
     made = Answer("", "", findings=problems, fine=(*bought, *found.fine), bought=offers, caveats=(*_offer_scope(offers, strict), *caveats))
@@ -164,23 +164,27 @@ def _answer(ground: Ground, whole: Deployment, *, brief: bool) -> Answer:
         return made._replace(status=OPEN, until=None, ends=None)
     if found.not_covered:
         made = made._replace(status=NOT_COVERED, not_covered=found.not_covered)
-        return made if brief else with_silence(made, ground.looked_for, deployment=ground.known, fields=found.about, silent=found.silent)
+        return (
+            made
+            if brief
+            else with_missing_documents(made, ground.looked_for, deployment=ground.known, fields=found.about, silent=found.silent)
+        )
     return made._replace(status=OPEN if waiting or found.lacking or _has_unread_words(whole) else SUPPORTED)
 
 
 def _has_unread_words(deployment: Deployment) -> bool:
     """Return whether part of a question gave no fact. That part may be the point, so the answer cannot be "supported"."""
-    return any(not words.fields and words.source.file == ASKED for words in deployment.words)
+    return any(not words.fields and words.source.file == USER_INPUT for words in deployment.words)
 
 
-def _worst_first(failed: Sequence[Failure], looks: Looks) -> list[Problem]:
+def _worst_first(failed: Sequence[Failure], looks: Evaluator) -> list[Problem]:
     """Sort problems within each status: end of support first, because no other fix helps against it.
 
     Problems with their own `failed` sentence follow, ordered by how many vendors report them.
     """
-    own_words = dict(worded(failure, looks) for failure in failed)
+    own_words = dict(problem_and_wording(failure, looks) for failure in failed)
     ended = {failure.judged.clause.id for failure in failed if is_life_cycle(failure.judged.pack)}
-    problems = _once(own_words)
+    problems = _distinct(own_words)
     shared = Counter(problem.text for problem in problems)
     order = {status: number for number, status in enumerate(dict.fromkeys(problem.status for problem in problems))}
     return sorted(
@@ -188,7 +192,7 @@ def _worst_first(failed: Sequence[Failure], looks: Looks) -> list[Problem]:
     )
 
 
-def _once(problems: Iterable[Problem]) -> tuple[Problem, ...]:
+def _distinct(problems: Iterable[Problem]) -> tuple[Problem, ...]:
     """Remove problems that repeat the text of an earlier problem of the same vendor."""
     found: dict[tuple[str, str], Problem] = {}
     for problem in problems:
@@ -204,25 +208,25 @@ def _offer_scope(offers: Sequence[str], strict: Iterable[Judged]) -> list[str]:
     return [f"{offers[0]}: {text[0].lower()}{text[1:]}" for text in gives[:1]]
 
 
-def _bought(failure: Failure) -> Fine:
+def _bought(failure: Failure) -> PassedCheck:
     text = f"Still covered by {failure.offered}." if failure.included else f"{failure.offered}: purchased and still active."
-    return Fine(failure.judged.pack.issuer, failure.judged.clause.id, text)
+    return PassedCheck(failure.judged.pack.issuer, failure.judged.clause.id, text)
 
 
-def _waived(ground: Ground, strict: Iterable[Judged]) -> Iterator[Fine]:
+def _waived(ground: Context, strict: Iterable[Judged]) -> Iterator[PassedCheck]:
     """Yield each waived failure with its vendor and expiry, and the remaining level if that is less than full support."""
     for judged in strict if ground.waived else ():
         waiver = ground.waived.get(judged.clause.id)
         if waiver is not None and judged.code == FALSE:
-            problem = matter_of(judged.clause, judged.pack, ground.known)
+            problem = describe_failure(judged.clause, judged.pack, ground.known)
             left = ", with limited support" if ground.counts(judged) else ""
             text = (
                 f"Waived by {issuer_name(waiver.issuer)} until {day_in_words(waiver.ending.last_day)} ({waiver.reference}){left}: {problem}"
             )
-            yield Fine(issuer=judged.pack.issuer, clause=judged.clause.id, text=text, by_waiver=True)
+            yield PassedCheck(issuer=judged.pack.issuer, clause=judged.clause.id, text=text, by_waiver=True)
 
 
-def _with_first_end(answer: Answer, ground: Ground, settled: Settled, *, stated: Deployment) -> Answer:
+def _with_first_end(answer: Answer, ground: Context, settled: WithDefaults, *, stated: Deployment) -> Answer:
     """Add the next date after which a passing requirement fails, and what ends then. Only a `stated` release gives a date."""
     waivers = [ground.waived[judged.clause.id] for judged in settled.judged if judged.code == FALSE and judged.clause.id in ground.waived]
     ends = [(waiver.ending.last_day, f"the waiver {waiver.reference} ends", "") for waiver in waivers]
@@ -239,5 +243,5 @@ def _with_first_end(answer: Answer, ground: Ground, settled: Settled, *, stated:
     return answer._replace(until=until, ends=text, ending_release=name)
 
 
-def _last_day(judged: Judged, looks: Looks) -> End | None:
+def _last_day(judged: Judged, looks: Evaluator) -> End | None:
     return last_day(judged.clause, matrices_of(judged), looks.deployment)

@@ -5,7 +5,7 @@ This is not a finding: the major release is still supported, and no document wit
 
 from __future__ import annotations
 
-from supportable.answer.ground import Ground
+from supportable.answer.context import Context
 from supportable.answer.parts import SUPPORTED, Answer
 from supportable.answer.sentences import day_in_words, joined
 from supportable.evidence.names import name_of
@@ -17,7 +17,7 @@ from supportable.policy.products import MinorReleases, minor_releases
 RELEASE, MINOR, BOUGHT, EDITION = "nodes.os.release", "nodes.os.minor_release", "nodes.os.extended_support", "nodes.os.edition"
 
 
-def roadmap_of(ground: Ground, minors: MinorReleases) -> Pack | None:
+def roadmap_of(ground: Context, minors: MinorReleases) -> Pack | None:
     """Return the pack with the dates of minor releases, if it is loaded."""
     return next((pack.pack for pack in ground.packs if any(first.id == minors.document for first in pack.pack.documents[:1])), None)
 
@@ -33,14 +33,14 @@ def last_days(pack: Pack, number: str, minors: MinorReleases) -> dict[str, str]:
     return {name: day for name, day in days.items() if name in (minors.table, *minors.offers)}
 
 
-def with_minor_release(answer: Answer, ground: Ground, *, as_of: str) -> Answer:
+def with_minor_release(answer: Answer, ground: Context, *, as_of: str) -> Answer:
     """Add a caveat if a node is past the end of fixes for its minor release."""
     nodes = [node.values for node in ground.known.listing("nodes").items if MINOR in node.values]
     caveat = next((words for node in nodes if answer.status == SUPPORTED and (words := fixes_ended(node, ground, as_of=as_of))), None)
     return answer._replace(caveats=(*answer.caveats, caveat)) if caveat else answer
 
 
-def fixes_ended(node: Values, ground: Ground, *, as_of: str) -> str:
+def fixes_ended(node: Values, ground: Context, *, as_of: str) -> str:
     """Describe when fixes for a node's minor release ended; empty if they continue."""
     minors = minor_releases(family_of(node.get(RELEASE)))
     if minors is None or (pack := roadmap_of(ground, minors)) is None:

@@ -18,7 +18,7 @@ def end_of_support(release: str) -> str:
     return f"{release} reaches end of support"
 
 
-class Where(NamedTuple):
+class Location(NamedTuple):
     """Where a fact was read; `words` is set if it came from a question."""
 
     file: str | None
@@ -38,7 +38,7 @@ class Problem(NamedTuple):
     words: str
     document: str
     address: str
-    where: tuple[Where, ...]
+    where: tuple[Location, ...]
     part_of: str = ""
 
     @property
@@ -47,7 +47,7 @@ class Problem(NamedTuple):
         return self.part_of or self.clause
 
 
-class Fine(NamedTuple):
+class PassedCheck(NamedTuple):
     """A passed check; `by_waiver` is true if it failed and was waived."""
 
     issuer: str
@@ -112,7 +112,7 @@ class ComponentNote(NamedTuple):
     address: str
 
 
-class Understood(NamedTuple):
+class Interpretation(NamedTuple):
     """Typed words and their interpretation. With `implied`, `words` is the reason for an inferred fact instead."""
 
     words: str
@@ -121,7 +121,7 @@ class Understood(NamedTuple):
     implied: bool = False
 
 
-class Asked(NamedTuple):
+class OpenQuestion(NamedTuple):
     """A question that could change the status, the fields that answer it, and how to find out."""
 
     text: str
@@ -129,7 +129,7 @@ class Asked(NamedTuple):
     how: str
 
 
-class Assumed(NamedTuple):
+class Assumption(NamedTuple):
     """An assumption. `value` is `None` for "whatever the documents require"."""
 
     text: str
@@ -147,11 +147,11 @@ class Answer(NamedTuple):
     headline: str
     involved: tuple[str, ...] = ()
     findings: tuple[Problem, ...] = ()
-    fine: tuple[Fine, ...] = ()
-    understood: tuple[Understood, ...] = ()
+    fine: tuple[PassedCheck, ...] = ()
+    understood: tuple[Interpretation, ...] = ()
     not_understood: tuple[str, ...] = ()
-    questions: tuple[Asked, ...] = ()
-    assumed: tuple[Assumed, ...] = ()
+    questions: tuple[OpenQuestion, ...] = ()
+    assumed: tuple[Assumption, ...] = ()
     not_covered: tuple[str, ...] = ()
     until: str | None = None
     ends: str | None = None

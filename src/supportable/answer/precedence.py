@@ -7,10 +7,10 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from supportable.answer.coverage import Judged
-from supportable.answer.ground import Ground
+from supportable.answer.consistent_defaults import WithDefaults, assumed_fields
+from supportable.answer.context import Context
 from supportable.answer.parts import Answer, Precedence
-from supportable.answer.settle import Settled, supposed_in
+from supportable.answer.required_questions import Judged
 from supportable.evidence.names import issuer_name
 from supportable.facts.truth import FALSE as FAILS
 from supportable.facts.truth import TRUE as HOLDS
@@ -20,13 +20,13 @@ from supportable.policy.compile import FALSE, TRUE
 _RULES = {"later-document": "the later one", "narrower-subject": "the more specific one"}
 
 
-def with_precedence(answer: Answer, ground: Ground, *, settled: Settled) -> Answer:
+def with_precedence(answer: Answer, ground: Context, *, settled: WithDefaults) -> Answer:
     """Add the conflicts between documents that affect the answer."""
     found = {contradiction.text: contradiction for contradiction in _contradictions(answer, ground, settled=settled)}
     return answer._replace(contradictions=tuple(found.values()))
 
 
-def _contradictions(answer: Answer, ground: Ground, *, settled: Settled) -> Iterator[Precedence]:
+def _contradictions(answer: Answer, ground: Context, *, settled: WithDefaults) -> Iterator[Precedence]:
     decided = {judged.clause.id: judged for judged in settled.judged if judged.code in (TRUE, FALSE)}
     blamed = {finding.clause for finding in answer.findings}
     cited = blamed | {check.clause for check in answer.fine}
@@ -38,19 +38,19 @@ def _contradictions(answer: Answer, ground: Ground, *, settled: Settled) -> Iter
             if clause.requires is None and rule.clause not in (cited if prevailing.clause.requires is None else blamed):
                 continue
             if _says_otherwise(clause, prevailing, settled=settled, blamed=rule.clause in blamed):
-                yield _told(clause, prevailing, rule=rule)
+                yield _conflict(clause, prevailing, rule=rule)
 
 
-def _says_otherwise(clause: Clause, prevailing: Judged, *, settled: Settled, blamed: bool) -> bool:
+def _says_otherwise(clause: Clause, prevailing: Judged, *, settled: WithDefaults, blamed: bool) -> bool:
     # `select` put the clause's own condition first and "the other does not apply" behind it.
     own = clause._replace(applies=clause.applies.parts[0])  # type: ignore[union-attr]
     applies, requires = settled.looks.at(prevailing._replace(clause=own))
     if applies.truth is not HOLDS or clause.requires is None:
         return applies.truth is HOLDS
-    return requires.truth is HOLDS if blamed else requires.truth is FAILS and prevailing.code == TRUE and not supposed_in(requires.reads)
+    return requires.truth is HOLDS if blamed else requires.truth is FAILS and prevailing.code == TRUE and not assumed_fields(requires.reads)
 
 
-def _told(clause: Clause, prevailing: Judged, *, rule: YieldsTo) -> Precedence:
+def _conflict(clause: Clause, prevailing: Judged, *, rule: YieldsTo) -> Precedence:
     pack = prevailing.pack
     first, second = (pack.document(cited.citation.document).title for cited in (prevailing.clause, clause))
     text = (

@@ -5,15 +5,15 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Mapping, Sequence
 
-from supportable.answer.coverage import Judged
+from supportable.answer.consistent_defaults import WithDefaults
+from supportable.answer.context import Context
+from supportable.answer.defaults import doubted
 from supportable.answer.findings import Failure, purchase_fields
-from supportable.answer.ground import Ground
 from supportable.answer.hints import how_to_find
-from supportable.answer.parts import Asked, Assumed
+from supportable.answer.parts import Assumption, OpenQuestion
 from supportable.answer.questions import is_known
+from supportable.answer.required_questions import Judged
 from supportable.answer.sentences import question_of
-from supportable.answer.settle import Settled
-from supportable.answer.suppose import doubted
 from supportable.policy.clauses import fields_in
 from supportable.policy.defaults import Default
 from supportable.policy.evaluate import Read
@@ -23,14 +23,14 @@ _SYSTEM = "nodes.os.release"
 
 
 def ranked_questions(
-    ground: Ground,
-    settled: Settled,
+    ground: Context,
+    settled: WithDefaults,
     *,
     unless_bought: Sequence[Failure],
     lacking: Sequence[str],
     waiting: Sequence[tuple[Judged, tuple[Read, ...]]],
-    assumed: Sequence[Assumed],
-) -> tuple[Asked, ...]:
+    assumed: Sequence[Assumption],
+) -> tuple[OpenQuestion, ...]:
     """Return the top questions.
 
     The order is: purchases, defaults that other facts put in doubt, facts that a required question needs, facts that most clauses need, and
@@ -49,7 +49,7 @@ def ranked_questions(
     for text, names in asked:
         once.setdefault(text or question_of(names[0]), names)
     shown = list(once.items())[:QUESTIONS_MAX]
-    return tuple(Asked(text, names, how_to_find(names[0], known, read_by=ground.read_by)) for text, names in shown)
+    return tuple(OpenQuestion(text, names, how_to_find(names[0], known, read_by=ground.read_by)) for text, names in shown)
 
 
 def _awaited(judged: Judged, missing: Sequence[Read]) -> list[str]:

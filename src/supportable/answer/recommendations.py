@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from supportable.answer.coverage import Judged
-from supportable.answer.findings import matrices_of, matter_of
+from supportable.answer.findings import describe_failure, matrices_of
 from supportable.answer.parts import Passage
+from supportable.answer.required_questions import Judged
 from supportable.evidence.names import issuer_name
 from supportable.facts.deployment import Deployment
 from supportable.facts.truth import Truth
@@ -39,7 +39,7 @@ def advice_of(judged: Iterable[Judged], deployment: Deployment) -> tuple[Passage
     found: dict[str, Passage] = {}
     for clause, pack, _ in not_followed(judged, deployment):
         document = pack.document(clause.citation.document)
-        seen = f"{matter_of(clause, pack, deployment)} " if clause.failed else ""
+        seen = f"{describe_failure(clause, pack, deployment)} " if clause.failed else ""
         text = f"{seen}{issuer_name(pack.issuer)}'s advice, not followed here: {clause.says}"
         found.setdefault(text, Passage(pack.issuer, clause.id, text, document.title, document.address))
     return tuple(found.values())

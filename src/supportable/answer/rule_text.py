@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterator, Sequence
 from supportable.answer.parts import Rule
 from supportable.answer.sentences import day_in_words, joined
 from supportable.evidence.names import issuer_name
-from supportable.pages.words import filled, printable
+from supportable.pages.words import printable, wrap_lines
 
 Paint = Callable[[str, str], str]
 
@@ -54,7 +54,7 @@ def rule_lines(rules: Sequence[Rule], width: int, paint: Paint, *, numbered: boo
         yield from (head.replace(label, paint(label, _COLOURS.get(rule.stance, "36")), 1), *rest)
         vendor = issuer_name(rule.issuer)
         for detail in (f"{vendor[:1].upper()}{vendor[1:]}. {scope_of(rule)}", f"Rule {rule.clause}" if ids else ""):
-            yield from filled(printable(detail), width, _INDENT, _INDENT)
+            yield from wrap_lines(printable(detail), width, _INDENT, _INDENT)
         yield ""
     yield from _sources(rules, width, numbered=numbered)
 
@@ -76,12 +76,12 @@ def listed_lines(title: str, rules: Sequence[Rule], width: int) -> Iterator[str]
     """Yield the sentences of some rules under a title; nothing where there are none."""
     yield from ("", f"  {title}") if rules else ()
     for rule in rules:
-        yield from filled(printable(f"- {rule.text}"), width, _INDENT - 2, _INDENT)
+        yield from wrap_lines(printable(f"- {rule.text}"), width, _INDENT - 2, _INDENT)
 
 
 def _entry(rule: Rule, number: int | str, text: str, width: int) -> list[str]:
-    head, *rest = filled(printable(text), width, _INDENT, _INDENT)
-    rows = (line for row in rule.rows for line in filled(printable(f"- {row}"), width, _INDENT, _INDENT + 2))
+    head, *rest = wrap_lines(printable(text), width, _INDENT, _INDENT)
+    rows = (line for row in rule.rows for line in wrap_lines(printable(f"- {row}"), width, _INDENT, _INDENT + 2))
     return [f"{number:>3}  {head.lstrip()}", *rest, *rows]
 
 
@@ -90,4 +90,4 @@ def _sources(rules: Sequence[Rule], width: int, *, numbered: bool) -> Iterator[s
     for number, rule in enumerate(rules, 1):
         cited.setdefault(f"{source_of(rule)} {rule.address}", []).append(str(number))
     for source, numbers in cited.items():
-        yield from filled(printable(f"Source{f' of {joined(numbers)}' if numbered else ''}: {source}"), width, 2, 4)
+        yield from wrap_lines(printable(f"Source{f' of {joined(numbers)}' if numbered else ''}: {source}"), width, 2, 4)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Sequence
 
-from supportable.answer.suppose import UNNAMED, is_supposed
+from supportable.answer.defaults import UNNAMED, is_assumed
 from supportable.evidence.names import issuer_name, name_of
 from supportable.facts.conditions import Is, Order, Present
 from supportable.facts.deployment import Deployment
@@ -12,7 +12,7 @@ from supportable.facts.fact import ABSENT, QUESTION, Known, Value, _Absent
 from supportable.facts.fields import FIELDS, LISTINGS, written_question
 from supportable.policy.evaluate import Evaluation, Read
 from supportable.policy.required_questions import not_covered_text
-from supportable.policy.sayings import filled
+from supportable.policy.templates import render_template
 
 NAMES_MAX = 4
 """Longer lists of nodes are shortened to a count."""
@@ -75,7 +75,7 @@ def nodes_named(names: Iterable[str]) -> str | None:
     return joined(known) if len(known) <= NAMES_MAX else f"{joined(known[: NAMES_MAX - 1], 'and')} and {len(known) - NAMES_MAX + 1} more"
 
 
-class Places:
+class Placeholders:
     """Fills the placeholders in a clause's sentence, preferring the facts behind its outcome to other known facts."""
 
     def __init__(
@@ -89,7 +89,7 @@ class Places:
 
     def fill(self, text: str) -> str | None:
         """Return the completed sentence, or `None` if a placeholder has no value."""
-        return filled(text, self.value)
+        return render_template(text, self.value)
 
     def value(self, place: str) -> str | None:
         """Return the text for a placeholder."""
@@ -102,7 +102,7 @@ class Places:
             named = self.reads if self.deployment.name != QUESTION else ()
             return nodes_named(read.item for read in named if read.item is not None and read.field.startswith("nodes"))
         # "Azure", not "Azure 2025": an assumed version is not shown.
-        if place == "nodes.hypervisor_version" and all(is_supposed(node.fact(place)) for node in self.deployment.listing("nodes").items):
+        if place == "nodes.hypervisor_version" and all(is_assumed(node.fact(place)) for node in self.deployment.listing("nodes").items):
             return None
         values = [read.fact.value for read in self.reads if read.field == place and isinstance(read.fact, Known)] or self._known(place)
         # "SLES 16 is not supported", not "SLES 16 no service pack"; where some have one, all are named.

@@ -5,12 +5,12 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 
 from supportable.answer.headline import as_sentence
-from supportable.answer.parts import LIMITED, NOT_COVERED, NOT_SUPPORTED, OPEN, PROCESS, SUPPORTED, VERDICT, Answer, Assumed, Problem
+from supportable.answer.missing_documents import describe_missing_documents
+from supportable.answer.parts import LIMITED, NOT_COVERED, NOT_SUPPORTED, OPEN, PROCESS, SUPPORTED, VERDICT, Answer, Assumption, Problem
 from supportable.answer.rule_text import Paint, listed_lines, painter, procedure_lines, rule_lines
 from supportable.answer.sentences import day_in_words, joined
-from supportable.answer.silence import silence_in_words
 from supportable.evidence.names import issuer_name
-from supportable.pages.words import filled, printable
+from supportable.pages.words import printable, wrap_lines
 
 _COLOURS = {SUPPORTED: "32", LIMITED: "33", NOT_SUPPORTED: "31", OPEN: "36", NOT_COVERED: "36"}
 _CONDITIONAL = "33"
@@ -18,7 +18,7 @@ _LABEL = 8
 """The indent of a text, which leaves room for a label such as FAIL."""
 FAILURES_MAX = 4
 ADVICE_MAX = 2
-FINE_MAX = 6
+PASSED_MAX = 6
 COVERED_MAX = 6
 CONTRADICTIONS_MAX = 2
 FILES_MAX = 2
@@ -44,16 +44,16 @@ def render(answer: Answer, name: str, as_of: str, width: int = 80, colour: bool 
     paint = painter(colour)
     lines = [_title(name, day_in_words(as_of), width)]
     style = _CONDITIONAL if answer.conditions else f"1;{_COLOURS[answer.status]}"
-    lines += [paint(line, style) for line in filled(printable(answer.headline), width, 0, 2)]
-    lines += [line for detail in answer.details for line in filled(printable(detail), width, 2, 4)]
-    parts = [_asked_rule, _problems, _found, _not_covered, _notes, _contradictions, _fine, _assumed, _questions, _related, _typed]
+    lines += [paint(line, style) for line in wrap_lines(printable(answer.headline), width, 0, 2)]
+    lines += [line for detail in answer.details for line in wrap_lines(printable(detail), width, 2, 4)]
+    parts = [_asked_rule, _problems, _found, _not_covered, _notes, _contradictions, _passed_checks, _assumed, _questions, _related, _typed]
     if answer.kind != VERDICT:
         parts = [_procedure if answer.kind == PROCESS else _closest, _system, _next_steps, *([_typed] if full else [])]
     for part in parts:
         body = list(part(answer, width, paint))
         lines += ["", *body] if body else []
     if answer.until is not None and answer.status != NOT_SUPPORTED:
-        lines += ["", *filled(printable(validity(answer)), width, 2, 4)]
+        lines += ["", *wrap_lines(printable(validity(answer)), width, 2, 4)]
     return "\n".join(lines) + "\n"
 
 
@@ -63,13 +63,13 @@ def validity(answer: Answer) -> str:
     return f"Valid until {day_in_words(answer.until or '')} ({reason})."
 
 
-def read_on(answer: Answer, gaps: Iterable[str], width: int) -> str:
+def footer(answer: Answer, gaps: Iterable[str], width: int) -> str:
     """Return the footer: the `gaps` in the evidence, the date of the policy data, and how to get details."""
     sentences = [printable(sentence) for sentence in gaps]
     sentences += [f"Policy data as of {day_in_words(answer.read_on)}."] if answer.read_on else []
     if answer.unsigned:
         sentences.append(f"From an unsigned update: {', '.join(answer.unsigned)}; `supportable policy update --undo` removes it.")
-    lines = filled(" ".join([*sentences, "Details and sources: `--full`."]), width, 2, 4)
+    lines = wrap_lines(" ".join([*sentences, "Details and sources: `--full`."]), width, 2, 4)
     return "\n" * (answer.until is None or answer.status == NOT_SUPPORTED) + "\n".join(lines) + "\n"
 
 
@@ -87,7 +87,7 @@ def _title(name: str, day: str, width: int) -> str:
 
 
 def _labelled(label: str, text: str, width: int, paint: Paint, code: str) -> Iterator[str]:
-    lines = filled(printable(text), width, _LABEL, _LABEL)
+    lines = wrap_lines(printable(text), width, _LABEL, _LABEL)
     yield f"  {paint(label, code)}{' ' * (_LABEL - 2 - len(label))}{lines[0].lstrip()}"
     yield from lines[1:]
 
@@ -103,28 +103,28 @@ def _problems(answer: Answer, width: int, paint: Paint) -> Iterator[str]:
         yield from _details(alike, several, width)
     more = len(answer.matters) - FAILURES_MAX
     if more > 0:
-        yield from filled(f"{more} more: `--full` lists them", width, _LABEL, _LABEL)
+        yield from wrap_lines(f"{more} more: `--full` lists them", width, _LABEL, _LABEL)
 
 
 def _details(alike: Sequence[Problem], several: bool, width: int) -> Iterator[str]:
     """Yield the fix, each vendor's quotation, and where the facts were found."""
     first = alike[0]
     if first.unless is not None:
-        yield from filled(f"Unless {first.unless}.", width, _LABEL, _LABEL)
+        yield from wrap_lines(f"Unless {first.unless}.", width, _LABEL, _LABEL)
     fix = next((problem.fix for problem in alike if problem.fix), None)
     if fix:
-        yield from filled(printable(f"Fix: {fix}"), width, _LABEL, _LABEL + 5)
+        yield from wrap_lines(printable(f"Fix: {fix}"), width, _LABEL, _LABEL + 5)
     for problem in alike:
         quotation = f'{issuer_name(problem.issuer)}: "{problem.words}"' if problem.words else issuer_name(problem.issuer) if several else ""
         source = f"{quotation} ({problem.document})" if quotation else f"Source: {problem.document}"
-        yield from filled(printable(source), width, _LABEL, _LABEL + 2)
+        yield from wrap_lines(printable(source), width, _LABEL, _LABEL + 2)
     found = dict.fromkeys(place for problem in alike for place in problem.where if place.file is not None)
     lines: dict[str, list[int]] = {}
     for place in found:
         lines.setdefault(str(place.file), []).extend([place.line] if place.line else [])
     if lines:
         files = _few([_in_file(file, sorted(set(numbers))) for file, numbers in lines.items()], FILES_MAX)
-        yield from filled(printable(f"Found in {joined(files)}"), width, _LABEL, _LABEL + 2)
+        yield from wrap_lines(printable(f"Found in {joined(files)}"), width, _LABEL, _LABEL + 2)
 
 
 def _in_file(file: str, lines: list[int]) -> str:
@@ -154,7 +154,7 @@ def _system(answer: Answer, width: int, paint: Paint) -> Iterator[str]:
 
 def _next_steps(answer: Answer, width: int, _paint: Paint) -> Iterator[str]:
     steps = _AFTER_A_PROCEDURE if answer.kind == PROCESS else _AFTER_RULES if answer.passages else _AFTER_NOTHING
-    return (line for step in steps for line in filled(step, width, 2, 4))
+    return (line for step in steps for line in wrap_lines(step, width, 2, 4))
 
 
 def _passed_first(answer: Answer) -> bool:
@@ -187,17 +187,17 @@ def _not_covered(answer: Answer, width: int, paint: Paint) -> Iterator[str]:
     for text in answer.not_covered[:COVERED_MAX]:
         yield from _labelled("?", text, width, paint, "36")
     if len(answer.not_covered) > COVERED_MAX:
-        yield from filled(f"{len(answer.not_covered) - COVERED_MAX} more: `--full` lists them", width, _LABEL, _LABEL)
+        yield from wrap_lines(f"{len(answer.not_covered) - COVERED_MAX} more: `--full` lists them", width, _LABEL, _LABEL)
     if answer.not_covered:
-        for text in (*silence_in_words(answer), "No known document answers this. Ask the vendor."):
-            yield from filled(printable(text), width, _LABEL, _LABEL + 2)
+        for text in (*describe_missing_documents(answer), "No known document answers this. Ask the vendor."):
+            yield from wrap_lines(printable(text), width, _LABEL, _LABEL + 2)
 
 
 def _notes(answer: Answer, width: int, paint: Paint) -> Iterator[str]:
     for text in (*(note.text for note in answer.third_party), *(advice.text for advice in answer.advice[:ADVICE_MAX])):
         yield from _labelled("note", text, width, paint, "36")
     if len(answer.advice) > ADVICE_MAX:
-        yield from filled(f"More recommendations ({len(answer.advice) - ADVICE_MAX}): `--full` lists them", width, _LABEL, _LABEL)
+        yield from wrap_lines(f"More recommendations ({len(answer.advice) - ADVICE_MAX}): `--full` lists them", width, _LABEL, _LABEL)
 
 
 def _contradictions(answer: Answer, width: int, paint: Paint) -> Iterator[str]:
@@ -205,24 +205,24 @@ def _contradictions(answer: Answer, width: int, paint: Paint) -> Iterator[str]:
         yield from _labelled("note", contradiction.text, width, paint, "36")
 
 
-def _fine(answer: Answer, width: int, paint: Paint) -> Iterator[str]:
+def _passed_checks(answer: Answer, width: int, paint: Paint) -> Iterator[str]:
     shown_above = answer.only_rule is not None and bool(answer.passages)
-    for check in () if shown_above else answer.fine[_passed_first(answer) : FINE_MAX]:
+    for check in () if shown_above else answer.fine[_passed_first(answer) : PASSED_MAX]:
         yield from _labelled("ok", check.text, width, paint, "32")
 
 
 def _assumed(answer: Answer, width: int, _paint: Paint) -> Iterator[str]:
     """Yield the assumptions, except those that appear as questions."""
-    taken = _sayings([assumption for assumption in answer.assumed if not assumption.ask])
+    taken = _distinct_texts([assumption for assumption in answer.assumed if not assumption.ask])
     shown: list[str] = []
     while taken and (not shown or len("; ".join((*shown, taken[0]))) < ASSUMED_LINES * width - _ROOM):
         shown.append(taken.pop(0))
     if shown:
         more = f"; and {len(taken)} more (`--full`)" if taken else ""
-        yield from filled(printable(f"Assumptions: {'; '.join(shown)}{more}."), width, 2, 4)
+        yield from wrap_lines(printable(f"Assumptions: {'; '.join(shown)}{more}."), width, 2, 4)
 
 
-def _sayings(assumed: Sequence[Assumed]) -> list[str]:
+def _distinct_texts(assumed: Sequence[Assumption]) -> list[str]:
     return list(dict.fromkeys(assumption.text for assumption in assumed))
 
 
@@ -232,9 +232,9 @@ def _questions(answer: Answer, width: int, _paint: Paint) -> Iterator[str]:
     several = len(answer.questions) > 1
     yield "  Questions that could change the result, most important first:" if several else "  Question that could change the result:"
     for question in answer.questions:
-        yield from filled(printable(f"- {question.text}"), width, 4, 6)
+        yield from wrap_lines(printable(f"- {question.text}"), width, 4, 6)
         if question.how and question.how != "Ask the administrator":
-            yield from filled(printable(question.how), width, 6, 6)
+            yield from wrap_lines(printable(question.how), width, 6, 6)
 
 
 def _typed(answer: Answer, width: int, _paint: Paint) -> Iterator[str]:
@@ -243,6 +243,6 @@ def _typed(answer: Answer, width: int, _paint: Paint) -> Iterator[str]:
     implied = [f"{part.text} ({part.words})" for part in answer.understood if part.implied]
     for label, parts in (("Recognised", taken), ("Implied, not stated", implied)):
         if parts:
-            yield from filled(printable(f"{label}: {'; '.join(parts)}."), width, 2, 4)
+            yield from wrap_lines(printable(f"{label}: {'; '.join(parts)}."), width, 2, 4)
     if answer.not_understood:
-        yield from filled(printable(f"Not recognised: {', '.join(answer.not_understood)}."), width, 2, 4)
+        yield from wrap_lines(printable(f"Not recognised: {', '.join(answer.not_understood)}."), width, 2, 4)

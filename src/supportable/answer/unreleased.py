@@ -9,11 +9,11 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from functools import partial
 
-from supportable.answer.coverage import Judged
-from supportable.answer.ground import Ground
-from supportable.answer.looks import Looks
-from supportable.answer.parts import Assumed
-from supportable.answer.suppose import Supposed, put
+from supportable.answer.context import Context
+from supportable.answer.defaults import Defaulted, with_values
+from supportable.answer.evaluator import Evaluator
+from supportable.answer.parts import Assumption
+from supportable.answer.required_questions import Judged
 from supportable.facts.conditions import InMatrix, walk
 from supportable.facts.deployment import Deployment
 from supportable.policy.clauses import fields_read
@@ -54,7 +54,7 @@ def is_early(judged: Iterable[Judged], field: str) -> bool:
     return any(field in fields_read(outcome.clause, outcome.pack.matrices) for outcome in found)
 
 
-def taken_for_released(judged: Iterable[Judged], unnamed: Collection[str]) -> Iterator[Assumed]:
+def assume_released(judged: Iterable[Judged], unnamed: Collection[str]) -> Iterator[Assumption]:
     """Yield the assumption that only released updates are installed, for assumed fields that no other assumption lists."""
     waiting = (outcome for outcome in judged if outcome.code == UNKNOWN and UNRELEASED in outcome.clause.answers)
     fields = {
@@ -64,7 +64,9 @@ def taken_for_released(judged: Iterable[Judged], unnamed: Collection[str]) -> It
         if name.endswith(_NUMBERS) and name in unnamed
     }
     if fields:
-        yield Assumed(text="only released updates", fields=tuple(sorted(fields)), value=None, ask=False, why="No others can be installed.")
+        yield Assumption(
+            text="only released updates", fields=tuple(sorted(fields)), value=None, ask=False, why="No others can be installed."
+        )
 
 
 def only_announced(judged: Iterable[Judged]) -> tuple[str, ...]:
@@ -73,17 +75,17 @@ def only_announced(judged: Iterable[Judged]) -> tuple[str, ...]:
     return ("that update was announced, and no known document confirms its release",) if announced else ()
 
 
-def with_updates_of_the_day(supposed: Supposed, ground: Ground, *, strict: Iterable[Judged]) -> Supposed:
+def with_updates_of_the_day(supposed: Defaulted, ground: Context, *, strict: Iterable[Judged]) -> Defaulted:
     """For a past date, assume the latest update that was available then."""
     waiting = [outcome for outcome in strict if outcome.code == UNKNOWN and UNRELEASED in outcome.clause.answers and _by_day(outcome)]
     if not waiting:
         return supposed
-    deployment, entries, looks = supposed.deployment, dict(supposed.entries), Looks(ground.known, ground.memory)
+    deployment, entries, looks = supposed.deployment, dict(supposed.entries), Evaluator(ground.known, ground.memory)
     for field, short in _OF_THE_PRODUCT.items():
         latest = looks.recalled((_latest, field), waiting, work=partial(_latest, field, ground, waiting)) if field in entries else None
         if latest is None:
             continue
-        deployment = put(deployment, {field: latest})
+        deployment = with_values(deployment, {field: latest})
         if entries[field].values[field] is not AS_REQUIRED:
             name = f"{short}{latest}" if latest else "no update"
             entries[field] = entries[field]._replace(
@@ -92,10 +94,10 @@ def with_updates_of_the_day(supposed: Supposed, ground: Ground, *, strict: Itera
     return supposed._replace(deployment=deployment, entries=entries)
 
 
-def _latest(field: str, ground: Ground, waiting: Sequence[Judged]) -> int | None:
+def _latest(field: str, ground: Context, waiting: Sequence[Judged]) -> int | None:
     """Return the number before the first one that these statements mark as unreleased."""
     codes = ground.runner(waiting)
-    return next((number for number in range(UPDATES_MAX) if TRUE in codes(put(ground.known, {field: number + 1}))), None)
+    return next((number for number in range(UPDATES_MAX) if TRUE in codes(with_values(ground.known, {field: number + 1}))), None)
 
 
 def _by_day(judged: Judged) -> bool:

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from supportable.answer.coverage import NAMING, fields_required, is_life_cycle
-from supportable.answer.ground import ground_of
+from supportable.answer.consistent_defaults import apply_defaults
+from supportable.answer.context import context_of
 from supportable.answer.other_systems import other_systems
 from supportable.answer.parts import NOT_COVERED, ONE_SYSTEM, OPEN, POINT, SUPPORTED, Answer, Problem
 from supportable.answer.questions import IDENTITY
-from supportable.answer.settle import settle
+from supportable.answer.required_questions import IDENTIFYING_FIELDS, fields_required, is_life_cycle
 from supportable.ask.posts import asks, sentences_of
 from supportable.ask.reading import Parsed, stated_facts
 from supportable.facts.deployment import Deployment
@@ -58,7 +58,7 @@ def _names_an_uncovered_system(engine: Answer, parsed: Parsed) -> bool:
     return engine.status == NOT_COVERED and bool(left) and all(other_systems(Deployment("", words=(words,))) for words in left)
 
 
-def leaves_the_point(engine: Answer, judgement: Judgement) -> bool:
+def misses_the_point(engine: Answer, judgement: Judgement) -> bool:
     """Return whether a "supported" answer ignores something that the question mentions.
 
     That is a feature that no clause reads, or the absence of a topic that clauses only allow. A deployment file may state either without
@@ -78,8 +78,8 @@ def leaves_the_point(engine: Answer, judgement: Judgement) -> bool:
         return False
     # Where releases were tried, a clause that may apply is enough.
     codes = (TRUE,) if engine.about == ONE_SYSTEM else (TRUE, UNKNOWN, UNKNOWN_BUT_HARMLESS)
-    judged = [judged for judged in settle(ground_of(judgement)).judged if judged.code in codes]
-    read = {field for clause, pack, _ in judged for field in fields_read(clause, pack.matrices)} - set(NAMING)
+    judged = [judged for judged in apply_defaults(context_of(judgement)).judged if judged.code in codes]
+    read = {field for clause, pack, _ in judged for field in fields_read(clause, pack.matrices)} - set(IDENTIFYING_FIELDS)
     return any(read.isdisjoint(dict(words.fields)) for words in features)
 
 
@@ -138,7 +138,7 @@ def _is_misread(finding: Problem, parsed: Parsed, found: Found, index: Index) ->
     This is assumed if the closest rules all share a subject that the finding's rule lacks, and one of the top two also contains that noun.
     """
     query, closest = found.query, found.hits[:CLOSEST]
-    names = {words.words for words in parsed.deployment.words if any(field in NAMING for field, _ in words.fields)}
+    names = {words.words for words in parsed.deployment.words if any(field in IDENTIFYING_FIELDS for field, _ in words.fields)}
     cause = set(words_of(" ".join(place.words or "" for place in finding.where if place.words not in names))) - word_list("stop")
     is_mention = len(cause) == 1 and all(word.isalpha() and word in (*query.words, *query.name_words) for word in cause)
     if not is_mention or not any(map(asks, sentences_of(parsed.text))) or any(hit.rule.clause == finding.rule for hit in closest):

@@ -7,7 +7,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from supportable.answer.headline import MORE_INFORMATION, as_sentence
-from supportable.answer.parts import LIMITED, NOT_SUPPORTED, OPEN, POINT, SEVERAL, SUPPORTED, Answer, Asked, Assumed
+from supportable.answer.parts import LIMITED, NOT_SUPPORTED, OPEN, POINT, SEVERAL, SUPPORTED, Answer, Assumption, OpenQuestion
 from supportable.answer.sentences import joined, question_of
 from supportable.answer.topics import condition
 from supportable.ask.normalising import family_name
@@ -70,7 +70,7 @@ def of_releases(field: str, by_release: Mapping[str, Answer], *, in_support: int
     if found & REFUSED:
         on, what = ("on", "the operating system") if field == _SYSTEM else ("for", "the product's release")
         questions = (
-            Asked(question_of(field), (field,), ""),
+            OpenQuestion(question_of(field), (field,), ""),
             *(asked for asked in by_release[newest].questions if field not in asked.fields),
         )
         headline = f"It depends on {what}: {_by_status({name_of(field, release): answer for release, answer in by_release.items()}, on)}"
@@ -81,13 +81,13 @@ def of_releases(field: str, by_release: Mapping[str, Answer], *, in_support: int
     if len(good) in (0, in_support):
         answer = _for_the_family(by_release[newest], field, newest, alike=len(by_release) == in_support > 1 and len(found) == 1)
         text = f"a release of {family_name(field, family_of(newest, field))} in support"
-        return answer._replace(assumed=(Assumed(text, (field,), None, ask=False, why="No release was named."), *answer.assumed))
+        return answer._replace(assumed=(Assumption(text, (field,), None, ask=False, why="No release was named."), *answer.assumed))
     best = _for_the_family(by_release[good[-1]], field, good[-1], alike=False) if len(good) > 1 else by_release[good[-1]]
     only = _only(field, _in_short([name_of(field, release) for release in good]))
     return best._replace(headline="", assumed=(only, *best.assumed), about=SEVERAL)
 
 
-def _only(field: str, names: str) -> Assumed:
+def _only(field: str, names: str) -> Assumption:
     text = f"it {'runs on' if field.startswith('nodes.') else 'is'} {names}"
     return condition(text, why="The question does not say so.", fields=(field,))
 

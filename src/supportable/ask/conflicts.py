@@ -12,8 +12,8 @@ from supportable.ask.statements import RELEASES, Span, Statement, Statements
 from supportable.evidence.names import name_of
 from supportable.facts.fact import ABSENT, Value, _Absent
 from supportable.facts.fields import FIELDS, family_of
-from supportable.facts.newer import BELONGS_TO
 from supportable.facts.tuples import NamedTuple
+from supportable.facts.updating import DEPENDENT_FIELDS
 from supportable.language.tokens import COMMA
 from supportable.policy.phrases import COUNTS, OR_EARLIER, OR_LATER, TOWARDS, Phrase
 
@@ -174,12 +174,12 @@ def _sides(found: Sequence[Statement], field: str) -> list[_Side]:
             current = sides.setdefault(_stated(statement)[field], [])
             current.append(statement)
         elif current and facts and statement.phrase is None and statement.first - current[-1].last < 3:
-            current += [statement] if facts.keys() <= set(BELONGS_TO.get(field, ())) else []
+            current += [statement] if facts.keys() <= set(DEPENDENT_FIELDS.get(field, ())) else []
     return [_Side(value, tuple(statements)) for value, statements in sides.items()]
 
 
 def _facts_of(side: _Side, field: str) -> Fields:
-    own = (field, *BELONGS_TO.get(field, ()))
+    own = (field, *DEPENDENT_FIELDS.get(field, ()))
     return {
         name: value for statement in side.statements for name, value in {**statement.implied, **statement.fields}.items() if name in own
     }
@@ -199,7 +199,7 @@ def _without(statement: Statement, fields: set[str]) -> Statement:
 def _keeping(system: Resolved, field: str, kept: _Side, sides: Sequence[_Side]) -> Resolved:
     """Return the system without what the other sides say."""
     dropped = [statement for side in sides if side is not kept for statement in side.statements]
-    own = {field, *BELONGS_TO.get(field, ())}
+    own = {field, *DEPENDENT_FIELDS.get(field, ())}
     return system._replace(found=tuple(_without(statement, own) if statement in dropped else statement for statement in system.found))
 
 

@@ -4,17 +4,17 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from supportable.answer.coverage import Judged, is_life_cycle
-from supportable.answer.ends import last_day
+from supportable.answer.context import context_of
+from supportable.answer.end_dates import last_day
 from supportable.answer.findings import matrices_of
-from supportable.answer.ground import ground_of
 from supportable.answer.make import answer_of
-from supportable.answer.parts import POINT, SUPPORTED, Answer, Fine
+from supportable.answer.parts import POINT, SUPPORTED, Answer, PassedCheck
+from supportable.answer.required_questions import Judged, is_life_cycle
 from supportable.answer.sentences import day_in_words
 from supportable.answer.topics import topics_read
 from supportable.ask.reading import stated_facts
 from supportable.evidence.names import name_of
-from supportable.evidence.names.telling import told
+from supportable.evidence.names.descriptions import describe_values
 from supportable.evidence.plain_values import with_answers
 from supportable.facts.fact import ABSENT, Value
 from supportable.facts.fields import FIELDS, USES
@@ -37,7 +37,7 @@ def life_cycle(judgement: Judgement) -> Answer | None:
     releases = {field for field in stated if field.endswith(_RELEASES) and field not in _UPDATES}
     if len(releases) != 1 or len(_PRODUCTS & stated.keys()) > 1:
         return None
-    ground, found = ground_of(judgement), answer_of(judgement)
+    ground, found = context_of(judgement), answer_of(judgement)
     known = with_answers(ground.known, {} if "workload.product" in stated else {"workload.product": "other"})
     known = known._replace(listings={**known.listings, "nodes": known.listing("nodes")._replace(complete=True)})
     dated = [
@@ -61,7 +61,7 @@ def life_cycle(judgement: Judgement) -> Answer | None:
     name = _name({field: value for field, value in stated.items() if field not in _UPDATES or field in read})  # type: ignore[misc]
     what = next((f"has {FIELDS[topic].meaning}" for topic in topics_read(judged) if topic.startswith(USES)), "is in support")
     text = f"{name} {what} until {day_in_words(day)}" if day else f"{name} {what}, and no end date has been announced"
-    fine = Fine(judged.pack.issuer, judged.clause.id, f"{text} ({judged.pack.document(judged.clause.citation.document).title}).")
+    fine = PassedCheck(judged.pack.issuer, judged.clause.id, f"{text} ({judged.pack.document(judged.clause.citation.document).title}).")
     answer = Answer(SUPPORTED, text, involved=(judged.pack.issuer,), fine=(fine,), read_on=found.read_on, about=POINT)
     return answer.with_end(day, name)
 
@@ -78,7 +78,9 @@ def longest_support(judgement: Judgement, field: str) -> str:
 
 def _name(facts: Mapping[str, Value]) -> str:
     offers = [name_of(field, value) for field, value in facts.items() if field.endswith(_BOUGHT)]
-    return " with ".join((told({field: value for field, value in facts.items() if not field.endswith((_BOUGHT, "edition"))}), *offers))
+    return " with ".join(
+        (describe_values({field: value for field, value in facts.items() if not field.endswith((_BOUGHT, "edition"))}), *offers)
+    )
 
 
 def _read(judged: Judged) -> list[str]:

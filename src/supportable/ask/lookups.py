@@ -5,11 +5,11 @@ from __future__ import annotations
 from bisect import bisect_left
 from functools import cache
 
-from supportable.answer.coverage import NAMING, Judged, is_life_cycle
-from supportable.answer.ground import Ground, ground_of
-from supportable.answer.parts import NOT_COVERED, POINT, SUPPORTED, Answer, Assumed, Fine
-from supportable.answer.settle import settle
-from supportable.answer.topics import conditions_of, fine_of
+from supportable.answer.consistent_defaults import apply_defaults
+from supportable.answer.context import Context, context_of
+from supportable.answer.parts import NOT_COVERED, POINT, SUPPORTED, Answer, Assumption, PassedCheck
+from supportable.answer.required_questions import IDENTIFYING_FIELDS, Judged, is_life_cycle
+from supportable.answer.topics import conditions_of, passed_check_of
 from supportable.ask.combining import REFUSED
 from supportable.ask.reading import System, stated_facts
 from supportable.ask.systems import Engine
@@ -21,7 +21,7 @@ from supportable.policy.clauses import fields_read
 from supportable.policy.compile import FALSE, TRUE, UNKNOWN
 from supportable.policy.topics import topics_of
 
-_REST = Assumed("the operating system and the rest are supported; they were not checked", (), None, ask=False, why="None was named.")
+_REST = Assumption("the operating system and the rest are supported; they were not checked", (), None, ask=False, why="None was named.")
 _OF_RELEASES = ("workload.version", "cluster.version", "nodes.hypervisor_version", "workload.edition")
 
 
@@ -46,7 +46,7 @@ def most_nodes(system: System, engine: Engine) -> Answer | None:
     if within.status != SUPPORTED or beyond.status not in REFUSED or beyond.findings[0].clause not in clauses:
         return None
     rule = beyond.findings[0]
-    limit = Fine(rule.issuer, rule.clause, f"{clauses[rule.clause].says} ({rule.document})")
+    limit = PassedCheck(rule.issuer, rule.clause, f"{clauses[rule.clause].says} ({rule.document})")
     return within._replace(headline=f"Up to {bounds[place]} nodes. {within.headline}", fine=(limit, *within.fine), about=POINT)
 
 
@@ -63,10 +63,10 @@ def _with_nodes(deployment: Deployment, count: int) -> Deployment:
 def product_alone(system: System, unanswered: Answer, engine: Engine) -> Answer | None:
     """Return "supported" for a question about one product; `None` unless its clauses read and allow everything stated."""
     judgement = engine.judged(system.deployment)
-    ground = ground_of(judgement)
-    settled = settle(ground)
+    ground = context_of(judgement)
+    settled = apply_defaults(ground)
     packs = tuple(pack for verdict in judgement.verdicts for pack in verdict.packs if pack.skipped is None)
-    every = Ground(known=settled.deployment, involved=(), packs=packs, waived={}).run(settled.deployment)
+    every = Context(known=settled.deployment, involved=(), packs=packs, waived={}).run(settled.deployment)
     speaking = [judged for judged in every if judged.clause.part_of or judged.clause.id in (system.alone or ())]
     holding = sorted((judged for judged in speaking if judged.code == TRUE), key=lambda judged: not judged.clause.part_of)
     read = {
@@ -77,14 +77,16 @@ def product_alone(system: System, unanswered: Answer, engine: Engine) -> Answer 
     if (
         not holding
         or unanswered.not_understood
-        or not stated <= {*read, *NAMING, *_OF_RELEASES}
+        or not stated <= {*read, *IDENTIFYING_FIELDS, *_OF_RELEASES}
         or any(_is_against(judged, stated) for judged in (*speaking, *settled.judged))
     ):
         return None
     if system.alone and not any(judged.clause.id in system.alone for judged in holding):
         return None
     issuers = tuple(sorted({judged.pack.issuer for judged in (*holding, *settled.judged) if judged.code == TRUE}))
-    answer = Answer(SUPPORTED, "", issuers, fine=tuple(map(fine_of, holding)), assumed=(*conditions_of(holding), _REST), about=POINT)
+    answer = Answer(
+        SUPPORTED, "", issuers, fine=tuple(map(passed_check_of, holding)), assumed=(*conditions_of(holding), _REST), about=POINT
+    )
     return engine.headed(answer._replace(understood=unanswered.understood, read_on=unanswered.read_on))
 
 

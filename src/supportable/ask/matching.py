@@ -6,7 +6,7 @@ from bisect import bisect_left, bisect_right
 from collections.abc import Iterator, Mapping, Sequence
 from functools import cached_property
 
-from supportable.evidence.names.understanding import Understood
+from supportable.evidence.names.parsing import ParsedText
 from supportable.facts.fact import ABSENT, Value, _Absent
 from supportable.facts.fields import FIELDS, family_of
 from supportable.facts.tuples import NamedTuple
@@ -52,7 +52,7 @@ class Match(NamedTuple):
 class Text:
     """The tokens of a question with the names among them."""
 
-    def __init__(self, tokens: Sequence[Token], understood: Understood) -> None:
+    def __init__(self, tokens: Sequence[Token], understood: ParsedText) -> None:
         self.tokens = tokens
         self.stems, self._words = frozenset(token.stem for token in tokens), frozenset(token.text for token in tokens)
         mentions: list[tuple[int, int, tuple[Fields, ...], Fields]]

@@ -8,14 +8,14 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from supportable.answer.coverage import fields_required
 from supportable.answer.hints import how_to_find
-from supportable.answer.parts import Answer, Asked
+from supportable.answer.parts import Answer, OpenQuestion
 from supportable.answer.questions import IDENTITY
+from supportable.answer.required_questions import fields_required
 from supportable.ask.choices import choices_for, has_options
 from supportable.errors import UsageError
 from supportable.evidence.names import issuer_name, understand
-from supportable.evidence.names.telling import told_choices
+from supportable.evidence.names.descriptions import describe_choices
 from supportable.evidence.plain_values import Answers
 from supportable.facts.fact import ABSENT, Value, _Absent
 from supportable.facts.fields import FIELDS, written_question
@@ -66,7 +66,7 @@ class NextQuestion(NamedTuple):
         beside = {name: value for name, value in self.known.items() if not isinstance(value, _Absent)}
         made = understand(text, field=self.field if self.field in FIELDS else None, known=beside)
         if made.questions:
-            raise UsageError(f"`{text}` may mean {told_choices(made.questions[0].meanings)}", None, "specify which one")
+            raise UsageError(f"`{text}` may mean {describe_choices(made.questions[0].meanings)}", None, "specify which one")
         if self.field == "nodes" and text.isdecimal():
             return {**nothing, "nodes": int(text)}
         if not made.fields:
@@ -86,9 +86,9 @@ def questions_left(answer: Answer, judgement: Judgement, answers: Answers) -> It
         yield _question(asked, field, known, judgement)
 
 
-def fields_left(answer: Answer, judgement: Judgement) -> list[Asked]:
+def fields_left(answer: Answer, judgement: Judgement) -> list[OpenQuestion]:
     """Return only the text and the field of each of `questions_left`, which takes far less work."""
-    return [Asked(_text(asked, field), (field,), "") for asked, field in _left(answer, _known(judgement), {})]
+    return [OpenQuestion(_text(asked, field), (field,), "") for asked, field in _left(answer, _known(judgement), {})]
 
 
 def _known(judgement: Judgement) -> dict[str, Value | _Absent]:
@@ -96,11 +96,11 @@ def _known(judgement: Judgement) -> dict[str, Value | _Absent]:
     return {**judgement.deployment.values, **(nodes[0].values if nodes else {})}
 
 
-def _text(asked: Asked, field: str) -> str:
+def _text(asked: OpenQuestion, field: str) -> str:
     return asked.text if has_options(field) else written_question(field) or asked.text
 
 
-def _left(answer: Answer, known: Mapping[str, Value | _Absent], answers: Answers) -> Iterator[tuple[Asked, str]]:
+def _left(answer: Answer, known: Mapping[str, Value | _Absent], answers: Answers) -> Iterator[tuple[OpenQuestion, str]]:
     for asked in (*_leading(answer, known), *answer.questions):
         # Split a question about several facts, keeping only the fields that can be asked on their own.
         fields = (
@@ -113,10 +113,10 @@ def _left(answer: Answer, known: Mapping[str, Value | _Absent], answers: Answers
             yield asked._replace(fields=open_fields), left[0]
 
 
-def _leading(answer: Answer, known: Mapping[str, Value | _Absent]) -> Iterator[Asked]:
+def _leading(answer: Answer, known: Mapping[str, Value | _Absent]) -> Iterator[OpenQuestion]:
     """Yield the questions to ask before the operating system and cluster software, because they narrow those down."""
     if answer.only_rule is None and any(question.fields[0] in _IDENTITY for question in answer.questions):
-        yield from (Asked(entry.text, (entry.field,), "") for entry in asked_first() if fits(entry.when, known))
+        yield from (OpenQuestion(entry.text, (entry.field,), "") for entry in asked_first() if fits(entry.when, known))
 
 
 def rule_waiting_for(judgement: Judgement, field: str) -> str:
@@ -144,7 +144,7 @@ def rule_waiting_for(judgement: Judgement, field: str) -> str:
     return f"{issuer_name(worst.pack.issuer)}: {worst.clause.says}" if worst is not None else ""
 
 
-def _question(asked: Asked, field: str, known: Mapping[str, Value | _Absent], judgement: Judgement) -> NextQuestion:
+def _question(asked: OpenQuestion, field: str, known: Mapping[str, Value | _Absent], judgement: Judgement) -> NextQuestion:
     return NextQuestion(
         text=_text(asked, field),
         field=field,

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from supportable.ask.context import Context, value_of
 from supportable.ask.matching import Fields, Match, Text
 from supportable.evidence.names import name_of, understand
-from supportable.evidence.names.understanding import mentions_in
+from supportable.evidence.names.parsing import mentions_in
 from supportable.facts.fields import FIELDS, family_of
 from supportable.language.tokens import Token, stem_of, tokens_of
 from supportable.language.words import is_plain

@@ -7,15 +7,15 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 
-from supportable.answer.coverage import NAMING, Judged, fields_required
+from supportable.answer.context import Context, context_of
+from supportable.answer.evaluator import Evaluator
 from supportable.answer.findings import failures, problem_of
-from supportable.answer.ground import Ground, ground_of
 from supportable.answer.headline import with_headline
 from supportable.answer.hints import how_to_find
-from supportable.answer.looks import Looks
-from supportable.answer.parts import NOT_COVERED, OPEN, SUPPORTED, VERDICT, Answer, Asked, Assumed, Fine
+from supportable.answer.parts import NOT_COVERED, OPEN, SUPPORTED, VERDICT, Answer, Assumption, OpenQuestion, PassedCheck
 from supportable.answer.questions import IDENTITY
 from supportable.answer.ranking import QUESTIONS_MAX
+from supportable.answer.required_questions import IDENTIFYING_FIELDS, Judged, fields_required
 from supportable.answer.sentences import question_of
 from supportable.ask.reading import Parsed
 from supportable.errors import UsageError, nearest
@@ -32,8 +32,8 @@ from supportable.policy.question import Question
 from supportable.search.query import Query
 from supportable.verdict.judge import Judgement, judge
 
-_ONLY_THIS = Assumed("the other rules are met; they were not checked", (), None, ask=False, why="Only one rule was selected.")
-_ALIKE = Assumed("all nodes are configured alike", ("nodes",), None, ask=False, why="Nodes are not asked about one by one.")
+_ONLY_THIS = Assumption("the other rules are met; they were not checked", (), None, ask=False, why="Only one rule was selected.")
+_ALIKE = Assumption("all nodes are configured alike", ("nodes",), None, ask=False, why="Nodes are not asked about one by one.")
 _QUESTIONS = {question.field: question.question for question in IDENTITY if not written_question(question.field)}
 
 
@@ -47,7 +47,7 @@ def judge_rule(
     pack, clause = _find(clause_id, compiled, reply, question.as_of)
     stated = with_answers(_stated(parsed, query if reply.kind != VERDICT else None), given)
     deployment = stated if _counts_nodes(clause, pack) else _with_all_nodes(stated)
-    judged = Ground(known=deployment, involved=(), packs=(pack,), waived={}).run(deployment)
+    judged = Context(known=deployment, involved=(), packs=(pack,), waived={}).run(deployment)
     read = fields_read(clause, pack.pack.matrices)
     answer = _answer(next((outcome for outcome in judged if outcome.clause is clause), None), deployment, judged, as_of=question.as_of)
     answer = answer._replace(
@@ -67,10 +67,10 @@ def with_asked_rule(judgement: Judgement) -> Judgement:
     if answer is None or not answer.passages or any(finding.rule == answer.passages[0].clause for finding in answer.findings):
         return judgement
     rule = answer.passages[0]
-    stated = {field for words in judgement.deployment.words for field, _ in words.fields if field not in NAMING}
+    stated = {field for words in judgement.deployment.words for field, _ in words.fields if field not in IDENTIFYING_FIELDS}
     passed = [fine for fine in answer.fine if fine.clause == rule.clause]
     if (stated and not passed) or (passed and answer.findings):
-        ground = ground_of(judgement)
+        ground = context_of(judgement)
         met = [
             outcome for outcome in ground.run(_with_all_nodes(ground.known)) if outcome.clause.id == rule.clause and outcome.clause.judged
         ]
@@ -78,7 +78,7 @@ def with_asked_rule(judgement: Judgement) -> Judgement:
         asked = [
             outcome for outcome in met if outcome.code == TRUE and not stated.isdisjoint(fields_required(outcome.clause, outcome.pack))
         ]
-        passed = (passed or [Fine(rule.issuer, rule.clause, rule.text)]) if asked else [] if met else passed
+        passed = (passed or [PassedCheck(rule.issuer, rule.clause, rule.text)]) if asked else [] if met else passed
     if not passed:
         return judgement
     # Without findings, the passed checks come first anyway.
@@ -136,19 +136,20 @@ def _answer(outcome: Judged | None, deployment: Deployment, judged: Sequence[Jud
         return Answer(OPEN, f"Your system {'does not follow' if code == FALSE else 'follows'} this advice; support does not depend on it")
     if code == TRUE:
         met = f"Your system meets this rule of {issuer_name(pack.issuer)}; other rules were not checked"
-        return Answer(SUPPORTED, met, fine=(Fine(pack.issuer, clause.id, clause.says),))
+        return Answer(SUPPORTED, met, fine=(PassedCheck(pack.issuer, clause.id, clause.says),))
     (failure,) = failures(deployment, [outcome], judged)
     if failure.bought and failure.offer is not None:
         return Answer(SUPPORTED, f"Your system meets this rule through {failure.offer.name}; other rules were not checked")
-    finding = problem_of(failure, Looks(deployment))
+    finding = problem_of(failure, Evaluator(deployment))
     answer = Answer(finding.status if failure.stands else OPEN, "", findings=(finding,))
     return with_headline(answer, as_of)
 
 
-def _questions(outcome: Judged, deployment: Deployment) -> tuple[Asked, ...]:
+def _questions(outcome: Judged, deployment: Deployment) -> tuple[OpenQuestion, ...]:
     matrices = {matrix.id: matrix for matrix in outcome.pack.matrices}
     conditions = (part for part in (outcome.clause.applies, outcome.clause.requires) if part is not None)
     fields = list(dict.fromkeys(read.field for part in conditions for read in evaluate(part, deployment, matrices).missing))
     return tuple(
-        Asked(_QUESTIONS.get(field) or question_of(field), (field,), how_to_find(field, deployment)) for field in fields[:QUESTIONS_MAX]
+        OpenQuestion(_QUESTIONS.get(field) or question_of(field), (field,), how_to_find(field, deployment))
+        for field in fields[:QUESTIONS_MAX]
     )

@@ -33,12 +33,12 @@ POINTING_BACK = (
 """Words by which a question refers back to earlier sentences."""
 
 
-def bare(text: str) -> str:
+def clean_post(text: str) -> str:
     """Return the cleaned text of a post.
 
-    >>> bare("Re: Hi all. Do **SQL01** and SQL02 need it? https://example.com/sql-2016 Regards")
+    >>> clean_post("Re: Hi all. Do **SQL01** and SQL02 need it? https://example.com/sql-2016 Regards")
     'Hi all. Do and need it? Regards'
-    >>> bare("node1 Acme 8, node2 Acme 9. Isn't that allowed?")
+    >>> clean_post("node1 Acme 8, node2 Acme 9. Isn't that allowed?")
     'one node Acme 8 and the other node Acme 9. Is that allowed?'
     """
     text = _SHORT.sub(lambda word: _WRITTEN_OUT[word[0].casefold()], " ".join(text.replace("\u2019", "'").split()))

@@ -5,21 +5,22 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import cycle
 
-from supportable.answer.parts import Assumed, Understood
+from supportable.answer.parts import Assumption, Interpretation
 from supportable.answer.sentences import day_in_words
 from supportable.answer.topics import condition
 from supportable.ask.conflicts import Resolved, Resolver
 from supportable.ask.implied import Candidates, implied_by
 from supportable.ask.matching import Fields
 from supportable.ask.phrase_index import phrases_for
-from supportable.ask.posts import asks, bare, sentence_places
-from supportable.ask.spelling import slips_in, without_slips
+from supportable.ask.posts import asks, clean_post, sentence_places
+from supportable.ask.spelling import correct_typos, typos_in
 from supportable.ask.statements import Statement, Statements, is_clustered, statements_in
 from supportable.ask.times import DAY, time_asked
 from supportable.ask.unrecognised import Unrecognised, unrecognised_in
-from supportable.evidence.names.telling import told
+from supportable.evidence.names.descriptions import describe_values
 from supportable.facts.deployment import Deployment, assemble
-from supportable.facts.fact import ABSENT, ASKED, QUESTION, Listed, Observation, Source, Words
+from supportable.facts.fact import ABSENT, QUESTION, USER_INPUT, Listed, Observation, Source
+from supportable.facts.fact import Interpretation as Words
 from supportable.facts.fields import FIELDS, family_of
 from supportable.facts.named_components import Found
 from supportable.facts.tuples import NamedTuple
@@ -43,7 +44,7 @@ class System(NamedTuple):
     deployment: Deployment
     label: str = ""
     candidates: Candidates = {}  # noqa: RUF012 - never changed
-    conditions: tuple[Assumed, ...] = ()
+    conditions: tuple[Assumption, ...] = ()
     alone: tuple[str, ...] | None = None
 
 
@@ -58,7 +59,7 @@ class Parsed(NamedTuple):
     cues: frozenset[str]
     passed_over: tuple[str, ...] = ()
     left_out: tuple[str, ...] = ()
-    remarks: tuple[Understood, ...] = ()
+    remarks: tuple[Interpretation, ...] = ()
     day: str = ""
 
     @property
@@ -73,13 +74,13 @@ class Parsed(NamedTuple):
 
 def parse(words: str, today: str = "") -> Parsed:
     """Parse a question; without `today`, dates in it are not recognised."""
-    typed = bare(words[:TEXT_MAX])
-    remarks = [Understood(word, f"read as `{meant}`", {}) for word, meant in slips_in(typed).items()]
-    text = without_slips(typed)
+    typed = clean_post(words[:TEXT_MAX])
+    remarks = [Interpretation(word, f"read as `{meant}`", {}) for word, meant in typos_in(typed).items()]
+    text = correct_typos(typed)
     time = time_asked(text, today) if today else None
     if time:
         text = " ".join("".join(text.rsplit(time.words, 1)).split())
-        remarks.append(Understood(time.words, f"the date to check for, {day_in_words(time.day)}", {}))
+        remarks.append(Interpretation(time.words, f"the date to check for, {day_in_words(time.day)}", {}))
     if today:
         text = DAY.sub(
             lambda day: "" if day[2] == today[:4] or (day[1].lower() in ("after", "since") and day[2] < today[:4]) else day[0], text
@@ -97,8 +98,8 @@ def parse(words: str, today: str = "") -> Parsed:
     made = [_system(read, system, cut) for system in resolved]
     left_out = tuple(read.written(*span) for span in (*read.skipped, *resolved[0].left_out))
     passed_over = made[0][1].passed_over
-    remarks += [Understood(part, "about another system and was not checked", {}) for part in left_out]
-    remarks += [Understood(", ".join(passed_over), "not relevant and was not checked", {})] if passed_over else []
+    remarks += [Interpretation(part, "about another system and was not checked", {}) for part in left_out]
+    remarks += [Interpretation(", ".join(passed_over), "not relevant and was not checked", {})] if passed_over else []
     day = time.day if time and time.day != today else ""
     return Parsed(read.words, tuple(system for system, _ in made), frozenset(read.cues), passed_over, left_out, tuple(remarks), day)
 
@@ -128,7 +129,7 @@ def _system(read: Statements, system: Resolved, cut: tuple[str, ...]) -> tuple[S
     seen: list[_Seen] = []
     if counting or is_single:
         single = next((words for words, facts in sourced if facts.get("cluster.service") is ABSENT), "")
-        seen.append(Listed("nodes", nodes, Source(ASKED, None, read.written(counting.first, counting.last) if counting else single)))
+        seen.append(Listed("nodes", nodes, Source(USER_INPUT, None, read.written(counting.first, counting.last) if counting else single)))
     seen += [part for words, facts in sourced for part in _observed(words, facts, nodes, implied=(words, facts) in added)]
     seen += [
         part for statement in kinds for part in _observed_kinds(read.written(statement.first, statement.last), statement.differ, nodes)
@@ -137,7 +138,7 @@ def _system(read: Statements, system: Resolved, cut: tuple[str, ...]) -> tuple[S
     accounted = system.accounted.union(*(implied.context.accounted_for(entry) for entry, _ in implied.entries))
     left = unrecognised_in(read, system._replace(accounted=accounted, doubtful=(*system.doubtful, *miscounted)))
     other_families = [] if _are_of_one_family(read, named) else ["two operating systems"]
-    seen += [Words(words, "", (), Source(ASKED, None, read.words)) for words in (*cut, *left.words, *other_families)]
+    seen += [Words(words, "", (), Source(USER_INPUT, None, read.words)) for words in (*cut, *left.words, *other_families)]
     conditions = tuple(
         condition(entry.provided, why="The question does not say so.", fields=tuple(facts))
         for entry, facts in implied.entries
@@ -153,7 +154,7 @@ def _with_components(seen: Sequence[_Seen], components: Mapping[str, Found]) -> 
     """Add the third-party components to the observations, described by their kind instead of the facts they imply."""
     kept = [part for part in seen if not (isinstance(part, Words) and part.words in components)]
     for words, found in components.items():
-        source = Source(ASKED, None, words)
+        source = Source(USER_INPUT, None, words)
         text = found.component.noun if words.casefold() == found.item.casefold() else f"{found.item} ({found.component.noun})"
         kept += [*found.observations(source), Words(words, text, tuple(found.implies.items()), source)]
     return kept
@@ -197,17 +198,17 @@ def _stated(found: Sequence[Statement]) -> Iterator[tuple[Statement, Fields]]:
 
 
 def _observed(words: str, facts: Fields, nodes: Sequence[str], *, implied: bool) -> Iterator[_Seen]:
-    source = Source(ASKED, None, words)
+    source = Source(USER_INPUT, None, words)
     for field, value in facts.items():
         yield from (Observation(field, value, source, item) for item in _items(field, nodes))
-    yield Words(words, told(facts), tuple(facts.items()), source, implied)
+    yield Words(words, describe_values(facts), tuple(facts.items()), source, implied)
 
 
 def _observed_kinds(words: str, kinds: Sequence[Fields], nodes: Sequence[str]) -> Iterator[_Seen]:
-    source = Source(ASKED, None, words)
+    source = Source(USER_INPUT, None, words)
     for node, kind in zip(nodes, cycle(kinds), strict=False):
         yield from (Observation(field, value, source, node) for field, value in kind.items() if FIELDS[field].listing)
-    yield Words(words, " and ".join(map(told, kinds)), tuple(kinds[0].items()), source)
+    yield Words(words, " and ".join(map(describe_values, kinds)), tuple(kinds[0].items()), source)
 
 
 def _items(field: str, nodes: Sequence[str]) -> Sequence[str | None]:

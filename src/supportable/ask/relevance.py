@@ -23,7 +23,7 @@ _SMALL_WORDS = frozenset({"same", "other", "only", "single", "old", "instead", "
 """These do not name a thing, even after a preposition."""
 
 
-def is_turning(word: str) -> bool:
+def changes_meaning(word: str) -> bool:
     """Return whether a word negates, compares or counts."""
     return _TURNING.fullmatch(word) is not None
 
@@ -41,7 +41,7 @@ def may_decide(words: str, sentence: str) -> bool:
         return True
     if own.islower() and is_everyday(own):
         return _follows(_MEANS, words, sentence=sentence)
-    if any(not re.fullmatch("[a-z]{3,}", part) or is_turning(part) or part.startswith(tuple(word_list("subjects"))) for part in parts):
+    if any(not re.fullmatch("[a-z]{3,}", part) or changes_meaning(part) or part.startswith(tuple(word_list("subjects"))) for part in parts):
         return True
     # Lower-case names: `zfs`, `drbd`.
     if any(not re.search("[aeiouy]", part) for part in parts):

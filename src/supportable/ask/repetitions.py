@@ -9,7 +9,7 @@ from __future__ import annotations
 import re
 from collections.abc import Collection, Iterator, Sequence
 
-from supportable.ask.relevance import is_turning
+from supportable.ask.relevance import changes_meaning
 from supportable.ask.statements import Span
 from supportable.facts.patterns import lazy_pattern
 from supportable.language.tokens import stem_of
@@ -26,11 +26,11 @@ _STANDING_FOR = lazy_pattern(r"(?i)\b(?:it|one|ones|them|that|this|those|these|e
 _DOING = lazy_pattern(r"(?i)\b(?:us(?:e|ed|ing)|ha(?:ve|s|d)|do|did|need|want|run|buy|bought|pay|got|get|install\w*|enabl\w+|configur\w+)$")
 
 
-def needless_in(text: str, understood: Sequence[Span], *, numbers: Collection[object]) -> Iterator[Span]:
+def redundant_spans(text: str, understood: Sequence[Span], *, numbers: Collection[object]) -> Iterator[Span]:
     """Yield the spans of words that add nothing to the `understood` spans, which state these `numbers`.
 
     >>> text = "We cannot afford a consultant. Is eight allowed in an availability group, and is the group covered?"
-    >>> [text[start:end] for start, end in needless_in(text, [(54, 72)], numbers={8})]
+    >>> [text[start:end] for start, end in redundant_spans(text, [(54, 72)], numbers={8})]
     ['cannot', 'eight', 'group']
     """
     known_words = {word.casefold() for start, end in understood for word in re.findall(r"\w+(?:\.\d+)*", text[start:end])}
@@ -47,7 +47,7 @@ def needless_in(text: str, understood: Sequence[Span], *, numbers: Collection[ob
                 )
             else:
                 named = not word[0].islower() or _POINTING.search(nearby) is not None
-                needless = named and word[0].casefold() in known_words and not is_turning(word[0]) and _stands_alone(after)
+                needless = named and word[0].casefold() in known_words and not changes_meaning(word[0]) and _stands_alone(after)
             if needless and not any(start <= word.start() < end for start, end in understood):
                 yield word.span()
 

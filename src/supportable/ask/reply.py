@@ -8,10 +8,10 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Callable, Sequence
 
-from supportable.answer.coverage import is_life_cycle
 from supportable.answer.headline import UNSIGNED
 from supportable.answer.parts import LIMITED, NOT_SUPPORTED, OPEN, PROCESS, RULES, Answer, Problem, Rule
-from supportable.ask.certainty import asks_beyond, is_recognised, leaves_the_point, trusted_findings
+from supportable.answer.required_questions import is_life_cycle
+from supportable.ask.certainty import asks_beyond, is_recognised, misses_the_point, trusted_findings
 from supportable.ask.one_rule import judge_rule, with_asked_rule
 from supportable.ask.reading import Parsed, parse
 from supportable.ask.verdicts import judge_question
@@ -99,7 +99,7 @@ def _chosen(
     engine: Answer, parsed: Parsed, found: Found, *, compiled: Sequence[Compiled], judgement: Judgement, index: Index, question: Question
 ) -> Answer:
     passages = found.rules[:PASSAGES_MAX]
-    recognised = is_recognised(engine, parsed, found, index) and not leaves_the_point(engine, judgement)
+    recognised = is_recognised(engine, parsed, found, index) and not misses_the_point(engine, judgement)
     findings = engine.findings if recognised else trusted_findings(engine, parsed, found, compiled=compiled, index=index)
     document = _procedure(found, recognised=recognised)
     is_asked = not found.query.is_story and findings == engine.findings and _is_the_point(engine, found)

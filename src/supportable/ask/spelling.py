@@ -7,31 +7,31 @@ from __future__ import annotations
 
 import re
 
-from supportable.evidence.names.mistakes import slips_of
+from supportable.evidence.names.typos import typo_variants
 from supportable.language.words import is_plain, word_list
 
 _WORD = re.compile(r"(?<![\w./-])[A-Za-z]{5,16}(?![\w/])")
 
 
-def slips_in(text: str) -> dict[str, str]:
+def typos_in(text: str) -> dict[str, str]:
     """Return the mistyped words of a text, each with the word that was meant.
 
-    >>> slips_in("is a Sever suported as a controlled, asynchronous replica")
+    >>> typos_in("is a Sever suported as a controlled, asynchronous replica")
     {'Sever': 'server', 'suported': 'supported'}
     """
     return {word: meant for word in dict.fromkeys(_WORD.findall(text)) if (meant := _meant(word.lower()))}
 
 
-def without_slips(text: str) -> str:
+def correct_typos(text: str) -> str:
     """Return the text with its typos corrected."""
-    slips = slips_in(text)
+    slips = typos_in(text)
     return _WORD.sub(lambda word: slips.get(word[0], word[0]), text)
 
 
 def _meant(word: str) -> str | None:
     if word in word_list("spelling") or word in word_list("not_mistakes") or is_plain(word):
         return None
-    near = {candidate for candidate in word_list("spelling").intersection(slips_of(word)) if candidate[0] == word[0]}
+    near = {candidate for candidate in word_list("spelling").intersection(typo_variants(word)) if candidate[0] == word[0]}
     # Another ending makes another form of the word.
     if any(word[-1] in "sdr" and word[:-1] in (candidate, candidate[:-1]) for candidate in near):
         return None

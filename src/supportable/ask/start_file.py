@@ -8,14 +8,14 @@ from __future__ import annotations
 import json
 from collections.abc import Iterator, Mapping, Sequence
 
-from supportable.answer.parts import Asked
+from supportable.answer.parts import OpenQuestion
 from supportable.answer.questions import IDENTITY
 from supportable.ask.choices import choices_for
 from supportable.ask.next_question import fields_left
 from supportable.evidence.names import name_of, understand
 from supportable.facts.deployment import Deployment, Item, deployment_of, values_of
 from supportable.facts.derived import conclude, rules
-from supportable.facts.fact import ABSENT, ASKED, Value, _Absent
+from supportable.facts.fact import ABSENT, USER_INPUT, Value, _Absent
 from supportable.facts.fields import FIELDS, THIRD_PARTY, USES, topics_in
 from supportable.facts.named_components import Found, listed, named
 from supportable.facts.patterns import lazy_pattern
@@ -35,10 +35,15 @@ _WORDS = {"yes", "no", "on", "off", "true", "false", "none", "null", "y", "n"}
 
 
 def start_file(
-    deployment: Deployment, questions: Sequence[Asked], file: str, examples: Mapping[str, Value] | None = None, *, partial: bool = False
+    deployment: Deployment,
+    questions: Sequence[OpenQuestion],
+    file: str,
+    examples: Mapping[str, Value] | None = None,
+    *,
+    partial: bool = False,
 ) -> str:
     """Return the file; `examples` are sample values for the questions. With `partial`, an incomplete node list is marked as such."""
-    unwritten = [words.words for words in deployment.words if not words.fields and not words.text and words.source.file == ASKED]
+    unwritten = [words.words for words in deployment.words if not words.fields and not words.text and words.source.file == USER_INPUT]
     implied = [words for words in deployment.words if words.implied]
     deployment = _without_what_follows(deployment)
     asked = {field: question.text for question in reversed(questions) for field in question.fields if field in FIELDS}
@@ -108,12 +113,12 @@ def _without_what_follows(deployment: Deployment) -> Deployment:
     return deployment_of(deployment.name, facts, {**deployment.listings, "nodes": listing._replace(items=items)})
 
 
-def asked_in_a_file(judgement: Judgement) -> list[Asked]:
+def asked_in_a_file(judgement: Judgement) -> list[OpenQuestion]:
     """Return the questions for the file, one per field, starting with those that identify the system."""
     assert judgement.answer is not None, "questions come from an answer"
     deployment = judgement.deployment
     known = {*deployment.values, *(field for node in deployment.listing("nodes").items for field in node.values)}
-    first = [Asked(identity.question, (identity.field,), "") for identity in IDENTITY if identity.field not in known]
+    first = [OpenQuestion(identity.question, (identity.field,), "") for identity in IDENTITY if identity.field not in known]
     return [*first, *fields_left(judgement.answer, judgement)]
 
 

@@ -10,7 +10,7 @@ from supportable.ask.implied import Candidates, implied_by
 from supportable.ask.matching import Fields, Match, Name, Text
 from supportable.ask.normalising import blanked, named_in, text_of, with_family_names, with_plain_words
 from supportable.ask.phrase_index import phrases_for
-from supportable.evidence.names.understanding import Understood, mentions_in
+from supportable.evidence.names.parsing import ParsedText, mentions_in
 from supportable.facts.component_tables import products_in
 from supportable.facts.fact import ABSENT, Value, _Absent
 from supportable.facts.fields import FIELDS, family_of
@@ -190,7 +190,7 @@ def _clause_from(text: Text, first: int) -> Span:
     return first, next(ends, len(text.tokens))
 
 
-def _names_beside(words: str, hidden: Sequence[Span]) -> Understood:
+def _names_beside(words: str, hidden: Sequence[Span]) -> ParsedText:
     """Return the names outside some spans. A plain word is not a mistyped name, and `PowerShell` only begins with one."""
     rest = blanked(words, hidden)
     names = mentions_in(rest, final=True)

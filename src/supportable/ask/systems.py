@@ -8,33 +8,33 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from functools import cached_property
 
-from supportable.answer.coverage import can_answer, fields_required, is_life_cycle
-from supportable.answer.ground import ground_of
+from supportable.answer.context import context_of
+from supportable.answer.evaluator import SharedCache
+from supportable.answer.fails_for_all import ANY_APPLICATION, PRODUCT, with_fact
 from supportable.answer.headline import with_headline
-from supportable.answer.looks import Memory
 from supportable.answer.make import answer_of
-from supportable.answer.parts import NOT_COVERED, OPEN, SEVERAL, SUPPORTED, Answer, Assumed
+from supportable.answer.parts import NOT_COVERED, OPEN, SEVERAL, SUPPORTED, Answer, Assumption
+from supportable.answer.required_questions import can_answer, fields_required, is_life_cycle
 from supportable.answer.unreleased import is_early
-from supportable.answer.whatever import ANY_APPLICATION, PRODUCT, with_fact
 from supportable.ask.combining import REFUSED, of_candidates, of_releases
+from supportable.ask.compatible_releases import product_on_system
 from supportable.ask.implied import Candidates
 from supportable.ask.normalising import family_name
-from supportable.ask.which import product_on_system
 from supportable.evidence.names import name_of
 from supportable.facts.deployment import Deployment, deployment_of, derive
-from supportable.facts.fact import ABSENT, ASKED, Source, Words
+from supportable.facts.fact import ABSENT, USER_INPUT, Interpretation, Source
 from supportable.facts.fields import FIELDS, family_of
 from supportable.policy.compile import Compiled
 from supportable.policy.question import Question
 from supportable.verdict.judge import Judgement, judge
 
 SYSTEM, RELEASE = "nodes.os.release", "workload.release"
-TRIED = Source(ASKED, None, "not named")
+TRIED = Source(USER_INPUT, None, "not named")
 RELEASES_MAX = 5
 """This many releases of a family are tried, the newest first; older ones only if these decide nothing."""
 SIZES = (2, 3)
 """Two nodes have rules of their own, and odd and even numbers differ in their votes."""
-NO_APPLICATION = Assumed(
+NO_APPLICATION = Assumption(
     text="no application with its own support rules", fields=(PRODUCT,), value=ANY_APPLICATION, ask=False, why="The question names none."
 )
 
@@ -44,7 +44,7 @@ class Engine:
 
     def __init__(self, packs: Sequence[Compiled], question: Question) -> None:
         self.packs, self.question = packs, question
-        self._memory = Memory()
+        self._memory = SharedCache()
 
     def judged(self, deployment: Deployment) -> Judgement:
         """Return the strict verdicts."""
@@ -130,7 +130,7 @@ class Engine:
         for release in reversed(releases):
             tried = with_fact(deployment, field, release, source=TRIED)
             if not is_out and release != releases[0]:
-                ground = ground_of(self.judged(tried))
+                ground = context_of(self.judged(tried))
                 if is_early(ground.run(ground.known), field):
                     continue
             is_out = True
@@ -156,7 +156,7 @@ class Engine:
 
 def without_special_application(deployment: Deployment) -> Deployment:
     """Return the deployment with what `NO_APPLICATION` assumes, so that a check of its file finds the same."""
-    implied = Words("no application named", NO_APPLICATION.text, ((PRODUCT, ANY_APPLICATION),), TRIED, implied=True)
+    implied = Interpretation("no application named", NO_APPLICATION.text, ((PRODUCT, ANY_APPLICATION),), TRIED, implied=True)
     return with_fact(deployment, PRODUCT, ANY_APPLICATION, source=TRIED)._replace(words=(*deployment.words, implied))
 
 

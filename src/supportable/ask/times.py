@@ -27,7 +27,7 @@ _PERIOD = (
     r"(?![\w-])"
 )
 _NAMED = lazy_pattern(rf"(?i)\b(?:{_LEADING}|(?<=supported)(?= (?:{_MONTH}) 20)) {_PERIOD}")
-_TOLD = lazy_pattern(rf"(?i)\b(?:(?:back )?(?:in|on|at|as of|from) )?(?<![\w.-]){_PERIOD}")
+_MENTIONED = lazy_pattern(rf"(?i)\b(?:(?:back )?(?:in|on|at|as of|from) )?(?<![\w.-]){_PERIOD}")
 _THEN = lazy_pattern(r"(?i)(?:^|[,;:-] )(?:\w+ )?(?:was|were|did|would(?: \w+){1,3} have)\b|\d, could\b|\b(?:back then|at the time)\b")
 _OF_NOW = lazy_pattern(r"(?i)\b(?:is|are|do|does|will|has|have|can|may(?! \d)|still|now|today|since|last|we|our|I|my)\b")
 """A text without these words is a note, and any date in it is the date asked about."""
@@ -66,15 +66,15 @@ def time_asked(text: str, today: str) -> Time | None:
                 if day is not None and (_THEN.match(before) or not _DATING.search(before)):
                     return Time(found[0], day.isoformat())
     is_past = any(asks(sentence) and _THEN.search(sentence) for sentence in sentences) or not _OF_NOW.search(text)
-    return _time_told(sentences, today) if is_past else None
+    return _mentioned_time(sentences, today) if is_past else None
 
 
-def _time_told(sentences: Sequence[str], today: str) -> Time | None:
+def _mentioned_time(sentences: Sequence[str], today: str) -> Time | None:
     """Return the one day or month of the past that is named, where the question is whether it was supported."""
     mentions = [
         found
         for sentence in sentences
-        for found in _TOLD.finditer(sentence)
+        for found in _MENTIONED.finditer(sentence)
         if found["iso"] or (found["month"] and found["year"]) or re.fullmatch(r"(?i)(?:back )?in 20\d\d,", sentence[: found.end() + 1])
     ]
     if len(sentences) == 1 and not _THEN.match(sentences[0]):

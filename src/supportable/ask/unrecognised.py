@@ -10,11 +10,11 @@ from collections.abc import Iterator
 from enum import Enum, auto
 from itertools import pairwise
 
-from supportable.answer.coverage import NAMING
+from supportable.answer.required_questions import IDENTIFYING_FIELDS
 from supportable.ask.conflicts import Resolved
 from supportable.ask.posts import POINTING_BACK, asks, sentence_places
 from supportable.ask.relevance import may_decide
-from supportable.ask.repetitions import needless_in
+from supportable.ask.repetitions import redundant_spans
 from supportable.ask.statements import Span, Statements
 from supportable.ask.times import DAY
 from supportable.facts.patterns import lazy_pattern
@@ -41,7 +41,7 @@ class Unrecognised(NamedTuple):
     passed_over: tuple[str, ...]
 
 
-class _Care(Enum):
+class _Strictness(Enum):
     """Which unrecognised words of a sentence count; everyday words never do."""
 
     NONE = auto()
@@ -55,12 +55,12 @@ def unrecognised_in(read: Statements, system: Resolved) -> Unrecognised:
     doubtful = [(tokens[first].start, tokens[last - 1].end) for first, last in (*read.doubtful, *system.doubtful)]
     doubtful += [day.span() for day in DAY.finditer(read.words)]
     counting, passed = [read.words[start:end] for start, end in doubtful], list[str]()
-    care = _care(read, system)
+    care = _strictness(read, system)
     for start, end in _runs(read, system, doubtful):
         first, last = next(span for span in care if span[0] <= start <= span[1])
         words = read.words[start:end]
-        is_light = care[first, last] is _Care.RELEVANT or is_everyday(words)
-        passes = care[first, last] is _Care.NONE or (is_light and not may_decide(words, read.words[first:last]))
+        is_light = care[first, last] is _Strictness.RELEVANT or is_everyday(words)
+        passes = care[first, last] is _Strictness.NONE or (is_light and not may_decide(words, read.words[first:last]))
         (passed if passes else counting).append(words)
     return Unrecognised(tuple(dict.fromkeys(counting)), tuple(dict.fromkeys(words for words in passed if words not in counting)))
 
@@ -69,7 +69,7 @@ def _runs(read: Statements, system: Resolved, doubtful: list[Span]) -> list[Span
     text, tokens = read.words, read.text.tokens
     understood = [(tokens[statement.first].start, tokens[statement.last - 1].end) for statement in read.found]
     numbers = {value for statement in read.found for value in statement.fields.values() if type(value) is int} - {0, 1}
-    idle = [*doubtful, *needless_in(text, understood, numbers=numbers)]
+    idle = [*doubtful, *redundant_spans(text, understood, numbers=numbers)]
     idle += [(tokens[place].start, tokens[place].end) for place in read.accounted | system.accounted]
     runs: list[Span] = []
     for word in _WORD.finditer(text):
@@ -86,7 +86,7 @@ def _unread_parts(word: re.Match[str], read: Statements, idle: list[Span]) -> It
             yield part[0]
 
 
-def _care(read: Statements, system: Resolved) -> dict[Span, _Care]:
+def _strictness(read: Statements, system: Resolved) -> dict[Span, _Strictness]:
     """Return which words of each sentence have to be recognised."""
     text, sentences = read.words, sentence_places(read.words)
     asking = [span for span in sentences if asks(text[slice(*span)])] or sentences
@@ -94,7 +94,7 @@ def _care(read: Statements, system: Resolved) -> dict[Span, _Care]:
     inside = [own for own in system.found if any(start <= read.text.tokens[own.first].start < end for start, end in asking)]
     asked = {field for statement in inside for field in statement.fields}
     has_a_point, points_back = (
-        any(field not in NAMING and not field.endswith(("edition", "nodes")) for field in asked),
+        any(field not in IDENTIFYING_FIELDS and not field.endswith(("edition", "nodes")) for field in asked),
         _BACK.search(question),
     )
     named = len(asked - {"workload.product", "nodes.virtual"})
@@ -102,11 +102,11 @@ def _care(read: Statements, system: Resolved) -> dict[Span, _Care]:
     is_whole = named > 1 or (named == 1 and (END_OF_SUPPORT in read.cues or re.search(r"(?i)\bit\b", question)))
     last = next((span for span, following in pairwise(sentences) if following in asking), None)
 
-    def care(span: Span) -> _Care:
+    def care(span: Span) -> _Strictness:
         # A stated plan is part of the question.
         wished = _WISH.search(text, *span)
         if span not in asking and not points_back and (has_a_point or (is_whole and not wished)):
-            return _Care.RELEVANT if _PARTS.search(text, *span) else _Care.NONE
-        return _Care.ALL if span in asking or wished or (points_back and span == last) else _Care.RELEVANT
+            return _Strictness.RELEVANT if _PARTS.search(text, *span) else _Strictness.NONE
+        return _Strictness.ALL if span in asking or wished or (points_back and span == last) else _Strictness.RELEVANT
 
     return {span: care(span) for span in sentences}

@@ -6,17 +6,17 @@ from collections.abc import Sequence
 from itertools import chain
 from textwrap import shorten
 
+from supportable.answer.fails_for_all import with_fact
 from supportable.answer.parts import NOT_COVERED, OPEN, POINT, SUPPORTED, Answer
 from supportable.answer.questions import IDENTITY
 from supportable.answer.sentences import day_in_words, joined
-from supportable.answer.whatever import with_fact
 from supportable.ask.combining import REFUSED, of_alternatives
+from supportable.ask.compatible_releases import compatible_releases
 from supportable.ask.life_cycle import life_cycle, longest_support
 from supportable.ask.lookups import most_nodes, product_alone
 from supportable.ask.next_question import rule_waiting_for
 from supportable.ask.reading import Parsed, System
 from supportable.ask.systems import NO_APPLICATION, RELEASE, SYSTEM, TRIED, Engine, without_special_application
-from supportable.ask.which import which
 from supportable.evidence.names import issuer_called
 from supportable.evidence.plain_values import Answers, with_answers
 from supportable.facts.patterns import lazy_pattern
@@ -73,7 +73,7 @@ def _of_systems(systems: Sequence[System], parsed: Parsed, engine: Engine) -> An
 
 def _of_system(system: System, parsed: Parsed, engine: Engine) -> Answer:
     deployment = system.deployment
-    looked_up = which(deployment, engine.packs) if WHICH in parsed.cues else None
+    looked_up = compatible_releases(deployment, engine.packs) if WHICH in parsed.cues else None
     looked_up = looked_up or (life_cycle(engine.judged(deployment)) if END_OF_SUPPORT in parsed.cues else None)
     looked_up = looked_up or (most_nodes(system, engine) if MOST_NODES in parsed.cues else None)
     if looked_up is not None:

@@ -9,7 +9,7 @@ import csv
 import io
 from pathlib import Path
 
-from supportable.authoring.catalogues import Written, rows_of_tree
+from supportable.authoring.catalogues import RawRow, rows_of_tree
 from supportable.errors import Place, UsageError, reason_of
 from supportable.files.strict_yaml import read_marked
 from supportable.files.yaml_checks import Problems
@@ -27,7 +27,7 @@ def read_mapping(path: Path, problems: Problems) -> Node | None:
     return tree
 
 
-def read_rows(path: Path, problems: Problems) -> list[Written]:
+def read_rows(path: Path, problems: Problems) -> list[RawRow]:
     """Return the rows of a catalogue, adding any errors to `problems`."""
     data = _bytes(path)
     if data.lstrip()[:1] in (b"[", b"{"):
@@ -43,10 +43,10 @@ def read_rows(path: Path, problems: Problems) -> list[Written]:
     return _csv_rows(text, path.name, problems)
 
 
-def _csv_rows(text: str, name: str, problems: Problems) -> list[Written]:
+def _csv_rows(text: str, name: str, problems: Problems) -> list[RawRow]:
     first = text.partition("\n")[0]
     reader = csv.reader(io.StringIO(text, newline=""), delimiter=max(",;\t", key=first.count), strict=True)
-    rows: list[Written] = []
+    rows: list[RawRow] = []
     header: list[str] = []
     try:
         for cells in reader:
@@ -62,7 +62,7 @@ def _csv_rows(text: str, name: str, problems: Problems) -> list[Written]:
                         f"the row has {len(cells)} cells, but the header has {len(header)}", place, "quote cells that contain the delimiter"
                     )
                 else:
-                    rows.append(Written(dict(zip(header, cells, strict=True)), place))
+                    rows.append(RawRow(dict(zip(header, cells, strict=True)), place))
     except csv.Error as error:
         problems.say(f"the file is not CSV: {error}", Place(name, reader.line_num), "quote cells that contain quotes or line breaks")
     return rows

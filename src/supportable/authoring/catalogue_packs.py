@@ -11,7 +11,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from supportable.authoring.catalogues import CatalogueMapping, Column, Entry, Grade
-from supportable.facts.dates import day_after, day_from
+from supportable.facts.dates import add_days, next_date
 from supportable.facts.fields import FIELDS, LISTINGS
 
 MADE_BY = "# Made by `supportable policy import-catalogue`; import again instead of editing."
@@ -161,8 +161,8 @@ def _around(mapping: CatalogueMapping, entry: Entry, retrieved: str) -> Iterator
     row = _row(mapping, entry, day)
     yield row
     dates = entry.dates
-    first = (day_from(date, days) for date in (dates.since, dates.published, dates.withdrawn) if date is not None for days in (-1, 0))
-    yield from (row._replace(day=date) for date in (*first, *([day_after(dates.until)] if dates.until is not None else [])))
+    first = (add_days(date, days) for date in (dates.since, dates.published, dates.withdrawn) if date is not None for days in (-1, 0))
+    yield from (row._replace(day=date) for date in (*first, *([next_date(dates.until)] if dates.until is not None else [])))
     for column, text in zip(mapping.columns, entry.cells, strict=True):
         if text is not None:
             for other in [_other(column.field, text)] if column.match == "exactly" else [f"{text}.1", "0"]:
@@ -209,7 +209,7 @@ def _other(field: str, text: str) -> str:
     if kind.kind == "boolean":
         return "false" if text == "true" else "true"
     if kind.kind == "date":
-        return day_after(text)
+        return next_date(text)
     return str(int(text) + 1) if kind.kind == "integer" else f"{text}.1" if kind.kind == "version" else f"{text} other"
 
 

@@ -9,10 +9,10 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import NamedTuple
 
 from supportable.errors import Place
-from supportable.facts.dates import Dates, is_day
+from supportable.facts.dates import Dates, is_date
 from supportable.facts.fact import ABSENT
 from supportable.facts.fields import FIELDS, LISTINGS
-from supportable.files.yaml_checks import Problems, known_keys, near, needed, one_of, place_of
+from supportable.files.yaml_checks import Problems, known_keys, near, one_of, place_of, required_scalar
 from supportable.files.yaml_nodes import Items, Node, Scalar, Table
 
 MATCHES = ("exactly", "equal-or-later")
@@ -36,7 +36,7 @@ _KEYS = (
 )
 
 
-class Written(NamedTuple):
+class RawRow(NamedTuple):
     """A raw catalogue row: its cells by column, and its location."""
 
     texts: Mapping[str, str]
@@ -133,7 +133,7 @@ def _text(table: Table, key: str) -> str:
 
 
 def _needed(table: Table, key: str, problems: Problems) -> str:
-    node = needed(table, key, problems)
+    node = required_scalar(table, key, problems)
     return node.text.strip() if node is not None else ""
 
 
@@ -151,7 +151,7 @@ def _source(tree: Table, problems: Problems) -> Source:
     if table is None:
         return Source(id="", title="", address="", published="", section="")
     published = _text(table, "published")
-    if published and not is_day(published):
+    if published and not is_date(published):
         problems.say(f"`{published}` is not a date", place_of(table, "published"), "write YYYY-MM-DD")
     name, title, address = (_needed(table, key, problems) for key in ("id", "title", "address"))
     return Source(id=name, title=title, address=address, published=published, section=_text(table, "section") or "the list")
@@ -235,7 +235,7 @@ def _date_columns(tree: Table, problems: Problems) -> list[tuple[str, str]]:
     return [(_DATES[key.text], value.text) for key, value in node.pairs if key.text in _DATES and isinstance(value, Scalar)]
 
 
-def parse_entries(mapping: CatalogueMapping, rows: Sequence[Written], problems: Problems) -> tuple[Entry, ...]:
+def parse_entries(mapping: CatalogueMapping, rows: Sequence[RawRow], problems: Problems) -> tuple[Entry, ...]:
     """Parse a catalogue's rows by its mapping, merging duplicates and adding any errors to `problems`."""
     wanted = [column.column for column in mapping.columns] + [column for _, column in mapping.date_columns]
     wanted += [mapping.id_column] if mapping.id_column else []
@@ -269,7 +269,7 @@ def _with_own_names(entries: Iterable[Entry]) -> tuple[Entry, ...]:
     return tuple(named)
 
 
-def _cell(column: Column, row: Written, problems: Problems) -> str | None:
+def _cell(column: Column, row: RawRow, problems: Problems) -> str | None:
     text = row.texts.get(column.column, "").strip()
     if not text:
         if not column.empty_is_any:
@@ -290,14 +290,14 @@ def _value(field: str, text: str, place: Place, names: Mapping[str, str], proble
     return "none" if parsed is ABSENT else str(parsed).lower() if isinstance(parsed, bool) else str(parsed)
 
 
-def _day(column: str, row: Written, problems: Problems) -> str | None:
+def _day(column: str, row: RawRow, problems: Problems) -> str | None:
     text = row.texts.get(column, "").strip()
-    if text and not is_day(text):
+    if text and not is_date(text):
         problems.say(f"`{text}` in `{column}` is not a date", row.place, "write YYYY-MM-DD")
     return text or None
 
 
-def rows_of_tree(tree: Node, problems: Problems) -> list[Written]:
+def rows_of_tree(tree: Node, problems: Problems) -> list[RawRow]:
     """Return the rows of a JSON catalogue: a list of flat objects."""
     if not isinstance(tree, Items):
         problems.say("a JSON catalogue must be a list of objects", tree.place, "write `[{...}, ...]`")
@@ -310,7 +310,7 @@ def rows_of_tree(tree: Node, problems: Problems) -> list[Written]:
                 for key, value in item.pairs
                 if isinstance(value, Scalar)
             }
-            rows.append(Written(texts, item.place))
+            rows.append(RawRow(texts, item.place))
         else:
             problems.say("a catalogue row must be a flat object", item.place, "give each column one text or number")
     return rows

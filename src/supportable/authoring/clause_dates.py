@@ -9,7 +9,7 @@ from supportable.facts.conditions import Matrix, Row
 from supportable.policy.clauses import Clause, Pack, calendar_of
 
 
-def standing(clause: Clause, pack: Pack, as_of: str, known: str) -> str:
+def clause_status(clause: Clause, pack: Pack, as_of: str, known: str) -> str:
     """Describe whether a clause is in force on these dates, and if not, why."""
     when = f"on {as_of}, with policy data as of {known}"
     document = clause.citation.document
@@ -30,7 +30,7 @@ def row_dates(row: Row) -> str:
     return ", ".join(f"{name} {day}" for name, day in zip(names, row.dates, strict=True) if day is not None)
 
 
-def row_standing(row: Row, as_of: str, known: str) -> str:
+def row_status(row: Row, as_of: str, known: str) -> str:
     """Describe whether a row is in force on these dates."""
     dates = row.dates
     if not dates.known_on(known):

@@ -11,9 +11,9 @@ from itertools import combinations
 from typing import NamedTuple
 
 from supportable.authoring.flaws import ERROR, NOTE, Flaw
-from supportable.authoring.witnesses import TRIES_MAX, Search, clause_of, fails, find, withstood
+from supportable.authoring.witnesses import TRIES_MAX, Search, clause_of, fails, find, not_failed
 from supportable.facts.conditions import All, Always, Condition, Is, Matrix, Not
-from supportable.facts.dates import NO_DAY
+from supportable.facts.dates import NO_DATE
 from supportable.facts.fact import Value, _Absent
 from supportable.facts.fields import FIELDS
 from supportable.facts.truth import FALSE, TRUE, UNKNOWN
@@ -77,7 +77,7 @@ def _tables_of(clause: Clause, pack: Pack) -> list[tuple[Matrix, ...]]:
     if not any(table.dated for table in tables):
         return [tables]
     calendar = calendar_of(pack._replace(documents=(), clauses=(), matrices=tables))
-    days = [("0001-01-01", NO_DAY), *((day, NO_DAY) for day in calendar.as_of), *((NO_DAY, day) for day in calendar.known)]
+    days = [("0001-01-01", NO_DATE), *((day, NO_DATE) for day in calendar.as_of), *((NO_DATE, day) for day in calendar.known)]
     return [tuple(table.on(*day) for table in tables) for day in days] if len(days) <= DAYS_MAX else []
 
 
@@ -136,7 +136,7 @@ def _tiers(pack: Pack, dead: set[str], finder: _Finder) -> Iterator[Flaw]:
 
 def _masked(clause: Clause, worse: Sequence[Clause], pack: Pack, finder: _Finder) -> bool:
     rivals = [rival for rival in worse if not _apart(clause.applies, rival.applies) and _always_beside(rival, clause, pack)]
-    return bool(rivals) and finder.ask([fails(clause), *map(withstood, rivals)], pack.matrices).impossible
+    return bool(rivals) and finder.ask([fails(clause), *map(not_failed, rivals)], pack.matrices).impossible
 
 
 def _always_beside(clause: Clause, other: Clause, pack: Pack) -> bool:

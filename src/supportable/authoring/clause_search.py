@@ -10,7 +10,7 @@ from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
 from supportable.evidence.names import issuer_name
-from supportable.pages.words import filled
+from supportable.pages.words import wrap_lines
 from supportable.policy.clauses import Clause, Pack
 
 SHOWN_MAX = 20
@@ -44,7 +44,7 @@ def render(found: Sequence[Found], width: int) -> str:
     """List the clauses with their text, and how to show one in full."""
     lines = []
     for match in found[:SHOWN_MAX]:
-        lines += [match.clause.id, *filled(f"{issuer_name(match.pack.issuer)}: {match.clause.says}", width, 4, 4)]
+        lines += [match.clause.id, *wrap_lines(f"{issuer_name(match.pack.issuer)}: {match.clause.says}", width, 4, 4)]
     more = len(found) - SHOWN_MAX
-    lines += ["", *filled(f"{more} more; add a word to narrow the search", width)] if more > 0 else []
-    return "\n".join([*lines, "", *filled(f"Show one in full: supportable explain {found[0].clause.id}", width)]) + "\n"
+    lines += ["", *wrap_lines(f"{more} more; add a word to narrow the search", width)] if more > 0 else []
+    return "\n".join([*lines, "", *wrap_lines(f"Show one in full: supportable explain {found[0].clause.id}", width)]) + "\n"

@@ -10,15 +10,15 @@ from collections.abc import Callable, Sequence
 from typing import NamedTuple
 
 from supportable.authoring.flaws import NOTE, Flaw
-from supportable.authoring.ways_out import Start, in_words, shown, starts
-from supportable.authoring.witnesses import Question, Witness, deployment_from, withstood
+from supportable.authoring.reachability import Start, in_words, shown, starts
+from supportable.authoring.witnesses import Witness, WitnessQuery, deployment_from, not_failed
 from supportable.facts.conditions import Any
-from supportable.facts.dates import NO_DAY, day_from
+from supportable.facts.dates import NO_DATE, add_days
 from supportable.facts.deployment import Deployment
 from supportable.facts.truth import FALSE
 from supportable.plan.cost_model import Model
 from supportable.plan.search import Planner, core_of
-from supportable.plan.search_space import NOBODY_SPEAKS, Requirements, SearchSpace
+from supportable.plan.search_space import NO_POLICY_APPLIES, Requirements, SearchSpace
 from supportable.policy.clauses import Clause, Pack, calendar_of, select
 from supportable.policy.compile import compile_pack
 from supportable.policy.evaluate import evaluate
@@ -27,7 +27,7 @@ from supportable.verdict.judge import evaluate_clause
 YEARS = 5
 """How far ahead to look. Beyond that, every product ends without a published successor."""
 
-WAYS_MAX = 4_000
+TRIES_MAX = 4_000
 """The most partial combinations of facts tried when searching for one supported deployment."""
 
 
@@ -40,7 +40,7 @@ class DeadEnds(NamedTuple):
 
 
 def dead_ends(
-    packs: Sequence[Pack], day: str, model: Model, limit: int = WAYS_MAX, make: Callable[[SearchSpace], Planner] = Planner
+    packs: Sequence[Pack], day: str, model: Model, limit: int = TRIES_MAX, make: Callable[[SearchSpace], Planner] = Planner
 ) -> DeadEnds:
     """Return the values of the main fields whose supported deployments have no upgrade path.
 
@@ -49,8 +49,8 @@ def dead_ends(
     today = [select(pack, (), day, day) for pack in packs]
     requirements = [(clause, pack) for pack in today for clause in pack.clauses if clause.kind == "requirement"]
     matrices = tuple({table.id: table for pack in today for table in pack.matrices}.values())
-    supported = Question(
-        [Any(tuple(clause.applies for clause, _ in requirements)), *(withstood(clause) for clause, _ in requirements)], matrices
+    supported = WitnessQuery(
+        [Any(tuple(clause.applies for clause, _ in requirements)), *(not_failed(clause) for clause, _ in requirements)], matrices
     )
     ends = _Ends(packs, day)
     grounds: dict[str, Requirements] = {}
@@ -76,7 +76,7 @@ def dead_ends(
         if not way.proven:
             unfinished.append(in_words(start))
             continue
-        core = [planner.space.ground.requirements[number].clause for number in core_of(planner, way.cost)[0] if number != NOBODY_SPEAKS]
+        core = [planner.space.ground.requirements[number].clause for number in core_of(planner, way.cost)[0] if number != NO_POLICY_APPLIES]
         clauses.update((clause.id, clause) for clause in core)
         found.setdefault((end, tuple(clause.id for clause in core)), []).append((start, search.witness))
     flaws = (_flaw(packs[0].issuer, alike, [clauses[clause_id] for clause_id in core], day, end) for (end, core), alike in found.items())
@@ -88,7 +88,7 @@ class _Ends:
 
     def __init__(self, packs: Sequence[Pack], day: str) -> None:
         last = f"{int(day[:4]) + YEARS}{day[4:]}"
-        self.days = tuple(sorted({date for pack in packs for date in calendar_of(pack).as_of if day < date <= last and date != NO_DAY}))
+        self.days = tuple(sorted({date for pack in packs for date in calendar_of(pack).as_of if day < date <= last and date != NO_DATE}))
         self.packs, self.known = packs, day
         self.requirements: dict[str, list[tuple[Clause, Pack]]] = {}
 
@@ -112,7 +112,7 @@ class _Ends:
 def _flaw(issuer: str, alike: Sequence[tuple[Start, Witness]], core: Sequence[Clause], day: str, end: str) -> Flaw:
     values = "; ".join(in_words(start) for start, _ in alike)
     message = (
-        f"{issuer}: a deployment with {values} is supported from {day} until {day_from(end, -1)}, and no change in the cost "
+        f"{issuer}: a deployment with {values} is supported from {day} until {add_days(end, -1)}, and no change in the cost "
         "model keeps it supported"
     )
     facts = alike[0][1] or shown(alike[0][0])

@@ -10,9 +10,9 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 
-from supportable.authoring.witnesses import TRIES_MAX, Question, Witness, deployment_from, fails, withstood
+from supportable.authoring.witnesses import TRIES_MAX, Witness, WitnessQuery, deployment_from, fails, not_failed
 from supportable.facts.conditions import All, Any, Condition, Every, InMatrix, Matrix, Not, Some
-from supportable.facts.dates import day_from
+from supportable.facts.dates import add_days
 from supportable.policy.clauses import Clause, Level, Pack, calendar_of, select
 from supportable.policy.compile import compile_pack
 from supportable.verdict.judge import Verdict, judge
@@ -59,7 +59,7 @@ def pack_effects(before: Pack, after: Pack, day: str, limit: int = TRIES_MAX) ->
     calendars = calendar_of(before), calendar_of(after)
     others = sorted({date for calendar in calendars for date in (*calendar.as_of, *calendar.known)} - {day, "9999-12-31"})
     # The packs do not change before the first of these dates.
-    others = [*([day_from(others[0], -1)] if others else []), *others]
+    others = [*([add_days(others[0], -1)] if others else []), *others]
     # Future dates matter more than past ones. Within each group, the nearest comes first.
     others.sort(key=lambda date: (date < day, date if date > day else "".join(chr(200 - ord(letter)) for letter in date)))
     days = (day, *others)[:DAYS_MAX]
@@ -142,7 +142,7 @@ def _effect(name: str, day: str, sides: _Sides, limit: int) -> tuple[Effect, int
     tables = tuple({**sides[0].tables, **sides[1].tables}.values())
     for conditions, proves in _goals(name, sides):
         searches += 1
-        search = Question(tuple(dict.fromkeys(conditions)), tables).ask(limit=limit)
+        search = WitnessQuery(tuple(dict.fromkeys(conditions)), tables).ask(limit=limit)
         # The first, stricter queries prove nothing if they have no result.
         whole = whole and (search.whole or not proves)
         if search.witness is not None:
@@ -156,11 +156,11 @@ def _goals(name: str, sides: _Sides) -> Iterator[tuple[list[Condition], bool]]:
     """Yield the conditions for a changed verdict, and whether each query is part of the proof that there is none."""
     ways = [(here, there, here.requirements[name]) for here, there in (sides, sides[::-1]) if name in here.requirements]
     for here, there, clause in ways:
-        others = [withstood(requirement) for requirement in here.requirements.values() if requirement.id != name]
-        yield [fails(clause), *others, *map(withstood, there.requirements.values())], False
+        others = [not_failed(requirement) for requirement in here.requirements.values() if requirement.id != name]
+        yield [fails(clause), *others, *map(not_failed, there.requirements.values())], False
     for here, there, clause in ways:
         for level in range(here.level(clause), Level.FULL):
             as_low = [requirement for requirement in there.requirements.values() if there.level(requirement) <= level]
-            yield [fails(clause), *map(withstood, as_low)], True
+            yield [fails(clause), *map(not_failed, as_low)], True
     for _, there, clause in ways:
         yield [clause.applies, *(Not(requirement.applies) for requirement in there.requirements.values())], True

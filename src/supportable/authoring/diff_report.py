@@ -19,7 +19,7 @@ from supportable.facts.conditions import Always, Condition, Count, Every, InMatr
 from supportable.facts.conditions import Any as _Any
 from supportable.facts.dates import Dates
 from supportable.facts.truth import Truth
-from supportable.pages.words import counted, filled
+from supportable.pages.words import counted, wrap_lines
 from supportable.policy.clauses import Pack, YieldsTo
 from supportable.policy.condition_words import condition_lines
 from supportable.verdict.judge import Verdict
@@ -43,21 +43,21 @@ def witnesses(effects: Effects) -> dict[str, str]:
 
 def render(names: tuple[str, str], packs: tuple[Pack, Pack], changes: Sequence[Change], effects: Effects, width: int) -> str:
     """Return the comparison as text."""
-    lines = filled(f"{names[0]} -> {names[1]}: {_tally(changes)}", width, 0, 2)
+    lines = wrap_lines(f"{names[0]} -> {names[1]}: {_tally(changes)}", width, 0, 2)
     says = {clause.id: f" ({clause.kind}): {clause.says}" for pack in packs for clause in pack.clauses}
     for what, title in _PLURAL.items():
         own = [change for change in changes if change.what == what]
         lines += ["", title] if own else []
         for change in own:
             about = says.get(change.id, "") if what == "clause" else ""
-            lines += filled(f"{change.how} {change.id}{about}", width, 2, 4)
+            lines += wrap_lines(f"{change.how} {change.id}{about}", width, 2, 4)
             if change.what == "clause" and not change.means:
-                lines += filled("wording only", width, 4, 6)
+                lines += wrap_lines("wording only", width, 4, 6)
             lines += [line for part in change.parts for line in _part(part, width)]
     lines += ["", "Effect on verdicts, using only these two packs"]
     for effect in effects.effects:
         lines += _effect(effect, width)
-    lines += [*([""] if effects.effects else []), *filled(conclusion(effects), width, 2, 4)]
+    lines += [*([""] if effects.effects else []), *wrap_lines(conclusion(effects), width, 2, 4)]
     return "\n".join(lines) + "\n"
 
 
@@ -91,13 +91,13 @@ def conclusion(effects: Effects) -> str:
 def _effect(effect: Effect, width: int) -> Iterator[str]:
     if effect.witness is None or effect.before is None or effect.after is None:
         rest = "changes no verdict by itself" if effect.whole else "not fully checked (search limit reached)"
-        yield from filled(f"{effect.clause}: {rest}", width, 2, 4)
+        yield from wrap_lines(f"{effect.clause}: {rest}", width, 2, 4)
         return
-    yield from filled(f"{effect.clause}: {level(effect.before)} becomes {level(effect.after)}, on {effect.day}", width, 2, 4)
+    yield from wrap_lines(f"{effect.clause}: {level(effect.before)} becomes {level(effect.after)}, on {effect.day}", width, 2, 4)
     before, after = because(effect.before, effect), because(effect.after, effect)
     changed = "it caps at a different tier" if before == after else f"it {before} before, and {after} after"
-    yield from filled(f"because {changed}", width, 4, 6)
-    yield from filled(f"example: {witness_in_short(effect.witness)}", width, 4, 6)
+    yield from wrap_lines(f"because {changed}", width, 4, 6)
+    yield from wrap_lines(f"example: {witness_in_short(effect.witness)}", width, 4, 6)
 
 
 def level(verdict: Verdict) -> str:

@@ -91,7 +91,7 @@ def _tables_of(clause: Clause, matrices: tuple[Matrix, ...]) -> list[Matrix]:
     return [matrix for matrix in matrices if matrix.id in read]
 
 
-class Noticing:
+class MutantDetector:
     """Checks whether any example detects a mutant.
 
     Mutants and examples both follow the order of a table's rows, so the search starts near the example that detected the last mutant.

@@ -10,7 +10,7 @@ from supportable.authoring.dead_ends import YEARS
 from supportable.authoring.deployment_files import witness_file, witness_in_short
 from supportable.authoring.flaws import ERROR, KINDS, NOTE, Flaw
 from supportable.errors import Problem
-from supportable.pages.words import counted, filled
+from supportable.pages.words import counted, wrap_lines
 
 SCHEMA = "supportable/lint/1"
 
@@ -84,7 +84,7 @@ def render(found: FoundFlaws, notes: bool, width: int) -> str:
     for result in checked:
         lines += [line for problem in result.problems for line in str(problem).splitlines()]
         lines += _flaws(result.flaws, notes, width)
-        lines += [line for text in result.to_do for line in filled(f"{result.pack}: to do: {text}", width, 0, 2)]
+        lines += [line for text in result.to_do for line in wrap_lines(f"{result.pack}: to do: {text}", width, 0, 2)]
         count = sum(flaw.severity == NOTE for flaw in result.flaws)
         hidden += count
         wrong = len(result.problems) + len(result.flaws) - count
@@ -97,7 +97,7 @@ def render(found: FoundFlaws, notes: bool, width: int) -> str:
     for one_issuer in found.ending:
         lines += _flaws(one_issuer.flaws, notes, width)
         hidden += len(one_issuer.flaws)
-        lines += filled(_ending(one_issuer, as_of), width, 0, 2)
+        lines += wrap_lines(_ending(one_issuer, as_of), width, 0, 2)
     if hidden and not notes:
         lines.append("use `--notes` to show the notes")
     return "\n".join(lines) + "\n"
@@ -116,12 +116,12 @@ def _flaws(flaws: Sequence[Flaw], notes: bool, width: int) -> Iterator[str]:
         if flaw.severity == ERROR or notes:
             where = f"{flaw.place}: " if flaw.place else ""
             if flaw.kind == "no way out":
-                yield from filled(f"{flaw.severity}: {flaw.message}; blocked by: {', '.join(flaw.clauses)}", width, 0, 2)
+                yield from wrap_lines(f"{flaw.severity}: {flaw.message}; blocked by: {', '.join(flaw.clauses)}", width, 0, 2)
                 continue
             yield f"{where}{flaw.severity}: {flaw.message}"
-            yield from filled(f"hint: {flaw.hint}", width, 0, 2)
+            yield from wrap_lines(f"hint: {flaw.hint}", width, 0, 2)
             if flaw.facts:
-                yield from filled(f"example: {witness_in_short(flaw.facts)}", width, 0, 2)
+                yield from wrap_lines(f"example: {witness_in_short(flaw.facts)}", width, 0, 2)
 
 
 def _compared(compared: Compared, as_of: str, width: int) -> Iterator[str]:
@@ -135,7 +135,7 @@ def _compared(compared: Compared, as_of: str, width: int) -> Iterator[str]:
     if compared.unfinished or compared.unfinished_values:
         text += f"; search limit reached: {counted(compared.unfinished, 'search')}"
         text += "".join(f", {value}" for value in compared.unfinished_values)
-    yield from filled(text, width, 0, 2)
+    yield from wrap_lines(text, width, 0, 2)
 
 
 def render_json(found: FoundFlaws) -> str:

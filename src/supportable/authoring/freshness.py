@@ -15,20 +15,20 @@ from xml.sax.saxutils import unescape
 
 from supportable.authoring.life_cycle_history import FRONT, entries
 from supportable.policy.clauses import Clause, Pack, matrices_read
-from supportable.policy.upkeep import Kept
+from supportable.policy.upkeep import DocumentSource
 from supportable.verdict.words import cited
 
 UNCHANGED, CHANGED, GONE, NOT_COMPARED = "unchanged", "changed", "gone", "not compared"
 
 
-class Touched(NamedTuple):
+class AffectedClause(NamedTuple):
     """A clause affected by a change, and how."""
 
     clause: str
     why: str
 
 
-class Followed(NamedTuple):
+class DocumentComparison(NamedTuple):
     """The comparison result for one cited document.
 
     `touched` are the clauses to review. `lines` are the paragraphs removed (`-`) and added (`+`) since the cited revision, if that is
@@ -36,18 +36,18 @@ class Followed(NamedTuple):
     """
 
     pack: str
-    kept: Kept
+    kept: DocumentSource
     state: str
-    touched: tuple[Touched, ...] = ()
+    touched: tuple[AffectedClause, ...] = ()
     lines: tuple[str, ...] = ()
     note: str = ""
     quotations: int = 0
     """The number of literal quotations checked."""
-    misquoted: tuple[Touched, ...] = ()
+    misquoted: tuple[AffectedClause, ...] = ()
     """The clauses whose quotation is not in the cited text; `why` holds the quotation."""
 
 
-class Unwatched(NamedTuple):
+class ManualDocument(NamedTuple):
     """A document without a public repository, which must be checked by hand."""
 
     read_on: str
@@ -68,8 +68,8 @@ class Clone(NamedTuple):
 class Freshness(NamedTuple):
     """The comparison results for all documents of some packs. `sources` is the folder of the clones."""
 
-    followed: Sequence[Followed]
-    unwatched: Sequence[Unwatched]
+    followed: Sequence[DocumentComparison]
+    unwatched: Sequence[ManualDocument]
     clones: Sequence[Clone]
     sources: str
 
@@ -150,30 +150,34 @@ def _releases(text: str) -> list[Paragraph]:
     return [Paragraph(text=row, words=words_of(row), is_row=True, is_release=True) for row in sorted(rows)]
 
 
-def follow(pack: Pack, kept: Kept, then: str | None, now: str | None, note: str = "") -> Followed:
+def compare_document(pack: Pack, kept: DocumentSource, then: str | None, now: str | None, note: str = "") -> DocumentComparison:
     """Compare a document's cited text `then` (`None` if unavailable) with its current text."""
     clauses = [clause for clause in pack.clauses if clause.citation.document == kept.document]
     if now is None:
-        return Followed(pack.id, kept, GONE, tuple(Touched(clause.id, "its document no longer exists") for clause in clauses), (), note)
+        return DocumentComparison(
+            pack.id, kept, GONE, tuple(AffectedClause(clause.id, "its document no longer exists") for clause in clauses), (), note
+        )
     new = paragraphs(now)
     old = None if then is None else new if then == now else paragraphs(then)
     front = FRONT.match(then or now)
     whole = f" {' '.join(paragraph.words for paragraph in old or new)} {words_of(front[0]) if front else ''} "
     quoted = [(clause, quote) for clause in clauses for quote in (clause.citation.words, clause.level_words) if quote[:1] not in ("", "[")]
-    misquoted = tuple(Touched(clause.id, quote) for clause, quote in quoted if f" {words_of(quote)} " not in whole)
+    misquoted = tuple(AffectedClause(clause.id, quote) for clause, quote in quoted if f" {words_of(quote)} " not in whole)
     return _compared(pack, kept, clauses, old, new)._replace(quotations=len(quoted), misquoted=misquoted)
 
 
-def _compared(pack: Pack, kept: Kept, clauses: Sequence[Clause], old: Sequence[Paragraph] | None, new: Sequence[Paragraph]) -> Followed:
+def _compared(
+    pack: Pack, kept: DocumentSource, clauses: Sequence[Clause], old: Sequence[Paragraph] | None, new: Sequence[Paragraph]
+) -> DocumentComparison:
     if old is None:
         missing = [
-            Touched(clause.id, "its quotation is not in the text")
+            AffectedClause(clause.id, "its quotation is not in the text")
             for clause in clauses
             if _quote(clause, pack) and not _holding(clause, pack, new)
         ]
         if not missing and any(paragraph.is_release for paragraph in new):
-            return Followed(pack.id, kept, NOT_COMPARED, note=_NO_DAYS.format(kept.repository))
-        return Followed(
+            return DocumentComparison(pack.id, kept, NOT_COMPARED, note=_NO_DAYS.format(kept.repository))
+        return DocumentComparison(
             pack.id,
             kept,
             CHANGED if missing else UNCHANGED,
@@ -182,25 +186,25 @@ def _compared(pack: Pack, kept: Kept, clauses: Sequence[Clause], old: Sequence[P
             _BY_WORDS,
         )
     if [paragraph.words for paragraph in old] == [paragraph.words for paragraph in new]:
-        return Followed(pack.id, kept, UNCHANGED)
+        return DocumentComparison(pack.id, kept, UNCHANGED)
     touched = tuple(_touched(clauses, pack, old, new))
-    return Followed(pack.id, kept, CHANGED if touched else UNCHANGED, touched, tuple(_difference(old, new)))
+    return DocumentComparison(pack.id, kept, CHANGED if touched else UNCHANGED, touched, tuple(_difference(old, new)))
 
 
-def _touched(clauses: Sequence[Clause], pack: Pack, old: Sequence[Paragraph], new: Sequence[Paragraph]) -> Iterator[Touched]:
+def _touched(clauses: Sequence[Clause], pack: Pack, old: Sequence[Paragraph], new: Sequence[Paragraph]) -> Iterator[AffectedClause]:
     rows_differ = {paragraph.words for paragraph in old if paragraph.is_row} != {paragraph.words for paragraph in new if paragraph.is_row}
     tables = {name for name, citation in pack.matrix_citations if clauses and citation.document == clauses[0].citation.document}
     for clause in clauses:
         before, after = _holding(clause, pack, old), _holding(clause, pack, new)
         if rows_differ and not tables.isdisjoint(matrices_read(clause)):
-            yield Touched(clause.id, "a table in the document has changed")
+            yield AffectedClause(clause.id, "a table in the document has changed")
         elif not before:
             # A paraphrase, or a quotation from an included file: its position is unknown.
-            yield Touched(clause.id, "its quotation is not literally in the cited text")
+            yield AffectedClause(clause.id, "its quotation is not literally in the cited text")
         elif not after:
-            yield Touched(clause.id, "its quotation was removed")
+            yield AffectedClause(clause.id, "its quotation was removed")
         elif before != after:
-            yield Touched(clause.id, "the paragraph that contains its quotation has changed")
+            yield AffectedClause(clause.id, "the paragraph that contains its quotation has changed")
 
 
 def _quote(clause: Clause, pack: Pack) -> str:

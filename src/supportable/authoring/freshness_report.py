@@ -6,8 +6,8 @@ import json
 import shlex
 from collections.abc import Iterator, Sequence
 
-from supportable.authoring.freshness import CHANGED, GONE, NOT_COMPARED, UNCHANGED, Clone, Followed, Freshness, Unwatched
-from supportable.pages.words import counted, filled, printable
+from supportable.authoring.freshness import CHANGED, GONE, NOT_COMPARED, UNCHANGED, Clone, DocumentComparison, Freshness, ManualDocument
+from supportable.pages.words import counted, printable, wrap_lines
 
 SCHEMA = "supportable/freshness/1"
 LINES_MAX = 12
@@ -42,7 +42,7 @@ def _summary(report: Freshness, width: int) -> Iterator[str]:
     found = report.followed
     number = {state: sum(document.state == state for document in found) for state in (UNCHANGED, CHANGED, GONE, NOT_COMPARED)}
     total = f"{counted(len(found), 'document')} of these packs are in a public repository: "
-    yield from filled(
+    yield from wrap_lines(
         total + ", ".join(f"{count} {state}" for state, count in number.items() if count or state != NOT_COMPARED) + ".", width
     )
     if quotations := sum(document.quotations for document in found):
@@ -53,10 +53,12 @@ def _summary(report: Freshness, width: int) -> Iterator[str]:
 
 
 def _section(title: str, entries: Sequence[str], width: int) -> list[str]:
-    return [*filled(title, width), *(line for entry in entries for line in filled(printable(entry), width, 2, 4))] if entries else []
+    return (
+        [*wrap_lines(title, width), *(line for entry in entries for line in wrap_lines(printable(entry), width, 2, 4))] if entries else []
+    )
 
 
-def _misquoted(found: Sequence[Followed]) -> list[str]:
+def _misquoted(found: Sequence[DocumentComparison]) -> list[str]:
     return [f'{wrong.clause}: "{wrong.why}"' for document in found for wrong in document.misquoted]
 
 
@@ -75,22 +77,22 @@ def _clone_commands(report: Freshness) -> list[str]:
     return [f"Create these clones, then run again with `--sources {report.sources}`:", *commands] if commands else []
 
 
-def _to_read(unwatched: Sequence[Unwatched]) -> list[str]:
+def _to_read(unwatched: Sequence[ManualDocument]) -> list[str]:
     return [f"{document.read_on} {document.document} {document.address}" for document in unwatched]
 
 
-def _document(followed: Followed, width: int) -> Iterator[str]:
-    yield from filled(f"{followed.state}: {followed.kept.document} ({followed.pack})", width, 0, 2)
-    yield from filled(f"{followed.kept.repository}, {followed.kept.path}{f'; {followed.note}' if followed.note else ''}", width, 2, 4)
+def _document(followed: DocumentComparison, width: int) -> Iterator[str]:
+    yield from wrap_lines(f"{followed.state}: {followed.kept.document} ({followed.pack})", width, 0, 2)
+    yield from wrap_lines(f"{followed.kept.repository}, {followed.kept.path}{f'; {followed.note}' if followed.note else ''}", width, 2, 4)
     for touched in followed.touched:
-        yield from filled(f"{touched.clause}: {touched.why}", width, 2, 4)
+        yield from wrap_lines(f"{touched.clause}: {touched.why}", width, 2, 4)
     for line in followed.lines[:LINES_MAX]:
-        yield from filled(printable(line), width, 4, 6)
+        yield from wrap_lines(printable(line), width, 4, 6)
     if len(followed.lines) > LINES_MAX:
-        yield from filled(f"and {len(followed.lines) - LINES_MAX} more: {_to_see(followed)}", width, 4, 6)
+        yield from wrap_lines(f"and {len(followed.lines) - LINES_MAX} more: {_to_see(followed)}", width, 4, 6)
 
 
-def _to_see(followed: Followed) -> str:
+def _to_see(followed: DocumentComparison) -> str:
     """Return the command that shows the whole difference, to be run in the clone."""
     newest = f"origin/{followed.kept.branch}" if followed.kept.branch else "HEAD"
     return f"`git diff {followed.kept.commit[:12]} {newest} -- {followed.kept.path}`"

@@ -13,7 +13,7 @@ from math import prod
 from typing import NamedTuple
 
 from supportable.authoring.possible_systems import OF_A_SYSTEM, is_possible
-from supportable.case.acts import ACTS, HELP, duty_for
+from supportable.case.actions import ACTS, HELP, duty_for
 from supportable.case.rehearsal import Gap, explore, support_gaps
 from supportable.case.rules import Duty, State
 from supportable.facts.component import CLUSTER_SERVICE, Component
@@ -93,7 +93,7 @@ def witness_of(facts: Facts, name: str = "witness") -> Deployment:
 
 def find_gaps(packs: Sequence[Compiled], limit: int = COMBINATIONS_MAX) -> FoundGaps:
     """Return the support gaps of these packs, checking at most `limit` combinations of facts."""
-    worlds = [_World(packs, component) for component in _kinds_named(packs)]
+    worlds = [_PartyDuties(packs, component) for component in _kinds_named(packs)]
     gaps: dict[tuple[str, str, str, tuple[str, ...]], SupportGap] = {}
     groups: set[tuple[str, str, tuple[_Truths, ...]]] = set()
     count = 0
@@ -153,7 +153,7 @@ _Key = tuple[str, str, tuple[str, ...]]
 """The issue, the kind of gap, and the clauses that cause it."""
 
 
-class _World:
+class _PartyDuties:
     """The duties of all parties for one kind of component, with cached explorations per deployment."""
 
     def __init__(self, packs: Sequence[Compiled], component: Component) -> None:

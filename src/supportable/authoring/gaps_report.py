@@ -19,7 +19,7 @@ from supportable.evidence.names import name_of as name_of_value
 from supportable.facts.component import CLUSTER_SERVICE
 from supportable.facts.fact import ABSENT
 from supportable.facts.third_party import components_of
-from supportable.pages.words import counted, filled
+from supportable.pages.words import counted, wrap_lines
 from supportable.policy.clauses import Pack
 from supportable.verdict.words import cited
 
@@ -44,25 +44,25 @@ def render(
     """Return the gaps as text. `makers` are the cluster services whose vendors have no known case policy."""
     packs = list(packs)
     sources = {clause.id: pack for pack in packs for clause in pack.clauses}
-    lines = filled(f"{counted(len(found.gaps), 'support gap')} in the policies in force on {as_of}", width, 0, 0)
+    lines = wrap_lines(f"{counted(len(found.gaps), 'support gap')} in the policies in force on {as_of}", width, 0, 0)
     if makers:
         lines += ["", *_makers(makers, packs, width)]
     if not_found:
-        lines += ["", *filled("Cluster software vendors' documents that were searched for and not found:", width, 0, 0)]
-        lines += [line for text in not_found for line in filled(f"- {text}", width, 2, 4)]
+        lines += ["", *wrap_lines("Cluster software vendors' documents that were searched for and not found:", width, 0, 0)]
+        lines += [line for text in not_found for line in wrap_lines(f"- {text}", width, 2, 4)]
     for number, gap in enumerate(found.gaps, 1):
         lines += ["", *_gap(number, gap, sources, width)]
-    return "\n".join([*lines, "", *filled(f"checked: {_looked_at(found)}", width, 0, 0)]) + "\n"
+    return "\n".join([*lines, "", *wrap_lines(f"checked: {_looked_at(found)}", width, 0, 0)]) + "\n"
 
 
 def _makers(makers: Sequence[str], packs: Sequence[Pack], width: int) -> Iterator[str]:
     names = ", ".join(name_of_value("cluster.service", maker) for maker in makers)
-    yield from filled(
+    yield from wrap_lines(
         f"Responsibilities: no published policy was found from the vendors of {names}. Agree on them by contract.", width, 0, 0
     )
     for pack in packs:
         for clause in (clause for clause in pack.clauses if clause.kind == "responsibility" and clause.party == "cluster-vendor"):
-            yield from filled(f"- {issuer_name(pack.issuer)} says: {clause.says} ({clause.id})", width, 2, 4)
+            yield from wrap_lines(f"- {issuer_name(pack.issuer)} says: {clause.says} ({clause.id})", width, 2, 4)
 
 
 def _looked_at(found: FoundGaps) -> str:
@@ -79,24 +79,24 @@ def _gap(number: int, support_gap: SupportGap, sources: Mapping[str, Pack], widt
     system = " with ".join(name_of_value(field, str(value)) for field, value in support_gap.witness if field in NEEDED)
     about = "" if support_gap.component == CLUSTER_SERVICE else f", in a case about {support_gap.component.name}"
     title = GAP_TITLES.get(support_gap.gap.kind, support_gap.gap.kind)
-    yield from filled(f"{number}. {title}: {system}{about}", width, 0, 3)
-    yield from filled(support_gap.gap.why, width, 3, 3)
+    yield from wrap_lines(f"{number}. {title}: {system}{about}", width, 0, 3)
+    yield from wrap_lines(support_gap.gap.why, width, 3, 3)
     if support_gap.issue:
         groups = f"in {counted(support_gap.groups, 'group')} of deployments"
-        yield from filled(
+        yield from wrap_lines(
             f"{issuer_name(support_gap.provider)} as the support provider, an issue {RELATED[support_gap.issue]}; {groups}", width, 3, 3
         )
     if support_gap.gap.course:
-        yield from filled("after", width, 3, 3)
+        yield from wrap_lines("after", width, 3, 3)
         yield from course_lines(support_gap.gap.course, width, 5)
     for clause in support_gap.gap.clauses:
         quote, place = cited(clause, sources[clause.id])
-        yield from filled(f'"{quote}"' if quote else clause.says, width, 3, 4)
-        yield from filled(f"{place}; {clause.id}", width, 3, 5)
-    yield from filled("example deployment:", width, 3, 3)
+        yield from wrap_lines(f'"{quote}"' if quote else clause.says, width, 3, 4)
+        yield from wrap_lines(f"{place}; {clause.id}", width, 3, 5)
+    yield from wrap_lines("example deployment:", width, 3, 3)
     yield from (f"     {line}" for line in witness_file(support_gap, number).splitlines())
     for other in support_gap.others:
-        yield from filled(f"also: {in_short(other)}", width, 3, 5)
+        yield from wrap_lines(f"also: {in_short(other)}", width, 3, 5)
 
 
 def render_json(found: FoundGaps, as_of: str, *, not_found: Sequence[str] = (), makers: Sequence[str] = ()) -> str:

@@ -50,7 +50,7 @@ def import_dates(paths: Sequence[Path], folder: Path, retrieved: str, published:
     if run.problems:
         raise PackError(run.problems)
     save_pack(folder, files)
-    return _told(lives, folder, run.examples)
+    return _import_report(lives, folder, run.examples)
 
 
 def _dated(life: LifeCycle, path: Path, retrieved: str) -> LifeCycle:
@@ -143,7 +143,7 @@ def _check_together(lives: Sequence[LifeCycle]) -> None:
         raise UsageError(f"two files describe the product `{twice}`", None, "specify only one of them")
 
 
-def _told(lives: Sequence[LifeCycle], folder: Path, examples: int) -> str:
+def _import_report(lives: Sequence[LifeCycle], folder: Path, examples: int) -> str:
     lines = []
     for life in lives:
         ends = sorted(row.until for row in life.rows if row.until is not None)

@@ -8,25 +8,25 @@ from __future__ import annotations
 import json
 from collections.abc import Iterator
 
-from supportable.authoring.life_cycles import OPENEOX, Cell, LifeCycle
-from supportable.facts.dates import NO_DAY, day_after, day_from
+from supportable.authoring.life_cycles import OPENEOX, LifeCycle, ReleaseRow
+from supportable.facts.dates import NO_DATE, add_days, next_date
 
 
-def over_releases(life: LifeCycle, retrieved: str) -> list[Cell]:
+def over_releases(life: LifeCycle, retrieved: str) -> list[ReleaseRow]:
     """Return the releases whose service packs had all expired when the data was retrieved, each with the last of those dates.
 
     Such a release can be judged without knowing the service pack. A release with a supported service pack may get another. OpenEoX input
     is skipped: it has one document per service pack, and some may be missing.
     """
-    last: dict[str, Cell] = {}
+    last: dict[str, ReleaseRow] = {}
     for row in life.rows:
         if row.service_pack is not None and life.origin != OPENEOX:
             last[row.release] = max(last.get(row.release, row), row, key=_end)
     return [row._replace(cycle=f"{row.release}-whole", service_pack=None) for row in last.values() if _end(row) < retrieved]
 
 
-def _end(row: Cell) -> str:
-    return row.until or NO_DAY
+def _end(row: ReleaseRow) -> str:
+    return row.until or NO_DATE
 
 
 def examples_of(life: LifeCycle, retrieved: str) -> dict[str, list[str]]:
@@ -42,22 +42,22 @@ def examples_of(life: LifeCycle, retrieved: str) -> dict[str, list[str]]:
     return found
 
 
-def _of_knowing(life: LifeCycle, over: list[Cell], retrieved: str) -> Iterator[tuple[str, str, str]]:
+def _of_knowing(life: LifeCycle, over: list[ReleaseRow], retrieved: str) -> Iterator[tuple[str, str, str]]:
     """Yield kind, `known` date and example. Before a row is known, its release is neither supported nor expired."""
     replaced = {(row.release, row.service_pack) for row in life.rows if row.withdrawn is not None}
     for row in life.rows:
         known, day = row.known or retrieved, row.until or retrieved
         if (row.release, row.service_pack) in replaced and row.until is not None:
-            yield "holds", day_from(known, -1), _example(life, day_after(row.until), row)
-            yield "fails", known, _example(life, day_after(row.until), row)
+            yield "holds", add_days(known, -1), _example(life, next_date(row.until), row)
+            yield "fails", known, _example(life, next_date(row.until), row)
             continue
-        yield "unknown", day_from(known, -1), _example(life, day, row)
+        yield "unknown", add_days(known, -1), _example(life, day, row)
         yield "holds", known, _example(life, day, row)
         if row.withdrawn is not None:
             yield "unknown", known, _example(life, day, row._replace(release="none"), beside=row)
     for row in over:
-        known, day = row.known or retrieved, day_after(_end(row))
-        yield "unknown", day_from(known, -1), _example(life, day, row)
+        known, day = row.known or retrieved, next_date(_end(row))
+        yield "unknown", add_days(known, -1), _example(life, day, row)
         yield "fails", known, _example(life, day, row)
 
 
@@ -70,8 +70,8 @@ def _of_ends(life: LifeCycle, retrieved: str) -> dict[str, list[str]]:
     last = max(life.rows, key=lambda row: row.until or "9999-12-31")
     day = last.until or retrieved
     holds = [_example(life, row.until or retrieved, row) for row in life.rows]
-    fails = [_example(life, day_after(row.until), row) for row in life.rows if row.until is not None]
-    fails += [_example(life, day_after(_end(row)), row) for row in over_releases(life, retrieved)]
+    fails = [_example(life, next_date(row.until), row) for row in life.rows if row.until is not None]
+    fails += [_example(life, next_date(_end(row)), row) for row in over_releases(life, retrieved)]
     ended = next((row for row in life.rows if row.until is not None and row.until < day), None)
     unknown = [f'{{as_of: "{day}", {_workload(life, "")}}}' if life.product.workload else _example(life, day, last, partial=True)]
     for row in dict.fromkeys([last._replace(service_pack=None), *(row for row in life.rows if row.service_pack is not None)]):
@@ -94,7 +94,7 @@ def _of_ends(life: LifeCycle, retrieved: str) -> dict[str, list[str]]:
     return {"holds": holds, "fails": fails, "unknown": unknown, "not-applicable": [none % day]}
 
 
-def _example(life: LifeCycle, day: str, row: Cell, beside: Cell | None = None, partial: bool = False) -> str:
+def _example(life: LifeCycle, day: str, row: ReleaseRow, beside: ReleaseRow | None = None, partial: bool = False) -> str:
     pack = f", service_pack: {row.service_pack}" if row.service_pack is not None else ""
     release = row.release if row.release == "none" else json.dumps(row.release)
     if life.product.workload:

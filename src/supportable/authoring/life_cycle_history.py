@@ -10,8 +10,8 @@ from collections.abc import Iterable
 from typing import NamedTuple
 
 from supportable.authoring.life_cycle_products import Product
-from supportable.authoring.life_cycles import Cell, LifeCycle, at_most
-from supportable.facts.dates import is_day
+from supportable.authoring.life_cycles import LifeCycle, ReleaseRow, at_most
+from supportable.facts.dates import is_date
 from supportable.files.strict_yaml import read_marked
 from supportable.files.yaml_nodes import Items, Scalar, Table
 
@@ -44,7 +44,7 @@ def entries(text: str) -> list[Entry]:
     found = []
     for release in releases.items if isinstance(releases, Items) else ():
         said = {key.text: value.text for key, value in release.pairs if isinstance(value, Scalar)} if isinstance(release, Table) else {}
-        days = {key: text for key, text in said.items() if (is_day(text) or text in ("true", "false")) and not key.startswith("latest")}
+        days = {key: text for key, text in said.items() if (is_date(text) or text in ("true", "false")) and not key.startswith("latest")}
         if "releaseCycle" in said:
             found.append(Entry(said["releaseCycle"], said.get("releaseLabel", ""), days))
     return found
@@ -78,11 +78,11 @@ def _seen(product: Product, entry: Entry, day: str) -> list[_Seen]:
     if named is None and (first := product.translate(f"{cycle}.0", cycle)):
         # SLES had one entry for a release before it had one for each service pack.
         named = first[0], None
-    ends = frozenset(text for key, text in entry.days.items() if is_day(text) and not key.startswith("release"))
+    ends = frozenset(text for key, text in entry.days.items() if is_date(text) and not key.startswith("release"))
     return [_Seen(day, *named, ends)] if named else []
 
 
-def _is_of(sighting: _Seen, row: Cell) -> bool:
+def _is_of(sighting: _Seen, row: ReleaseRow) -> bool:
     """Whether an entry describes a row. An entry without a service pack covers all that were released by then."""
     whole = sighting.service_pack is None and (not row.service_pack or (row.since or "") <= sighting.day)
     return sighting.release == row.release and (whole or sighting.service_pack == row.service_pack)

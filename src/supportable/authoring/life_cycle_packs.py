@@ -13,8 +13,8 @@ from typing import NamedTuple
 
 from supportable.authoring.life_cycle_examples import examples_of, over_releases
 from supportable.authoring.life_cycle_products import TIERS
-from supportable.authoring.life_cycles import OPENEOX, Cell, LifeCycle
-from supportable.facts.dates import NO_DAY, day_after, day_from
+from supportable.authoring.life_cycles import OPENEOX, LifeCycle, ReleaseRow
+from supportable.facts.dates import NO_DATE, add_days, next_date
 from supportable.policy.required_questions import UNRELEASED
 
 MADE_BY = "# Made by `supportable policy import-dates`; import again instead of editing."
@@ -58,7 +58,7 @@ class _Ending(NamedTuple):
     clause: str
     says: str
     tier: str
-    rows: tuple[Cell, ...]
+    rows: tuple[ReleaseRow, ...]
 
 
 def pack_files(
@@ -105,11 +105,11 @@ def _after(life: LifeCycle) -> str | None:
     return life.product.after
 
 
-def _to_last_day(row: Cell) -> list[Cell]:
+def _to_last_day(row: ReleaseRow) -> list[ReleaseRow]:
     """Return a row with its final end date, preceded by an open-ended row for the time when only the earlier date was known."""
-    until = None if row.added_until == NO_DAY else row.added_until or row.until
+    until = None if row.added_until == NO_DATE else row.added_until or row.until
     last = row._replace(until=until, known=row.added_known or row.known)
-    if row.known is None or last.known is None or not row.known < last.known <= (until or NO_DAY):
+    if row.known is None or last.known is None or not row.known < last.known <= (until or NO_DATE):
         return [last]
     return [row._replace(cycle=f"{row.cycle}-without-end", until=None, withdrawn=last.known), last]
 
@@ -205,7 +205,7 @@ def _matrix(life: LifeCycle, ending: _Ending, retrieved: str) -> str:
         "unlisted_why: The data lists what somebody entered, so a release that is not there may well be supported.",
         *_rows(life, [(row, None, row.until) for row in ending.rows]),
         *(
-            _row(life, row, day_after(row.until or NO_DAY), None, "listed: false")
+            _row(life, row, next_date(row.until or NO_DATE), None, "listed: false")
             for row in over_releases(life._replace(rows=ending.rows), retrieved)
         ),
     ]
@@ -213,7 +213,7 @@ def _matrix(life: LifeCycle, ending: _Ending, retrieved: str) -> str:
 
 
 def _additions(life: LifeCycle) -> str:
-    sold = [(row, day_after(row.until)) for row in life.rows if row.until is not None and row.added_until is not None]
+    sold = [(row, next_date(row.until)) for row in life.rows if row.until is not None and row.added_until is not None]
     rows = [(part, since, part.until) for row, since in sold for part in _to_last_day(row)]
     lines = [
         MADE_BY,
@@ -228,13 +228,13 @@ def _additions(life: LifeCycle) -> str:
     return "\n".join(lines) + "\n"
 
 
-def _not_out(life: LifeCycle) -> list[tuple[Cell, None, str]]:
+def _not_out(life: LifeCycle) -> list[tuple[ReleaseRow, None, str]]:
     """Return each release and service pack with the day before its release. A row without a service pack covers all."""
     # That a release did not exist yet needs no publication date, and gives neither a yes nor a no.
     dated = [(row._replace(known=None), row.since) for row in life.rows if row.since is not None]
     first = {row.release: (row._replace(service_pack=None), day) for row, day in dated if not row.service_pack}
     later = [(row, day) for row, day in dated if row.service_pack]
-    return [(row, None, day_from(day, -1)) for row, day in (*first.values(), *later)]
+    return [(row, None, add_days(day, -1)) for row, day in (*first.values(), *later)]
 
 
 def _beginnings(life: LifeCycle) -> str:
@@ -252,13 +252,13 @@ def _beginnings(life: LifeCycle) -> str:
     return "\n".join(lines) + "\n"
 
 
-def _rows(life: LifeCycle, rows: Sequence[tuple[Cell, str | None, str | None]]) -> list[str]:
+def _rows(life: LifeCycle, rows: Sequence[tuple[ReleaseRow, str | None, str | None]]) -> list[str]:
     release, pack = _fields(life)
     columns = [release, *([pack] if any(row.service_pack is not None for row, _, _ in rows) else [])]
     return [f"columns: [{', '.join(columns)}]", "rows:", *(_row(life, *row) for row in rows)]
 
 
-def _row(life: LifeCycle, row: Cell, since: str | None, until: str | None, *more: str) -> str:
+def _row(life: LifeCycle, row: ReleaseRow, since: str | None, until: str | None, *more: str) -> str:
     release, pack = _fields(life)
     parts = [f"id: {_written(row.cycle)}", f"{release}: {_written(row.release)}"]
     parts += [f"{pack}: {row.service_pack}"] if row.service_pack is not None else []

@@ -12,13 +12,13 @@ from typing import NamedTuple
 
 from supportable.authoring.life_cycle_products import PRODUCTS, Product
 from supportable.errors import Place
-from supportable.facts.dates import is_day
+from supportable.facts.dates import is_date
 from supportable.facts.fields import FIELDS
 from supportable.files.yaml_checks import Problems, near
 from supportable.files.yaml_nodes import Items, Node, Scalar, Table
 
 
-class Cell(NamedTuple):
+class ReleaseRow(NamedTuple):
     """One release of a life cycle. `until` is `None` if no end is announced; `service_pack` is `None` if the row covers all.
 
     `added_until` is the end of extended support, if later than `until`. `since` is the release date. `known` and `added_known` are the
@@ -36,7 +36,7 @@ class Cell(NamedTuple):
     withdrawn: str | None = None
 
 
-class LeftOut(NamedTuple):
+class SkippedCycle(NamedTuple):
     """A skipped cycle, its location and the reason. `release` is the matching identifier, if any."""
 
     place: Place
@@ -52,8 +52,8 @@ class LifeCycle(NamedTuple):
     """
 
     product: Product
-    rows: tuple[Cell, ...]
-    left_out: tuple[LeftOut, ...]
+    rows: tuple[ReleaseRow, ...]
+    left_out: tuple[SkippedCycle, ...]
     published: str | None
     origin: str = "endoflife.date"
     revision: str | None = None
@@ -73,7 +73,7 @@ def parse_life_cycle(tree: Node, stem: str, problems: Problems) -> LifeCycle | N
     result = tree.get("result")
     if isinstance(result, Table):
         made = tree.get("generated_at")
-        published = made.text[:10] if isinstance(made, Scalar) and is_day(made.text[:10]) else None
+        published = made.text[:10] if isinstance(made, Scalar) and is_date(made.text[:10]) else None
         return _life_cycle(result, result.get("name"), result.get("releases"), _API_1, published, problems)
     return _life_cycle(tree, tree.get("permalink"), tree.get("releases"), _FILE, None, problems)
 
@@ -100,8 +100,8 @@ def _life_cycle(
     if not isinstance(releases, Items) or not releases.items:
         problems.say("there are no releases", (releases or tree).place, "`releases` must be a list with one mapping per release")
         return None
-    found: list[Cell] = []
-    left_out: list[LeftOut] = []
+    found: list[ReleaseRow] = []
+    left_out: list[SkippedCycle] = []
     for item in releases.items:
         if not isinstance(item, Table):
             problems.say("a release must be a mapping", item.place, f"write `- {shape.cycle}: ...`")
@@ -130,7 +130,9 @@ def _product(tree: Node, name: Node | None, problems: Problems) -> Product | Non
     return PRODUCTS.get(text)
 
 
-def _release(entry: Table, product: Product | None, shape: _Shape, found: list[Cell], left_out: list[LeftOut], problems: Problems) -> None:
+def _release(
+    entry: Table, product: Product | None, shape: _Shape, found: list[ReleaseRow], left_out: list[SkippedCycle], problems: Problems
+) -> None:
     cycle, label = (entry.get(key) for key in (shape.cycle, shape.label))
     if not isinstance(cycle, Scalar) or not cycle.text:
         problems.say(f"a release has no `{shape.cycle}`", entry.place, f"write `{shape.cycle}: ...`")
@@ -141,16 +143,16 @@ def _release(entry: Table, product: Product | None, shape: _Shape, found: list[C
     text = label.text if isinstance(label, Scalar) else cycle.text
     named, why = named_release(product, cycle.text, text)
     if named is None:
-        left_out.append(LeftOut(place=cycle.place, cycle=cycle.text, reason=why, release=None))
+        left_out.append(SkippedCycle(place=cycle.place, cycle=cycle.text, reason=why, release=None))
     elif ended_some_day:
         left_out.append(
-            LeftOut(place=cycle.place, cycle=cycle.text, reason="support has ended, but the file gives no date", release=named[0])
+            SkippedCycle(place=cycle.place, cycle=cycle.text, reason="support has ended, but the file gives no date", release=named[0])
         )
     elif any((cell.release, cell.service_pack) == named for cell in found):
         problems.say(f"`{cycle.text}` duplicates an earlier release", cycle.place, "keep one of them")
     else:
         added = at_most(_added(entry.get(shape.added), until), until, product.addition_years)
-        found.append(Cell(cycle.text, *named, until, added, since=_day(entry.get("releaseDate"))))
+        found.append(ReleaseRow(cycle.text, *named, until, added, since=_day(entry.get("releaseDate"))))
 
 
 def at_most(added: str | None, until: str | None, years: int | None) -> str | None:
@@ -176,7 +178,7 @@ def _added(node: Node | None, until: str | None) -> str | None:
 
 
 def _day(node: Node | None) -> str | None:
-    return node.text if isinstance(node, Scalar) and is_day(node.text) else None
+    return node.text if isinstance(node, Scalar) and is_date(node.text) else None
 
 
 def _end(entry: Table, cycle: str, shape: _Shape, problems: Problems) -> tuple[str | None, bool]:
@@ -193,7 +195,7 @@ def _end(entry: Table, cycle: str, shape: _Shape, problems: Problems) -> tuple[s
         return None, False
     if isinstance(end, Scalar) and end.text in ("true", "false") and not end.quoted:
         return None, end.text == "true"
-    if not isinstance(end, Scalar) or not is_day(end.text):
+    if not isinstance(end, Scalar) or not is_date(end.text):
         text = end.text if isinstance(end, Scalar) else "a list"
         problems.say(f"`{shape.end}` of `{cycle}` is not a date: `{text}`", place, "write YYYY-MM-DD, `false` or `true`")
         return None, False
@@ -218,7 +220,7 @@ def joined(lives: Sequence[LifeCycle]) -> list[LifeCycle]:
     return [*others, *(life._replace(rows=numbered(life.rows)) for life in found.values())]
 
 
-def numbered(rows: Sequence[Cell]) -> tuple[Cell, ...]:
+def numbered(rows: Sequence[ReleaseRow]) -> tuple[ReleaseRow, ...]:
     """Give a row without a service pack the number 0 if other rows of its release have one."""
     with_packs = {row.release for row in rows if row.service_pack is not None}
     return tuple(row._replace(service_pack=0) if row.service_pack is None and row.release in with_packs else row for row in rows)

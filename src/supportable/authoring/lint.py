@@ -12,13 +12,13 @@ from supportable.authoring.dead_ends import dead_ends
 from supportable.authoring.default_flaws import default_flaws
 from supportable.authoring.flaws import ERROR, NOTE, Flaw
 from supportable.authoring.flaws_report import Checked, Compared, Ending
-from supportable.authoring.left_behind import left_behind
+from supportable.authoring.outdated import outdated_flaws
 from supportable.authoring.packs import named_folders, run_examples, without_examples
 from supportable.authoring.phrase_flaws import phrase_flaws
+from supportable.authoring.reachability import reachability_of
 from supportable.authoring.scaffold import to_do
 from supportable.authoring.table_flaws import table_flaws
 from supportable.authoring.topic_flaws import missing_examples, unread_flaw, unread_topics, with_tested_topics
-from supportable.authoring.ways_out import ways_out
 from supportable.authoring.wording import wording_flaws
 from supportable.authoring.work_lists import load_work_lists
 from supportable.facts.vocabulary import latest
@@ -69,7 +69,7 @@ def policy_lint(
     unread = _unread_topics(folders, found, packs, base=not names)
     checked = [result._replace(flaws=(*result.flaws, *map(unread_flaw, topics))) for result, topics in zip(checked, unread, strict=True)]
     if notes or any(folder.parent == SHIPPED for folder in folders):
-        behind = _left_behind(own, packs, support_on)
+        behind = _outdated(own, packs, support_on)
         checked = [result._replace(flaws=(*result.flaws, *behind.get(result.pack, ()))) for result in checked]
     issuers = [[pack for pack in found if pack.issuer == issuer] for issuer in dict.fromkeys(pack.issuer for pack in found)]
     everything = flaws_report.FoundFlaws(
@@ -104,7 +104,12 @@ def _checked(pack: Pack, folder: Path) -> Checked:
     run = run_examples(pack)
     left = tuple(to_do(pack, load_work_lists(folder)))
     flaws = [*(flaw for matrix in pack.matrices for flaw in table_flaws(matrix)), *clause_flaws(with_tested_topics(pack)).flaws]
-    flaws += [*_wordless(pack), *_unknown_questions(pack), *missing_examples(pack), *default_flaws(folder.absolute().name, defaults())]
+    flaws += [
+        *_missing_messages(pack),
+        *_unknown_questions(pack),
+        *missing_examples(pack),
+        *default_flaws(folder.absolute().name, defaults()),
+    ]
     flaws += [*phrase_flaws(folder.absolute().name), *wording_flaws(pack, ERROR if folder.parent == SHIPPED else NOTE)]
     # The clause for a tier may be among the sentences that are not encoded yet.
     flaws = [flaw._replace(severity=NOTE) if left and flaw.kind == "no clause leads there" else flaw for flaw in flaws]
@@ -129,7 +134,7 @@ def _unknown_questions(pack: Pack) -> Iterator[Flaw]:
             )
 
 
-def _wordless(pack: Pack) -> Iterator[Flaw]:
+def _missing_messages(pack: Pack) -> Iterator[Flaw]:
     """Yield the requirements that lack `failed` or `fix`."""
     for clause in pack.clauses:
         missing = [f"`{name}`" for name, text in (("failed", clause.failed), ("fix", clause.fix)) if not text]
@@ -150,19 +155,19 @@ def _upkeep(folders: Sequence[Path], packs: Sequence[Pack]) -> list[Upkeep]:
     return of_each(zip(folders, packs, strict=True), lambda pair: load_upkeep(*pair))
 
 
-def _left_behind(own: Sequence[tuple[Path, Pack, Upkeep]], packs: Sequence[Path | str], day: str) -> dict[str, list[Flaw]]:
+def _outdated(own: Sequence[tuple[Path, Pack, Upkeep]], packs: Sequence[Path | str], day: str) -> dict[str, list[Flaw]]:
     """Return the outdated parts of each pack, judged against `own`, the built-in packs and `packs` together."""
     names = {folder.resolve().name for folder, _, _ in own}
     folders = [folder for folder in pack_folders(tuple(Path(pack) for pack in packs)) if folder.resolve().name not in names]
     others = of_each(folders, without_examples)
     every = [*own, *zip(folders, others, _upkeep(folders, others), strict=True)]
     shipped = [pack.id for folder, pack, _ in every if folder.parent == SHIPPED]
-    return left_behind([pack for _, pack, _ in every], {pack.id: upkeep for _, pack, upkeep in every}, shipped, day)
+    return outdated_flaws([pack for _, pack, _ in every], {pack.id: upkeep for _, pack, upkeep in every}, shipped, day)
 
 
 def _compared(packs: Sequence[Pack], as_of: str) -> Compared:
     selected = [select(pack, (), as_of, as_of) for pack in packs]
-    both, ways = disagreements(selected), ways_out(selected, as_of)
+    both, ways = disagreements(selected), reachability_of(selected, as_of)
     return Compared(
         issuer=packs[0].issuer,
         flaws=(*both.flaws, *ways.flaws),

@@ -26,7 +26,7 @@ from supportable.facts.conditions import (
     Same,
     Some,
 )
-from supportable.facts.dates import NO_DAY, day_from
+from supportable.facts.dates import NO_DATE, add_days
 from supportable.facts.fields import FIELDS
 from supportable.facts.truth import FALSE, TRUE
 from supportable.policy.clauses import Clause, Pack
@@ -146,10 +146,10 @@ def _of_matrix(matrix: Matrix) -> Iterator[tuple[Matrix, str]]:
 
 def _hides(other: Row, changed: Row, row: Row) -> bool:
     """Whether publishing a row too early is undetectable, because the row that it replaces says the same."""
-    until = row.dates.until or NO_DAY
+    until = row.dates.until or NO_DATE
     earlier = (changed.dates.published or "") < (row.dates.published or "")
     same = (other.cells, other.listed, other.dates.since) == (row.cells, row.listed, row.dates.since)
-    return earlier and same and other.dates.withdrawn == row.dates.published and (other.dates.until or NO_DAY) <= until
+    return earlier and same and other.dates.withdrawn == row.dates.published and (other.dates.until or NO_DATE) <= until
 
 
 def _outlived(other: Row, changed: Row, row: Row) -> bool:
@@ -161,7 +161,7 @@ def _outlived(other: Row, changed: Row, row: Row) -> bool:
 
 def _rules_out_anyway(other: Row, changed: Row, row: Row) -> bool:
     """Whether extending a row is undetectable, because another row rules out the added period anyway."""
-    longer = (changed.dates.until or "") > (row.dates.until or NO_DAY)
+    longer = (changed.dates.until or "") > (row.dates.until or NO_DATE)
     wider = all(theirs is None or theirs == ours for theirs, ours in zip(other.cells, row.cells, strict=True))
     return longer and not other.listed and wider and (other.dates.since or "") <= (changed.dates.until or "")
 
@@ -170,7 +170,7 @@ def _of_row(row: Row) -> Iterator[tuple[Row, str]]:
     for name, day in row.dates._asdict().items():
         if day is not None:
             for days, words in ((-1, "a day earlier"), (1, "a day later")):
-                yield row._replace(dates=row.dates._replace(**{name: day_from(day, days)})), f"`{name}` {words}"
+                yield row._replace(dates=row.dates._replace(**{name: add_days(day, days)})), f"`{name}` {words}"
     for number, cell in enumerate(row.cells):
         if cell is None:
             continue

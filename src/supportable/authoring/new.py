@@ -10,7 +10,7 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import NamedTuple
 
-from supportable.authoring.scaffold import About, first_files
+from supportable.authoring.scaffold import DocumentInfo, first_files
 from supportable.errors import SupportableError, UsageError, reason_of
 from supportable.policy.pack_writing import write_folder
 from supportable.policy.packs import parse_files
@@ -19,7 +19,7 @@ BYTES_MAX = 20_000_000
 _NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9._-]*")
 
 
-def new_pack(source: Path, folder: Path, about: About, words: int) -> str:
+def new_pack(source: Path, folder: Path, about: DocumentInfo, words: int) -> str:
     """Start a pack from the text of a document; return what was written and what comes next."""
     name = folder.resolve().name
     document = about.document or _slug(source.stem)

@@ -13,10 +13,10 @@ from collections.abc import Mapping
 from datetime import datetime
 
 from supportable.authoring.life_cycle_products import PRODUCTS
-from supportable.authoring.life_cycles import OPENEOX, Cell, LeftOut, LifeCycle, named_release
+from supportable.authoring.life_cycles import OPENEOX, LifeCycle, ReleaseRow, SkippedCycle, named_release
 from supportable.facts.conditions import Is, Row
-from supportable.facts.dates import NO_DAY, is_day
-from supportable.files.yaml_checks import Problems, known_keys, near, needed
+from supportable.facts.dates import NO_DATE, is_date
+from supportable.files.yaml_checks import Problems, known_keys, near, required_scalar
 from supportable.files.yaml_nodes import Node, Scalar, Table
 from supportable.policy.clauses import Pack
 
@@ -36,12 +36,12 @@ def is_openeox(tree: Node) -> bool:
     return isinstance(schema, Scalar) and "/openeox/" in schema.text
 
 
-def file_name(product: str, row: Cell) -> str:
+def file_name(product: str, row: ReleaseRow) -> str:
     """Return the file name that identifies a document's product and release."""
     return f"{product}@{_cycle(product, row)}.json"
 
 
-def document_of(row: Cell, updated: str) -> str:
+def document_of(row: ReleaseRow, updated: str) -> str:
     """Return the document of a row; `updated` is a day. The end of a day is its last second in UTC."""
     life = row.until if row.added_until is None else row.added_until
     said = {
@@ -57,7 +57,7 @@ def parse_document(tree: Node, stem: str, problems: Problems) -> LifeCycle | Non
     """Parse a document into a life cycle with one release. `stem` is the file name without its extension."""
     assert isinstance(tree, Table)
     known_keys(tree, _KEYS, problems)
-    schema = needed(tree, "$schema", problems)
+    schema = required_scalar(tree, "$schema", problems)
     if schema is not None and schema.text not in (SCHEMA, EARLIER_SCHEMA):
         problems.say(f"`{schema.text}` is not a supported version of OpenEoX", schema.place, f"supported: Core 1.0: {SCHEMA}")
     life, security = (_day(tree, key, problems) for key in ("end_of_life", "end_of_security_support"))
@@ -74,20 +74,20 @@ def parse_document(tree: Node, stem: str, problems: Problems) -> LifeCycle | Non
         return None
     # If no end of security fixes is announced, use the end of life. Take the minimum, because time zones can reverse the order of two
     # dates.
-    first = life if security == NO_DAY else min(life, security)
-    until = None if first == NO_DAY else first
+    first = life if security == NO_DATE else min(life, security)
+    until = None if first == NO_DATE else first
     named, why = named_release(product, cycle, cycle)
     if named is None:
         return LifeCycle(
             product=product,
             rows=(),
-            left_out=(LeftOut(place=tree.place, cycle=cycle, reason=why, release=None),),
+            left_out=(SkippedCycle(place=tree.place, cycle=cycle, reason=why, release=None),),
             published=updated,
             origin=OPENEOX,
         )
     return LifeCycle(
         product=product,
-        rows=(Cell(cycle, *named, until, life if until is not None and life > until else None),),
+        rows=(ReleaseRow(cycle, *named, until, life if until is not None and life > until else None),),
         left_out=(),
         published=updated,
         origin=OPENEOX,
@@ -107,56 +107,56 @@ def _in_order(tree: Table, problems: Problems) -> bool:
 def _moment_of(node: Node | None) -> datetime | None:
     """Parse a timestamp, so that different time zones can be compared."""
     found = _MOMENT.fullmatch(node.text) if isinstance(node, Scalar) else None
-    if found is None or not is_day(found[1]):
+    if found is None or not is_date(found[1]):
         return None
     fraction = (found[3] or ".0")[1:7].ljust(6, "0")
     return datetime.fromisoformat(f"{found[1]}T{found[2]}.{fraction}{found[4].replace('Z', '+00:00')}")
 
 
 def _day(tree: Table, key: str, problems: Problems) -> str | None:
-    """Return a timestamp's date in its own time zone, or `NO_DAY` for `tba`."""
-    node = needed(tree, key, problems)
+    """Return a timestamp's date in its own time zone, or `NO_DATE` for `tba`."""
+    node = required_scalar(tree, key, problems)
     if node is None:
         return None
     if node.text == "tba" and key != "last_updated":
-        return NO_DAY
+        return NO_DATE
     found = _MOMENT.fullmatch(node.text)
-    if found is None or not is_day(found[1]):
+    if found is None or not is_date(found[1]):
         problems.say(f"`{key}` is not a timestamp: `{node.text}`", node.place, "write for example 2024-06-30T23:59:59Z, or `tba`")
         return None
     return found[1]
 
 
 def _moment(day: str | None) -> str:
-    return "tba" if day in (None, NO_DAY) else f"{day}T23:59:59Z"
+    return "tba" if day in (None, NO_DATE) else f"{day}T23:59:59Z"
 
 
-def rows_of(pack: Pack) -> dict[str, tuple[Cell, ...]]:
+def rows_of(pack: Pack) -> dict[str, tuple[ReleaseRow, ...]]:
     """Return the rows of each imported life cycle in a pack, by product. Other tables are ignored."""
     tables = {matrix.id: matrix.rows for matrix in pack.matrices}
-    found: dict[str, tuple[Cell, ...]] = {}
+    found: dict[str, tuple[ReleaseRow, ...]] = {}
     for product in PRODUCTS:
         for start in (f"endoflife-{product}", f"openeox-{product}"):
             later = tables.get(f"{start}.additions", ()) + tables.get(f"{start}.security-support-ended", ())
-            ends = {row.id: row.dates.until or NO_DAY for row in later}
+            ends = {row.id: row.dates.until or NO_DATE for row in later}
             # A row that rules out a whole release is derived from the others.
             listed = [row for row in tables.get(f"{start}.releases", ()) if row.listed]
             caps = {clause.caps for clause in pack.clauses if clause.id == f"{start}.within-life-cycle"}
             if not later and "security-support-ended" in caps:
                 # The table of final end dates is absent if none is announced.
-                ends = {row.id: NO_DAY for row in listed}
+                ends = {row.id: NO_DATE for row in listed}
             rows = [cell for row in listed if (cell := _cell(row, ends)) and _is_found_again(product, cell)]
             if rows:
                 found[product] = tuple(rows)
     return found
 
 
-def _cell(row: Row, ends: Mapping[str, str]) -> Cell:
+def _cell(row: Row, ends: Mapping[str, str]) -> ReleaseRow:
     values = [cell.values[0] for cell in row.cells if isinstance(cell, Is)]
     until = row.dates.until
     later = ends.get(row.id)
     pack = values[1] if len(values) > 1 and isinstance(values[1], int) else None
-    return Cell(
+    return ReleaseRow(
         cycle=row.id,
         release=str(values[0]),
         service_pack=pack,
@@ -165,14 +165,14 @@ def _cell(row: Row, ends: Mapping[str, str]) -> Cell:
     )
 
 
-def _is_found_again(product: str, row: Cell) -> bool:
+def _is_found_again(product: str, row: ReleaseRow) -> bool:
     """Whether a document's file name maps back to the row. If not, the row was not imported."""
     cycle = _cycle(product, row)
     named, _ = named_release(PRODUCTS[product], cycle, cycle)
     return named is not None and named[0] == row.release and named[1] in (row.service_pack, None)
 
 
-def _cycle(product: str, row: Cell) -> str:
+def _cycle(product: str, row: ReleaseRow) -> str:
     """Return the cycle by which the product's translation finds the release and the service pack again."""
     if product == "mssqlserver":
         label = row.release.removeprefix("sql-server-").replace("-r2", " R2")

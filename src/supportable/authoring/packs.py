@@ -9,7 +9,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from pathlib import Path
 from typing import NamedTuple
 
-from supportable.authoring.examples import ExampleRun, Noticing
+from supportable.authoring.examples import ExampleRun, MutantDetector
 from supportable.checking import example_deployment
 from supportable.errors import UsageError, nearest, reason_of
 from supportable.policy.cache import Cache
@@ -67,7 +67,7 @@ def run_examples(pack: Pack, mutate: bool = False) -> ExampleRun:
 
     run = ExampleRun()
     for clause in pack.clauses:
-        examples = Noticing(run.check(clause, clause.examples, pack.matrices, example_deployment))
+        examples = MutantDetector(run.check(clause, clause.examples, pack.matrices, example_deployment))
         for mutant in mutants(clause, pack) if mutate and clause.kind == "requirement" else ():
             run.count(clause.id, mutant.change, noticed=examples.notices(mutant.clause, mutant.matrices))
     run_topic_examples(pack, run, mutate=mutate)

@@ -8,7 +8,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Mapping, Sequence
 
-from supportable.answer.coverage import can_answer, is_life_cycle
+from supportable.answer.required_questions import can_answer, is_life_cycle
 from supportable.authoring.flaws import Flaw
 from supportable.evidence.names import name_of
 from supportable.facts.conditions import Always, InMatrix, Is, Matrix, Order, Row, walk
@@ -19,8 +19,8 @@ from supportable.facts.scopes import fits
 from supportable.facts.truth import FALSE, TRUE, Truth
 from supportable.policy.clauses import Clause, Document, Pack, fields_read, matrices_read
 from supportable.policy.evaluate import evaluate
-from supportable.policy.required_questions import Needed, required_questions
-from supportable.policy.upkeep import Upkeep, kept_where
+from supportable.policy.required_questions import RequiredQuestion, required_questions
+from supportable.policy.upkeep import Upkeep, source_of
 
 _DAY = re.compile(r"\b\d{4}-\d{2}-\d{2}\b")
 _PRODUCT, _RELEASE, _SYSTEM = "workload.product", "workload.release", "nodes.os.release"
@@ -48,7 +48,7 @@ def old_revisions(packs: Sequence[Pack], upkeep: Mapping[str, Upkeep], severity:
 
 def _text_of(document: Document, upkeep: Upkeep) -> str:
     """Return a key that identifies a document across packs: its source file, or else its address."""
-    kept = kept_where(document, upkeep)
+    kept = source_of(document, upkeep)
     if kept is not None:
         return f"{kept.repository}/{kept.path}".casefold()
     return re.sub(r"/[a-z]{2}-[a-z]{2}/", "/", re.sub(r"^https?://(www\.)?", "", document.address.casefold())).rstrip("/")
@@ -96,7 +96,7 @@ def tables_without_releases(packs: Sequence[Pack], severity: Mapping[str, str]) 
             yield from _without_releases(question, packs, severity)
 
 
-def _without_releases(question: Needed, packs: Sequence[Pack], severity: Mapping[str, str]) -> Iterator[tuple[str, Flaw]]:
+def _without_releases(question: RequiredQuestion, packs: Sequence[Pack], severity: Mapping[str, str]) -> Iterator[tuple[str, Flaw]]:
     every = [(clause, pack) for pack in packs for clause in _requirements(pack)]
     telling = [(clause, pack) for clause, pack in every if can_answer(question, clause, pack)]
     for clause, pack in every:

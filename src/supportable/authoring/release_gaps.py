@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 
-from supportable.answer.coverage import fields_required, is_life_cycle
+from supportable.answer.required_questions import fields_required, is_life_cycle
 from supportable.authoring.flaws import NOTE, Flaw
 from supportable.evidence.names import name_of
 from supportable.facts.conditions import Always, Count, Is, Matrix, walk

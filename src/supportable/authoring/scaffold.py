@@ -21,7 +21,7 @@ WORDS_MAX = 12
 _HASH = re.compile(r"[0-9a-f]{16}(?:-[0-9]+)?")
 
 
-class About(NamedTuple):
+class DocumentInfo(NamedTuple):
     """The metadata of a document and its pack. Empty texts become TO DO markers."""
 
     pack: str
@@ -42,7 +42,7 @@ class Listed(NamedTuple):
     line: int
 
 
-def first_files(about: About, text: str, words: int = WORDS_MAX) -> dict[str, str]:
+def first_files(about: DocumentInfo, text: str, words: int = WORDS_MAX) -> dict[str, str]:
     """Return the files of a new pack, or none if the text has no sentence. At most `words` words of each sentence are shown."""
     found = sentences(text)
     if not found:
@@ -61,7 +61,7 @@ def _start(text: str, words: int) -> str:
     return " ".join(shown[:words]) + (" ..." if 0 < words < len(shown) else "")
 
 
-def _head(about: About) -> str:
+def _head(about: DocumentInfo) -> str:
     """Return the text of `pack.yaml`, with markers for missing values."""
 
     def given(text: str, what: str) -> str:
@@ -150,7 +150,7 @@ def parse_work_list(text: str) -> list[Listed]:
     return found
 
 
-class Left(NamedTuple):
+class Uncovered(NamedTuple):
     """The uncovered sentences of one document, and its total number of sentences."""
 
     document: str
@@ -158,13 +158,13 @@ class Left(NamedTuple):
     of: int
 
 
-def left_over(pack: Pack, lists: Mapping[str, Sequence[Listed]]) -> Iterator[Left]:
+def left_over(pack: Pack, lists: Mapping[str, Sequence[Listed]]) -> Iterator[Uncovered]:
     """Yield for each work list the sentences that neither a clause, nor a row, nor `no_rule` names."""
     for document, listed in lists.items():
         covered = {sentence for clause in pack.clauses if clause.citation.document == document for sentence in clause.citation.sentences}
         covered |= {digest for of, digest, _ in pack.row_sentences if of == document}
         covered |= {rule.sentence for rule in pack.no_rules if rule.document == document}
-        yield Left(document, tuple(sentence for sentence in listed if sentence.hash not in covered), len(listed))
+        yield Uncovered(document, tuple(sentence for sentence in listed if sentence.hash not in covered), len(listed))
 
 
 def to_do(pack: Pack, lists: Mapping[str, Sequence[Listed]]) -> list[str]:

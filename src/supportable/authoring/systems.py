@@ -13,9 +13,9 @@ from supportable.answer.make import answer_of
 from supportable.answer.parts import LIMITED, NOT_COVERED, NOT_SUPPORTED, SUPPORTED, Answer
 from supportable.checking import example_deployment
 from supportable.errors import DeploymentFileError
-from supportable.facts.dates import is_day
+from supportable.facts.dates import is_date
 from supportable.facts.deployment import Deployment
-from supportable.files.yaml_checks import Problems, known_keys, needed, place_of
+from supportable.files.yaml_checks import Problems, known_keys, place_of, required_scalar
 from supportable.files.yaml_nodes import Items, Node, Table
 from supportable.policy.clauses import Example
 from supportable.policy.compile import Compiled
@@ -76,9 +76,9 @@ def parse_systems(tree: Node, problems: Problems) -> tuple[System, ...]:
             problems.say("a system must be a mapping", entry.place, "write `- system: NAME` and `facts: {...}`")
             continue
         known_keys(entry, ("system", "day", "facts"), problems)
-        name, facts = needed(entry, "system", problems), entry.get("facts")
-        day = needed(entry, "day", problems) if entry.get("day") is not None else None
-        if day is not None and not is_day(day.text):
+        name, facts = required_scalar(entry, "system", problems), entry.get("facts")
+        day = required_scalar(entry, "day", problems) if entry.get("day") is not None else None
+        if day is not None and not is_date(day.text):
             problems.say(f"`{day.text}` is not a date", day.place, "write YYYY-MM-DD, for example 2026-01-31")
         if name is not None and name.text in systems:
             problems.say(f"two systems are called `{name.text}`", name.place, "give them distinct names")

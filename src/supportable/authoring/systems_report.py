@@ -8,7 +8,7 @@ from collections.abc import Iterator, Sequence
 from supportable.answer.json import plain_of
 from supportable.answer.parts import LIMITED, NOT_COVERED, NOT_SUPPORTED, OPEN, SUPPORTED
 from supportable.authoring.systems import Outcome
-from supportable.pages.words import counted, filled
+from supportable.pages.words import counted, wrap_lines
 
 SCHEMA = "supportable/systems/1"
 _WORDS = {
@@ -34,16 +34,16 @@ def summary(found: Sequence[Outcome]) -> str:
 
 def render(found: Sequence[Outcome], width: int) -> str:
     """Return the systems as text."""
-    lines = [*filled(summary(found), width), ""]
+    lines = [*wrap_lines(summary(found), width), ""]
     for outcome in found:
-        first, *rest = filled(outcome.system, width, _LABEL, _LABEL)
+        first, *rest = wrap_lines(outcome.system, width, _LABEL, _LABEL)
         lines += [
             f"{_WORDS[outcome.answer.status]:<{_LABEL}}{first.lstrip()}",
             *rest,
-            *filled(outcome.because, width, _LABEL + 2, _LABEL + 2),
+            *wrap_lines(outcome.because, width, _LABEL + 2, _LABEL + 2),
         ]
         for text in outcome.answer.looked_for:
-            lines += filled(f"Looked for and not found: {text}.", width, _LABEL + 2, _LABEL + 2)
+            lines += wrap_lines(f"Looked for and not found: {text}.", width, _LABEL + 2, _LABEL + 2)
     return "\n".join(lines) + "\n"
 
 

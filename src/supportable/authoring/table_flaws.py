@@ -13,7 +13,7 @@ from supportable.authoring.flaws import ERROR, NOTE, Flaw
 from supportable.authoring.witnesses import Witness, clause_of
 from supportable.errors import Place
 from supportable.facts.conditions import InMatrix, Is, Matrix, Order, Row, holds
-from supportable.facts.dates import NO_DAY, day_after
+from supportable.facts.dates import NO_DATE, next_date
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, Value, _Absent
 from supportable.facts.fields import FIELDS
@@ -115,7 +115,7 @@ def table_flaws(matrix: Matrix, place: Place | None = None) -> list[Flaw]:
 
 def _ends_sooner(row: Row, other: Row, matrix: Matrix) -> bool:
     """Whether a row, once it has ended, rules out something while the other still lists it."""
-    return row.listed and not matrix.lapses and (row.dates.until or NO_DAY) < (other.dates.until or NO_DAY)
+    return row.listed and not matrix.lapses and (row.dates.until or NO_DATE) < (other.dates.until or NO_DATE)
 
 
 def _tables(matrix: Matrix) -> Iterator[Matrix]:
@@ -125,9 +125,9 @@ def _tables(matrix: Matrix) -> Iterator[Matrix]:
         return
     # Mistakes only show while rows are in force, so expired rows are dropped.
     starts = sorted(
-        {row.dates.since or "0001-01-01" for row in matrix.rows} | {day_after(row.dates.until) for row in matrix.rows if row.dates.until}
+        {row.dates.since or "0001-01-01" for row in matrix.rows} | {next_date(row.dates.until) for row in matrix.rows if row.dates.until}
     )
-    known = sorted({day for row in matrix.rows for day in (row.dates.published, row.dates.withdrawn) if day} | {NO_DAY})
+    known = sorted({day for row in matrix.rows for day in (row.dates.published, row.dates.withdrawn) if day} | {NO_DATE})
     seen = set()
     for as_of, day in product(starts, known):
         table = matrix.on(as_of, day)

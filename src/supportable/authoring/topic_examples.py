@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from functools import partial
 
-from supportable.authoring.examples import ExampleRun, Noticing, Ready
+from supportable.authoring.examples import ExampleRun, MutantDetector, Ready
 from supportable.authoring.topic_mutants import TopicMutant, own_conditions, rule_mutants, scope_mutants, telling_apart
 from supportable.checking import example_deployment
 from supportable.facts.conditions import Condition
@@ -44,7 +44,7 @@ def run_topic_examples(pack: Pack, run: ExampleRun, *, mutate: bool) -> None:
 
 def _mutate(clause: Clause, mutants: Iterable[TopicMutant], ready: Ready, pack: Pack, run: ExampleRun) -> None:
     """Count mutants, skipping those for which no distinguishing deployment is found: no example could detect them."""
-    examples = Noticing(ready)
+    examples = MutantDetector(ready)
     for mutant in mutants:
         noticed = examples.notices(mutant.clause, pack.matrices)
         if noticed or any(True for _ in telling_apart(clause, mutant, pack.matrices)):

@@ -9,7 +9,7 @@ from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 
 from supportable.authoring.mutants import changed_conditions
-from supportable.authoring.witnesses import Question, Witness, deployment_from
+from supportable.authoring.witnesses import Witness, WitnessQuery, deployment_from
 from supportable.facts.conditions import All, Always, Condition, Matrix, Not
 from supportable.facts.deployment import derive
 from supportable.facts.fact import Value, _Absent
@@ -62,7 +62,7 @@ def telling_apart(
     """Yield witnesses, extending `start`, on which a clause and its mutant differ even after derived facts are added."""
     asked = tuple(matrix for matrix in matrices if matrix.id in matrices_read(clause))
     for holding, failing in ((mutant.old, mutant.new), (mutant.new, mutant.old)):
-        witness = Question((holding, Not(failing), *mutant.within), asked).ask(start, TRIES_MAX).witness
+        witness = WitnessQuery((holding, Not(failing), *mutant.within), asked).ask(start, TRIES_MAX).witness
         if witness is not None:
             deployment = derive(deployment_from(witness))
             if outcome_of(clause, deployment, asked) != outcome_of(mutant.clause, deployment, asked):

@@ -16,7 +16,7 @@ from supportable.authoring.packs import run_examples
 from supportable.authoring.update_report import change_lines
 from supportable.errors import PackError, Place, Problem, SupportableError, UsageError, reason_of
 from supportable.evidence.bundles import Member, open_bundle
-from supportable.facts.dates import day_after
+from supportable.facts.dates import next_date
 from supportable.pages.words import counted
 from supportable.policy.clauses import Pack
 from supportable.policy.pack_files import PARTS, SHIPPED, Files, newer_than_shipped, revision_in, revision_of
@@ -66,7 +66,7 @@ def _is_newer(installed: Path, files: PackFiles, *, today: str, signed: bool) ->
 def _is_future(name: str, revision: str, today: str) -> bool:
     """Whether a revision is a future date. A publisher may be one day ahead, and a user's own pack need not use dates."""
     is_day = _DATED.match(revision) is not None or (SHIPPED / name).is_dir()
-    return is_day and revision[: len(today)] > day_after(today)
+    return is_day and revision[: len(today)] > next_date(today)
 
 
 def _in_use(installed: Path) -> Pack | None:
@@ -85,7 +85,7 @@ def checked_packs(packs: Mapping[str, PackFiles], *, today: str) -> dict[str, Pa
     # One pack may use a value that another defines. Vocabulary errors are reported below, with their pack.
     with suppress(PackError):
         add_stored(*(_parts(name, files) for name, files in packs.items()))
-    return {name: _understood(name, files) for name, files in packs.items()}
+    return {name: _validated(name, files) for name, files in packs.items()}
 
 
 def undo_updates(folder: Path) -> str:
@@ -140,7 +140,7 @@ def _parts(name: str, files: PackFiles) -> Files:
     return [(f"{name}/{part}", data) for part, data in files.items() if part != "upkeep.yaml"]
 
 
-def _understood(name: str, files: PackFiles) -> Pack:
+def _validated(name: str, files: PackFiles) -> Pack:
     """Return a parsed pack, or raise a one-line error if it does not load or fails its examples."""
     problems: Sequence[Problem]
     try:

@@ -111,12 +111,12 @@ def fails(clause: Clause) -> Condition:
     return All((clause.applies, Not(clause.requires))) if clause.requires is not None else Any(())
 
 
-def withstood(clause: Clause) -> Condition:
+def not_failed(clause: Clause) -> Condition:
     """Return the condition under which a clause does not fail: it does not apply, or it holds."""
     return Any((Not(clause.applies), clause.requires)) if clause.requires is not None else All(())
 
 
-class Question:
+class WitnessQuery:
     """Conditions that must all hold, compiled for any number of witness searches."""
 
     def __init__(self, conditions: Sequence[Condition], matrices: Iterable[Matrix]) -> None:
@@ -213,4 +213,4 @@ def _sizes_of(conditions: Iterable[Condition]) -> dict[str, tuple[Value | _Absen
 
 def find(conditions: Sequence[Condition], matrices: Iterable[Matrix], limit: int = TRIES_MAX) -> Search:
     """Return a witness under which all conditions hold."""
-    return Question(conditions, matrices).ask(limit=limit)
+    return WitnessQuery(conditions, matrices).ask(limit=limit)

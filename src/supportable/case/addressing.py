@@ -2,22 +2,22 @@
 
 from __future__ import annotations
 
-from supportable.case.acts import PROVIDER
-from supportable.case.case_file import CaseFile, Owed
+from supportable.case.actions import PROVIDER
+from supportable.case.case_file import CaseFile, ComponentDuties
 from supportable.case.commands import Command, Perform, Reply, act_named, acts_of
 from supportable.evidence.names import issuer_name
 from supportable.facts.component import CLUSTER_SERVICE, Component
 from supportable.policy.clauses import PARTIES
 
 
-def addressed(case: CaseFile, command: Command) -> CaseFile:
+def view_for_command(case: CaseFile, command: Command) -> CaseFile:
     """Return the view of the case for the command's component: the current one, unless the action or vendor implies another."""
 
-    def fits(owed: Owed) -> bool:
+    def fits(owed: ComponentDuties) -> bool:
         if isinstance(command, Reply):
-            return party_called(case, command.party, owed.component) == owed.component.party
+            return resolve_party(case, command.party, owed.component) == owed.component.party
         assert isinstance(command, Perform)
-        party = party_called(case, command.party, owed.component)
+        party = resolve_party(case, command.party, owed.component)
         is_own = party == owed.component.party or party not in {other.component.party for other in case.owed}
         return is_own and act_named(command.act, party, owed.duties, owed.component) in acts_of(party, owed.duties, owed.component)
 
@@ -28,7 +28,7 @@ def addressed(case: CaseFile, command: Command) -> CaseFile:
     return case if found.id == case.component.id else case.about(found)
 
 
-def party_called(case: CaseFile, text: str, component: Component | None = None) -> str:
+def resolve_party(case: CaseFile, text: str, component: Component | None = None) -> str:
     """Resolve a typed party. The provider and a component's vendor can be given by name."""
     component, name = component or case.component, "-".join(text.lower().split())
     if name in (case.opening["issuer"], "-".join(issuer_name(case.opening["issuer"]).lower().split())):
@@ -38,7 +38,7 @@ def party_called(case: CaseFile, text: str, component: Component | None = None) 
     return name if name in PARTIES else text
 
 
-def by_parties(case: CaseFile, command: Command) -> Command:
+def with_party_ids(case: CaseFile, command: Command) -> Command:
     """Replace the vendor names in a command with party ids."""
-    named = {key: party_called(case, getattr(command, key)) for key in ("party", "by") if key in command._fields}
+    named = {key: resolve_party(case, getattr(command, key)) for key in ("party", "by") if key in command._fields}
     return command._replace(**named)  # type: ignore[arg-type]

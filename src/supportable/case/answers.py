@@ -10,14 +10,14 @@ from collections.abc import Mapping, Sequence
 from functools import reduce
 from typing import Any, NamedTuple
 
-from supportable.answer.ground import ground_of
+from supportable.answer.consistent_defaults import apply_defaults
+from supportable.answer.context import context_of
 from supportable.answer.make import answer_of
 from supportable.answer.parts import LIMITED, NOT_COVERED, NOT_SUPPORTED, OPEN, SUPPORTED, Answer
-from supportable.answer.settle import settle
-from supportable.answer.unnamed import with_unnamed
+from supportable.answer.unattributed import with_unattributed
 from supportable.evidence.names import issuer_name
 from supportable.evidence.waiver import Ending, Waiver
-from supportable.facts.contracts import with_lasting_contracts
+from supportable.facts.contracts import with_active_contracts
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Source
 from supportable.facts.third_party import components_of, without_component
@@ -28,7 +28,7 @@ from supportable.policy.topics import for_topics
 from supportable.verdict.judge import Judgement, Verdict, judge
 from supportable.verdict.waivers import status_of
 
-_KEPT_OF_A_WAIVER = ("clause", "issuer", "reference", "granted", "until", "clause_digest", "leaves")
+_STORED_WAIVER_FIELDS = ("clause", "issuer", "reference", "granted", "until", "clause_digest", "leaves")
 """The waiver fields needed to apply it again. The approver and the reason are personal data and are not stored."""
 
 
@@ -45,7 +45,7 @@ class Overall(NamedTuple):
         return shown_status(self)
 
 
-def answer_by(
+def vendor_answer(
     verdict: Verdict,
     question: Question,
     others: Sequence[Compiled] = (),
@@ -75,7 +75,7 @@ def answer_by(
     if overall is not None:
         kept["overall"] = {"status": overall.status, "headline": overall.headline, "conditions": list(overall.conditions)}
     if own := [waiver for waiver in waivers if not waiver.deployments or deployment.name in waiver.deployments]:
-        kept["waivers"] = [{name: getattr(waiver, name) for name in _KEPT_OF_A_WAIVER} | waiver.ending._asdict() for waiver in own]
+        kept["waivers"] = [{name: getattr(waiver, name) for name in _STORED_WAIVER_FIELDS} | waiver.ending._asdict() for waiver in own]
     return kept
 
 
@@ -90,7 +90,7 @@ def _duties_by_assumptions(deployment: Deployment, packs: Sequence[Compiled], qu
     }
     if not unknown:
         return {}
-    usual = settle(ground_of(Judgement(with_unnamed(deployment)[0], verdicts, question.as_of, question.known))).deployment
+    usual = apply_defaults(context_of(Judgement(with_unattributed(deployment)[0], verdicts, question.as_of, question.known))).deployment
     findings = (finding for verdict in judge(usual, packs) for finding in verdict.findings if finding.clause.id in unknown)
     return {finding.clause.id: finding.outcome == "true" for finding in findings if finding.outcome != "unknown"}
 
@@ -109,7 +109,7 @@ def _with_gaps_filled(
 
 def _answer(deployment: Deployment, packs: Sequence[Compiled], question: Question, waivers: Sequence[Waiver]) -> Answer:
     standings = status_of(waivers, [compiled.pack for compiled in for_topics(packs, deployment)], deployment.name, question)
-    verdicts = judge(with_lasting_contracts(deployment, question.as_of), packs, standings)
+    verdicts = judge(with_active_contracts(deployment, question.as_of), packs, standings)
     return answer_of(Judgement(deployment, verdicts, question.as_of, question.known, waivers=standings))
 
 
@@ -134,7 +134,7 @@ def waivers_of(answer: Mapping[str, Any] | None, new: Sequence[Waiver] = ()) -> 
     """Merge the waivers of a stored answer with new ones. A new waiver replaces one with the same clause and reference."""
     kept = [
         Waiver(
-            **{name: plain[name] for name in _KEPT_OF_A_WAIVER},
+            **{name: plain[name] for name in _STORED_WAIVER_FIELDS},
             ending=Ending(plain["last_day"], plain["over_at"]),
             approver="",
             reason="",

@@ -5,19 +5,19 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
-from supportable.case.acts import ACTS, HELP
+from supportable.case.actions import ACTS, HELP
 from supportable.case.answers import overall_of, vendor_line
 from supportable.case.casework import CaseFile
-from supportable.case.components import described
-from supportable.case.conduct import Next
-from supportable.case.evidence import Change, Compared
+from supportable.case.compliance import PartyDuties
+from supportable.case.components import describe_component
+from supportable.case.evidence import Change, EvidenceComparison
 from supportable.case.next_step import Step
 from supportable.case.outcomes import NOT_SUPPORTED, OPEN
-from supportable.case.words import Local, duty_sentence, duty_words, known_so_far, provider_name, replaced_note, the_party
+from supportable.case.words import TimeFormatter, duty_sentence, duty_words, known_so_far, provider_name, replaced_note, the_party
 from supportable.evidence.names import issuer_name
 from supportable.facts.component import CLUSTER_SERVICE, component_from
 from supportable.pages.status import LABELS
-from supportable.pages.words import counted, filled, printable
+from supportable.pages.words import counted, printable, wrap_lines
 from supportable.verdict.words import answer, cited
 
 _URGENCY = ("urgent", "high", "normal", "low")
@@ -25,29 +25,29 @@ _URGENCY = ("urgent", "high", "normal", "low")
 
 def heading(case: CaseFile, width: int) -> Iterator[str]:
     """Yield the title, the support status, the fixes for an unsupported deployment, and the findings so far."""
-    yield from filled(f"{case.id}: {printable(case.opening['title'])}", width, 0, 2)
+    yield from wrap_lines(f"{case.id}: {printable(case.opening['title'])}", width, 0, 2)
     if not case.ledger.state.is_open:
-        yield from filled(f"closed as {case.ledger.state.end}", width, 0, 2)
+        yield from wrap_lines(f"closed as {case.ledger.state.end}", width, 0, 2)
     if case.answer is None:
-        yield from filled(f"{issuer_name(case.verdict.issuer)}: {answer(case.verdict)} ({case.verdict.label})", width, 0, 2)
+        yield from wrap_lines(f"{issuer_name(case.verdict.issuer)}: {answer(case.verdict)} ({case.verdict.label})", width, 0, 2)
     else:
         yield from answer_lines(case.answer, case.opening["issuer"], width)
-        yield from _left(case.answer, width)
+        yield from _fix_lines(case.answer, width)
     yield from component_lines(case, width)
     known = known_so_far(case)
     if known:
-        yield from filled(f"findings so far: {known}", width, 0, 2)
+        yield from wrap_lines(f"findings so far: {known}", width, 0, 2)
 
 
 def component_lines(case: CaseFile, width: int) -> Iterator[str]:
     """Yield the current third-party component, and the others with the option that selects them."""
     if case.component != CLUSTER_SERVICE:
-        yield from filled(printable(f"third party: {described(case.component)}"), width, 0, 2)
+        yield from wrap_lines(printable(f"third party: {describe_component(case.component)}"), width, 0, 2)
     for other in case.components:
         if other.id != case.component.id:
             cause = _CAUSES.get(case.about(other).ledger.state.attribution, "")
-            yield from filled(
-                printable(f"other component: {described(other)}{cause}; use `--component {other.id}` to show it"), width, 0, 2
+            yield from wrap_lines(
+                printable(f"other component: {describe_component(other)}{cause}; use `--component {other.id}` to show it"), width, 0, 2
             )
 
 
@@ -57,7 +57,7 @@ _CAUSES = {"unrelated": ", ruled out", "suspected": ", suspected", "shown": ", b
 def answer_lines(kept: Mapping[str, Any], issuer: str, width: int) -> Iterator[str]:
     """Yield the answer of `check`, and that of the case's vendor if it differs."""
     for text in (overall_of(kept).headline, vendor_line(kept, issuer)):
-        yield from filled(printable(text), width, 0, 2)
+        yield from wrap_lines(printable(text), width, 0, 2)
 
 
 def status_in_words(summary: Mapping[str, Any]) -> str:
@@ -67,7 +67,7 @@ def status_in_words(summary: Mapping[str, Any]) -> str:
     return f"{LABELS[overall].lower()}; {own_status}" if overall and overall != own else own_status
 
 
-def _left(found: Mapping[str, Any], width: int) -> Iterator[str]:
+def _fix_lines(found: Mapping[str, Any], width: int) -> Iterator[str]:
     """Yield the fixes and purchases that would make the deployment supported."""
     if found["status"] not in (NOT_SUPPORTED, OPEN):
         return
@@ -77,23 +77,23 @@ def _left(found: Mapping[str, Any], width: int) -> Iterator[str]:
     ways = [f"to fix: {finding['fix'] or finding['text']}" for finding in decisive]
     ways += [f"alternatively: {finding['unless']}" for finding in decisive if finding["unless"] and found["status"] == NOT_SUPPORTED]
     for way in dict.fromkeys(ways):
-        yield from filled(printable(way), width, 0, 2)
+        yield from wrap_lines(printable(way), width, 0, 2)
 
 
 def step_lines(case: CaseFile, width: int, indent: int = 0) -> Iterator[str]:
     """Yield the next step and the command that records it."""
     step = case.next_step()
     if step is not None:
-        yield from filled(f"next: {_whose(step, case)}", width, indent, indent + 2)
+        yield from wrap_lines(f"next: {_describe_step(step, case)}", width, indent, indent + 2)
         yield f"{' ' * (indent + 2)}{printable(step.command)}"
 
 
-def _whose(step: Step, case: CaseFile) -> str:
+def _describe_step(step: Step, case: CaseFile) -> str:
     until = f", by {step.until}" if step.until else ""
     return printable(f"{provider_name(step.party, case.opening['issuer'], case.component)}: {step.words}{until}")
 
 
-def now_lines(case: CaseFile, nexts: Sequence[Next], party: str, width: int) -> Iterator[str]:
+def now_lines(case: CaseFile, nexts: Sequence[PartyDuties], party: str, width: int) -> Iterator[str]:
     """Yield each party's current duties, and the number of actions that are not yet required or allowed."""
     packs, issuer = case.sources, case.opening["issuer"]
     later, quoted = 0, {""}
@@ -104,33 +104,35 @@ def now_lines(case: CaseFile, nexts: Sequence[Next], party: str, width: int) -> 
         if side.now:
             yield ""
         for clause in {(duty.clause.modality, duty.clause.act): duty.clause for duty in side.now}.values():
-            yield from filled(duty_sentence(clause, issuer, case.component), width, 0, 2)
+            yield from wrap_lines(duty_sentence(clause, issuer, case.component), width, 0, 2)
             if clause.id in packs and (quote := cited(clause, packs[clause.id]).quote) not in quoted:
                 quoted.add(quote)
-                yield from filled(f'"{quote}"', width, 2, 3)
+                yield from wrap_lines(f'"{quote}"', width, 2, 3)
             elif clause.act in ACTS and clause.citation.words.startswith("["):
-                yield from filled(f"It {clause.says.rstrip('.')}.", width, 2, 2)
-            yield from filled(replaced_note(clause, packs.get(clause.id), case.opening["as_of"]), width, 2, 2)
+                yield from wrap_lines(f"It {clause.says.rstrip('.')}.", width, 2, 2)
+            yield from wrap_lines(replaced_note(clause, packs.get(clause.id), case.opening["as_of"]), width, 2, 2)
     yield ""
     is_owed = any((duty.clause.modality, duty.clause.act) == ("must", HELP) for side in nexts for duty in side.now)
     if case.answer is not None and case.answer["status"] == OPEN and not is_owed:
-        yield from filled("until the missing information is provided, nothing shows that help may be refused", width, 0, 2)
+        yield from wrap_lines("until the missing information is provided, nothing shows that help may be refused", width, 0, 2)
     if later:
-        yield from filled(f"{counted(later, 'more action')} may be required or allowed later; use `--all` for the conditions", width, 0, 2)
+        yield from wrap_lines(
+            f"{counted(later, 'more action')} may be required or allowed later; use `--all` for the conditions", width, 0, 2
+        )
 
 
-def changed(found: Compared, issuer: str, width: int) -> Iterator[str]:
+def changed(found: EvidenceComparison, issuer: str, width: int) -> Iterator[str]:
     """Yield the answers before and after new evidence, and the changes to each party's duties."""
-    yield from filled(printable(f"before: {found.before}"), width, 2, 4)
-    yield from filled(printable(f"now: {found.after}"), width, 2, 4)
+    yield from wrap_lines(printable(f"before: {found.before}"), width, 2, 4)
+    yield from wrap_lines(printable(f"now: {found.after}"), width, 2, 4)
     for remark in found.remarks:
-        yield from filled(printable(remark), width, 2, 4)
+        yield from wrap_lines(printable(remark), width, 2, 4)
     for change in found.changes:
-        yield from filled(_change(change, issuer), width, 2, 4)
+        yield from wrap_lines(_change(change, issuer), width, 2, 4)
     if not found.changes:
         yield "  no change to what either party must or may do"
     if found.today:
-        yield from filled(printable(f"under today's policy: {found.today}"), width, 2, 4)
+        yield from wrap_lines(printable(f"under today's policy: {found.today}"), width, 2, 4)
 
 
 def _change(change: Change, issuer: str) -> str:
@@ -144,7 +146,7 @@ def is_late(summary: Mapping[str, Any], today: str) -> bool:
     return bool(until) and until < today
 
 
-def is_wanted(summary: Mapping[str, Any], today: str, *, owner: str | None, is_open: bool, late: bool) -> bool:
+def matches_filters(summary: Mapping[str, Any], today: str, *, owner: str | None, is_open: bool, late: bool) -> bool:
     """Whether a case matches the filters of a list."""
     return (
         (not owner or str(summary.get("owner", "")).casefold() == owner.casefold())
@@ -165,16 +167,16 @@ def by_urgency(rows: Iterable[Any], today: str) -> list[Any]:
     return sorted(rows, key=urgency)
 
 
-def row_lines(case: str, summary: Mapping[str, Any], today: str, local: Local, width: int) -> Iterator[str]:
+def row_lines(case: str, summary: Mapping[str, Any], today: str, local: TimeFormatter, width: int) -> Iterator[str]:
     """Yield the list entry of a case: title, next step, status and owner."""
-    yield from filled(f"{case}  {printable(str(summary.get('title', '')))}", width, 0, 2)
+    yield from wrap_lines(f"{case}  {printable(str(summary.get('title', '')))}", width, 0, 2)
     step = summary.get("next")
     if step:
         since = f" since {local(step['since'])[:10]}" if step["since"] else ""
         due = f", by {step['until']}{' (late)' if is_late(summary, today) else ''}" if step["until"] else ""
         component = component_from(summary["component"]) if "component" in summary else CLUSTER_SERVICE
         whom = the_party(step["party"], str(summary.get("issuer", "")), component)
-        yield from filled(printable(f"waiting for {whom}{since}: {step['words']}{due}"), width, 2, 4)
+        yield from wrap_lines(printable(f"waiting for {whom}{since}: {step['words']}{due}"), width, 2, 4)
     about = [
         str(summary.get("status", "")),
         f"{summary.get('deployment', '')}, {status_in_words(summary)}",
@@ -182,4 +184,4 @@ def row_lines(case: str, summary: Mapping[str, Any], today: str, local: Local, w
         f"priority {summary['priority']}" if summary.get("priority", "normal") != "normal" else "",
         f"ticket {summary['ticket']}" if summary.get("ticket") else "",
     ]
-    yield from filled(printable("; ".join(part for part in about if part)), width, 2, 4)
+    yield from wrap_lines(printable("; ".join(part for part in about if part)), width, 2, 4)

@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, NamedTuple
 
-from supportable.case.acts import refers_to_vendor
-from supportable.case.components import called, component_of, components_in, described, suspects_in
-from supportable.case.conduct import Next, Objected, conduct, next_acts, together
+from supportable.case.actions import refers_to_vendor
+from supportable.case.case_policy import Policy
+from supportable.case.compliance import ComplianceProblem, PartyDuties, conduct, merge_problems, next_acts
+from supportable.case.components import component_of, components_in, describe_component, find_component, suspects_in
 from supportable.case.events import Event
-from supportable.case.judging import Policy
 from supportable.case.next_step import Step, next_step
 from supportable.case.rules import Duty
 from supportable.case.state import Ledger, entries_of, ledger_of
@@ -20,7 +20,7 @@ from supportable.policy.clauses import Pack
 from supportable.verdict.judge import Verdict
 
 
-class Owed(NamedTuple):
+class ComponentDuties(NamedTuple):
     """The duties for one component. `earlier` has the duties under previous evidence, each with the time at which it was superseded."""
 
     component: Component
@@ -46,7 +46,7 @@ class CaseFile(NamedTuple):
     policy: Policy | None = None
     causes: tuple[str, ...] = ()
     """The parts of the deployment that trials have shown to cause the issue."""
-    owed: tuple[Owed, ...] = ()
+    owed: tuple[ComponentDuties, ...] = ()
     """The duties for each component."""
 
     @property
@@ -71,9 +71,9 @@ class CaseFile(NamedTuple):
     def about(self, component: Component | str) -> CaseFile:
         """Return the view for a component given by id, product, vendor or kind. An empty string selects the current one."""
         if isinstance(component, str):
-            found = called(self.components, component) if component else self.component
+            found = find_component(self.components, component) if component else self.component
             if found is None:
-                listed = "; ".join(described(component) for component in self.components)
+                listed = "; ".join(describe_component(component) for component in self.components)
                 hint = f"its components: {listed}. To add one: `supportable case component {self.id} NAME`"
                 raise UsageError(f"case `{self.id}` has no component `{component}`", None, hint)
             component = found
@@ -88,17 +88,17 @@ class CaseFile(NamedTuple):
         named = {*suspects_in(entries), *(own.id for kind, body in entries if (own := component_of(kind, body)) is not None)}
         return tuple(self.about(component) for component in self.components if any(map(component.has_id, named))) or (self,)
 
-    def next_acts(self) -> tuple[Next, ...]:
+    def next_acts(self) -> tuple[PartyDuties, ...]:
         return next_acts(self.ledger.state, self.duties)
 
     def next_step(self) -> Step | None:
         others = [ledger_of(self.log, component) for component in self.components if component.id != self.component.id]
         return next_step(self.id, self.ledger, self.duties, self.answer, self.causes, others=others)
 
-    def conduct(self, today: str) -> tuple[Objected, ...]:
+    def conduct(self, today: str) -> tuple[ComplianceProblem, ...]:
         """Return the compliance problems for all components. If any was referred, closing is checked only for those that were."""
         views = self.pursued()
         referred = [view for view in views if any(refers_to_vendor(act) for _, act in view.ledger.state.done)] or views
         ends = {event.number for event in self.log if event.kind == "closed"}
         courses = [(view in referred, conduct(view.log, view.duties, today, view.earlier, view.component)) for view in views]
-        return together([[objected for objected in course if counts or objected.number not in ends] for counts, course in courses])
+        return merge_problems([[objected for objected in course if counts or objected.number not in ends] for counts, course in courses])

@@ -9,19 +9,29 @@ from pathlib import Path
 from secrets import token_hex
 from typing import Any, NamedTuple
 
-from supportable.case.addressing import addressed, by_parties
-from supportable.case.answers import answer_by, overall_of
-from supportable.case.case_file import CaseFile, Owed
+from supportable.case.addressing import view_for_command, with_party_ids
+from supportable.case.answers import overall_of, vendor_answer
+from supportable.case.case_file import CaseFile, ComponentDuties
+from supportable.case.case_policy import (
+    Contents,
+    Policy,
+    by_policy,
+    duties_of,
+    question_of,
+    select_policy,
+    stored_deployment,
+    stored_levels,
+    stored_policy,
+)
 from supportable.case.causes import causes_of
-from supportable.case.commands import Beside, Command, Forget, Record, begin, handle
+from supportable.case.commands import Command, EntryDetails, Erase, Record, begin, handle
 from supportable.case.components import components_in
+from supportable.case.erasure import restored, without_texts
 from supportable.case.events import Event, canonical
-from supportable.case.forgetting import restored, without_texts
-from supportable.case.judging import Contents, Policy, by_policy, duties_of, ends_of, judged, kept_deployment, kept_policy, question_of
 from supportable.case.new_facts import suspect_ids, with_components
 from supportable.case.next_step import Step, next_step
 from supportable.case.rules import Duty
-from supportable.case.state import Environment, Ledger, entries_of, ledger_of, reproduction_of, struck
+from supportable.case.state import Environment, Ledger, entries_of, ledger_of, reproduction_of, retracted_events
 from supportable.case.stores import files
 from supportable.case.stores.places import default_store, open_store
 from supportable.case.stores.store import CaseRow, CaseStore, Removal
@@ -63,44 +73,44 @@ class Opening(NamedTuple):
     suspects: tuple[Component | str, ...] = ()
 
 
-NOTHING_BESIDE = Beside()
+NO_ENTRY_DETAILS = EntryDetails()
 
 
 def open_case(
-    store: CaseStore, opening: Opening, at: str, beside: Beside = NOTHING_BESIDE, contents: Mapping[str, bytes] | None = None
+    store: CaseStore, opening: Opening, at: str, beside: EntryDetails = NO_ENTRY_DETAILS, contents: Mapping[str, bytes] | None = None
 ) -> CaseFile:
     """Check the evidence and open a case that stores the deployment, the policy and the verdict."""
     reading = with_components(read_for_case(opening.paths), opening.suspects)
     deployment = reading.deployment
     every = compiled_packs(opening.question)
-    policy, verdict = judged(deployment, opening.question, opening.issuer, every)
+    policy, verdict = select_policy(deployment, opening.question, opening.issuer, every)
     folders = {folder.name: folder for folder in pack_folders(tuple(Path(pack) for pack in opening.question.packs))}
     copies = {compiled.pack.id: copy_pack(_folder_of(compiled.pack.id, folders)) for compiled in (*policy.compiled, *policy.others)}
     name = opening.name or _next_name(store, deployment.name)
     asked = {"documents": list(opening.question.documents), "as_of": opening.question.as_of, "known": opening.question.known}
-    answer = answer_by(verdict, opening.question, policy.others, every=every, waivers=reading.waivers)
+    answer = vendor_answer(verdict, opening.question, policy.others, every=every, waivers=reading.waivers)
     body = {
         "title": opening.issue,
         "related": opening.related,
         "when": opening.when or at,
         "issuer": policy.issuer,
-        "packs": _packs_kept(policy.compiled, copies),
-        **({"other_packs": _packs_kept(policy.others, copies)} if policy.others else {}),
+        "packs": _pack_references(policy.compiled, copies),
+        **({"other_packs": _pack_references(policy.others, copies)} if policy.others else {}),
         **asked,
-        **found_in(reading, verdict, answer),
+        **evidence_fields(reading, verdict, answer),
         **({"suspects": suspect_ids(deployment, policy.issuer, opening.suspects)} if opening.suspects else {}),
         **{key: value for key in ("owner", "priority", "ticket") if (value := getattr(opening, key))},
     }
     if opening.name and any(row.case == opening.name for row in store.cases()):
         raise CaseError(f"case `{opening.name}` already exists", None, "choose another name, or omit it to have one generated")
     event = begin(name, at, body, token_hex(16), beside)
-    case = _case_by((event,), [_Judged(deployment, verdict, answer)], policy)
+    case = _case_by((event,), [_CheckedEvidence(deployment, verdict, answer)], policy)
     kept = {sha256(data).hexdigest(): data for data in (canonical(plain_of(deployment)), *copies.values())}
     store.append((event,), summary(case), {**kept, **(contents or {})})
     return case
 
 
-def _packs_kept(packs: Iterable[Compiled], copies: Mapping[str, bytes]) -> list[dict[str, Any]]:
+def _pack_references(packs: Iterable[Compiled], copies: Mapping[str, bytes]) -> list[dict[str, Any]]:
     return [
         {"id": compiled.pack.id, "revision": compiled.pack.revision, "digest": sha256(copies[compiled.pack.id]).hexdigest()}
         for compiled in packs
@@ -118,12 +128,12 @@ def read_for_case(paths: Sequence[Path | str] | Reading) -> Reading:
     return reading
 
 
-def found_in(reading: Reading, verdict: Verdict, answer: Mapping[str, Any] | None) -> dict[str, Any]:
+def evidence_fields(reading: Reading, verdict: Verdict, answer: Mapping[str, Any] | None) -> dict[str, Any]:
     """Return the event fields that record evidence and its result."""
     digest = sha256(canonical(plain_of(reading.deployment))).hexdigest()
     return {
         "deployment": {"name": reading.deployment.name, "digest": digest},
-        "verdict": {**ends_of(verdict), "label": verdict.label},
+        "verdict": {**stored_levels(verdict), "label": verdict.label},
         "answer": answer,
         "third_party": [component.plain() for component in components_of(reading.deployment, verdict.issuer)],
         "read": [list(entry) for entry in reading.read],
@@ -157,7 +167,7 @@ def listed(store: CaseStore) -> tuple[CaseRow, ...]:
 def _summary_of_log(log: Sequence[Event]) -> dict[str, Any]:
     """Summarise a case without loading its policy. The next step is therefore never one that needs the policy's permission."""
     log = restored(log)
-    ledger, answer = ledger_of(log), last_judged(log).get("answer")
+    ledger, answer = ledger_of(log), latest_evidence(log).get("answer")
     return _summary(log, ledger, next_step(log[0].case, ledger, (), answer), answer)
 
 
@@ -167,7 +177,7 @@ def _summary(log: Sequence[Event], ledger: Ledger, step: Step | None, answer: Ma
         "title": opening["title"],
         "deployment": opening["deployment"]["name"],
         "issuer": opening["issuer"],
-        "level": last_judged(log)["verdict"]["level"],
+        "level": latest_evidence(log)["verdict"]["level"],
         "answer": answer["status"] if answer is not None else None,
         "overall": overall_of(answer).shown if answer is not None else None,
         "status": "open" if ledger.state.is_open else f"closed: {ledger.state.end}",
@@ -177,14 +187,14 @@ def _summary(log: Sequence[Event], ledger: Ledger, step: Step | None, answer: Ma
     }
 
 
-def last_judged(log: Sequence[Event]) -> Mapping[str, Any]:
+def latest_evidence(log: Sequence[Event]) -> Mapping[str, Any]:
     """Return the body of the latest evidence event that has not been retracted."""
     return _evidence_of(log)[-1]
 
 
 def _evidence_of(log: Sequence[Event]) -> list[Mapping[str, Any]]:
     """Return the bodies of the opening and of later evidence events. Each includes the facts of those before it."""
-    gone = struck(log)
+    gone = retracted_events(log)
     later = [event for event in log[1:] if event.kind == "judged" and event.number not in gone]
     return [log[0].body, *(event.body for event in later)]
 
@@ -192,12 +202,12 @@ def _evidence_of(log: Sequence[Event]) -> list[Mapping[str, Any]]:
 def load_case(store: CaseStore, name: str, cache: Path | None) -> CaseFile:
     """Load a case with the policy that it was opened under."""
     log = restored(store.events(name))
-    return _case_of(store, log, kept_policy(store, log[0].body, cache))
+    return _case_of(store, log, stored_policy(store, log[0].body, cache))
 
 
 def policy_of(store: Contents, case: CaseFile, cache: Path | None) -> Policy:
     """Return the policy of a case, without loading its packs a second time."""
-    return case.policy or kept_policy(store, case.opening, cache)
+    return case.policy or stored_policy(store, case.opening, cache)
 
 
 class _WithNew(NamedTuple):
@@ -210,7 +220,7 @@ class _WithNew(NamedTuple):
         return self.new[digest] if digest in self.new else self.store.content(digest)
 
 
-def _grown(store: Contents, case: CaseFile, log: tuple[Event, ...]) -> CaseFile:
+def _with_log(store: Contents, case: CaseFile, log: tuple[Event, ...]) -> CaseFile:
     """Update a case for a longer log. The duties are recomputed if the log has new evidence."""
     if any(event.kind == "judged" for event in log):
         return _case_of(store, log, policy_of(store, case, None)).about(case.component)
@@ -223,7 +233,7 @@ def _case_of(store: Contents, log: tuple[Event, ...], policy: Policy) -> CaseFil
     return case._replace(causes=causes_of(store, case.ledger))
 
 
-def _case_by(log: tuple[Event, ...], judgements: Sequence[_Judged], policy: Policy) -> CaseFile:
+def _case_by(log: tuple[Event, ...], judgements: Sequence[_CheckedEvidence], policy: Policy) -> CaseFile:
     """Build the view for the default component from the results of each piece of evidence."""
     # Entries about the cluster service are always possible, even if it is not third-party.
     components = {CLUSTER_SERVICE.id: CLUSTER_SERVICE} | {component.id: component for component in components_in(entries_of(log))}
@@ -233,7 +243,7 @@ def _case_by(log: tuple[Event, ...], judgements: Sequence[_Judged], policy: Poli
         if len(duties) > 1 and ledger_of(log, component).state.removal == "done":
             duties = [owed_after_removal(own, duties[0]) for own in duties]
         earlier = tuple((str(after["when"]), own) for own, after in zip(duties, _evidence_of(log)[1:], strict=False))
-        owed.append(Owed(component, duties[-1], earlier))
+        owed.append(ComponentDuties(component, duties[-1], earlier))
     last, ledger = judgements[-1], ledger_of(log)
     case = CaseFile(log[0].case, log, last.deployment, last.verdict, (), ledger, last.answer, policy=policy, owed=tuple(owed))
     return case.about(ledger.component)
@@ -247,20 +257,20 @@ def owed_after_removal(duties: Sequence[Duty], first: Sequence[Duty]) -> tuple[D
     )
 
 
-class _Judged(NamedTuple):
+class _CheckedEvidence(NamedTuple):
     deployment: Deployment
     verdict: Verdict
     answer: Mapping[str, Any] | None
 
 
-def _by_evidence(store: Contents, opening: Mapping[str, Any], found: Mapping[str, Any], policy: Policy) -> _Judged:
-    deployment = kept_deployment(store, found["deployment"]["digest"])
+def _by_evidence(store: Contents, opening: Mapping[str, Any], found: Mapping[str, Any], policy: Policy) -> _CheckedEvidence:
+    deployment = stored_deployment(store, found["deployment"]["digest"])
     verdict = by_policy(deployment, policy)
     answer = found.get("answer")
-    if "answer" not in found and (answer := answer_by(verdict, question_of(opening))) is not None:
+    if "answer" not in found and (answer := vendor_answer(verdict, question_of(opening))) is not None:
         # Cases from earlier versions have no stored answer. Their duties still depend on the known facts alone.
         answer.pop("duties_assumed", None)
-    return _Judged(deployment, verdict, answer)
+    return _CheckedEvidence(deployment, verdict, answer)
 
 
 _TRIES = 20
@@ -273,7 +283,7 @@ def add(
     command: Command,
     at: str,
     contents: Mapping[str, bytes] | None = None,
-    beside: Beside = NOTHING_BESIDE,
+    beside: EntryDetails = NO_ENTRY_DETAILS,
 ) -> CaseFile:
     """Record a command and return the updated case.
 
@@ -285,7 +295,7 @@ def add(
         except CaseConflict:
             if not isinstance(command, Record) or tried == _TRIES - 1:
                 raise
-            case = _grown(store, case, restored(store.events(case.id)))
+            case = _with_log(store, case, restored(store.events(case.id)))
     raise AssertionError("the last try raises")
 
 
@@ -295,20 +305,22 @@ def add_all(
     commands: Iterable[Command],
     at: str,
     contents: Mapping[str, bytes] | None = None,
-    beside: Beside = NOTHING_BESIDE,
+    beside: EntryDetails = NO_ENTRY_DETAILS,
 ) -> CaseFile:
     """Record several commands atomically and return the updated case. Attachments belong to the last command."""
     log, every = case.log, list(commands)
     for number, command in enumerate(every, 1):
-        case = addressed(case, command)
-        with_it = beside if number == len(every) else Beside(beside.person)
-        log = (*log, handle(log, case.duties, by_parties(case, command), at, token_hex(16), with_it, case.component))
-    after = _grown(_WithNew(store, contents or {}), case, log)
+        case = view_for_command(case, command)
+        with_it = beside if number == len(every) else EntryDetails(beside.person)
+        log = (*log, handle(log, case.duties, with_party_ids(case, command), at, token_hex(16), with_it, case.component))
+    after = _with_log(_WithNew(store, contents or {}), case, log)
     store.append(log[len(case.log) :], summary(after), contents)
     return after
 
 
-def forget(store: CaseStore, case: CaseFile, command: Forget, at: str, removal: Removal, beside: Beside = NOTHING_BESIDE) -> CaseFile:
+def forget(
+    store: CaseStore, case: CaseFile, command: Erase, at: str, removal: Removal, beside: EntryDetails = NO_ENTRY_DETAILS
+) -> CaseFile:
     """Erase text from a case and record the erasure in the same transaction."""
     log = (*without_texts(case.log, removal), handle(case.log, case.duties, command, at, token_hex(16), beside))
     after = case._replace(log=log, ledger=ledger_of(log, case.component))
@@ -339,7 +351,7 @@ def verify_case(store: CaseStore, name: str, receipt: str, cache: Path | None) -
     removed: tuple[Event, ...] = ()
     if not problems:
         case = load_case(store, name, cache)
-        then, now = last_judged(case.log)["verdict"], ends_of(case.verdict)
+        then, now = latest_evidence(case.log)["verdict"], stored_levels(case.verdict)
         problems += [
             Problem(f"the recomputed verdict has {end} `{now[end]}`, but the case recorded `{then[end]}`")
             for end in now
@@ -368,7 +380,7 @@ def import_case(store: CaseStore, path: Path, cache: Path | None = None) -> file
 
     def summarise(events: Sequence[Event], contents: Mapping[str, bytes]) -> dict[str, Any]:
         log, kept = restored(events), _WithNew(store, contents)
-        return summary(_case_of(kept, log, kept_policy(kept, log[0].body, cache)))
+        return summary(_case_of(kept, log, stored_policy(kept, log[0].body, cache)))
 
     try:
         with path.open(encoding="utf-8", errors="strict") as lines:

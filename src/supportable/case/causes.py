@@ -8,13 +8,13 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
-from supportable.case.judging import Contents, kept_deployment
+from supportable.case.case_policy import Contents, stored_deployment
 from supportable.case.state import Environment, Ledger
 from supportable.errors import CaseError
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Known
 from supportable.facts.fields import FIELDS
-from supportable.trials.attribution import Attributed, Configuration, Difference, attribute, differences
+from supportable.trials.attribution import Configuration, Difference, SearchStep, attribute, differences
 
 CLUSTER_FIELD = "cluster.service"
 
@@ -23,7 +23,7 @@ class Attribution(NamedTuple):
     """The differences between the subject and the reference, and the state of the search among them."""
 
     differences: tuple[Difference, ...]
-    step: Attributed
+    step: SearchStep
 
 
 def attribution_of(store: Contents, ledger: Ledger, *, case: str) -> Attribution:
@@ -52,10 +52,10 @@ def causes_of(store: Contents, ledger: Ledger) -> tuple[str, ...]:
     return attribution_of(store, ledger, case="").step.causes or ()
 
 
-def causes_words(causes: Sequence[str]) -> str:
+def describe_causes(causes: Sequence[str]) -> str:
     """Join component names for use in a sentence.
 
-    >>> causes_words(["cluster.service", "driver"])
+    >>> describe_causes(["cluster.service", "driver"])
     'the cluster service together with driver'
     """
     return " together with ".join("the cluster service" if cause == CLUSTER_FIELD else cause for cause in causes)
@@ -80,7 +80,7 @@ def _components(store: Contents, ledger: Ledger, environment: Environment) -> Ma
     )
     if named is not None:
         return named
-    return components_of(kept_deployment(store, environment.digest))
+    return components_of(stored_deployment(store, environment.digest))
 
 
 def components_of(deployment: Deployment) -> dict[str, str]:

@@ -8,11 +8,11 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from supportable.case.acts import ACTS, act_for, act_words, is_for, refers_to_vendor
+from supportable.case.actions import ACTS, act_for, act_words, applies_to, refers_to_vendor
 from supportable.case.components import is_of_a_component
 from supportable.case.events import Event, append, is_time
 from supportable.case.rules import ATTRIBUTIONS, EFFORTS, ENDS, RELATED, Duty
-from supportable.case.state import Environment, ledger_of, open_requests, struck
+from supportable.case.state import Environment, ledger_of, open_requests, retracted_events
 from supportable.errors import CaseError, UsageError, unknown_word
 from supportable.facts.component import CLUSTER_SERVICE, Component
 from supportable.facts.deployment import without_passwords
@@ -127,7 +127,7 @@ class Judge(NamedTuple):
     when: str
 
 
-class Forget(NamedTuple):
+class Erase(NamedTuple):
     """An erasure. `found` lists the events, and repeats the non-personal fields of those that lose their whole body."""
 
     found: Mapping[str, Any]
@@ -136,26 +136,40 @@ class Forget(NamedTuple):
     when: str
 
 
-Command = Record | Perform | Try | Close | Ask | Arrive | Reply | Correct | Reopen | Judge | Forget
+Command = Record | Perform | Try | Close | Ask | Arrive | Reply | Correct | Reopen | Judge | Erase
 
 
-class Beside(NamedTuple):
+class EntryDetails(NamedTuple):
     """The author of an entry, and its attachments as names and digests."""
 
     person: str = ""
     files: tuple[tuple[str, str], ...] = ()
 
 
-APART = ("title", "text", "basis", "reason", "effort", "person", "owner", "engineer", "evidence", "files", "read", "unread", "vouched_by")
+ERASABLE_FIELDS = (
+    "title",
+    "text",
+    "basis",
+    "reason",
+    "effort",
+    "person",
+    "owner",
+    "engineer",
+    "evidence",
+    "files",
+    "read",
+    "unread",
+    "vouched_by",
+)
 """The body fields with names or free text. They are hashed separately so that they can be erased."""
 
 
-def begin(case: str, at: str, opening: Mapping[str, Any], salt: str = "", beside: Beside = Beside()) -> Event:  # noqa: B008 - a value
+def begin(case: str, at: str, opening: Mapping[str, Any], salt: str = "", beside: EntryDetails = EntryDetails()) -> Event:  # noqa: B008 - a value
     """Return the first event of a case. Raise `UsageError` if the issue is empty."""
     if not str(opening.get("title", "")).strip():
         raise UsageError("a case needs a description of the issue", None, 'describe it in one sentence: `--issue "..."`')
     _one_of(str(opening.get("related", "unknown")), RELATED, "answer to whether the issue is related to the application")
-    return append((), case, at, "opened", _without_secrets({**opening, **_beside(beside)}), salt, APART)
+    return append((), case, at, "opened", _without_secrets({**opening, **_entry_details(beside)}), salt, ERASABLE_FIELDS)
 
 
 _TYPED = ("title", "text", "basis", "reason", "effort")
@@ -166,7 +180,7 @@ def _without_secrets(body: Mapping[str, Any]) -> dict[str, Any]:
     return {name: without_passwords(value) if name in _TYPED and isinstance(value, str) else value for name, value in body.items()}
 
 
-def _beside(beside: Beside) -> dict[str, Any]:
+def _entry_details(beside: EntryDetails) -> dict[str, Any]:
     found = {"person": beside.person, "files": [list(entry) for entry in beside.files]}
     return {name: value for name, value in found.items() if value}
 
@@ -177,7 +191,7 @@ def handle(
     command: Command,
     at: str,
     salt: str = "",
-    beside: Beside = Beside(),  # noqa: B008 - a value
+    beside: EntryDetails = EntryDetails(),  # noqa: B008 - a value
     component: Component = CLUSTER_SERVICE,
 ) -> Event:
     """Return the event that a command adds at time `at`. Component-specific entries are recorded for `component`.
@@ -185,7 +199,7 @@ def handle(
     Raises `UsageError` for invalid values, and `CaseError` if the state of the case does not allow the command.
     """
     case, ends = log[0].case, closed_by(log)
-    if ends is not None and not _may_follow_an_end(command):
+    if ends is not None and not _is_allowed_when_closed(command):
         raise CaseError(
             f"case `{case}` was closed on {str(ends.body['when'])[:10]}",
             None,
@@ -204,25 +218,25 @@ def handle(
     its_own = {duty.clause.act for duty in duties if duty.clause.components} - ACTS.keys()
     if component != CLUSTER_SERVICE and (is_of_a_component(kind, body) or body.get("act") in its_own):
         body["component"] = component.plain()
-    if isinstance(command, Reopen | Close) and (turn := _last_turn(log)) is not None:
+    if isinstance(command, Reopen | Close) and (turn := _last_close_or_reopen(log)) is not None:
         # Closing and reopening must alternate, even if the writers' clocks disagree.
         body["when"] = max(command.when, str(turn.body["when"]))
-    return append(log, case, at, kind, _without_secrets({**body, **_beside(beside)}), salt, APART)
+    return append(log, case, at, kind, _without_secrets({**body, **_entry_details(beside)}), salt, ERASABLE_FIELDS)
 
 
 def closed_by(log: Sequence[Event]) -> Event | None:
     """Return the event that closed a case, `None` while it is open."""
-    last = _last_turn(log)
+    last = _last_close_or_reopen(log)
     return last if last is not None and last.kind == "closed" else None
 
 
-def _last_turn(log: Sequence[Event]) -> Event | None:
-    gone = struck(log)
+def _last_close_or_reopen(log: Sequence[Event]) -> Event | None:
+    gone = retracted_events(log)
     return next((event for event in reversed(log) if event.kind in ("closed", "reopened") and event.number not in gone), None)
 
 
-def _may_follow_an_end(command: Command) -> bool:
-    return isinstance(command, Correct | Reopen | Forget) or (isinstance(command, Record) and command.what == "note")
+def _is_allowed_when_closed(command: Command) -> bool:
+    return isinstance(command, Correct | Reopen | Erase) or (isinstance(command, Record) and command.what == "note")
 
 
 def _body(log: Sequence[Event], duties: tuple[Duty, ...], command: Command, component: Component) -> tuple[str, dict[str, Any]]:
@@ -249,20 +263,20 @@ def _body(log: Sequence[Event], duties: tuple[Duty, ...], command: Command, comp
             return "answered", _replied(command)
         case Correct():
             _check_correction(log, command.event)
-            _needed({"why": command.why}, "why", 'explain why it was a mistake: `--why "..."`')
+            _require({"why": command.why}, "why", 'explain why it was a mistake: `--why "..."`')
             return "corrected", {"event": command.event, "by": command.by, "when": command.when, "text": command.why}
         case Reopen():
-            _needed({"why": command.why}, "why", 'explain why the case is reopened: `--why "..."`')
+            _require({"why": command.why}, "why", 'explain why the case is reopened: `--why "..."`')
             return "reopened", {"by": command.by, "when": command.when, "text": command.why}
         case Judge():
             return "judged", {**command.found, "by": command.by, "when": command.when}
-        case Forget():
+        case Erase():
             return "removed", {**command.found, "by": command.by, "when": command.when, "text": command.why}
 
 
 def _asked(command: Ask) -> dict[str, Any]:
     _one_of(command.party, PARTIES, "party")
-    _needed({"text": command.text}, "text", "describe what is requested")
+    _require({"text": command.text}, "text", "describe what is requested")
     if command.until:
         _date(command.until)
     return {"party": command.party, "text": command.text, "until": command.until, "by": command.by, "when": command.when}
@@ -303,11 +317,11 @@ def _check_correction(log: Sequence[Event], number: int) -> None:
     event = next((event for event in log if event.number == number), None)
     if event is None:
         raise UsageError(f"event {number} does not exist", None, "`supportable case show` lists the event numbers")
-    if number in struck(log):
+    if number in retracted_events(log):
         raise CaseError(f"event {number} has already been corrected", None, "to restore it, correct the correction")
     if event.kind == "removed":
         raise CaseError("erased text cannot be restored", None, "record it again")
-    gone = struck(log)
+    gone = retracted_events(log)
     later = [event.number for event in log[number:] if event.kind == "judged" and event.number not in gone]
     if event.kind == "judged" and later:
         hint = f"correct event {later[-1]} first, then this one, and add the later evidence again"
@@ -336,7 +350,7 @@ def _recorded(log: Sequence[Event], command: Record) -> dict[str, Any]:
     given = {name: command.details[name] for name in _DETAILS[command.what] if name in command.details}
     if command.what == "effort":
         _one_of(str(given.get("outcome", "")), EFFORTS, "outcome of an effort")
-        _needed(given, "effort", "describe what was tried")
+        _require(given, "effort", "describe what was tried")
         given["first"] = _first_named(log, given["effort"])
     elif command.what == "attribution":
         _one_of(str(given.get("attribution", "")), ATTRIBUTIONS, "finding about the cause")
@@ -348,7 +362,7 @@ def _recorded(log: Sequence[Event], command: Record) -> dict[str, Any]:
         _one_of(str(given.get("known", "")), ("yes", "no"), "answer to whether it is a known issue")
     elif command.what == "deadline":
         _one_of(str(given.get("party", "")), PARTIES, "party")
-        _needed(given, "act", "specify the action that is due")
+        _require(given, "act", "specify the action that is due")
         _date(str(given.get("until", "")))
     elif command.what == "goal":
         if ledger_of(log).state.reproduction != "none":
@@ -361,7 +375,7 @@ def _recorded(log: Sequence[Event], command: Record) -> dict[str, Any]:
     elif command.what == "priority":
         _one_of(str(given.get("priority", "")), PRIORITIES, "priority")
     else:
-        _needed(given, _DETAILS[command.what][0], "provide the text to record")
+        _require(given, _DETAILS[command.what][0], "provide the text to record")
     return {**given, "text": command.details["text"]} if command.details.get("text") else given
 
 
@@ -373,7 +387,7 @@ def _first_named(log: Sequence[Event], effort: str) -> int:
     return log[-1].number + 1
 
 
-def _needed(given: Mapping[str, Any], name: str, hint: str) -> None:
+def _require(given: Mapping[str, Any], name: str, hint: str) -> None:
     if not str(given.get(name, "")).strip():
         raise UsageError(f"`{name}` is missing", None, hint)
 
@@ -391,7 +405,7 @@ def _one_of(text: str, known: Sequence[str], what: str) -> None:
 def acts_of(party: str, duties: Iterable[Duty], component: Component = CLUSTER_SERVICE) -> tuple[str, ...]:
     """Return the actions that can be recorded for a party and component: the built-in ones and those named by its clauses."""
     named = [duty.clause.act for duty in duties if duty.clause.party == party]
-    return tuple(dict.fromkeys([*(name for name, act in ACTS.items() if party in act.by and is_for(name, component)), *named]))
+    return tuple(dict.fromkeys([*(name for name, act in ACTS.items() if party in act.by and applies_to(name, component)), *named]))
 
 
 def act_named(typed: str, party: str, duties: Sequence[Duty], component: Component) -> str:
@@ -432,7 +446,7 @@ def _tried(log: Sequence[Event], command: Try) -> dict[str, Any]:
     _one_of(environment.role, ROLES, "role of an environment")
     if not 1 <= command.trials <= TRIALS_MAX:
         raise UsageError(f"{command.trials} trials cannot be recorded", None, f"specify a count from 1 to {TRIALS_MAX:,}")
-    gone = struck(log)
+    gone = retracted_events(log)
     for event in (logged for logged in log if logged.number not in gone):
         before = event.body.get("environment") if event.kind == "tried" else None
         if before is not None and before["name"] == environment.name and before["digest"] != environment.digest:

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
-from supportable.case.acts import ACTS, refers_to_vendor
+from supportable.case.actions import ACTS, refers_to_vendor
 from supportable.errors import UsageError
 from supportable.facts.component import CLUSTER_SERVICE, Component, component_from
 from supportable.facts.third_party import is_called
@@ -74,7 +74,7 @@ def suspects_in(entries: Iterable[tuple[str, Mapping[str, Any]]]) -> list[str]:
     return list(suspects)
 
 
-def in_focus(entries: Sequence[tuple[str, Mapping[str, Any]]], components: Sequence[Component]) -> Component:
+def default_component(entries: Sequence[tuple[str, Mapping[str, Any]]], components: Sequence[Component]) -> Component:
     """Return the default component for commands.
 
     This is a third-party cluster service, unless the opening named other suspects. Otherwise it is the latest suspect, or the first.
@@ -88,7 +88,7 @@ def in_focus(entries: Sequence[tuple[str, Mapping[str, Any]]], components: Seque
     return next((by_id[name] for name in wanted if name in by_id), components[0])
 
 
-def called(components: Sequence[Component], text: str) -> Component | None:
+def find_component(components: Sequence[Component], text: str) -> Component | None:
     """Find a component by id, product, vendor or kind. Raise `UsageError` if several match."""
     found = [component for component in components if component.has_id(text)] or [
         component for component in components if is_called(component, text)
@@ -100,10 +100,10 @@ def called(components: Sequence[Component], text: str) -> Component | None:
     return found[0] if found else None
 
 
-def described(component: Component) -> str:
+def describe_component(component: Component) -> str:
     """Describe a component with its kind and vendor.
 
-    >>> described(CLUSTER_SERVICE._replace(product="Acme HA", maker="Acme"))
+    >>> describe_component(CLUSTER_SERVICE._replace(product="Acme HA", maker="Acme"))
     'Acme HA (cluster service by Acme)'
     """
     by = f" by {component.maker}" if component.maker not in ("", component.product) else ""

@@ -18,10 +18,10 @@ from typing import Any, NamedTuple
 
 from supportable.errors import EventError, Place, Problem
 
-DEEPEST = 64
+MAX_DEPTH = 64
 """The maximum nesting depth, far below the limit of Python's JSON parser on any machine."""
 
-MOST_BITS = 1024
+MAX_INTEGER_BITS = 1024
 """The maximum size of an integer, far below the 4,300 digits that Python refuses to parse."""
 
 _NAME = re.compile(r"[^\s\x00-\x1f\x7f](?:[^\x00-\x1f\x7f]{0,198}[^\s\x00-\x1f\x7f])?")
@@ -43,7 +43,7 @@ class Event(NamedTuple):
     previous: str
     """The digest of the previous event, or "" for the first."""
     digest: str
-    """The hex SHA-256 of the `canonical` mapping of the fields above, with the body as returned by `sealed_body`."""
+    """The hex SHA-256 of the `canonical` mapping of the fields above, with the body as returned by `hashed_body`."""
     salt: str = ""
     """The salt of the text hashes. Empty if the event has no erasable text, or it has been erased."""
     seals: Mapping[str, str] = MappingProxyType({})
@@ -65,19 +65,19 @@ def canonical(value: object) -> bytes:
     >>> canonical({"rate": 0.05, "b": [True, None, "Zürich"]}).decode()
     '{"b":[true,null,"Zürich"],"rate":0.05}'
     """
-    return _text(_plain(value, "value", DEEPEST)).encode()
+    return _text(_plain(value, "value", MAX_DEPTH)).encode()
 
 
 def parse(text: str | bytes) -> Any:
     """Parse JSON strictly, rejecting duplicate keys, `NaN` and anything that `canonical` would reject."""
     try:
-        return _plain(_READER.decode(text if isinstance(text, str) else text.decode()), "value", DEEPEST)
+        return _plain(_READER.decode(text if isinstance(text, str) else text.decode()), "value", MAX_DEPTH)
     except (ValueError, RecursionError) as error:
         reason = error.msg if isinstance(error, json.JSONDecodeError) else str(error)
         raise EventError(f"not JSON: {reason[:1].lower()}{reason[1:]}") from None
 
 
-def sealed_body(event: Event) -> dict[str, Any]:
+def hashed_body(event: Event) -> dict[str, Any]:
     """Return the body that an event's digest covers, with hashes in place of the erasable fields."""
     if not event.seals:
         return dict(event.body)
@@ -90,7 +90,7 @@ def texts_of(event: Event) -> dict[str, Any]:
     return {name: event.body.get(name) for name in event.seals} if event.salt else {}
 
 
-def unsealed(event: Event, salt: str, texts: Mapping[str, Any]) -> Event:
+def with_texts(event: Event, salt: str, texts: Mapping[str, Any]) -> Event:
     """Rebuild a readable event from its hashed body and its separately stored text."""
     seals = event.body.get(SEALED)
     if not isinstance(seals, Mapping) or not all(type(seal) is str and _DIGEST.fullmatch(seal) for seal in seals.values()):
@@ -109,8 +109,8 @@ def append(
     With an unguessable `salt`, the body fields named in `apart` are hashed separately so that they can be erased.
     """
     number, previous = (log[-1].number + 1, log[-1].digest) if log else (1, "")
-    plain = _plain(body, "body", DEEPEST - 1)
-    seals = {name: _seal_of(salt, plain[name]) for name in apart if plain.get(name)} if salt else {}
+    plain = _plain(body, "body", MAX_DEPTH - 1)
+    seals = {name: _salted_hash(salt, plain[name]) for name in apart if plain.get(name)} if salt else {}
     event = Event(
         case=case,
         number=number,
@@ -130,18 +130,18 @@ def append(
     return event._replace(digest=_digest(event))
 
 
-def is_sealed(event: Event) -> bool:
+def has_valid_hashes(event: Event) -> bool:
     """Whether an event's digest and the hashes of its erasable fields match its content."""
-    return event.digest == _seal(event) != "" and not _other_texts(event)
+    return event.digest == _digest_or_empty(event) != "" and not _modified_texts(event)
 
 
-def _seal_of(salt: str, value: Any) -> str:
+def _salted_hash(salt: str, value: Any) -> str:
     return sha256(canonical([salt, value])).hexdigest()
 
 
-def _other_texts(event: Event) -> list[str]:
+def _modified_texts(event: Event) -> list[str]:
     """Return the erasable fields that do not match their hashes."""
-    return [name for name, value in texts_of(event).items() if _seal_of(event.salt, value) != event.seals[name]]
+    return [name for name, value in texts_of(event).items() if _salted_hash(event.salt, value) != event.seals[name]]
 
 
 def check_log(
@@ -153,22 +153,22 @@ def check_log(
     each event for error messages.
     """
     problems: list[Problem] = []
-    emptied = {number for event in events if event.kind == REMOVAL and is_sealed(event) for number in event.body.get("emptied", ())}
+    emptied = {number for event in events if event.kind == REMOVAL and has_valid_hashes(event) for number in event.body.get("emptied", ())}
     due, before = 1, {""}
     for position, event in enumerate(events):
         place = places[position] if places else None
         # An emptied event retains only its digest, which its neighbours and receipts confirm.
-        seal, number = event.digest if event.number in emptied and not event.body else _seal(event), event.number
+        seal, number = event.digest if event.number in emptied and not event.body else _digest_or_empty(event), event.number
         found: list[str] = []
         if not seal or event.digest != seal:
             # Ignore its content. Either digest may be the original, so accept both to avoid blaming the next event.
             number = due
             found.append("was changed: its hash does not match its content")
         else:
-            found.extend(f"was changed: its {name} does not match the recorded hash" for name in _other_texts(event))
+            found.extend(f"was changed: its {name} does not match the recorded hash" for name in _modified_texts(event))
             if number > due:
                 problems.append(Problem(f"{_numbers(due, number - 1)} missing before event {number} of case `{event.case}`", place))
-            found.extend(_out_of_place(event, due, before, events[0].case))
+            found.extend(_sequence_problems(event, due, before, events[0].case))
         problems.extend(Problem(f"event {number} of case `{event.case}` {what}", place) for what in found)
         due, before = number + 1, {event.digest, seal}
     return problems + list(_against_receipt(events, head, count))
@@ -176,7 +176,7 @@ def check_log(
 
 def to_line(event: Event) -> str:
     """Serialise an event as one line of JSON, without a line ending."""
-    fields = event._replace(body=sealed_body(event))._asdict()
+    fields = event._replace(body=hashed_body(event))._asdict()
     del fields["seals"]
     if event.salt:
         fields["texts"] = texts_of(event)
@@ -208,13 +208,13 @@ def event_of(written: object) -> Event:
     salt, texts = written.get("salt", ""), written.get("texts", {})
     if type(salt) is not str or type(texts) is not dict:
         raise EventError("`salt` of an event must be a string, and `texts` a mapping")
-    event = unsealed(Event(**{name: written[name] for name in _TYPES}), salt, texts)
+    event = with_texts(Event(**{name: written[name] for name in _TYPES}), salt, texts)
     if salt and not event.salt:
         raise EventError("the texts of an event do not match the hashes that it lists")
     return event
 
 
-def _seal(event: Event) -> str:
+def _digest_or_empty(event: Event) -> str:
     """Compute the digest of an event, or "" if it has no canonical form. An empty digest is never valid."""
     try:
         return _digest(event)
@@ -224,7 +224,7 @@ def _seal(event: Event) -> str:
 
 def _digest(event: Event) -> str:
     fields = {"case": event.case, "number": event.number, "at": event.at, "kind": event.kind, "previous": event.previous}
-    return sha256(canonical({**fields, "body": sealed_body(event)})).hexdigest()
+    return sha256(canonical({**fields, "body": hashed_body(event)})).hexdigest()
 
 
 def _ill_formed(event: Event) -> Iterator[str]:
@@ -247,7 +247,7 @@ def is_time(text: str) -> bool:
     return True
 
 
-def _out_of_place(event: Event, due: int, before: set[str], case: str) -> Iterator[str]:
+def _sequence_problems(event: Event, due: int, before: set[str], case: str) -> Iterator[str]:
     """Yield the reasons why an event cannot be number `due`, following an event with one of the digests in `before`."""
     yield from (f"is not well formed: {reason}" for reason in _ill_formed(event))
     if event.case != case:
@@ -285,15 +285,15 @@ def _plain(value: Any, where: str, room: int) -> Any:
     if value is None or kind is bool:
         return value
     if kind is int:
-        if value.bit_length() > MOST_BITS:
-            raise EventError(f"`{where}` is an integer of more than {MOST_BITS} bits")
+        if value.bit_length() > MAX_INTEGER_BITS:
+            raise EventError(f"`{where}` is an integer of more than {MAX_INTEGER_BITS} bits")
         return value
     if kind is float:
         if value - value != 0.0:
             raise EventError(f"`{where}` is not a finite number")
         return value
     if room == 0:
-        raise EventError(f"`{where}` is nested more than {DEEPEST} levels deep")
+        raise EventError(f"`{where}` is nested more than {MAX_DEPTH} levels deep")
     if kind in (list, tuple):
         return [_plain(item, where, room - 1) for item in value]
     if kind is dict or isinstance(value, Mapping):
@@ -312,7 +312,7 @@ def _encodes(text: str) -> bool:
     return True
 
 
-def _once(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
+def _without_duplicate_keys(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
     made = dict(pairs)
     if len(made) != len(pairs):
         seen = [key for key, _ in pairs]
@@ -324,4 +324,4 @@ def _no_constant(name: str) -> Any:
     raise ValueError(f"`{name}` is not a valid JSON number")
 
 
-_READER = json.JSONDecoder(object_pairs_hook=_once, parse_constant=_no_constant)
+_READER = json.JSONDecoder(object_pairs_hook=_without_duplicate_keys, parse_constant=_no_constant)

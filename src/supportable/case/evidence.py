@@ -7,19 +7,19 @@ from hashlib import sha256
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from supportable.case.answers import answer_by, overall_of, vendor_line, waivers_of
-from supportable.case.casework import NOTHING_BESIDE, CaseFile, add, found_in, policy_of, read_for_case
-from supportable.case.commands import Beside, Judge
-from supportable.case.components import described, renamed
+from supportable.case.answers import overall_of, vendor_answer, vendor_line, waivers_of
+from supportable.case.case_policy import by_policy, every_pack, level_word, question_of, select_policy
+from supportable.case.casework import NO_ENTRY_DETAILS, CaseFile, add, evidence_fields, policy_of, read_for_case
+from supportable.case.commands import EntryDetails, Judge
+from supportable.case.components import describe_component, renamed
 from supportable.case.events import canonical
-from supportable.case.judging import by_policy, every_pack, judged, level_word, question_of
 from supportable.case.new_facts import replaced
 from supportable.case.outcomes import LIMITED, NOT_SUPPORTED, SUPPORTED
 from supportable.case.state import Environment
 from supportable.case.stores.store import CaseStore
 from supportable.errors import CaseError, SupportableError, UsageError, reason_of
-from supportable.evidence.newer import with_reading
 from supportable.evidence.read import Reading
+from supportable.evidence.updating import with_reading
 from supportable.facts.component import CLUSTER_SERVICE, Component
 from supportable.facts.deployment import without_passwords
 from supportable.facts.snapshot import plain_of
@@ -27,7 +27,7 @@ from supportable.facts.third_party import components_of
 from supportable.policy.clauses import Clause
 from supportable.policy.question import Question
 
-FILE_MOST = 10_000_000
+MAX_ATTACHMENT_BYTES = 10_000_000
 """The maximum size of an attachment in bytes. A case must stay small enough to move and back up as one file."""
 
 
@@ -40,7 +40,7 @@ class Change(NamedTuple):
     component: Component = CLUSTER_SERVICE
 
 
-class Compared(NamedTuple):
+class EvidenceComparison(NamedTuple):
     """The answers before and after new evidence. `today` is the answer under today's policy, or "" if its status is the same."""
 
     before: str
@@ -59,30 +59,32 @@ def judge_again(
     when: str,
     by: str,
     today: Question,
-    beside: Beside = NOTHING_BESIDE,
+    beside: EntryDetails = NO_ENTRY_DETAILS,
     contents: Mapping[str, bytes] | None = None,
-) -> tuple[CaseFile, Compared]:
+) -> tuple[CaseFile, EvidenceComparison]:
     """Merge new evidence into a case, check it under the case's policy, and report the changes."""
     reading = read_for_case(paths)
     known = with_reading(case.deployment, reading)
     policy = policy_of(store, case, today.cache)
     verdict = by_policy(known, policy)
     question, waivers = question_of(case.opening, today), waivers_of(case.answer, reading.waivers)
-    answer = answer_by(verdict, question, policy.others, every=every_pack(policy, question), waivers=waivers)
-    found = found_in(reading._replace(deployment=known), verdict, answer)
+    answer = vendor_answer(verdict, question, policy.others, every=every_pack(policy, question), waivers=waivers)
+    found = evidence_fields(reading._replace(deployment=known), verdict, answer)
     found["third_party"] = [component.plain() for component in renamed(case.components, components_of(known, policy.issuer))]
     snapshot = canonical(plain_of(known))
     after = add(store, case, Judge(found, by, when), at, {sha256(snapshot).hexdigest(): snapshot, **(contents or {})}, beside)
     remarks = (*replaced(case.deployment, known), *(f"not read: {file}: {reason}" for file, reason in reading.unread))
     known_ids = {component.id for component in case.components}
-    remarks += tuple(f"third party: {described(component)}" for component in after.components if component.id not in known_ids)
+    remarks += tuple(f"third party: {describe_component(component)}" for component in after.components if component.id not in known_ids)
     if answer is not None and (own := vendor_line(answer, policy.issuer)):
         remarks = (own, *remarks)
     changes = tuple(_changes(case, after))
-    return after, Compared(before=told(case), after=told(after), changes=changes, today=_today(after, today), remarks=remarks)
+    return after, EvidenceComparison(
+        before=case_headline(case), after=case_headline(after), changes=changes, today=_today(after, today), remarks=remarks
+    )
 
 
-def told(case: CaseFile) -> str:
+def case_headline(case: CaseFile) -> str:
     """Return the overall headline of a case, or its verdict label if it is limited to certain documents."""
     return overall_of(case.answer).headline if case.answer is not None else case.verdict.label
 
@@ -91,10 +93,10 @@ def _today(case: CaseFile, today: Question) -> str:
     if case.answer is None:
         return ""
     try:
-        policy, verdict = judged(case.deployment, today, case.verdict.issuer)
+        policy, verdict = select_policy(case.deployment, today, case.verdict.issuer)
     except SupportableError:
         return "no document covers this deployment"
-    now = answer_by(verdict, today._replace(documents=()), policy.others, waivers=waivers_of(case.answer))
+    now = vendor_answer(verdict, today._replace(documents=()), policy.others, waivers=waivers_of(case.answer))
     return "" if now is None or now["status"] == case.answer["status"] else str(now["headline"])
 
 
@@ -124,7 +126,7 @@ def judge_environment(
     deployment = read_for_case(paths).deployment
     policy = policy_of(store, case, cache)
     verdict = by_policy(deployment, policy)
-    answer = answer_by(verdict, question_of(case.opening), policy.others)
+    answer = vendor_answer(verdict, question_of(case.opening), policy.others)
     level = level_word(verdict.level) if verdict.applies else None
     supposed: tuple[str, ...] = ()
     missing = tuple(
@@ -164,15 +166,15 @@ def file_digest(path: Path) -> tuple[str, str]:
 
 def _bytes_of(path: Path) -> bytes:
     try:
-        if path.stat().st_size > FILE_MOST:
-            hint = f"the limit is {FILE_MOST // 1_000_000} MB; attach only the relevant part"
+        if path.stat().st_size > MAX_ATTACHMENT_BYTES:
+            hint = f"the limit is {MAX_ATTACHMENT_BYTES // 1_000_000} MB; attach only the relevant part"
             raise UsageError(f"`{path}` is too large to attach", None, hint)
         return path.read_bytes()
     except OSError as error:
         raise UsageError(f"`{path}` cannot be read: {reason_of(error)}", None, "check the path of the file") from None
 
 
-def kept_files(paths: Sequence[Path | str]) -> tuple[tuple[tuple[str, str], ...], dict[str, bytes]]:
+def read_attachments(paths: Sequence[Path | str]) -> tuple[tuple[tuple[str, str], ...], dict[str, bytes]]:
     """Read attachments and return their names and digests, and their contents by digest. Passwords in text files are redacted."""
     named, contents = [], {}
     for path in map(Path, paths):

@@ -9,40 +9,40 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Any, NamedTuple
 
 from supportable.answer.sentences import day_in_words
-from supportable.case.acts import ACTS, act_words
+from supportable.case.actions import ACTS, act_words
 from supportable.case.answers import overall_of, vendor_line
 from supportable.case.brief import status_in_words
 from supportable.case.casework import CaseFile
-from supportable.case.components import described
-from supportable.case.conduct import Next, Objected
+from supportable.case.compliance import ComplianceProblem, PartyDuties
+from supportable.case.components import describe_component
 from supportable.case.events import REMOVED_TEXT, Event
-from supportable.case.evidence import Compared
+from supportable.case.evidence import EvidenceComparison
 from supportable.case.rehearsal import GAP_TITLES, ends_in_order
-from supportable.case.rehearsing import Rehearsed
+from supportable.case.rehearsal_setup import RehearsalReport
 from supportable.case.relationships import FOLLOWED, relationships
 from supportable.case.rules import AGAINST, NOT_MET, NOT_PROVIDED, NOT_SHOWN
 from supportable.case.stage_map import draw
 from supportable.case.stages import GROUPS, TONES, diagram
-from supportable.case.state import Environment, struck
+from supportable.case.state import Environment, retracted_events
 from supportable.case.stores.store import CaseRow
 from supportable.case.words import (
+    CONDITION_LABELS,
     MODAL,
     REMOVED,
-    WANTING,
-    Local,
-    come_to,
-    decided,
+    TimeFormatter,
+    compare_environments,
+    describe_trial_result,
     ended_by,
     event_words,
     goal_words,
     in_order,
     missing_for,
+    parties_without_duties,
     party_name,
     replaced_note,
-    silent_parties,
     sources_of,
+    status_rows,
     the_party,
-    together,
     wanting,
 )
 from supportable.evidence.names import issuer_name
@@ -81,9 +81,9 @@ def interval(decision: Decision) -> Interval:
     return Interval(*(20 + round(480 * rate) for rate in (decision.lower, decision.upper, decision.goal.rate)))
 
 
-def grouped(found: Sequence[Objected]) -> list[tuple[str, list[tuple[str, list[Objected]]]]]:
+def grouped(found: Sequence[ComplianceProblem]) -> list[tuple[str, list[tuple[str, list[ComplianceProblem]]]]]:
     """Group objections by party and then by kind, preserving their order."""
-    made: dict[str, dict[str, list[Objected]]] = {}
+    made: dict[str, dict[str, list[ComplianceProblem]]] = {}
     for objected in found:
         made.setdefault(objected.objection.party, {}).setdefault(objected.objection.kind, []).append(objected)
     return [(party, list(kinds.items())) for party, kinds in made.items()]
@@ -92,7 +92,7 @@ def grouped(found: Sequence[Objected]) -> list[tuple[str, list[tuple[str, list[O
 class Report:
     """The HTML reports. `local` formats a time in the reader's time zone, and `width` is ignored."""
 
-    def __init__(self, width: int, local: Local) -> None:
+    def __init__(self, width: int, local: TimeFormatter) -> None:
         del width
         self.local = local
 
@@ -114,15 +114,15 @@ class Report:
             "day": day_in_words,
             "act": lambda act, about=component: act_words(act, about),
             "is_plain": lambda clause: clause.act in ACTS,
-            "described": described,
+            "described": describe_component,
             "replaced": lambda clause: replaced_note(clause, packs.get(clause.id), as_of),
             "modality": MODAL.__getitem__,
             "quoted": quoted,
             "wanting": wanting,
             "ended_by": ended_by,
-            "together": together,
-            "come_to": come_to,
-            "decided": decided,
+            "together": compare_environments,
+            "come_to": status_rows,
+            "decided": describe_trial_result,
             "goal": goal_words,
             "answer": answer,
             "tone": tone_of,
@@ -153,21 +153,26 @@ class Report:
     def show(self, case: CaseFile) -> str:
         """Render the status and history of a case."""
         return self._case(
-            "case/pages/show.html.jinja", "Support case", case, events=in_order(case.log), struck=struck(case.log), removed=REMOVED_TEXT
+            "case/pages/show.html.jinja",
+            "Support case",
+            case,
+            events=in_order(case.log),
+            struck=retracted_events(case.log),
+            removed=REMOVED_TEXT,
         )
 
     def opened(self, case: CaseFile) -> str:
         """Return a new case as `next_acts` does."""
         return self.next_acts(case, case.next_acts())
 
-    def compared(self, case: CaseFile, found: Compared) -> str:
+    def compared(self, case: CaseFile, found: EvidenceComparison) -> str:
         """Return a case after new evidence, with the answer it had before."""
         return self._case("case/pages/compared.html.jinja", "New evidence", case, found=found)
 
-    def next_acts(self, case: CaseFile, nexts: Sequence[Next], party: str = "", _full: bool = True) -> str:
+    def next_acts(self, case: CaseFile, nexts: Sequence[PartyDuties], party: str = "", _full: bool = True) -> str:
         """Render each party's current duties, and the conditions of the others."""
         shown = [side._asdict() for side in nexts if party in ("", side.party)]
-        silent = silent_parties(case, nexts, party)
+        silent = parties_without_duties(case, nexts, party)
         return self._case(
             "case/pages/next.html.jinja",
             "Required and allowed actions",
@@ -177,11 +182,11 @@ class Report:
             places=PLACES,
             wide=True,
             missing=missing_for(case.verdict),
-            labels=WANTING,
+            labels=CONDITION_LABELS,
             removed=case.component.fill(REMOVED),
         )
 
-    def conduct(self, case: CaseFile, found: Sequence[Objected], today: str) -> str:
+    def conduct(self, case: CaseFile, found: Sequence[ComplianceProblem], today: str) -> str:
         """Render the compliance problems as of `today`, by party and kind."""
         parties = {objected.objection.party for objected in found}
         return self._case(
@@ -196,7 +201,7 @@ class Report:
             today=today,
         )
 
-    def recorded(self, case: CaseFile, held: Sequence[Objected]) -> str:
+    def recorded(self, case: CaseFile, held: Sequence[ComplianceProblem]) -> str:
         """Render the latest entry and any compliance problems that it causes."""
         events: dict[int, Event] = {event.number: event for event in case.log}
         return self._case(
@@ -209,7 +214,7 @@ class Report:
             events=events,
         )
 
-    def rehearsal(self, rehearsed: Rehearsed) -> str:
+    def rehearsal(self, rehearsed: RehearsalReport) -> str:
         """Render the possible outcomes of a case, with a diagram of its stages."""
         shown = diagram(rehearsed.rehearsal, stage=rehearsed.stage)
         return self._page(

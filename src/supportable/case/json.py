@@ -7,18 +7,18 @@ from collections.abc import Iterable, Sequence
 from typing import Any
 
 from supportable.case.casework import CaseFile, Verified
-from supportable.case.conduct import Next, Objected
+from supportable.case.compliance import ComplianceProblem, PartyDuties
 from supportable.case.events import Event
-from supportable.case.evidence import Compared
-from supportable.case.rehearsal import Transition, Worst, picture
-from supportable.case.rehearsing import Rehearsed
+from supportable.case.evidence import EvidenceComparison
+from supportable.case.rehearsal import Transition, WorstOutcome, picture
+from supportable.case.rehearsal_setup import RehearsalReport
 from supportable.case.relationships import relationships
-from supportable.case.rules import CONDITION_OF, Standing
+from supportable.case.rules import CONDITION_OF, DutyStatus
 from supportable.case.state import Environment
 from supportable.case.stores.store import CaseRow
-from supportable.case.words import Local
+from supportable.case.words import TimeFormatter
 from supportable.policy.clauses import Clause
-from supportable.trials.attribution import Attributed, Difference
+from supportable.trials.attribution import Difference, SearchStep
 from supportable.trials.decision import Decision, Goal, Plan
 from supportable.verdict.judge import Verdict
 
@@ -99,7 +99,7 @@ def clause_of(clause: Clause | None) -> dict[str, Any] | None:
     }
 
 
-def standing_of(duty: Standing) -> dict[str, Any]:
+def standing_of(duty: DutyStatus) -> dict[str, Any]:
     """Return the status of a duty as JSON values."""
     clause = duty.clause
     return {
@@ -116,12 +116,12 @@ def standing_of(duty: Standing) -> dict[str, Any]:
     }
 
 
-def duty_of(duty: Standing) -> dict[str, Any]:
+def duty_of(duty: DutyStatus) -> dict[str, Any]:
     """Like `standing_of`, plus the date on which the text was replaced, which the packet schema does not have."""
     return {**standing_of(duty), "replaced": duty.replaced or None}
 
 
-def objection_of(objected: Objected) -> dict[str, Any]:
+def objection_of(objected: ComplianceProblem) -> dict[str, Any]:
     """Return a compliance problem as JSON values."""
     objection = objected.objection
     return {
@@ -150,7 +150,7 @@ def course_of(course: Sequence[Transition]) -> list[dict[str, Any]]:
     ]
 
 
-def _worst(worst: Worst | None) -> dict[str, Any] | None:
+def _worst(worst: WorstOutcome | None) -> dict[str, Any] | None:
     if worst is None:
         return None
     return {"end": worst.end, "course": course_of(worst.course), "left_undone": [clause_of(clause) for clause in worst.neglected]}
@@ -178,7 +178,7 @@ def _goal(goal: Goal) -> dict[str, float]:
 class Report:
     """The JSON reports. The width and time zone are ignored."""
 
-    def __init__(self, width: int, local: Local) -> None:
+    def __init__(self, width: int, local: TimeFormatter) -> None:
         pass
 
     def listing(self, rows: Iterable[CaseRow], _where: str, _today: str = "") -> str:
@@ -194,7 +194,7 @@ class Report:
         """Return a new case as `next_acts` does."""
         return self.next_acts(case, case.next_acts())
 
-    def compared(self, case: CaseFile, found: Compared) -> str:
+    def compared(self, case: CaseFile, found: EvidenceComparison) -> str:
         """Return what new evidence changed."""
         changes = [
             {"party": change.party, "now": change.now, "act": change.clause.act, **(clause_of(change.clause) or {})}
@@ -204,20 +204,20 @@ class Report:
             case=case_of(case), before=found.before, after=found.after, changes=changes, today=found.today or None, remarks=found.remarks
         )
 
-    def next_acts(self, case: CaseFile, nexts: Sequence[Next], party: str = "", _full: bool = True) -> str:
+    def next_acts(self, case: CaseFile, nexts: Sequence[PartyDuties], party: str = "", _full: bool = True) -> str:
         """Return the status of every duty of every party."""
         found = [
-            {"party": side.party, **{name: [duty_of(duty) for duty in getattr(side, name)] for name in Next._fields[1:]}}
+            {"party": side.party, **{name: [duty_of(duty) for duty in getattr(side, name)] for name in PartyDuties._fields[1:]}}
             for side in nexts
             if party in ("", side.party)
         ]
         return _document(case=case_of(case), next=found if case.ledger.state.is_open else [])
 
-    def conduct(self, case: CaseFile, found: Sequence[Objected], today: str) -> str:
+    def conduct(self, case: CaseFile, found: Sequence[ComplianceProblem], today: str) -> str:
         """Return the compliance problems."""
         return _document(case=case_of(case), until=today, objections=[objection_of(objected) for objected in found])
 
-    def rehearsal(self, rehearsed: Rehearsed) -> str:
+    def rehearsal(self, rehearsed: RehearsalReport) -> str:
         """Return the possible outcomes of a case."""
         found, related = rehearsed.rehearsal, relationships(rehearsed.deployment, rehearsed.verdict, rehearsed.as_of)
         return _document(
@@ -269,7 +269,7 @@ class Report:
             }
         )
 
-    def recorded(self, case: CaseFile, held: Sequence[Objected]) -> str:
+    def recorded(self, case: CaseFile, held: Sequence[ComplianceProblem]) -> str:
         """Return the latest entry and any compliance problems that it causes."""
         return _document(case=case_of(case), event=event_of(case.log[-1]), objections=[objection_of(objected) for objected in held])
 
@@ -288,7 +288,7 @@ class Report:
             lab=lab, folder=folder, case=case or None, recorded=recorded, environments=[decision_of(*result) for result in found]
         )
 
-    def attribution(self, case: CaseFile, found: Sequence[Difference], step: Attributed) -> str:
+    def attribution(self, case: CaseFile, found: Sequence[Difference], step: SearchStep) -> str:
         """Return which component makes the issue appear, or what to try next."""
         return _document(
             case=case_of(case),

@@ -1,6 +1,6 @@
 """Composes a letter: the dated events, the rule with its source, and the request.
 
-The letter is redrafted with tighter limits on names, free text and history until it has fewer than `WORDS_MOST` words.
+The letter is redrafted with tighter limits on names, free text and history until it has fewer than `MAX_WORDS` words.
 """
 
 from __future__ import annotations
@@ -12,7 +12,7 @@ from itertools import groupby
 from typing import NamedTuple
 
 from supportable.answer.sentences import day_in_words
-from supportable.case.acts import ACTS, CUSTOMER, HELP, act_words
+from supportable.case.actions import ACTS, CUSTOMER, HELP, act_words
 from supportable.case.casework import CaseFile
 from supportable.case.events import REMOVED_TEXT
 from supportable.case.letter_due import (
@@ -28,19 +28,19 @@ from supportable.case.letter_due import (
     own_duties,
 )
 from supportable.case.letter_parts import NOBODY, Letter, Part, Person, Source
-from supportable.case.rules import AGAINST, NOT_PROVIDED, NOT_SHOWN, Standing
+from supportable.case.rules import AGAINST, NOT_PROVIDED, NOT_SHOWN, DutyStatus
 from supportable.case.short_texts import CUT, first_words, one_line
-from supportable.case.state import Done, happened
+from supportable.case.state import DatedEvent, effective_events
 from supportable.case.words import MODAL
 from supportable.evidence.names import issuer_name
 from supportable.facts.truth import FALSE, TRUE
 from supportable.policy.clauses import CASE_CONDITIONS, Clause
 from supportable.verdict.words import cited
 
-WORDS_MOST = 200
+MAX_WORDS = 200
 
 
-class _Room(NamedTuple):
+class _Limits(NamedTuple):
     """The limits of one draft: words per free text, words per name, number of findings, and words per text from the pack."""
 
     text: int
@@ -49,23 +49,23 @@ class _Room(NamedTuple):
     policy: int = 80
 
 
-_ROOMS = (
-    _Room(30, 8, 4),
-    _Room(18, 6, 4),
-    _Room(12, 6, 3),
-    _Room(10, 5, 2),
-    _Room(8, 4, 1),
-    _Room(4, 3, 1, 40),
-    _Room(2, 2, 0, 12),
+_LIMITS = (
+    _Limits(30, 8, 4),
+    _Limits(18, 6, 4),
+    _Limits(12, 6, 3),
+    _Limits(10, 5, 2),
+    _Limits(8, 4, 1),
+    _Limits(4, 3, 1, 40),
+    _Limits(2, 2, 0, 12),
 )
 
 
 def write_letter(case: CaseFile, due: Due, sender: Person = NOBODY, recipient: Person = NOBODY) -> Letter:
     """Return the letter, with as much detail as there is room for."""
     draft, about = _Objection if due.kind == OBJECTION else _Request, case.about(due.component)
-    for room in _ROOMS:
+    for room in _LIMITS:
         letter = draft(about, due, room).letter(sender, recipient)
-        if letter.words < WORDS_MOST:
+        if letter.words < MAX_WORDS:
             break
     return letter
 
@@ -88,7 +88,7 @@ _MEANS = {
 class _Draft(ABC):
     """One attempt at a letter within given limits."""
 
-    def __init__(self, case: CaseFile, due: Due, room: _Room) -> None:
+    def __init__(self, case: CaseFile, due: Due, room: _Limits) -> None:
         self.case, self.due, self.room = case, due, room
         self.vendor = first_words(issuer_name(case.opening["issuer"]), 4)
         self.opened = _day(case.opening.get("when", case.log[0].at))
@@ -135,11 +135,11 @@ class _Draft(ABC):
         where = f" on a system that uses {own.name}{maker}" if own.product or own.maker else ""
         return f"On {self.opened} {who} reported an issue{where}{self.quoted(self.case.opening['title'])}."
 
-    def written(self, rule: Standing) -> Clause:
+    def written(self, rule: DutyStatus) -> Clause:
         """Return the clause as written in its pack. A case also derives duties from other duties and from requirements."""
         return next((finding.clause for finding in self.case.verdict.findings if finding.clause.id == rule.clause.id), rule.clause)
 
-    def is_written(self, rule: Standing) -> bool:
+    def is_written(self, rule: DutyStatus) -> bool:
         """Whether a duty is written in its pack rather than derived."""
         written = self.written(rule)
         return (written.kind, written.modality, written.when) == ("duty", rule.clause.modality, rule.clause.when)
@@ -276,12 +276,12 @@ class _Request(_Draft):
 
     def _reasons(self) -> list[tuple[str, str]]:
         """Return the findings grouped by date."""
-        log = [done for done in happened(self.case.log) if is_about(done, self.case)]
+        log = [done for done in effective_events(self.case.log) if is_about(done, self.case)]
         found = dict(list(self._findings({done.number: done for done in log}))[: self.room.reasons])
         by_day = groupby((done for done in log if done.number in found), key=lambda done: _day(done.when))
         return [(day, " ".join(found[done.number] for done in same)) for day, same in by_day]
 
-    def _findings(self, log: dict[int, Done]) -> Iterator[tuple[int, str]]:
+    def _findings(self, log: dict[int, DatedEvent]) -> Iterator[tuple[int, str]]:
         """Yield each finding with its event number, most important first."""
         ledger, name = self.case.ledger, self.own.name
         state, shown = ledger.state, ledger.shown

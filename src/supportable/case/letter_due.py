@@ -10,11 +10,11 @@ from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from supportable.case import components
-from supportable.case.acts import ACTS, PROVIDER, REPRODUCTION_REQUESTS, refers_to_vendor
+from supportable.case.actions import ACTS, PROVIDER, REPRODUCTION_REQUESTS, refers_to_vendor
 from supportable.case.casework import CaseFile
-from supportable.case.rules import AGAINST, NOT_MET, NOT_SHOWN, Objection, Standing, State, objections, standings
+from supportable.case.rules import AGAINST, NOT_MET, NOT_SHOWN, DutyStatus, Objection, State, duty_statuses, objections
 from supportable.case.short_texts import one_line
-from supportable.case.state import Done, happened
+from supportable.case.state import DatedEvent, effective_events
 from supportable.facts.component import Component
 from supportable.facts.truth import TRUE
 from supportable.policy.clauses import CASE_CONDITIONS
@@ -41,8 +41,8 @@ class Due(NamedTuple):
     kind: str
     component: Component
     act: str
-    rule: Standing | None
-    done: Done | None = None
+    rule: DutyStatus | None
+    done: DatedEvent | None = None
     finding: str = ""
 
     @property
@@ -77,7 +77,7 @@ def letters_due(case: CaseFile) -> tuple[Due, ...]:
     """Return the letters that are due: those about recorded acts, the latest first, then those that are allowed now."""
     if case.ledger.state.end in ("resolved", "withdrawn"):
         return ()
-    log = happened(case.log)
+    log = effective_events(case.log)
     place = {done.number: number for number, done in enumerate(log, 1)}
     found = [*_objections(case, log), *(due for view in (case, *case.pursued()) for due in _requests(view, log))]
     # Among actions that are allowed but not recorded, the one with the most conditions became available last.
@@ -88,12 +88,12 @@ def letters_due(case: CaseFile) -> tuple[Due, ...]:
     return tuple(first.values())
 
 
-def is_about(done: Done, case: CaseFile) -> bool:
+def is_about(done: DatedEvent, case: CaseFile) -> bool:
     """Whether an entry applies to the current component."""
     return components.is_about(done.kind, done.body, case.component)
 
 
-def is_permission(rule: Standing, act: str) -> bool:
+def is_permission(rule: DutyStatus, act: str) -> bool:
     """Whether a duty allows an action while it is in effect."""
     stronger = ACTS[act].within if act in ACTS else ()
     return rule.clause.act in (act, *stronger) and not rule.clause.modality.endswith("-not")
@@ -104,9 +104,9 @@ def _state(case: CaseFile) -> State:
     return case.ledger.state._replace(is_open=True)
 
 
-def own_duties(case: CaseFile, state: State | None = None) -> list[Standing]:
+def own_duties(case: CaseFile, state: State | None = None) -> list[DutyStatus]:
     """Return the status of the provider's duties."""
-    return [duty for duty in standings(case.duties, state or _state(case)) if duty.clause.party == PROVIDER]
+    return [duty for duty in duty_statuses(case.duties, state or _state(case)) if duty.clause.party == PROVIDER]
 
 
 def _is_settled(case: CaseFile, kind: str) -> bool:
@@ -117,7 +117,7 @@ def _is_settled(case: CaseFile, kind: str) -> bool:
     return kind == REMOVAL and state.removal == "done"
 
 
-def _objections(whole: CaseFile, log: list[Done]) -> Iterator[Due]:
+def _objections(whole: CaseFile, log: list[DatedEvent]) -> Iterator[Due]:
     then: dict[int, list[Objection]] = {}
     for objected in whole.conduct(today=""):
         if objected.objection.party == PROVIDER and objected.objection.kind != NOT_MET:
@@ -134,12 +134,12 @@ def _objections(whole: CaseFile, log: list[Done]) -> Iterator[Due]:
             yield Due(kind=OBJECTION, component=case.component, act=act, rule=rule, done=done, finding=finding)
 
 
-def _decisive(case: CaseFile, found: Sequence[Objection]) -> tuple[str, Standing | None]:
+def _decisive(case: CaseFile, found: Sequence[Objection]) -> tuple[str, DutyStatus | None]:
     """Return the deciding objection and its rule. One prohibition is a breach, but permissions must all be ruled out."""
     duties = own_duties(case)
     ruled = [(held, next((rule for rule in duties if rule.clause == held.clause), None)) for held in found]
 
-    def rank(pair: tuple[Objection, Standing | None]) -> tuple[bool, int]:
+    def rank(pair: tuple[Objection, DutyStatus | None]) -> tuple[bool, int]:
         held, rule = pair
         return held.kind != (NOT_SHOWN if rule and is_permission(rule, held.act) else AGAINST), len(rule.lacking) if rule else 0
 
@@ -147,7 +147,7 @@ def _decisive(case: CaseFile, found: Sequence[Objection]) -> tuple[str, Standing
     return held.kind, rule
 
 
-def _is_taken_back(act: str, later: list[Done]) -> bool:
+def _is_taken_back(act: str, later: list[DatedEvent]) -> bool:
     """Whether the provider has since done what it refused."""
     refused = ACTS[act].denies if act in ACTS else ""
     return bool(refused) and any(
@@ -166,7 +166,7 @@ def _is_moot(case: CaseFile, kind: str) -> bool:
     return not state.is_open or (kind == REMOVAL and state.removal == "declined")
 
 
-def _requests(case: CaseFile, log: list[Done]) -> Iterator[Due]:
+def _requests(case: CaseFile, log: list[DatedEvent]) -> Iterator[Due]:
     state = _state(case)
     acted = {done.body["act"]: done for done in log if done.kind == "acted" and done.body["party"] == PROVIDER and is_about(done, case)}
     # A permission may end once it is used, so also check the state before the action.
@@ -207,6 +207,6 @@ def _not_yet(case: CaseFile, kind: str) -> Iterator[str]:
             yield one_line(case.component.fill(f"A {TITLES[candidate]} {why}."))
 
 
-def _waits_for(rule: Standing) -> list[str]:
+def _waits_for(rule: DutyStatus) -> list[str]:
     conditions = [CASE_CONDITIONS[name] for name, _ in rule.lacking]
     return conditions if conditions and rule.applies is TRUE else [*conditions, "the rule applies to this deployment"]

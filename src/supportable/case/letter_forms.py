@@ -13,7 +13,7 @@ from typing import Any, NamedTuple
 
 from supportable.case.letter_due import Choice, Due
 from supportable.case.letter_parts import Letter, Person
-from supportable.pages.words import filled
+from supportable.pages.words import wrap_lines
 from supportable.report.markdown import prose
 
 WIDTH = 78
@@ -22,8 +22,8 @@ _URL = re.compile(r"https?://[!-;=?-~]+")
 
 def as_text(letter: Letter, width: int = WIDTH) -> str:
     """Return the letter and its subject, wrapped to `width` columns. URLs are not broken."""
-    head = "\n".join(filled(f"Subject: {letter.subject}", width, 0, 2))
-    return f"{head}\n\n" + _body(letter, lambda line, item: "\n".join(filled(line, width, 0, 2 * item)))
+    head = "\n".join(wrap_lines(f"Subject: {letter.subject}", width, 0, 2))
+    return f"{head}\n\n" + _body(letter, lambda line, item: "\n".join(wrap_lines(line, width, 0, 2 * item)))
 
 
 def _body(letter: Letter, shown: Callable[[str, bool], str]) -> str:

@@ -8,9 +8,9 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from supportable.case.rehearsing import Rehearsed
+from supportable.case.rehearsal_setup import RehearsalReport
 from supportable.case.stages import CASE, ENDS, SEARCH, TONES, Diagram, diagram, members
-from supportable.case.words import Local, party_name
+from supportable.case.words import TimeFormatter, party_name
 
 _COLOURS = {
     "full": "fill:#edf5f0,stroke:#1a6638,color:#1a6638",
@@ -42,10 +42,10 @@ def identifier(name: str) -> str:
 class Report:
     """The Mermaid report, for rehearsals only. The width and time zone are ignored."""
 
-    def __init__(self, width: int, local: Local) -> None:
+    def __init__(self, width: int, local: TimeFormatter) -> None:
         del width, local
 
-    def rehearsal(self, rehearsed: Rehearsed) -> str:
+    def rehearsal(self, rehearsed: RehearsalReport) -> str:
         """Return the possible outcomes of a case as a state diagram."""
         return "\n".join(_lines(diagram(rehearsed.rehearsal), plain(rehearsed.deployment.name), rehearsed.verdict.issuer)) + "\n"
 

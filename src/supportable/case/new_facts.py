@@ -7,12 +7,12 @@ from collections.abc import Iterator, Mapping, Sequence
 from functools import reduce
 from typing import Any
 
-from supportable.case.components import called
+from supportable.case.components import find_component
 from supportable.errors import DeploymentFileError, UsageError, nearest
 from supportable.evidence.names import issuer_name, name_of
 from supportable.evidence.names.keys import label
-from supportable.evidence.newer import with_reading
 from supportable.evidence.read import Reading, read_files
+from supportable.evidence.updating import with_reading
 from supportable.facts.component import Component
 from supportable.facts.deployment import Deployment, item_key, values_of
 from supportable.facts.fact import Fact, Unknown
@@ -35,7 +35,7 @@ def replaced(old: Deployment, new: Deployment) -> tuple[str, ...]:
     return tuple(values)
 
 
-def stated(deployment: Deployment, facts: Sequence[str]) -> Reading:
+def read_field_values(deployment: Deployment, facts: Sequence[str]) -> Reading:
     """Read `FIELD=VALUE` facts as a deployment file would. A field of a list is set on each of its items."""
     tree: dict[str, Any] = {}
     for fact in facts:
@@ -104,7 +104,7 @@ def suspect_ids(deployment: Deployment, issuer: str, suspects: Sequence[Componen
 
 def _among(components: Sequence[Component], suspect: Component | str) -> Component | None:
     if isinstance(suspect, str):
-        return called(components, suspect)
+        return find_component(components, suspect)
     return next((component for component in components if (component.id, component.product) == (suspect.id, suspect.product)), None)
 
 

@@ -10,7 +10,7 @@ import re
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 
-from supportable.case.acts import (
+from supportable.case.actions import (
     ACTS,
     CUSTOMER,
     HELP,
@@ -20,9 +20,9 @@ from supportable.case.acts import (
     act_words,
     refers_to_vendor,
 )
-from supportable.case.causes import CLUSTER_FIELD, causes_words
+from supportable.case.causes import CLUSTER_FIELD, describe_causes
 from supportable.case.outcomes import NOT_SUPPORTED, OPEN
-from supportable.case.rules import Duty, Standing, State, objections, standings
+from supportable.case.rules import Duty, DutyStatus, State, duty_statuses, objections
 from supportable.case.state import Ledger
 from supportable.facts.component import CLUSTER_SERVICE, Component
 from supportable.facts.fields import FIELDS
@@ -53,7 +53,7 @@ def next_step(
     """Return the next step, or `None` if the case is closed. `causes` come from its trials, `others` are other components' ledgers."""
     if not ledger.state.is_open:
         return None
-    now = [duty for duty in standings(duties, ledger.state) if duty.truth is TRUE and (duty.clause.when or duty.clause.until)]
+    now = [duty for duty in duty_statuses(duties, ledger.state) if duty.truth is TRUE and (duty.clause.when or duty.clause.until)]
     step = (
         _awaited(ledger)
         or _ending(ledger, duties, now)
@@ -110,7 +110,7 @@ def _awaited(ledger: Ledger) -> Step | None:
     return min(waiting, key=lambda step: step.until or "9999", default=None)
 
 
-def _ending(ledger: Ledger, duties: Sequence[Duty], now: Sequence[Standing]) -> Step | None:
+def _ending(ledger: Ledger, duties: Sequence[Duty], now: Sequence[DutyStatus]) -> Step | None:
     state = ledger.state
     if state.efforts == "resolved":
         return Step(PROVIDER, "close the case: the issue is resolved", "close CASE --end resolved")
@@ -121,7 +121,7 @@ def _ending(ledger: Ledger, duties: Sequence[Duty], now: Sequence[Standing]) -> 
     return None
 
 
-def _owed(now: Sequence[Standing]) -> Step | None:
+def _owed(now: Sequence[DutyStatus]) -> Step | None:
     """Return a duty that would be unmet if the case closed without a solution now. The customer's duties come first."""
     owed = [duty for duty in now if duty.clause.modality in _OWED and not duty.done and duty.clause.party in (CUSTOMER, PROVIDER)]
     first = min(owed, key=lambda duty: duty.clause.party != CUSTOMER, default=None)
@@ -148,7 +148,7 @@ def _reproduction(ledger: Ledger) -> Step | None:
     return None
 
 
-def _with_vendor(ledger: Ledger, now: Sequence[Standing]) -> Step | None:
+def _with_vendor(ledger: Ledger, now: Sequence[DutyStatus]) -> Step | None:
     state, replied, component = ledger.state, ledger.replied, ledger.component
     is_removed_since = state.removal == "done" and ledger.shown.get("removal", 0) >= ledger.shown.get("vendor", 0)
     if not state.vendor or is_removed_since or ledger.came_back:
@@ -171,7 +171,7 @@ def _with_vendor(ledger: Ledger, now: Sequence[Standing]) -> Step | None:
     return _referral(state, now) or Step(replied.party, "investigate the cause", command, until=replied.until)
 
 
-def _about_support(state: State, answer: Mapping[str, Any] | None, now: Sequence[Standing]) -> Step | None:
+def _about_support(state: State, answer: Mapping[str, Any] | None, now: Sequence[DutyStatus]) -> Step | None:
     """Return the step that determines whether help is owed. Questions are skipped if help is owed anyway or has started."""
     if state.related == "unknown":
         return Step(CUSTOMER, "is the issue related to the application?", "record CASE related yes")
@@ -193,7 +193,7 @@ def _by_trials(ledger: Ledger, causes: Sequence[str]) -> Step | None:
     tried = max((duty.number for duty in ledger.attempts), default=0)
     if not causes or ledger.state.attribution == "shown" or ledger.state.removal != "none" or ledger.shown.get("attribution", 0) > tried:
         return None
-    found = f"the trials point to {causes_words(causes)}"
+    found = f"the trials point to {describe_causes(causes)}"
     if CLUSTER_FIELD in causes and ledger.component.id == CLUSTER_SERVICE.id:
         return _attribution(f"{found}: do you believe it is the cause?", "shown", found)
     return _effort(f"{found}: does changing it help?") if ledger.shown.get("efforts", 0) < tried else None
@@ -209,13 +209,13 @@ def _under_way(ledger: Ledger, duties: Sequence[Duty]) -> Step | None:
         return _effort(f"does the issue still appear without {name}?", f"without {name}")
     if state.attribution in ("suspected", "shown") and not state.basis:
         return _attribution(f"what evidence points to {name}?", state.attribution, "what points to it")
-    depends = any("known-issue" in duty.clause.when for duty in standings(duties, state) if duty.applies is TRUE)
+    depends = any("known-issue" in duty.clause.when for duty in duty_statuses(duties, state) if duty.applies is TRUE)
     if depends and "known_issue" not in ledger.shown and state.attribution == "unknown":
         return Step(PROVIDER, "is this a known issue?", "record CASE known-issue no")
     return None
 
 
-def _allowed(ledger: Ledger, now: Sequence[Standing]) -> Step | None:
+def _allowed(ledger: Ledger, now: Sequence[DutyStatus]) -> Step | None:
     """Return a request to the customer, or joint work with the other vendor, that the policy now allows."""
     state, component = ledger.state, ledger.component
     if state.attribution == "unrelated":
@@ -235,7 +235,7 @@ def _allowed(ledger: Ledger, now: Sequence[Standing]) -> Step | None:
     return _referral(state, now)
 
 
-def _referral(state: State, now: Sequence[Standing]) -> Step | None:
+def _referral(state: State, now: Sequence[DutyStatus]) -> Step | None:
     """Return a referral that is in effect. One that is allowed from the start is suggested only once there is a reason for it."""
     has_reason = state.efforts == "failed" or state.reproduction == "not-reproduced" or state.basis
     for duty in now:
@@ -261,7 +261,7 @@ def _search(ledger: Ledger, duties: Sequence[Duty]) -> Step:
         return _effort("the case is back with you: what did you try next, and did it help?")
     if state.efforts == "none":
         return _effort("what has been tried so far, and did it help?")
-    acts = {duty.clause.act for duty in standings(duties, state) if duty.applies is TRUE}
+    acts = {duty.clause.act for duty in duty_statuses(duties, state) if duty.applies is TRUE}
     if state.attribution == "unknown" and acts & {
         "request-removal",
         component.referral,
@@ -270,7 +270,7 @@ def _search(ledger: Ledger, duties: Sequence[Duty]) -> Step:
         *REPRODUCTION_REQUESTS,
     }:
         return _attribution("what may be the cause?", "suspected", f"what points to {component.name}")
-    waits = any(duty.lacking == (("incompatibility-believed", FALSE),) for duty in standings(duties, state) if duty.applies is TRUE)
+    waits = any(duty.lacking == (("incompatibility-believed", FALSE),) for duty in duty_statuses(duties, state) if duty.applies is TRUE)
     if state.attribution == "suspected" and waits:
         return _attribution(f"is {component.name} shown to be the cause?", "shown", "what shows it")
     return _effort("what else has been tried, and did it help?")

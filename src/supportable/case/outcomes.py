@@ -9,8 +9,8 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from supportable.answer.findings import matter_of
-from supportable.case.acts import ACTS, HELP, PROVIDER
+from supportable.answer.findings import describe_failure
+from supportable.case.actions import ACTS, HELP, PROVIDER
 from supportable.case.rules import Duty
 from supportable.facts.component import CLUSTER_SERVICE, Component
 from supportable.facts.truth import FALSE, TRUE, UNKNOWN
@@ -46,7 +46,7 @@ def with_outcome(
     do not cover a third-party component, the vendor owes what it would owe without that component.
     """
     status = (answer or {}).get("without_third_parties") or status_of(verdict, answer)
-    every = (*duties, *_unsaid(duties))
+    every = (*duties, *_implied_duties(duties))
     is_open = answer is not None and status == OPEN
     decisive = _decisive(verdict, answer, status) if is_open or status in MEANS else None
     if decisive is None:
@@ -56,11 +56,11 @@ def with_outcome(
     means = (tier.means if tier and _STATUS[tier.level] == status else ()) or MEANS[SUPPORTED if is_open else status]
     denied = {ACTS[meaning.act].denies for meaning in means if meaning.modality == "may" and meaning.act in ACTS} - {""}
     kept = tuple(duty for duty in every if duty.clause.party != PROVIDER or duty.clause.act not in denied)
-    unsaid = (meaning for meaning in means if not any(_says(duty, meaning, status) for duty in kept))
+    unsaid = (meaning for meaning in means if not any(_replaces_default(duty, meaning, status) for duty in kept))
     return (*kept, *(Duty(_as_duty(decisive, meaning), UNKNOWN if is_open else TRUE, component=component) for meaning in unsaid))
 
 
-def _says(duty: Duty, means: Meaning, status: str) -> bool:
+def _replaces_default(duty: Duty, means: Meaning, status: str) -> bool:
     """Whether a clause makes a default duty redundant.
 
     It does not if it only might apply, or if it is a permission where the default is an obligation. A conditional promise does not replace
@@ -94,13 +94,13 @@ def _as_duty(finding: Finding, means: Meaning) -> Clause:
     if means.act == HELP:
         return clause._replace(says="helps within the limits of this support level")
     # The rule's own sentence states the requirement. The reason for refusing is the failure to meet it.
-    return clause._replace(says=matter_of(finding.clause, finding.pack, finding.explainer.deployment))
+    return clause._replace(says=describe_failure(finding.clause, finding.pack, finding.explainer.deployment))
 
 
-_GOES_ON = "continues troubleshooting after the removal that it requested (our reading)"
+_CONTINUES = "continues troubleshooting after the removal that it requested (our reading)"
 
 
-def _unsaid(duties: Sequence[Duty]) -> tuple[Duty, ...]:
+def _implied_duties(duties: Sequence[Duty]) -> tuple[Duty, ...]:
     """Return the duties implied by a policy that ends help, or requests a removal, without saying what happens next."""
     own = [duty for duty in duties if duty.clause.party == PROVIDER and duty.applies is not FALSE]
     made = []
@@ -112,7 +112,7 @@ def _unsaid(duties: Sequence[Duty]) -> tuple[Duty, ...]:
         made.append(_after(ending, "may", ending.component.referral, ("incompatibility-believed",), says))
     asking = next((duty for duty in own if duty.clause.act == "request-removal"), None)
     if asking and not any("removal-done" in duty.clause.when for duty in own):
-        made.append(_after(asking, "must", HELP, ("removal-done", "issue-related-to-workload"), _GOES_ON))
+        made.append(_after(asking, "must", HELP, ("removal-done", "issue-related-to-workload"), _CONTINUES))
     return tuple(made)
 
 

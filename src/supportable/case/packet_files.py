@@ -11,16 +11,16 @@ from collections.abc import Iterator, Mapping, Sequence
 from hashlib import sha256
 from typing import Any
 
-from supportable.case.casework import last_judged
-from supportable.case.components import described
-from supportable.case.conduct import Next, next_acts
+from supportable.case.casework import latest_evidence
+from supportable.case.compliance import PartyDuties, next_acts
+from supportable.case.components import describe_component
 from supportable.case.events import Event
 from supportable.case.html import PLACES, Report, interval
 from supportable.case.json import case_of, clause_of, decision_of, standing_of, verdict_of
 from supportable.case.packet_parts import Packet, Referral
 from supportable.case.redaction import Renamed
 from supportable.case.state import reproduction_of
-from supportable.case.words import WANTING, event_words, in_order, missing_for, the_party
+from supportable.case.words import CONDITION_LABELS, event_words, in_order, missing_for, the_party
 from supportable.facts.component import CLUSTER_SERVICE
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Known, Unknown
@@ -42,7 +42,7 @@ TO_FILL = (
     "submitterContactDetails.phone",
 )
 """Fields of a collaboration request that only its sender knows."""
-SUMMARY_MOST, DESCRIPTION_MOST = 500, 5000
+MAX_SUMMARY, MAX_DESCRIPTION = 500, 5000
 """The limits that TSANet states for the summary and description of a note; a request states none of its own."""
 
 
@@ -113,7 +113,7 @@ def packet_of(packet: Packet, events: Sequence[Event]) -> dict[str, Any]:
             "possible": [standing_of(duty) for duty in packet.possible],
         },
         "duties": [
-            {"party": side.party, **{place: [standing_of(duty) for duty in getattr(side, place)] for place in Next._fields[1:]}}
+            {"party": side.party, **{place: [standing_of(duty) for duty in getattr(side, place)] for place in PartyDuties._fields[1:]}}
             for side in _duties(packet)
         ],
         "events": [
@@ -141,7 +141,7 @@ def _counted(renamed: Sequence[Renamed]) -> Counter[str]:
     return Counter(kind for kind, _ in {(name.kind, name.pseudonym) for name in renamed})
 
 
-def _duties(packet: Packet) -> list[Next]:
+def _duties(packet: Packet) -> list[PartyDuties]:
     case = packet.case
     return [side for side in next_acts(case.ledger.state, case.duties) if side.party in packet.sides] if case.ledger.state.is_open else []
 
@@ -152,13 +152,13 @@ def _findings(verdict: Verdict) -> list[dict[str, Any]]:
 
 _NOT_IN_PACKETS = ("digest", "supposed", "missing", "vouched", "without")
 """Internal fields of an environment that are not sent."""
-_OURS = ("deployment", "read", "unread", "when", "answer", "person", "owner", "priority", "ticket", "files", "other_packs")
+_INTERNAL_FIELDS = ("deployment", "read", "unread", "when", "answer", "person", "owner", "priority", "ticket", "files", "other_packs")
 """Event fields that are internal to the sender, or that refer to files which the recipient does not have."""
 
 
 def _body(event: Event) -> dict[str, Any]:
     """Return the body of an event without its internal fields."""
-    body = {name: value for name, value in event.body.items() if name not in _OURS}
+    body = {name: value for name, value in event.body.items() if name not in _INTERNAL_FIELDS}
     if "environment" in body:
         body["environment"] = {name: value for name, value in body["environment"].items() if name not in _NOT_IN_PACKETS}
     return body
@@ -225,12 +225,12 @@ def _fact(read: Read) -> dict[str, Any]:
 def request_of(packet: Packet, events: Sequence[Event]) -> dict[str, Any]:
     """Return a TSANet Connect collaboration request. Fields that the case does not know are empty, for the sender to complete."""
     case = packet.case
-    kept, replied = last_judged(case.log).get("answer"), case.ledger.replied
+    kept, replied = latest_evidence(case.log).get("answer"), case.ledger.replied
     level = kept["status"].replace("-", " ").upper() if kept else answer(case.verdict)
     summary = f"{case.opening['title']} ({case.opening['issuer']}: {level})"
     lines = [
         f"Issue: {case.opening['title']}",
-        *([f"Third party: {described(case.component)}"] if case.component != CLUSTER_SERVICE else []),
+        *([f"Third party: {describe_component(case.component)}"] if case.component != CLUSTER_SERVICE else []),
         *([kept["overall"]["headline"]] if kept and kept["overall"]["status"] != kept["status"] else []),
         f"Policy: {case.opening['issuer']}, {level}: {kept['headline'] if kept else case.verdict.label}",
         *(_referred(referral) for referral in packet.referrals),
@@ -242,8 +242,8 @@ def request_of(packet: Packet, events: Sequence[Event]) -> dict[str, Any]:
         "documentId": "",
         "internalCaseNumber": case.ledger.about.ticket or case.id,
         "receiverInternalCaseNumber": replied.number if replied is not None and replied.party == packet.recipient else "",
-        "problemSummary": cut(printable(summary), SUMMARY_MOST),
-        "problemDescription": cut("\n".join(map(printable, lines)), DESCRIPTION_MOST),
+        "problemSummary": cut(printable(summary), MAX_SUMMARY),
+        "problemDescription": cut("\n".join(map(printable, lines)), MAX_DESCRIPTION),
         "priority": _PRIORITY.get(case.ledger.about.priority, ""),
         "adminNote": "",
         "escalationInstructions": "",
@@ -301,14 +301,14 @@ class _Page(Report):
             eyebrow=f"For {_recipient(packet)}",
             case=case,
             packet=packet,
-            kept_answer=last_judged(case.log).get("answer"),
+            kept_answer=latest_evidence(case.log).get("answer"),
             events=events,
             efforts=_efforts(events),
             opinion=outline(judged).opinions[0],
             nexts=[side._asdict() for side in _duties(packet)],
             places=PLACES,
             missing=missing_for(case.verdict),
-            labels=WANTING,
+            labels=CONDITION_LABELS,
             found=reproduction_of(case.ledger),
             interval=interval,
             lines=fact_lines(reads(case.deployment)),

@@ -7,15 +7,15 @@ from typing import NamedTuple
 
 from supportable.case.casework import CaseFile
 from supportable.case.redaction import Redacted, Renamed
-from supportable.case.rules import Standing
-from supportable.case.state import Done
+from supportable.case.rules import DutyStatus
+from supportable.case.state import DatedEvent
 
 
 class Referral(NamedTuple):
     """A recorded referral, with the clauses that were in effect for it or, failing that, may have been."""
 
-    done: Done
-    clauses: tuple[Standing, ...]
+    done: DatedEvent
+    clauses: tuple[DutyStatus, ...]
 
 
 class Packet(NamedTuple):
@@ -32,7 +32,7 @@ class Packet(NamedTuple):
     left_out: Mapping[str, int]
     events_left_out: int
     referrals: tuple[Referral, ...]
-    possible: tuple[Standing, ...]
+    possible: tuple[DutyStatus, ...]
     environments: Mapping[str, Redacted]
     members: tuple[tuple[str, bytes], ...] = ()
 

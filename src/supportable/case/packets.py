@@ -7,15 +7,15 @@ from collections import Counter
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 
-from supportable.case.acts import ACTS
+from supportable.case.actions import ACTS
+from supportable.case.case_policy import Policy, duties_of, stored_deployment
 from supportable.case.casework import CaseFile, owed_after_removal, policy_of
 from supportable.case.components import components_in, is_about
 from supportable.case.events import Event
-from supportable.case.judging import Policy, duties_of, kept_deployment
 from supportable.case.packet_parts import Packet, Referral
-from supportable.case.redaction import Redacted, Redaction, Rules, fields_kept, names_of, redact_deployment, redact_event, texts_of
-from supportable.case.rules import Duty, Standing, standings
-from supportable.case.state import entries_of, happened, ledger_of, struck
+from supportable.case.redaction import Redacted, Redaction, Rules, fields_to_include, names_of, redact_deployment, redact_event, texts_of
+from supportable.case.rules import Duty, DutyStatus, duty_statuses
+from supportable.case.state import effective_events, entries_of, ledger_of, retracted_events
 from supportable.case.stores.store import CaseStore
 from supportable.errors import CaseError
 from supportable.facts.component import CLUSTER_SERVICE, Component
@@ -35,13 +35,13 @@ def packet(store: CaseStore, case: CaseFile, recipient: str, keep_names: bool, c
     if case.component.party != recipient:
         case = next((case.about(component) for component in case.components if component.party == recipient), case)
     rules = _rules(case, policy)
-    others = {environment.name: kept_deployment(store, environment.digest) for environment in case.ledger.environments.values()}
+    others = {environment.name: stored_deployment(store, environment.digest) for environment in case.ledger.environments.values()}
     texts = [text for event in case.log for text in texts_of(event.body)]
     # Free text may still name machines that later evidence has replaced.
     judged = dict.fromkeys(event.body["deployment"]["digest"] for event in case.log if event.kind in ("opened", "judged"))
-    every = (case.deployment, *others.values(), *(kept_deployment(store, digest) for digest in judged if len(judged) > 1))
+    every = (case.deployment, *others.values(), *(stored_deployment(store, digest) for digest in judged if len(judged) > 1))
     redaction = Redaction(() if keep_names else names_of(every, texts, recipient, rules), rules)
-    kept = fields_kept(rules, [name for attempt in case.ledger.attempts for pair in attempt.components for name in pair]) | topics_of(
+    kept = fields_to_include(rules, [name for attempt in case.ledger.attempts for pair in attempt.components for name in pair]) | topics_of(
         case.deployment
     )
     sides = frozenset(("support-provider", "customer", recipient))
@@ -54,9 +54,9 @@ def packet(store: CaseStore, case: CaseFile, recipient: str, keep_names: bool, c
     if case.earlier and case.ledger.state.removal == "done":
         duties = owed_after_removal(duties, case.duties)
     after = CaseFile(redaction.text(case.id), log, redacted.deployment, verdict, duties, ledger_of(log, component), policy=policy)
-    if after.ledger.state != case.ledger.state or _unworded(after.duties) != _unworded(case.duties):
+    if after.ledger.state != case.ledger.state or _without_sentences(after.duties) != _without_sentences(case.duties):
         raise CaseError("redaction would change the state of the case; nothing was written", None, _HINT)
-    gone = struck(log)
+    gone = retracted_events(log)
     shown = tuple(
         event
         for event in log
@@ -118,7 +118,7 @@ def _judged(redacted: Redacted, policy: Policy) -> Verdict:
     return next(verdict for verdict in judge_deployment(redacted.deployment, policy.compiled) if verdict.issuer == policy.issuer)
 
 
-def _unworded(duties: Sequence[Duty]) -> list[Duty]:
+def _without_sentences(duties: Sequence[Duty]) -> list[Duty]:
     """Return duties without their sentences, which may name nodes."""
     return [duty._replace(clause=duty.clause._replace(says=""), component=CLUSTER_SERVICE) for duty in duties]
 
@@ -151,14 +151,14 @@ def refers(act: str, recipient: str) -> bool:
 
 
 def _referrals(case: CaseFile, recipient: str) -> list[Referral]:
-    done = happened(case.log)
+    done = effective_events(case.log)
     found = []
     for number, entry in enumerate(done):
         if entry.kind == "acted" and refers(entry.body["act"], recipient) and _is_about(case.log[entry.number - 1], case.component, ""):
             before = ledger_of((case.log[0], *(case.log[other.number - 1] for other in done[:number])), case.component).state
             own = [
                 duty
-                for duty in standings(case.duties, before)
+                for duty in duty_statuses(case.duties, before)
                 if (duty.clause.party, duty.clause.act) == (entry.body["party"], entry.body["act"])
             ]
             held = [duty for duty in own if duty.truth.name == "TRUE"]
@@ -166,9 +166,11 @@ def _referrals(case: CaseFile, recipient: str) -> list[Referral]:
     return found
 
 
-def _possible(duties: Sequence[Duty], case: CaseFile, recipient: str) -> tuple[Standing, ...]:
+def _possible(duties: Sequence[Duty], case: CaseFile, recipient: str) -> tuple[DutyStatus, ...]:
     return tuple(
-        duty for duty in standings(duties, case.ledger.state) if refers(duty.clause.act, recipient) and "not" not in duty.clause.modality
+        duty
+        for duty in duty_statuses(duties, case.ledger.state)
+        if refers(duty.clause.act, recipient) and "not" not in duty.clause.modality
     )
 
 

@@ -144,7 +144,7 @@ def _named(deployment: Deployment, recipient: str) -> Iterator[tuple[str, str, s
             yield "domain", domain, domain.casefold()
     facts = chain(deployment.facts.items(), *(item.facts.items() for listing in deployment.listings.values() for item in listing.items))
     for field, fact in facts:
-        for name in _values_told(fact) if field in NAMING else ():
+        for name in _reported_values(fact) if field in NAMING else ():
             yield NAMING[field], name, name.casefold()
     for loose in deployment.unattributed:
         if loose.field in NAMING and isinstance(loose.value, str):
@@ -154,7 +154,7 @@ def _named(deployment: Deployment, recipient: str) -> Iterator[tuple[str, str, s
             yield "contract", item.name, item.name.casefold()
 
 
-def _values_told(fact: Fact) -> Iterable[str]:
+def _reported_values(fact: Fact) -> Iterable[str]:
     match fact:
         case Known(value) if isinstance(value, str):
             return (value,)
@@ -165,7 +165,7 @@ def _values_told(fact: Fact) -> Iterable[str]:
 
 def _domains_in(texts: Iterable[str], hosts: Sequence[str]) -> Iterator[str]:
     """Yield the domains that follow host names in texts, ignoring file extensions."""
-    pattern = _whole_words([host for host in hosts if _told(host)], r"((?:\.[^\W_][\w-]*)+)")
+    pattern = _whole_words([host for host in hosts if _is_searchable(host)], r"((?:\.[^\W_][\w-]*)+)")
     for text in texts if pattern is not None else ():
         assert pattern is not None
         for found in pattern.finditer(text):
@@ -176,7 +176,7 @@ def _domains_in(texts: Iterable[str], hosts: Sequence[str]) -> Iterator[str]:
                 yield ".".join(labels)
 
 
-def _told(name: str) -> bool:
+def _is_searchable(name: str) -> bool:
     """Whether a name is long enough to search for in text. Names such as `a` and `1` would match unrelated words."""
     return len(name) > 1 and not (name.isdigit() and len(name) < 3)
 
@@ -201,7 +201,7 @@ def literals_of(rules: Rules) -> dict[str, frozenset[Value | _Absent]]:
     return {field: frozenset(values) for field, values in found.items()}
 
 
-def fields_kept(rules: Rules, components: Iterable[str]) -> frozenset[str]:
+def fields_to_include(rules: Rules, components: Iterable[str]) -> frozenset[str]:
     """Return the fields and listings that a clause reads, and those that are components of trials."""
     read = {name for clause, matrices in rules for name in fields_read(clause, matrices)}
     wanted = set(components)
@@ -217,7 +217,7 @@ class Redaction:
         self.renamed = tuple(renamed)
         self._literals = literals_of(rules)
         self._exact = {(name.kind, name.name.casefold()): name.pseudonym for name in self.renamed}
-        longest = sorted((name for name in self.renamed if _told(name.name)), key=lambda name: (-len(name.name), name.name))
+        longest = sorted((name for name in self.renamed if _is_searchable(name.name)), key=lambda name: (-len(name.name), name.name))
         self._pseudonyms = [name.pseudonym for name in longest]
         self._pattern = _whole_words([name.name for name in longest])
         self._texts: dict[str, str] = {}
@@ -316,7 +316,7 @@ def _listing(listing: Listing, items: tuple[Item, ...], redaction: Redaction) ->
     return Listing(items=items, complete=listing.complete, reason=redaction.text(listing.reason), sources=sources)
 
 
-_WORDS_OF_A_LOG = frozenset(
+_GENERATED_FIELDS = frozenset(
     re.findall(
         r"\S+",
         "what by party act outcome attribution related when until end id formerly kinds noun "
@@ -342,7 +342,7 @@ def _plain(name: str, value: Any, redaction: Redaction, acts: frozenset[str]) ->
         value = for_another_party(value)
     if name == "effort":
         return redaction.different(name, value)
-    if name in _WORDS_OF_A_LOG and not (name == "act" and value not in acts):
+    if name in _GENERATED_FIELDS and not (name == "act" and value not in acts):
         return value
     if isinstance(value, Mapping):
         return {key: _plain(key, inner, redaction, acts) for key, inner in value.items()}

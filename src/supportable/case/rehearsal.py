@@ -10,8 +10,8 @@ from collections import deque
 from collections.abc import Callable, Iterator, Sequence
 from typing import NamedTuple
 
-from supportable.case.acts import ACTS, CUSTOMER, ONGOING, REPRODUCE, act_for, act_words, refers_to_vendor
-from supportable.case.rules import Duty, State, after_act, standings
+from supportable.case.actions import ACTS, CUSTOMER, ONGOING, REPRODUCE, act_for, act_words, refers_to_vendor
+from supportable.case.rules import Duty, State, after_act, duty_statuses
 from supportable.facts.component import CLUSTER_SERVICE, Component
 from supportable.facts.truth import FALSE, TRUE
 from supportable.policy.clauses import Clause
@@ -100,7 +100,7 @@ def moves(state: State, duties: Sequence[Duty]) -> Iterator[Transition]:
 
 def _acts(state: State, duties: Sequence[Duty]) -> Iterator[Transition]:
     component = _component_of(duties)
-    for duty in standings(duties, state):
+    for duty in duty_statuses(duties, state):
         clause = duty.clause
         # Ongoing actions do not change the state.
         if duty.truth is TRUE and clause.modality in _DOABLE and (clause.when or clause.until) and clause.act not in ONGOING:
@@ -108,7 +108,7 @@ def _acts(state: State, duties: Sequence[Duty]) -> Iterator[Transition]:
     for act in (act_for("remove-component", component), "decline-removal"):
         if state.removal in ("suggested", "requested"):
             yield from _act(state, "customer", act, None, component)
-    if any("information-requested" in duty.clause.when for duty in standings(duties, state)):
+    if any("information-requested" in duty.clause.when for duty in duty_statuses(duties, state)):
         yield from _act(state, "customer", "ask-for-information", None, component)
 
 
@@ -181,9 +181,9 @@ def _ends(state: State) -> Iterator[Transition]:
     )
 
 
-def can_go_on(state: State, duties: Sequence[Duty]) -> bool:
+def can_advance(state: State, duties: Sequence[Duty]) -> bool:
     """Whether an open case can advance other than by the customer withdrawing it."""
-    ongoing = (duty for duty in standings(duties, state) if duty.truth is TRUE and duty.clause.act in ONGOING)
+    ongoing = (duty for duty in duty_statuses(duties, state) if duty.truth is TRUE and duty.clause.act in ONGOING)
     return any(True for _ in ongoing) or any(step.after.end != "withdrawn" for step in moves(state, duties))
 
 
@@ -215,7 +215,7 @@ def end_of(state: State, component: Component = CLUSTER_SERVICE) -> str:
     return ends_in_order(component)[end_rank(state)]
 
 
-class Asked(NamedTuple):
+class PossibleRequest(NamedTuple):
     """A request that may be made of the customer, with its clause and the shortest path to it (`None` if it is unreachable)."""
 
     act: str
@@ -241,7 +241,7 @@ GAP_TITLES = {"silent vendor": "vendor's policy unknown", "circle": "circular re
 """Headings for the kinds of gap whose JSON value does not explain itself."""
 
 
-class Worst(NamedTuple):
+class WorstOutcome(NamedTuple):
     """The worst outcome that other parties can cause, a shortest path to it, and the customer's unfulfilled duties."""
 
     end: str
@@ -257,11 +257,11 @@ class Rehearsal(NamedTuple):
     """
 
     exploration: Exploration
-    asked: tuple[Asked, ...]
+    asked: tuple[PossibleRequest, ...]
     ends: tuple[tuple[str, tuple[Transition, ...]], ...]
     gaps: tuple[Gap, ...]
-    worst: Worst | None = None
-    neglectful: Worst | None = None
+    worst: WorstOutcome | None = None
+    neglectful: WorstOutcome | None = None
 
 
 def rehearse(duties: Sequence[Duty]) -> Rehearsal:
@@ -277,7 +277,7 @@ def rehearse(duties: Sequence[Duty]) -> Rehearsal:
     return Rehearsal(found, asked, shortest, support_gaps(found, duties), *_worst(found, duties))
 
 
-def _worst(found: Exploration, duties: Sequence[Duty]) -> tuple[Worst | None, Worst | None]:
+def _worst(found: Exploration, duties: Sequence[Duty]) -> tuple[WorstOutcome | None, WorstOutcome | None]:
     """Return the worst outcomes with the customer's duties fulfilled, and with at least one unfulfilled."""
     worst: dict[bool, State] = {}
     for state in found.steps:
@@ -287,7 +287,8 @@ def _worst(found: Exploration, duties: Sequence[Duty]) -> tuple[Worst | None, Wo
         if dutiful not in worst or end_rank(state) > end_rank(worst[dutiful]):
             worst[dutiful] = state
     made = {
-        dutiful: Worst(end_of(state, found.component), found.course(state), left_undone(state, duties)) for dutiful, state in worst.items()
+        dutiful: WorstOutcome(end_of(state, found.component), found.course(state), left_undone(state, duties))
+        for dutiful, state in worst.items()
     }
     return made.get(True), made.get(False)
 
@@ -296,7 +297,7 @@ def left_undone(state: State, duties: Sequence[Duty]) -> tuple[Clause, ...]:
     """Return the customer's duties that are in effect and unfulfilled."""
     own = (duty for duty in duties if duty.clause.party == "customer" and duty.clause.modality in _OWED)
     # A closed case has no duties, so evaluate them as if it were still open.
-    now = standings((duty for duty in own if duty.clause.when or duty.clause.until), state._replace(is_open=True))
+    now = duty_statuses((duty for duty in own if duty.clause.when or duty.clause.until), state._replace(is_open=True))
     return tuple(duty.clause for duty in now if duty.truth is TRUE and not duty.done)
 
 
@@ -304,19 +305,23 @@ def _named(duties: Sequence[Duty], act: str) -> bool:
     return any(duty.clause.act == act for duty in duties if duty.applies is not FALSE)
 
 
-def _asked(found: Exploration, duties: Sequence[Duty], act: str) -> Asked:
+def _asked(found: Exploration, duties: Sequence[Duty], act: str) -> PossibleRequest:
     for state, steps in found.steps.items():
         for move, after in steps:
             if move.kind == "act" and move.what == act:
-                return Asked(act, (*found.course(state), Transition(move, after)), move.clause)
-    return Asked(act, None, next((duty.clause for duty in duties if duty.clause.act == act), None))
+                return PossibleRequest(act, (*found.course(state), Transition(move, after)), move.clause)
+    return PossibleRequest(act, None, next((duty.clause for duty in duties if duty.clause.act == act), None))
 
 
 def support_gaps(found: Exploration, duties: Sequence[Duty]) -> tuple[Gap, ...]:
     """Return each kind of gap once, with the nearest state that shows it."""
     # Once the component is removed, the case is about another deployment.
     open_states = [state for state in found.steps if state.is_open and state.removal != "done"]
-    gaps = (_untended(found, duties, open_states), _no_liaison(found, duties, open_states), *_referrals(found, duties, open_states))
+    gaps = (
+        _no_troubleshooter(found, duties, open_states),
+        _no_liaison(found, duties, open_states),
+        *_referrals(found, duties, open_states),
+    )
     return tuple(gap for gap in gaps if gap is not None)
 
 
@@ -324,9 +329,9 @@ _POINTING = ("engage-vendor", "contact-hardware-vendor", "refer-to-support-provi
 """Actions other than vendor referrals that send the customer to another party."""
 
 
-def _untended(found: Exploration, duties: Sequence[Duty], states: Sequence[State]) -> Gap | None:
+def _no_troubleshooter(found: Exploration, duties: Sequence[Duty], states: Sequence[State]) -> Gap | None:
     for state in states:
-        now = standings(duties, state)
+        now = duty_statuses(duties, state)
         # Help after a removal is about another deployment.
         helping = (duty.clause for duty in now if duty.clause.act == _TROUBLESHOOT and duty.clause.modality in _OWED)
         help_clauses = tuple(clause for clause in helping if "removal-done" not in clause.when)
@@ -345,7 +350,7 @@ def _untended(found: Exploration, duties: Sequence[Duty], states: Sequence[State
 
 def _no_liaison(found: Exploration, duties: Sequence[Duty], states: Sequence[State]) -> Gap | None:
     for state in states:
-        own = [duty for duty in standings(duties, state) if duty.truth is TRUE and duty.clause.act == "act-as-primary-liaison"]
+        own = [duty for duty in duty_statuses(duties, state) if duty.truth is TRUE and duty.clause.act == "act-as-primary-liaison"]
         refusing = tuple(duty.clause for duty in own if duty.clause.modality in ("must-not", "should-not"))
         if refusing and len(refusing) == len(own):
             why = "another vendor is involved, and no policy makes any party the primary liaison"

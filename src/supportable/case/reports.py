@@ -7,12 +7,12 @@ from importlib import import_module
 from typing import Protocol
 
 from supportable.case.casework import CaseFile, Verified
-from supportable.case.conduct import Next, Objected
-from supportable.case.evidence import Compared
-from supportable.case.rehearsing import Rehearsed
+from supportable.case.compliance import ComplianceProblem, PartyDuties
+from supportable.case.evidence import EvidenceComparison
+from supportable.case.rehearsal_setup import RehearsalReport
 from supportable.case.state import Environment
 from supportable.case.stores.store import CaseRow
-from supportable.trials.attribution import Attributed, Difference
+from supportable.trials.attribution import Difference, SearchStep
 from supportable.trials.decision import Decision, Plan
 
 
@@ -28,19 +28,19 @@ class CaseReport(Protocol):
     def opened(self, case: CaseFile) -> str:
         """A new case: its answer, what is known, and the next question."""
 
-    def next_acts(self, case: CaseFile, nexts: Sequence[Next], party: str = "", full: bool = True, /) -> str:
+    def next_acts(self, case: CaseFile, nexts: Sequence[PartyDuties], party: str = "", full: bool = True, /) -> str:
         """Each party's current duties. With `full`, also the future and ended ones."""
 
-    def compared(self, case: CaseFile, found: Compared) -> str:
+    def compared(self, case: CaseFile, found: EvidenceComparison) -> str:
         """What new evidence changed."""
 
-    def recorded(self, case: CaseFile, held: Sequence[Objected]) -> str:
+    def recorded(self, case: CaseFile, held: Sequence[ComplianceProblem]) -> str:
         """The latest entry."""
 
-    def conduct(self, case: CaseFile, found: Sequence[Objected], today: str) -> str:
+    def conduct(self, case: CaseFile, found: Sequence[ComplianceProblem], today: str) -> str:
         """The compliance problems."""
 
-    def rehearsal(self, rehearsed: Rehearsed) -> str:
+    def rehearsal(self, rehearsed: RehearsalReport) -> str:
         """The possible outcomes of a case."""
 
     def reproduction(self, case: CaseFile, found: Sequence[tuple[Environment, Decision]]) -> str:
@@ -52,7 +52,7 @@ class CaseReport(Protocol):
     def run(self, lab: str, found: Sequence[tuple[Environment, Decision]], folder: str, case: str, recorded: int) -> str:
         """The results of a lab run."""
 
-    def attribution(self, case: CaseFile, found: Sequence[Difference], step: Attributed) -> str:
+    def attribution(self, case: CaseFile, found: Sequence[Difference], step: SearchStep) -> str:
         """Which component makes the issue appear, or what to try next."""
 
     def verified(self, found: Verified, by_receipt: bool) -> str:

@@ -10,7 +10,7 @@ from supportable import checking
 from supportable.case import casework, evidence
 from supportable.case.casework import CaseFile
 from supportable.case.causes import Attribution, attribution_of
-from supportable.case.commands import Beside, Record, Try
+from supportable.case.commands import EntryDetails, Record, Try
 from supportable.case.state import Environment
 from supportable.case.stores.store import CaseStore
 from supportable.errors import CaseError
@@ -62,7 +62,7 @@ def run_lab_for_case(
     now: Callable[[], str],
     seed: int,
     cache: Path | None,
-    beside: Beside = casework.NOTHING_BESIDE,
+    beside: EntryDetails = casework.NO_ENTRY_DETAILS,
 ) -> tuple[Run, CaseFile]:
     """Run the trials that are missing from `folder`, and record the new ones in a case."""
     lab = _seeded(read_lab(path), seed)

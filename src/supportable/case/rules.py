@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable
 from typing import NamedTuple
 
-from supportable.case.acts import ACTS, CUSTOMER, REPRODUCTION_REQUESTS, WORK_TOGETHER, Act, act_words, refers_to_vendor
+from supportable.case.actions import ACTS, CUSTOMER, REPRODUCTION_REQUESTS, WORK_TOGETHER, Act, act_words, refers_to_vendor
 from supportable.facts.component import CLUSTER_SERVICE, Component
 from supportable.facts.truth import FALSE, TRUE, UNKNOWN, Truth, all_of, any_of, negate, truth_of
 from supportable.policy.clauses import CASE_CONDITIONS, Clause
@@ -149,7 +149,7 @@ class Duty(NamedTuple):
     """The date on which its text was replaced by a version that was not available."""
 
 
-class Standing(NamedTuple):
+class DutyStatus(NamedTuple):
     """The status of a duty. `truth` is whether it is in effect, and `lacking` has the conditions that are not true.
 
     `ended` means that an `until` condition is true, and `done` that the party has taken the action.
@@ -165,7 +165,7 @@ class Standing(NamedTuple):
     replaced: str = ""
 
 
-def standing(duty: Duty, state: State) -> Standing:
+def duty_status(duty: Duty, state: State) -> DutyStatus:
     """Evaluate a duty. It is in effect if it applies, all `when` conditions are true and no `until` condition is."""
     clause = duty.clause
     # Duties about the component end with its removal, except those that the removal starts.
@@ -176,15 +176,15 @@ def standing(duty: Duty, state: State) -> Standing:
     truth = all_of([applies, *(value for _, value in when), negate(until)])
     lacking = tuple((name, value) for name, value in when if value is not TRUE)
     done = (clause.party, clause.act) in state.done
-    return Standing(
+    return DutyStatus(
         clause, applies, truth, ended=until is TRUE, done=done, lacking=lacking, component=duty.component, replaced=duty.replaced
     )
 
 
-def standings(duties: Iterable[Duty], state: State) -> tuple[Standing, ...]:
+def duty_statuses(duties: Iterable[Duty], state: State) -> tuple[DutyStatus, ...]:
     """Evaluate each duty that may apply."""
     return tuple(
-        status for status in (standing(duty, state) for duty in duties if duty.applies is not FALSE) if status.applies is not FALSE
+        status for status in (duty_status(duty, state) for duty in duties if duty.applies is not FALSE) if status.applies is not FALSE
     )
 
 
@@ -208,7 +208,7 @@ class Objection(NamedTuple):
 
 def objections(duties: Iterable[Duty], state: State, party: str, act: str, component: Component = CLUSTER_SERVICE) -> tuple[Objection, ...]:
     """Return the objections to `party` taking `act`. `state` is the state before the action."""
-    own = [duty for duty in standings(duties, state) if duty.clause.party == party]
+    own = [duty for duty in duty_statuses(duties, state) if duty.clause.party == party]
     known = ACTS.get(act)
     found = [
         Objection(kind=AGAINST if duty.truth is TRUE else NOT_SHOWN, party=party, act=act, clause=duty.clause, why=_forbidden(duty))
@@ -222,13 +222,13 @@ def objections(duties: Iterable[Duty], state: State, party: str, act: str, compo
     return tuple(objection._replace(component=component) for objection in found)
 
 
-def _forbidden(duty: Standing) -> str:
+def _forbidden(duty: DutyStatus) -> str:
     verb = "must" if duty.clause.modality == "must-not" else "should"
     rule = f"the {duty.clause.party.replace('-', ' ')} {verb} not {act_words(duty.clause.act, duty.component)}"
-    return rule if duty.truth is TRUE else f"{rule}, if the rule applies: {_lacks(duty)}"
+    return rule if duty.truth is TRUE else f"{rule}, if the rule applies: {_why_not_in_effect(duty)}"
 
 
-def _denied(own: list[Standing], party: str, act: str, denied: str) -> list[Objection]:
+def _denied(own: list[DutyStatus], party: str, act: str, denied: str) -> list[Objection]:
     owed = [duty for duty in own if duty.clause.act == denied and duty.clause.modality in ("must", "should", "will-try")]
     owed = [duty for duty in owed if duty.truth is TRUE] or owed
     return [
@@ -238,20 +238,26 @@ def _denied(own: list[Standing], party: str, act: str, denied: str) -> list[Obje
             act=act,
             clause=duty.clause,
             why=f"the {party.replace('-', ' ')} {duty.clause.says}"
-            + ("" if duty.truth is TRUE else f"; the rule is not known to be in effect: {_lacks(duty)}"),
+            + ("" if duty.truth is TRUE else f"; the rule is not known to be in effect: {_why_not_in_effect(duty)}"),
         )
         for duty in owed
         if duty.truth is not FALSE
     ]
 
 
-def _unpermitted(own: list[Standing], state: State, party: str, act: str, known: Act, component: Component) -> list[Objection]:
+def _unpermitted(own: list[DutyStatus], state: State, party: str, act: str, known: Act, component: Component) -> list[Objection]:
     permits = [duty for duty in own if duty.clause.act in (act, *known.within) and duty.clause.modality not in ("must-not", "should-not")]
     if any_of(permit.truth for permit in permits) is TRUE:
         return []
     if permits:
         return [
-            Objection(kind=AGAINST if permit.truth is FALSE else NOT_SHOWN, party=party, act=act, clause=permit.clause, why=_lacks(permit))
+            Objection(
+                kind=AGAINST if permit.truth is FALSE else NOT_SHOWN,
+                party=party,
+                act=act,
+                clause=permit.clause,
+                why=_why_not_in_effect(permit),
+            )
             for permit in permits
         ]
     # No help was promised for an issue unrelated to the application, so there is no alternative to offer.
@@ -267,7 +273,7 @@ def _unpermitted(own: list[Standing], state: State, party: str, act: str, known:
     return [Objection(NOT_PROVIDED, party, act, None, f"no rule allows the {party.replace('-', ' ')} to {act_words(act, component)}")]
 
 
-def _lacks(duty: Standing) -> str:
+def _why_not_in_effect(duty: DutyStatus) -> str:
     """Explain why a clause is not in effect."""
     if duty.ended:
         return "the rule no longer applies at this stage"

@@ -9,7 +9,7 @@ from itertools import pairwise
 from textwrap import wrap
 from typing import NamedTuple
 
-from supportable.case.stages import ENDS, TONES, Diagram, Way, members
+from supportable.case.stages import ENDS, TONES, Connection, Diagram, members
 
 _WIDE, _HIGH, _COLUMN, _ROW = 136.0, 44.0, 160.0, 96.0
 _LEFT, _TOP = 89.0, 66.0
@@ -26,7 +26,7 @@ _GRID = {
 _HALF_WIDE, _HALF_HIGH = _WIDE / 2 / _COLUMN, _HIGH / 2 / _ROW
 Point = tuple[float, float]
 
-_COURSES: dict[tuple[str, str], tuple[Point, ...]] = {
+_ROUTES: dict[tuple[str, str], tuple[Point, ...]] = {
     ("open", "believed"): ((0, _HALF_HIGH), (0, 1 - _HALF_HIGH)),
     ("open", "suspected"): ((-_HALF_WIDE, 0), (-1, 0), (-1, 1 - _HALF_HIGH)),
     ("open", "unrelated"): ((_HALF_WIDE, 0), (1, 0), (1, 1 - _HALF_HIGH)),
@@ -120,13 +120,13 @@ class _Grid:
         column, row = _GRID[stage]
         return self.left + column * _COLUMN, self.y(row)
 
-    def corners(self, way: Way, frames: dict[str, Frame]) -> list[Point]:
+    def corners(self, way: Connection, frames: dict[str, Frame]) -> list[Point]:
         """Return the corners of an arrow."""
         x, y = self.middle(way.target)
         if way.origin in frames:
             frame = frames[way.origin]
             return [(x, frame.y + frame.height), (x, y - _HIGH / 2)]
-        own = _COURSES.get((way.origin, way.target))
+        own = _ROUTES.get((way.origin, way.target))
         column, row = _GRID[way.origin]
         if own is None:
             return _straight(self.middle(way.origin), (x, y))

@@ -45,7 +45,7 @@ TONES = ("full", "limited", "limited", "unsupported", "silent")
 """The tone of each outcome, best first. Withdrawal is neutral, because it is the customer's choice."""
 
 
-class Way(NamedTuple):
+class Connection(NamedTuple):
     """An arrow from a stage or group to a stage: its event numbers, whether a clause provides for it, and its highlighting."""
 
     origin: str
@@ -70,7 +70,7 @@ class Diagram(NamedTuple):
     """The reachable stages, the arrows, the legend, and the events that do not change the stage."""
 
     stages: tuple[str, ...]
-    ways: tuple[Way, ...]
+    ways: tuple[Connection, ...]
     entries: tuple[Entry, ...]
     inside: tuple[Edge, ...]
     marked: tuple[str, ...]
@@ -103,7 +103,7 @@ def diagram(rehearsal: Rehearsal, mark: str = "request-removal", *, stage: str =
                 by_clause.add(way)
     steps = set(pairwise(marked))
     ways = tuple(
-        Way(*pair, tuple(found), pair in by_clause, any((origin, pair[1]) in steps for origin in members(pair[0], stages)))
+        Connection(*pair, tuple(found), pair in by_clause, any((origin, pair[1]) in steps for origin in members(pair[0], stages)))
         for pair, found in numbers.items()
     )
     return Diagram(

@@ -8,8 +8,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from supportable.case.acts import CUSTOMER, REPRODUCE, WORK_TOGETHER, refers_to_vendor
-from supportable.case.components import components_in, in_focus, is_about
+from supportable.case.actions import CUSTOMER, REPRODUCE, WORK_TOGETHER, refers_to_vendor
+from supportable.case.components import components_in, default_component, is_about
 from supportable.case.events import Event
 from supportable.case.rules import State, after_act, after_change
 from supportable.facts.component import CLUSTER_SERVICE, Component
@@ -39,7 +39,7 @@ class Environment(NamedTuple):
         return self.role == "reference" and (self.level == "full" or self.vouched)
 
 
-class Done(NamedTuple):
+class DatedEvent(NamedTuple):
     """An event with the time at which it happened."""
 
     number: int
@@ -88,7 +88,7 @@ class Request(NamedTuple):
         return f"send {self.text.removeprefix('send ')}"
 
 
-class Replied(NamedTuple):
+class VendorReply(NamedTuple):
     """Another vendor's latest reply, with its ticket number, its engineer and the date of the next update."""
 
     event: int
@@ -100,7 +100,7 @@ class Replied(NamedTuple):
     until: str
 
 
-class About(NamedTuple):
+class CaseDetails(NamedTuple):
     """The owner, priority and ticket number of a case."""
 
     owner: str = ""
@@ -124,8 +124,8 @@ class Ledger(NamedTuple):
     deadlines: tuple[Deadline, ...]
     first_done: Mapping[tuple[str, str], str]
     requests: tuple[Request, ...] = ()
-    replied: Replied | None = None
-    about: About = About()
+    replied: VendorReply | None = None
+    about: CaseDetails = CaseDetails()
     moved: str = ""
     pending: tuple[str, ...] = ()
     came_back: bool = False
@@ -148,7 +148,7 @@ class _Reproduction:
         return self.decided.outcome
 
 
-class StateSoFar:
+class LedgerBuilder:
     """Applies events in chronological order. Events about other components do not change the state."""
 
     def __init__(self, opening: Event, component: Component = CLUSTER_SERVICE) -> None:
@@ -164,24 +164,24 @@ class StateSoFar:
         self.reproduction = _Reproduction()
         self.without = _Reproduction()
         self.requests: dict[int, Request] = {}
-        self.replied: Replied | None = None
-        about = {name: str(opening.body[name]) for name in About._fields if opening.body.get(name)}
-        self.about = About(**about)
+        self.replied: VendorReply | None = None
+        about = {name: str(opening.body[name]) for name in CaseDetails._fields if opening.body.get(name)}
+        self.about = CaseDetails(**about)
         self.moved = str(opening.body.get("when", opening.at))
         self.effort_names: dict[int, str] = {}
         self.arrivals: dict[int, int] = {}
-        self.replies: dict[str, Replied] = {}
+        self.replies: dict[str, VendorReply] = {}
         self.came_back = False
 
     def state_now(self) -> State:
         """Return the state, including the result of the trials so far."""
         return self.state._replace(reproduction=self.reproduction.word(self.goal))
 
-    def is_about(self, done: Done) -> bool:
+    def is_about(self, done: DatedEvent) -> bool:
         """Whether an event counts for this component."""
         return is_about(done.kind, done.body, self.component)
 
-    def take(self, done: Done) -> None:
+    def take(self, done: DatedEvent) -> None:
         """Apply the next event."""
         if not self.is_about(done):
             self.moved = max(self.moved, done.when)
@@ -214,12 +214,12 @@ class StateSoFar:
         for name, old, new in zip(State._fields, before, self.state, strict=True):
             if old != new:
                 self.shown[name] = done.number
-        if done.kind not in ("corrected", "removed") and done.body.get("what") not in ("note", *About._fields):
+        if done.kind not in ("corrected", "removed") and done.body.get("what") not in ("note", *CaseDetails._fields):
             self.moved = max(self.moved, done.when)
 
-    def _reply(self, done: Done) -> None:
+    def _reply(self, done: DatedEvent) -> None:
         """Apply a vendor's reply. Its ticket number and engineer persist until replaced. A request for information opens a request."""
-        reply = Replied(done.number, done.when, *(str(done.body[name]) for name in Replied._fields[2:]))
+        reply = VendorReply(done.number, done.when, *(str(done.body[name]) for name in VendorReply._fields[2:]))
         if before := self.replies.get(reply.party):
             reply = reply._replace(number=reply.number or before.number, engineer=reply.engineer or before.engineer)
             self.arrivals.setdefault(before.event, done.number)
@@ -234,7 +234,7 @@ class StateSoFar:
         self.came_back = reply.answer == "rejected"
         self.state = self.state._replace(vendor=True)
 
-    def _record(self, done: Done) -> None:
+    def _record(self, done: DatedEvent) -> None:
         body, state = done.body, self.state
         match body["what"]:
             case "effort":
@@ -273,7 +273,7 @@ class StateSoFar:
         self.state = self.state._replace(without="appears" if appears else "gone", done=self.state.done | {(CUSTOMER, REPRODUCE)})
         self.came_back = self.came_back or (appears and self.state.vendor)
 
-    def _try(self, done: Done) -> None:
+    def _try(self, done: DatedEvent) -> None:
         body = done.body
         environment = Environment(**body["environment"])
         # Vouching for an environment covers all its trials, earlier and later.
@@ -337,7 +337,7 @@ def _efforts(outcomes: Iterable[str]) -> str:
     return "failed" if found else "none"
 
 
-def struck(log: Iterable[Event]) -> frozenset[int]:
+def retracted_events(log: Iterable[Event]) -> frozenset[int]:
     """Return the numbers of the retracted events. A correction can itself be retracted."""
     gone: set[int] = set()
     for event in sorted((logged for logged in log if logged.kind == "corrected"), key=lambda logged: -logged.number):
@@ -346,9 +346,9 @@ def struck(log: Iterable[Event]) -> frozenset[int]:
     return frozenset(gone)
 
 
-def happened(log: Sequence[Event]) -> list[Done]:
+def effective_events(log: Sequence[Event]) -> list[DatedEvent]:
     """Return the unretracted events after the opening, in chronological order."""
-    gone = struck(log)
+    gone = retracted_events(log)
     efforts: dict[str, int] = {}
     done = []
     for event in log[1:]:
@@ -357,7 +357,7 @@ def happened(log: Sequence[Event]) -> list[Done]:
             # Events from earlier versions have no `first` field.
             body = {**body, "first": body.get("first") or efforts.setdefault(body["effort"], event.number)}
         if event.number not in gone:
-            done.append(Done(number=event.number, when=str(body["when"]), kind=event.kind, body=body))
+            done.append(DatedEvent(number=event.number, when=str(body["when"]), kind=event.kind, body=body))
     places = order_of(log)
     return sorted(done, key=lambda entry: places[entry.number])
 
@@ -373,7 +373,7 @@ def order_of(log: Sequence[Event]) -> dict[int, tuple[str, int]]:
 
 def entries_of(log: Sequence[Event]) -> list[tuple[str, Mapping[str, Any]]]:
     """Return the kind and body of the opening and of the unretracted events, in chronological order."""
-    return [(log[0].kind, log[0].body), *((done.kind, done.body) for done in happened(log))]
+    return [(log[0].kind, log[0].body), *((done.kind, done.body) for done in effective_events(log))]
 
 
 def open_requests(log: Sequence[Event]) -> dict[int, str]:
@@ -386,9 +386,9 @@ def ledger_of(log: Sequence[Event], component: Component | None = None) -> Ledge
     """Return the ledger for a component, or for the default one."""
     if component is None:
         entries = entries_of(log)
-        component = in_focus(entries, components_in(entries))
-    fold = StateSoFar(log[0], component)
-    for done in happened(log):
+        component = default_component(entries, components_in(entries))
+    fold = LedgerBuilder(log[0], component)
+    for done in effective_events(log):
         fold.take(done)
     return fold.ledger()
 

@@ -5,15 +5,15 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from supportable.case.answers import answer_by
-from supportable.case.components import called
-from supportable.case.judging import duties_of, judged
+from supportable.case.answers import vendor_answer
+from supportable.case.case_policy import duties_of, select_policy
+from supportable.case.components import find_component
 from supportable.case.new_facts import suspect_ids, with_components
 from supportable.case.rules import Duty
 from supportable.case.words import duty_sentence, replaced_note
 from supportable.evidence.read import Reading
 from supportable.facts.component import CLUSTER_SERVICE, Component
-from supportable.facts.contracts import with_lasting_contracts
+from supportable.facts.contracts import with_active_contracts
 from supportable.facts.third_party import components_of
 from supportable.facts.truth import FALSE, TRUE
 from supportable.policy.clauses import CASE_CONDITIONS, Pack
@@ -58,10 +58,10 @@ def support_process(
     Duties that definitely apply come first, starting with those specific to this kind of component.
     """
     deployment = with_components(reading, [component] if component else []).deployment
-    policy, verdict = judged(with_lasting_contracts(deployment, question.as_of), question, issuer, packs)
-    answer = answer_by(verdict, question, policy.others, every=packs, waivers=reading.waivers)
+    policy, verdict = select_policy(with_active_contracts(deployment, question.as_of), question, issuer, packs)
+    answer = vendor_answer(verdict, question, policy.others, every=packs, waivers=reading.waivers)
     components = components_of(deployment, policy.issuer)
-    named = called(components, suspect_ids(deployment, policy.issuer, [component])[0]) if component else None
+    named = find_component(components, suspect_ids(deployment, policy.issuer, [component])[0]) if component else None
     about = named or next(iter(components), None)
     sources = {clause.id: compiled.pack for compiled in (*policy.compiled, *policy.others) for clause in compiled.pack.clauses}
     duties = [duty for duty in duties_of(verdict, deployment, policy, answer, about or CLUSTER_SERVICE) if duty.applies is not FALSE]

@@ -6,44 +6,44 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from supportable.answer.sentences import day_in_words
 from supportable.case import brief
-from supportable.case.acts import act_words
+from supportable.case.actions import act_words
 from supportable.case.casework import CaseFile, Verified
 from supportable.case.commands import closed_by
-from supportable.case.components import described
-from supportable.case.conduct import Next, Objected
+from supportable.case.compliance import ComplianceProblem, PartyDuties
+from supportable.case.components import describe_component
 from supportable.case.events import REMOVED_TEXT, Event
-from supportable.case.evidence import Compared
-from supportable.case.rehearsal import GAP_TITLES, Transition, Worst
-from supportable.case.rehearsing import Rehearsed
+from supportable.case.evidence import EvidenceComparison
+from supportable.case.rehearsal import GAP_TITLES, Transition, WorstOutcome
+from supportable.case.rehearsal_setup import RehearsalReport
 from supportable.case.relationships import FOLLOWED, relationships
-from supportable.case.rules import Standing
-from supportable.case.state import Environment, happened, struck
+from supportable.case.rules import DutyStatus
+from supportable.case.state import Environment, effective_events, retracted_events
 from supportable.case.stores.store import CaseRow
 from supportable.case.words import (
+    CONDITION_LABELS,
     REMOVED,
-    WANTING,
-    Local,
-    come_to,
-    decided,
+    TimeFormatter,
+    compare_environments,
+    describe_trial_result,
     duty_sentence,
     ended_by,
     event_words,
     goal_words,
     in_order,
     missing_for,
+    parties_without_duties,
     party_name,
     replaced_note,
-    silent_parties,
     sources_of,
+    status_rows,
     the_party,
-    together,
     wanting,
 )
 from supportable.evidence.names import issuer_name
 from supportable.facts.component import CLUSTER_SERVICE, Component
-from supportable.pages.words import counted, filled, printable
+from supportable.pages.words import counted, printable, wrap_lines
 from supportable.policy.clauses import VENDORS, Clause, Pack
-from supportable.trials.attribution import Attributed, Difference
+from supportable.trials.attribution import Difference, SearchStep
 from supportable.trials.decision import Decision, Plan
 from supportable.verdict.words import answer, cited
 
@@ -52,87 +52,87 @@ def _quotation(clause: Clause, packs: Mapping[str, Pack], width: int, indent: in
     if clause.id in packs:
         quote, place = cited(clause, packs[clause.id])
         if quote or clause.says not in text:
-            yield from filled(f'"{quote}"' if quote else clause.says, width, indent, indent + 1)
-        yield from filled(f"{place}; {clause.id}", width, indent, indent + 2)
+            yield from wrap_lines(f'"{quote}"' if quote else clause.says, width, indent, indent + 1)
+        yield from wrap_lines(f"{place}; {clause.id}", width, indent, indent + 2)
 
 
-def _heading(case: CaseFile, local: Local, width: int) -> Iterator[str]:
+def _heading(case: CaseFile, local: TimeFormatter, width: int) -> Iterator[str]:
     opening, state = case.opening, case.ledger.state
-    yield from filled(f"{case.id}: {printable(opening['title'])}", width, 0, 2)
+    yield from wrap_lines(f"{case.id}: {printable(opening['title'])}", width, 0, 2)
     end = closed_by(case.log)
     status = f"closed as {state.end} on {local(end.body['when'])}" if end is not None else f"open since {local(opening['when'])}"
-    yield from filled(f"{status}; {printable(opening['deployment']['name'])}, as of {opening['as_of']}", width, 0, 2)
+    yield from wrap_lines(f"{status}; {printable(opening['deployment']['name'])}, as of {opening['as_of']}", width, 0, 2)
     if case.answer is not None:
         yield from brief.answer_lines(case.answer, opening["issuer"], width)
     else:
-        yield from filled(f"{issuer_name(opening['issuer'])}: {answer(case.verdict)} ({case.verdict.label})", width, 0, 2)
+        yield from wrap_lines(f"{issuer_name(opening['issuer'])}: {answer(case.verdict)} ({case.verdict.label})", width, 0, 2)
     yield from brief.component_lines(case, width)
 
 
 def _state(case: CaseFile, width: int) -> Iterator[str]:
-    for what, text, event in come_to(case):
+    for what, text, event in status_rows(case):
         where = f" (event {event})" if event else ""
-        yield from filled(f"{what}: {text}{where}", width, 2, 4)
+        yield from wrap_lines(f"{what}: {text}{where}", width, 2, 4)
 
 
 def _about(case: CaseFile, width: int) -> Iterator[str]:
     about, replied = case.ledger.about, case.ledger.replied
     for what, text in (("owner", about.owner), ("priority", about.priority), ("ticket", about.ticket)):
         if text and text != "normal":
-            yield from filled(f"{what}: {printable(text)}", width, 2, 4)
+            yield from wrap_lines(f"{what}: {printable(text)}", width, 2, 4)
     if replied is not None and replied.number:
-        yield from filled(f"ticket at {the_party(replied.party, '', case.component)}: {printable(replied.number)}", width, 2, 4)
+        yield from wrap_lines(f"ticket at {the_party(replied.party, '', case.component)}: {printable(replied.number)}", width, 2, 4)
     if replied is not None and replied.engineer:
-        yield from filled(f"their engineer: {printable(replied.engineer)}", width, 2, 4)
+        yield from wrap_lines(f"their engineer: {printable(replied.engineer)}", width, 2, 4)
 
 
 def _before(case: CaseFile, event: Event, width: int) -> Iterator[str]:
     """Yield a warning if the same action was already recorded, because it may have been entered twice."""
     if event.kind != "acted":
         return
-    gone = struck(case.log)
+    gone = retracted_events(case.log)
     same = [event for event in case.log[:-1] if event.kind == "acted" and event.number not in gone]
     earlier = [other.number for other in same if all(other.body.get(key) == event.body.get(key) for key in ("party", "act", "component"))]
     if earlier:
         undo = f'to undo this one: `supportable case correct {case.id} {event.number} --why "..."`'
-        yield from filled(f"event {earlier[-1]} already records the same action; {undo}", width, 2, 4)
+        yield from wrap_lines(f"event {earlier[-1]} already records the same action; {undo}", width, 2, 4)
 
 
 _PLACES = {"now": "now", "unclear": "possibly now", "not_yet": "not yet", "ended": "ended"}
 
 
-def _party(case: CaseFile, side: Next, width: int) -> Iterator[str]:
+def _party(case: CaseFile, side: PartyDuties, width: int) -> Iterator[str]:
     packs, missing, issuer = case.sources, missing_for(case.verdict), case.opening["issuer"]
     for place, title in _PLACES.items():
         for duty in getattr(side, place):
             clause = duty.clause
-            yield from filled(f"{title}: {duty_sentence(clause, issuer, case.component)}", width, 2, 4)
+            yield from wrap_lines(f"{title}: {duty_sentence(clause, issuer, case.component)}", width, 2, 4)
             if place == "now" and duty.done:
-                yield from filled("(this was done anyway)" if "not" in clause.modality else "(done)", width, 4, 4)
+                yield from wrap_lines("(this was done anyway)" if "not" in clause.modality else "(done)", width, 4, 4)
             elif place == "ended":
-                yield from filled(f"because: {ended_by(duty)}", width, 4, 6)
+                yield from wrap_lines(f"because: {ended_by(duty)}", width, 4, 6)
             elif place != "now":
                 yield from _wanting(duty, missing, width)
             yield from _quotation(clause, packs, width, 4, duty_sentence(clause, issuer, case.component))
-            yield from filled(replaced_note(clause, packs.get(clause.id), case.opening["as_of"]), width, 4, 6)
+            yield from wrap_lines(replaced_note(clause, packs.get(clause.id), case.opening["as_of"]), width, 4, 6)
     for duty in side.done:
-        yield from filled(printable(f"done: {act_words(duty.clause.act, case.component)} ({duty.clause.id})"), width, 2, 4)
+        yield from wrap_lines(printable(f"done: {act_words(duty.clause.act, case.component)} ({duty.clause.id})"), width, 2, 4)
     for duty in side.always:
-        yield from filled(f"always: {duty.clause.says} ({duty.clause.id})", width, 2, 4)
+        yield from wrap_lines(f"always: {duty.clause.says} ({duty.clause.id})", width, 2, 4)
 
 
-def _objection(case: CaseFile, held: Objected, width: int) -> Iterator[str]:
+def _objection(case: CaseFile, held: ComplianceProblem, width: int) -> Iterator[str]:
     objection = held.objection
-    yield from filled(printable(f"{objection.kind}: {objection.why}"), width, 2, 4)
+    yield from wrap_lines(printable(f"{objection.kind}: {objection.why}"), width, 2, 4)
     if objection.clause is not None:
         packs = case.sources
         yield from _quotation(objection.clause, packs, width, 4, objection.why)
-        yield from filled(replaced_note(objection.clause, packs.get(objection.clause.id), case.opening["as_of"]), width, 4, 6)
+        yield from wrap_lines(replaced_note(objection.clause, packs.get(objection.clause.id), case.opening["as_of"]), width, 4, 6)
 
 
-def _wanting(duty: Standing, missing: Mapping[str, tuple[str, ...]], width: int) -> Iterator[str]:
+def _wanting(duty: DutyStatus, missing: Mapping[str, tuple[str, ...]], width: int) -> Iterator[str]:
     for kind, words in wanting(duty, missing):
-        yield from filled(f"{WANTING[kind]}: {words}", width, 4, 6)
+        yield from wrap_lines(f"{CONDITION_LABELS[kind]}: {words}", width, 4, 6)
 
 
 def course_lines(course: Sequence[Transition], width: int, indent: int, component: Component = CLUSTER_SERVICE) -> Iterator[str]:
@@ -141,41 +141,41 @@ def course_lines(course: Sequence[Transition], width: int, indent: int, componen
         move = step.move
         who = "" if move.kind != "act" else f"{party_name(move.party, '', component)}: "
         clause = f" ({move.clause.id})" if move.clause is not None else ""
-        yield from filled(printable(f"{number}. {who}{move.words}{clause}"), width, indent, indent + 3)
+        yield from wrap_lines(printable(f"{number}. {who}{move.words}{clause}"), width, indent, indent + 3)
 
 
-def _relationships(rehearsed: Rehearsed, width: int) -> Iterator[str]:
+def _relationships(rehearsed: RehearsalReport, width: int) -> Iterator[str]:
     found = relationships(rehearsed.deployment, rehearsed.verdict, rehearsed.as_of)
     packs = sources_of(rehearsed.verdict, *rehearsed.others)
     for vendor in found.vendors:
-        yield from filled(f"{party_name(vendor.party)}: {vendor.words}", width, 2, 4)
+        yield from wrap_lines(f"{party_name(vendor.party)}: {vendor.words}", width, 2, 4)
     for finding in found.recommended:
-        yield from filled(f"recommended: {finding.clause.says} ({FOLLOWED.get(finding.outcome, finding.outcome)})", width, 2, 4)
+        yield from wrap_lines(f"recommended: {finding.clause.says} ({FOLLOWED.get(finding.outcome, finding.outcome)})", width, 2, 4)
         yield from _quotation(finding.clause, packs, width, 4)
     if not found.recommended:
         yield "  no rule recommends a support contract"
 
 
-def _worst(worst: Worst | None, condition: str, component: Component, width: int) -> Iterator[str]:
+def _worst(worst: WorstOutcome | None, condition: str, component: Component, width: int) -> Iterator[str]:
     if worst is not None:
         yield ""
-        yield from filled(f"Worst outcome if the customer {condition}: {worst.end}", width, 0, 2)
+        yield from wrap_lines(f"Worst outcome if the customer {condition}: {worst.end}", width, 0, 2)
         for clause in worst.neglected:
-            yield from filled(f"not done: {duty_sentence(clause, '', component)} ({clause.id})", width, 2, 4)
+            yield from wrap_lines(f"not done: {duty_sentence(clause, '', component)} ({clause.id})", width, 2, 4)
         yield from course_lines(worst.course, width, 2, component)
 
 
 def _environment(environment: Environment, decision: Decision, width: int) -> Iterator[str]:
     level = environment.level or "undecided"
-    yield from filled(f"{printable(environment.name)} ({environment.role}, support level: {level})", width, 0, 2)
-    for text in decided(environment, decision):
-        yield from filled(text, width, 2, 4)
+    yield from wrap_lines(f"{printable(environment.name)} ({environment.role}, support level: {level})", width, 0, 2)
+    for text in describe_trial_result(environment, decision):
+        yield from wrap_lines(text, width, 2, 4)
 
 
 class Report:
     """The text reports about cases, for a terminal of `width` columns; `local` writes a time in the reader's time zone."""
 
-    def __init__(self, width: int, local: Local) -> None:
+    def __init__(self, width: int, local: TimeFormatter) -> None:
         self.width = width
         self.local = local
 
@@ -183,17 +183,17 @@ class Report:
         """Return all cases, a paragraph each."""
         lines = [line for row in rows for line in brief.row_lines(row.case, row.summary, today, self.local, self.width)]
         if not lines:
-            lines += filled(f"no matching cases in {where}", self.width, 0, 2)
-            lines += filled('to open one: `supportable case open PATH --issue "what does not work"`', self.width, 0, 2)
+            lines += wrap_lines(f"no matching cases in {where}", self.width, 0, 2)
+            lines += wrap_lines('to open one: `supportable case open PATH --issue "what does not work"`', self.width, 0, 2)
         return "\n".join(lines) + "\n"
 
     def opened(self, case: CaseFile) -> str:
         """Return the answer of a new case, what is known, and the next question."""
         return "\n".join([*brief.heading(case, self.width), *brief.step_lines(case, self.width)]) + "\n"
 
-    def compared(self, case: CaseFile, found: Compared) -> str:
+    def compared(self, case: CaseFile, found: EvidenceComparison) -> str:
         """Return what new evidence changed, and what is next."""
-        lines = filled(f"{case.id}: event {case.log[-1].number}: checked again with the new evidence", self.width, 0, 2)
+        lines = wrap_lines(f"{case.id}: event {case.log[-1].number}: checked again with the new evidence", self.width, 0, 2)
         lines += [*brief.changed(found, case.opening["issuer"], self.width), *brief.step_lines(case, self.width, 2)]
         return "\n".join(lines) + "\n"
 
@@ -201,20 +201,23 @@ class Report:
         """Render the status and history of a case."""
         local, width = self.local, self.width
         lines = [*_heading(case, local, width), "", "Status", *_state(case, width), *_about(case, width), "", "History"]
-        taken_back = struck(case.log)
+        taken_back = retracted_events(case.log)
         gone = {event.body["event"]: event.number for event in case.log if event.kind == "corrected" and event.number not in taken_back}
         for event in in_order(case.log):
             person = f" ({printable(event.body['person'])})" if event.body.get("person", REMOVED_TEXT) != REMOVED_TEXT else ""
             out = f"[retracted by event {gone[event.number]}] " if event.number in gone else ""
             text = f"{event.number:>4}  {local(str(event.body.get('when', event.at)))}  {out}{event_words(event)}{person}"
-            lines += filled(text, width, 0, 6)
-            lines += [line for name, _ in event.body.get("files", ()) for line in filled(f"file: {printable(name)}", width, 6, 8)]
+            lines += wrap_lines(text, width, 0, 6)
+            lines += [line for name, _ in event.body.get("files", ()) for line in wrap_lines(f"file: {printable(name)}", width, 6, 8)]
         count, digest = case.log[-1].number, case.log[-1].digest
-        lines += ["", *filled("receipt (store it elsewhere, and check it with `supportable case verify CASE --receipt ...`):", width, 0, 2)]
+        lines += [
+            "",
+            *wrap_lines("receipt (store it elsewhere, and check it with `supportable case verify CASE --receipt ...`):", width, 0, 2),
+        ]
         lines.append(f"  {count}:{digest}")
         return "\n".join(lines) + "\n"
 
-    def next_acts(self, case: CaseFile, nexts: Sequence[Next], party: str = "", full: bool = True) -> str:
+    def next_acts(self, case: CaseFile, nexts: Sequence[PartyDuties], party: str = "", full: bool = True) -> str:
         """Render each party's current duties. With `full`, also the future and ended ones with their conditions."""
         local, width = self.local, self.width
         if not full and case.ledger.state.is_open:
@@ -223,27 +226,27 @@ class Report:
         issuer, component = case.opening["issuer"], case.component
         lines = [*_heading(case, local, width), *_state(case, width)]
         if not case.ledger.state.is_open:
-            lines += ["", *filled("the case is closed: no further actions are required or allowed", width, 0, 2)]
+            lines += ["", *wrap_lines("the case is closed: no further actions are required or allowed", width, 0, 2)]
             return "\n".join(lines) + "\n"
         for side in nexts:
             if party in ("", side.party):
                 lines += ["", party_name(side.party, issuer, component), *_party(case, side, width)]
         if case.ledger.state.removal == "done":
-            lines += ["", *filled(printable(component.fill(REMOVED)), width, 0, 2)]
+            lines += ["", *wrap_lines(printable(component.fill(REMOVED)), width, 0, 2)]
             return "\n".join(lines) + "\n"
-        for name in silent_parties(case, nexts, party):
+        for name in parties_without_duties(case, nexts, party):
             lines += ["", party_name(name, "", component)]
-            lines += filled(f"no known policy gives {the_party(name, issuer, component)} any duties", width, 2, 2)
+            lines += wrap_lines(f"no known policy gives {the_party(name, issuer, component)} any duties", width, 2, 2)
         return "\n".join(lines) + "\n"
 
-    def conduct(self, case: CaseFile, found: Sequence[Objected], today: str) -> str:
+    def conduct(self, case: CaseFile, found: Sequence[ComplianceProblem], today: str) -> str:
         """Render the compliance problems as of `today`."""
         local, width = self.local, self.width
         issuer = case.opening["issuer"]
         lines = [*_heading(case, local, width), ""]
-        acts = sum(event.kind in ("acted", "closed") for event in happened(case.log))
+        acts = sum(event.kind in ("acted", "closed") for event in effective_events(case.log))
         if not found:
-            lines += filled(f"{counted(acts, 'action')} checked up to {today}: no compliance problems found", width, 0, 2)
+            lines += wrap_lines(f"{counted(acts, 'action')} checked up to {today}: no compliance problems found", width, 0, 2)
             return "\n".join(lines) + "\n"
         events = {event.number: event for event in case.log}
         last = -1
@@ -252,36 +255,36 @@ class Report:
             if number != last or not number:
                 lines += [] if last == -1 else [""]
                 if number:
-                    lines += filled(f"event {number}, {local(when)}: {event_words(events[number])}", width, 0, 2)
+                    lines += wrap_lines(f"event {number}, {local(when)}: {event_words(events[number])}", width, 0, 2)
                 else:
                     party, act = party_name(objection.party, issuer, objection.component), act_words(objection.act, objection.component)
-                    lines += filled(printable(f"{party}, to {act}:"), width, 0, 2)
+                    lines += wrap_lines(printable(f"{party}, to {act}:"), width, 0, 2)
             lines += _objection(case, held, width)
             last = number
         lines.append("")
         parties = {objected.objection.party for objected in found}
         silent = [party_name(party, issuer) for party in ("support-provider", "customer") if party not in parties]
         for party in silent:
-            lines += filled(f"{party}: no compliance problems", width, 0, 2)
-        lines += filled(f"{counted(acts, 'action')} checked up to {today}", width, 0, 2)
+            lines += wrap_lines(f"{party}: no compliance problems", width, 0, 2)
+        lines += wrap_lines(f"{counted(acts, 'action')} checked up to {today}", width, 0, 2)
         return "\n".join(lines) + "\n"
 
-    def recorded(self, case: CaseFile, held: Sequence[Objected]) -> str:
+    def recorded(self, case: CaseFile, held: Sequence[ComplianceProblem]) -> str:
         """Render the latest entry and any compliance problems that it causes."""
         width = self.width
         event = case.log[-1]
-        lines = filled(f"{case.id}: recorded as event {event.number}: {event_words(event)}", width, 0, 2)
+        lines = wrap_lines(f"{case.id}: recorded as event {event.number}: {event_words(event)}", width, 0, 2)
         lines += [line for objected in held for line in _objection(case, objected, width)]
         lines += _before(case, event, width)
         if event.body.get("attribution") in ("suspected", "shown") and not str(event.body.get("basis", "")).strip():
-            lines += filled('this has no effect without supporting evidence: record it again with `--basis "..."`', width, 2, 4)
+            lines += wrap_lines('this has no effect without supporting evidence: record it again with `--basis "..."`', width, 2, 4)
         named = f" --component {case.component.id}" if len(case.components) > 1 else ""
         if held and event.kind == "acted" and event.body["party"] == "support-provider":
             lines += ["  to write the customer's objection:", f"    supportable case letter {case.id}"]
         elif event.kind == "acted" and event.body["act"].startswith("refer-to-"):
             to = event.body["act"].removeprefix("refer-to-")
             to = to if to in VENDORS else "customer"
-            lines += filled(f"to write the letter to the customer and the packet for {the_party(to, '', case.component)}:", width, 2, 4)
+            lines += wrap_lines(f"to write the letter to the customer and the packet for {the_party(to, '', case.component)}:", width, 2, 4)
             lines += [
                 f"    supportable case letter {case.id}{named}",
                 f"    supportable case packet {case.id} --to {to}{named} -o packet.zip",
@@ -289,7 +292,7 @@ class Report:
         lines += brief.step_lines(case, width, 2)
         return "\n".join(lines) + "\n"
 
-    def rehearsal(self, rehearsed: Rehearsed) -> str:
+    def rehearsal(self, rehearsed: RehearsalReport) -> str:
         """Render the possible outcomes of a case."""
         width = self.width
         packs, issuer = sources_of(rehearsed.verdict, *rehearsed.others), rehearsed.verdict.issuer
@@ -297,41 +300,43 @@ class Report:
         component = found.exploration.component
         strict = f"{issuer_name(issuer)}: {answer(rehearsed.verdict)} ({rehearsed.verdict.label})"
         lines = [
-            *filled(
+            *wrap_lines(
                 f"{printable(rehearsed.deployment.name)}: possible outcomes of a support case on {day_in_words(rehearsed.as_of)}",
                 width,
                 0,
                 2,
             ),
-            *filled(f"policy data as of {day_in_words(rehearsed.known)}", width, 0, 2),
-            *(brief.answer_lines(rehearsed.answer, issuer, width) if rehearsed.answer is not None else filled(strict, width, 0, 2)),
-            *filled(printable(f"third party: {described(component)}" if component != CLUSTER_SERVICE else ""), width, 0, 2),
+            *wrap_lines(f"policy data as of {day_in_words(rehearsed.known)}", width, 0, 2),
+            *(brief.answer_lines(rehearsed.answer, issuer, width) if rehearsed.answer is not None else wrap_lines(strict, width, 0, 2)),
+            *wrap_lines(printable(f"third party: {describe_component(component)}" if component != CLUSTER_SERVICE else ""), width, 0, 2),
             *(
                 line
                 for other in rehearsed.other_components
-                for line in filled(printable(f"other component: {described(other)}; use `--component {other.id}`"), width, 0, 2)
+                for line in wrap_lines(
+                    printable(f"other component: {describe_component(other)}; use `--component {other.id}`"), width, 0, 2
+                )
             ),
             "",
             "What the vendor may ask for",
         ]
         for asked in found.asked:
             if asked.course is None:
-                lines += filled(f"{printable(act_words(asked.act, component))}: never", width, 2, 4)
+                lines += wrap_lines(f"{printable(act_words(asked.act, component))}: never", width, 2, 4)
             else:
-                lines += filled(f"{printable(act_words(asked.act, component))}: yes, at the earliest after these steps", width, 2, 4)
+                lines += wrap_lines(f"{printable(act_words(asked.act, component))}: yes, at the earliest after these steps", width, 2, 4)
                 lines += course_lines(asked.course, width, 4, component)
             if asked.clause is not None:
                 lines += _quotation(asked.clause, packs, width, 4)
         if not found.asked:
-            lines += filled("no rule allows any request to the customer", width, 2, 4)
+            lines += wrap_lines("no rule allows any request to the customer", width, 2, 4)
         lines += ["", "Possible outcomes (best first)"]
         for end, course in found.ends:
-            lines += filled(f"{end}, after {counted(len(course), 'step')}", width, 2, 4)
+            lines += wrap_lines(f"{end}, after {counted(len(course), 'step')}", width, 2, 4)
         lines += _worst(found.worst, "does everything required of it", component, width)
         lines += _worst(found.neglectful, "does not do everything required of it", component, width)
         lines += ["", "Gaps in responsibility"]
         for gap in found.gaps:
-            lines += filled(printable(f"{GAP_TITLES.get(gap.kind, gap.kind)}: {gap.why}"), width, 2, 4)
+            lines += wrap_lines(printable(f"{GAP_TITLES.get(gap.kind, gap.kind)}: {gap.why}"), width, 2, 4)
             lines += course_lines(gap.course, width, 4, component)
             for clause in gap.clauses:
                 lines += _quotation(clause, packs, width, 4)
@@ -343,12 +348,12 @@ class Report:
     def reproduction(self, case: CaseFile, found: Sequence[tuple[Environment, Decision]]) -> str:
         """Render the trial result for each environment."""
         local, width = self.local, self.width
-        lines = [*_heading(case, local, width), *filled(f"goal: {goal_words(case.ledger.goal)}", width, 0, 2)]
-        lines += filled(together(found), width, 0, 2)
+        lines = [*_heading(case, local, width), *wrap_lines(f"goal: {goal_words(case.ledger.goal)}", width, 0, 2)]
+        lines += wrap_lines(compare_environments(found), width, 0, 2)
         for environment, decision in found:
             lines += ["", *_environment(environment, decision, width)]
         if not found:
-            lines += ["", *filled("no trials recorded; `supportable reproduce plan` shows how many are needed", width, 0, 2)]
+            lines += ["", *wrap_lines("no trials recorded; `supportable reproduce plan` shows how many are needed", width, 0, 2)]
         lines += brief.step_lines(case, width)
         return "\n".join(lines) + "\n"
 
@@ -363,57 +368,57 @@ class Report:
             "stop as soon as the result is conclusive: checking after every trial does not change the error rates",
             f'fixed-size test: {counted(plan.fixed_trials, "trial")}; "reproduced" if the issue appears in {plan.critical} or more',
         ]
-        return "\n".join(line for text in lines for line in filled(text, width, 0, 2)) + "\n"
+        return "\n".join(line for text in lines for line in wrap_lines(text, width, 0, 2)) + "\n"
 
     def verified(self, found: Verified, by_receipt: bool) -> str:
         """Render the result of verifying a case."""
         width = self.width
         lines: list[str] = []
         for problem in found.problems:
-            lines += filled(str(problem), width, 0, 2)
+            lines += wrap_lines(str(problem), width, 0, 2)
         if not lines:
             checked = "none changed, removed or inserted; all stored files are present; the verdict is unchanged"
-            lines += filled(f"{found.case}: {counted(found.number, 'event')}: {checked}", width, 0, 2)
+            lines += wrap_lines(f"{found.case}: {counted(found.number, 'event')}: {checked}", width, 0, 2)
             if not by_receipt:
-                lines += filled("without a receipt, a completely replaced log cannot be detected", width, 2, 2)
+                lines += wrap_lines("without a receipt, a completely replaced log cannot be detected", width, 2, 2)
         for event in found.removed:
             what = ", ".join(str(number) for number in event.body["events"])
             why = printable(event.body["text"])
-            lines += filled(f"{event.at[:10]}: names and free text were removed: {why} (events {what})", width, 2, 4)
+            lines += wrap_lines(f"{event.at[:10]}: names and free text were removed: {why} (events {what})", width, 2, 4)
         lines += ["receipt:", f"  {found.number}:{found.digest}"]
         return "\n".join(lines) + "\n"
 
     def run(self, lab: str, found: Sequence[tuple[Environment, Decision]], folder: str, case: str, recorded: int) -> str:
         """Render the results of a lab run."""
         width = self.width
-        lines = filled(f"{printable(lab)}: trials and their output are saved in {printable(folder)}", width, 0, 2)
+        lines = wrap_lines(f"{printable(lab)}: trials and their output are saved in {printable(folder)}", width, 0, 2)
         if case:
-            lines += filled(f"{counted(recorded, 'trial')} recorded in case {case}", width, 0, 2)
+            lines += wrap_lines(f"{counted(recorded, 'trial')} recorded in case {case}", width, 0, 2)
         for environment, decision in found:
             lines += ["", *_environment(environment, decision, width)]
         return "\n".join(lines) + "\n"
 
-    def attribution(self, case: CaseFile, found: Sequence[Difference], step: Attributed) -> str:
+    def attribution(self, case: CaseFile, found: Sequence[Difference], step: SearchStep) -> str:
         """Return which component makes the issue appear, or what to try next."""
         width = self.width
         lines = [*_heading(case, self.local, width), "", "The environments differ in"]
         for difference in found:
             subject, reference = printable(difference.subject), printable(difference.reference)
-            lines += filled(f"{difference.component}: {subject} in the subject, {reference} in the reference", width, 2, 4)
+            lines += wrap_lines(f"{difference.component}: {subject} in the subject, {reference} in the reference", width, 2, 4)
         lines += [] if found else ["  no known component"]
-        lines += ["", *filled(step.contradiction or step.why, width, 0, 2)]
+        lines += ["", *wrap_lines(step.contradiction or step.why, width, 0, 2)]
         if step.next is not None:
             lines += ["", "Next, try an environment with"]
             for difference in found:
                 side, value = ("subject", difference.subject) if difference.component in step.next else ("reference", difference.reference)
-                lines += filled(f"{difference.component}: {printable(value)} (as in the {side})", width, 2, 4)
+                lines += wrap_lines(f"{difference.component}: {printable(value)} (as in the {side})", width, 2, 4)
             role = "subject" if len(step.next) == len(found) else "other" if step.next else "reference"
             more = counted(step.more_at_least, "more trial")
-            lines += filled(f"at least {more} needed; record them with the role `{role}`", width, 2, 4)
+            lines += wrap_lines(f"at least {more} needed; record them with the role `{role}`", width, 2, 4)
         for configuration, decision in step.tried:
             names = ", ".join(sorted(configuration)) or "nothing"
-            lines += filled(f"tried with {names} as in the subject: {decision.outcome.replace('-', ' ')}", width, 0, 2)
+            lines += wrap_lines(f"tried with {names} as in the subject: {decision.outcome.replace('-', ' ')}", width, 0, 2)
         for configuration, reason in step.skipped:
-            lines += filled(f"not tried: {', '.join(sorted(configuration))}: {reason}", width, 0, 2)
+            lines += wrap_lines(f"not tried: {', '.join(sorted(configuration))}: {reason}", width, 0, 2)
         lines += brief.step_lines(case, width) if step.causes else ()
         return "\n".join(lines) + "\n"

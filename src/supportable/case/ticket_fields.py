@@ -14,9 +14,9 @@ from collections.abc import Callable, Mapping
 from typing import Any, NamedTuple
 
 from supportable.case.casework import CaseFile
-from supportable.case.evidence import told
+from supportable.case.evidence import case_headline
 from supportable.case.short_texts import one_line, within
-from supportable.case.state import struck
+from supportable.case.state import retracted_events
 from supportable.case.words import event_words, in_order, known_so_far, party_name
 from supportable.errors import UsageError
 from supportable.policy.clauses import VENDORS
@@ -35,8 +35,8 @@ def _title(case: CaseFile, most: int) -> str:
 def _description(case: CaseFile) -> str:
     """Return the status of a case and as many of its latest entries as fit."""
     step = case.next_step()
-    lines = [told(case), known_so_far(case), f"Next, {party_name(step.party)}: {step.words}" if step is not None else ""]
-    gone = struck(case.log) | {event.number for event in case.log if event.kind == "corrected"}
+    lines = [case_headline(case), known_so_far(case), f"Next, {party_name(step.party)}: {step.words}" if step is not None else ""]
+    gone = retracted_events(case.log) | {event.number for event in case.log if event.kind == "corrected"}
     happened = [f"- {event.body['when'][:10]}: {event_words(event)}" for event in in_order(case.log) if event.number not in gone]
     head = within("\n".join(line for line in lines if line), 4 * _ENTRY_MOST)
     room, kept = _DESCRIPTION_MOST - len(f"{head}\n{_LEFT_OUT}".encode()), list[str]()

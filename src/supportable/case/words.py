@@ -8,18 +8,18 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any
 
-from supportable.case.acts import ACTS, PROVIDER, act_words
+from supportable.case.actions import ACTS, PROVIDER, act_words
 from supportable.case.answers import overall_of
 from supportable.case.casework import CaseFile
-from supportable.case.causes import causes_words
+from supportable.case.causes import describe_causes
+from supportable.case.compliance import PartyDuties
 from supportable.case.components import component_of
-from supportable.case.conduct import Next
 from supportable.case.events import Event
 from supportable.case.relationships import is_third_party_cluster
-from supportable.case.rules import CONDITION_OF, Standing, State
+from supportable.case.rules import CONDITION_OF, DutyStatus, State
 from supportable.case.state import Environment, order_of
+from supportable.evidence.formatting import slot_name
 from supportable.evidence.names import issuer_name
-from supportable.evidence.words import slot_name
 from supportable.facts.component import CLUSTER_SERVICE, Component
 from supportable.facts.truth import UNKNOWN
 from supportable.pages.words import counted, printable
@@ -27,7 +27,7 @@ from supportable.policy.clauses import CASE_CONDITIONS, Clause, Pack
 from supportable.trials.decision import Decision, Goal, compare
 from supportable.verdict.judge import Verdict
 
-Local = Callable[[str], str]
+TimeFormatter = Callable[[str], str]
 """Formats a UTC log time in the reader's time zone."""
 
 
@@ -130,7 +130,7 @@ _STATE_WORDS: dict[str, tuple[str, dict[Any, str]]] = {
 }
 
 
-def come_to(case: CaseFile) -> Iterator[tuple[str, str, int]]:
+def status_rows(case: CaseFile) -> Iterator[tuple[str, str, int]]:
     """Yield the label and value of each part of the state, with the event that last set it (0 for none)."""
     return ((what, phrase, case.ledger.shown.get(name, 0)) for name, what, phrase in _state_parts(case))
 
@@ -141,7 +141,7 @@ def _state_parts(case: CaseFile) -> Iterator[tuple[str, str, str]]:
         basis = "" if name != "attribution" or state.attribution not in ("suspected", "shown") or state.basis else ", no basis stated"
         phrase = f"{fill(words[getattr(state, name)])}{basis}"
         if name == "attribution" and case.causes and state.attribution != "shown":
-            found = f"{causes_words(case.causes)}, according to the trials"
+            found = f"{describe_causes(case.causes)}, according to the trials"
             phrase = found if state.attribution == "unknown" else f"{found}; recorded: {phrase}"
         if phrase:
             yield name, printable(fill(what)), printable(phrase)
@@ -252,7 +252,7 @@ def _recorded(body: Mapping[str, Any], component: Component) -> str:
     return f"note{text}"
 
 
-def silent_parties(case: CaseFile, nexts: Sequence[Next], party: str = "") -> tuple[str, ...]:
+def parties_without_duties(case: CaseFile, nexts: Sequence[PartyDuties], party: str = "") -> tuple[str, ...]:
     """Return the customer and the component's vendor if no known policy gives them a duty."""
     speaking = {side.party for side in nexts}
     maker = () if case.component == CLUSTER_SERVICE and not is_third_party_cluster(case.deployment) else (case.component.party,)
@@ -265,7 +265,7 @@ def goal_words(goal: Goal) -> str:
     return f"detect a rate of at least {goal.rate:g}{background}, alpha {goal.alpha:g}, beta {goal.beta:g}"
 
 
-def decided(environment: Environment, decision: Decision) -> Iterator[str]:
+def describe_trial_result(environment: Environment, decision: Decision) -> Iterator[str]:
     """Yield sentences that describe the trial result for an environment, starting with the conclusion."""
     goal, count = decision.goal, decision.count
     yield {
@@ -291,7 +291,7 @@ def decided(environment: Environment, decision: Decision) -> Iterator[str]:
         yield "the result could be different if the trials without an outcome had completed"
 
 
-SUPPOSED_MOST = 3
+MAX_ASSUMPTIONS = 3
 """The maximum number of assumptions shown. `check` lists them all."""
 
 
@@ -304,8 +304,8 @@ def _as_reference(environment: Environment) -> Iterator[str]:
     if environment.missing and not environment.vouched:
         yield f"more information needed: {'; '.join(map(printable, environment.missing))} (or use `--vouched-by NAME`)"
     if environment.supposed:
-        rest = ["and more"] if len(environment.supposed) > SUPPOSED_MOST else []
-        details = [*map(printable, environment.supposed[:SUPPOSED_MOST]), *rest]
+        rest = ["and more"] if len(environment.supposed) > MAX_ASSUMPTIONS else []
+        details = [*map(printable, environment.supposed[:MAX_ASSUMPTIONS]), *rest]
         yield f"assumptions: {'; '.join(details)}"
 
 
@@ -333,11 +333,11 @@ def missing_for(verdict: Verdict) -> dict[str, tuple[str, ...]]:
     }
 
 
-WANTING = {"record": "first record", "against": "not until", "missing": "the rule may apply; more information needed"}
+CONDITION_LABELS = {"record": "first record", "against": "not until", "missing": "the rule may apply; more information needed"}
 
 
-def wanting(duty: Standing, missing: Mapping[str, tuple[str, ...]]) -> Iterator[tuple[str, str]]:
-    """Yield the reasons why a duty is not in effect, each with its key in `WANTING`."""
+def wanting(duty: DutyStatus, missing: Mapping[str, tuple[str, ...]]) -> Iterator[tuple[str, str]]:
+    """Yield the reasons why a duty is not in effect, each with its key in `CONDITION_LABELS`."""
     for name, truth in duty.lacking:
         kind, words = ("record", CONDITION_OF[name].record) if truth is UNKNOWN else ("against", CASE_CONDITIONS[name])
         yield kind, printable(duty.component.fill(words))
@@ -345,12 +345,12 @@ def wanting(duty: Standing, missing: Mapping[str, tuple[str, ...]]) -> Iterator[
         yield "missing", ", ".join(missing.get(duty.clause.id, ())) or "the facts that the rule depends on"
 
 
-def ended_by(duty: Standing) -> str:
+def ended_by(duty: DutyStatus) -> str:
     """Return what ended a duty."""
     return printable(duty.component.fill(" or ".join(CASE_CONDITIONS[name] for name in duty.clause.until)))
 
 
-def together(found: Sequence[tuple[Environment, Decision]]) -> str:
+def compare_environments(found: Sequence[tuple[Environment, Decision]]) -> str:
     """Compare the results of the subject and the reference. Return "" unless both exist."""
     roles = {environment.role: decision for environment, decision in found}
     return compare(roles["subject"], roles["reference"]) if {"subject", "reference"} <= roles.keys() else ""

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING
 
 from supportable.cli.question import question_arguments, question_of
 from supportable.cli.settings import settings
-from supportable.cli.terminal import MET, colour, hear, one_of, print_report, remark, width
+from supportable.cli.terminal import MET, colour, print_note, print_report, read_line, require_choice, width
 from supportable.errors import UsageError
 
 if TYPE_CHECKING:
@@ -57,7 +57,7 @@ def run(options: argparse.Namespace) -> int:
     from supportable import checking
     from supportable.cli.commands import exit_code
 
-    one_of(options.format, FORMATS, "format")
+    require_choice(options.format, FORMATS, "format")
     words, file = " ".join(options.words).strip(), Path(options.keep) if options.keep else None
     if words:
         if file is not None and file.exists():
@@ -76,7 +76,7 @@ def run(options: argparse.Namespace) -> int:
         if options.rule is not None and options.format == "text":
             print_report(_how_to_answer(judgement, options))
     if file is not None and file.exists():
-        remark(f"\nSaved to {file}. To continue: supportable ask --keep {file}")
+        print_note(f"\nSaved to {file}. To continue: supportable ask --keep {file}")
     return MET if options.exit_zero else exit_code(checking.stands(judgement, "full", accept_assumptions=options.accept_assumptions))
 
 
@@ -102,7 +102,7 @@ def _reply(words: str, options: argparse.Namespace) -> Judgement:
         assert made.answer is not None
         return Advice(made.answer, made, {**given, **answers})
 
-    judgement = Dialogue(advise, say=print_report, hear=hear).run(width()).judgement
+    judgement = Dialogue(advise, say=print_report, hear=read_line).run(width()).judgement
     print_report("\n")
     return judgement
 
@@ -117,7 +117,7 @@ def _answers(written: list[str]) -> Answers:
 def _how_to_answer(judgement: Judgement, options: argparse.Namespace) -> str:
     """Return how to answer the questions that are left on the command line."""
     from supportable.ask.next_question import questions_left
-    from supportable.pages.words import filled
+    from supportable.pages.words import wrap_lines
 
     lines = []
     for question in questions_left(judgement.answer, judgement, _answers(options.answer)) if judgement.answer else ():
@@ -125,7 +125,7 @@ def _how_to_answer(judgement: Judgement, options: argparse.Namespace) -> str:
         usual = [{True: "yes", False: "no"}[value] if isinstance(value, bool) else str(value) for value in values]
         shown = usual if len(usual) <= CHOICES_MAX + 1 else [*usual[: CHOICES_MAX - 1], "...", usual[-1]]
         hint = f" ({', '.join(shown)})" if shown else ""
-        lines += filled(f"--answer {question.field}=VALUE{hint}", width(), 4, 6)
+        lines += wrap_lines(f"--answer {question.field}=VALUE{hint}", width(), 4, 6)
     return "\n".join(["", "  To answer, repeat the command with:", *lines, ""]) if lines else ""
 
 
@@ -153,7 +153,7 @@ def _interview(options: argparse.Namespace) -> tuple[Judgement, Path]:
         lambda known, answers: advisor.check(known, answers=answers, as_of=question.as_of, known=question.known, issuers=options.issuer),
         file,
         say=print_report,
-        hear=hear,
+        hear=read_line,
     )
     judgement = interview.run(width()).judgement
     print_report("\n")
@@ -165,6 +165,6 @@ def _place(named: str | None) -> Path:
     from supportable.cli.interview import free_name
 
     file = Path(named or "cluster.yaml")
-    if named is None and file.exists() and hear(f"{file} already exists. Continue with it? [yes/no] ").strip().lower() in ("n", "no"):
+    if named is None and file.exists() and read_line(f"{file} already exists. Continue with it? [yes/no] ").strip().lower() in ("n", "no"):
         return free_name(file)
     return file

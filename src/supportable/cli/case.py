@@ -11,11 +11,11 @@ import re
 from collections.abc import Mapping
 from pathlib import Path
 
-from supportable.case import brief, casework, packets, rehearsing
-from supportable.case.addressing import party_called
+from supportable.case import brief, casework, packets, rehearsal_setup
+from supportable.case.addressing import resolve_party
 from supportable.case.casework import Opening
-from supportable.case.commands import PRIORITIES, Beside
-from supportable.case.evidence import files_of, kept_files
+from supportable.case.commands import PRIORITIES, EntryDetails
+from supportable.case.evidence import files_of, read_attachments
 from supportable.case.new_facts import component_given
 from supportable.case.rules import RELATED
 from supportable.cli import case_entries, case_letter
@@ -34,11 +34,11 @@ from supportable.cli.case_shared import (
     person,
     report_in,
     store_arguments,
-    where_kept,
+    store_location,
     word,
 )
 from supportable.cli.question import question_of
-from supportable.cli.terminal import FAILED, MET, NOT_MET, Command, day, one_of, print_report, remark, today
+from supportable.cli.terminal import FAILED, MET, NOT_MET, Command, parse_date, print_note, print_report, require_choice, today
 from supportable.errors import UnknownCase, UsageError
 from supportable.evidence.read import Reading
 from supportable.facts.component import Component
@@ -102,9 +102,9 @@ def _open_arguments(parser: argparse.ArgumentParser) -> None:
 def _open(options: argparse.Namespace) -> int:
     moment_now = now()
     question = question_of(options)
-    one_of(options.related, RELATED, "answer")
+    require_choice(options.related, RELATED, "answer")
     if options.priority:
-        one_of(options.priority, PRIORITIES, "priority")
+        require_choice(options.priority, PRIORITIES, "priority")
     opening = Opening(
         paths=_described(options.paths, question) or tuple(options.paths),
         issue=options.issue,
@@ -118,15 +118,15 @@ def _open(options: argparse.Namespace) -> int:
         ticket=options.ticket,
         suspects=_suspects(options),
     )
-    files, contents = kept_files(options.files)
+    files, contents = read_attachments(options.files)
     with open_store(options) as store:
         before = store.cases()
-        case = casework.open_case(store, opening, moment_now, Beside(person(options.person), files), contents)
+        case = casework.open_case(store, opening, moment_now, EntryDetails(person(options.person), files), contents)
     print_report(report_in(options).opened(case))
     about = {"title": case.opening["title"], "deployment": case.deployment.name, "status": "open"}
     for row in before:
         if about.items() <= row.summary.items():
-            remark(f"case `{row.case}` is already open for the same issue and deployment")
+            print_note(f"case `{row.case}` is already open for the same issue and deployment")
     return MET
 
 
@@ -136,11 +136,11 @@ def _described(given: list[str], question: Question) -> Reading | None:
     if " " not in text or any(os.path.lexists(argument) or _PATH.search(argument) for argument in given):
         return None
     # Imported late, because the parser is slow to load and cases opened from files do not need it.
-    from supportable.ask.described import reading_of_words
+    from supportable.ask.system_description import reading_of_words
 
     reading = reading_of_words(text, question)
     if unread := [words.words for words in reading.deployment.words if not words.fields]:
-        remark(f"not recognised: {', '.join(unread)}")
+        print_note(f"not recognised: {', '.join(unread)}")
     return reading
 
 
@@ -166,14 +166,14 @@ def _list(options: argparse.Namespace) -> int:
         raise UsageError("your user name is not known", None, "set SUPPORTABLE_PERSON to your name, or use `--owner NAME`")
     with open_store(options) as store:
         rows = casework.listed(store)
-    asked = [row for row in rows if brief.is_wanted(row.summary, today(), owner=owner, is_open=options.open, late=options.late)]
-    print_report(report_in(options).listing(brief.by_urgency(asked, today()), _shown_place(options), today()))
+    asked = [row for row in rows if brief.matches_filters(row.summary, today(), owner=owner, is_open=options.open, late=options.late)]
+    print_report(report_in(options).listing(brief.by_urgency(asked, today()), _shown_location(options), today()))
     return MET
 
 
-def _shown_place(options: argparse.Namespace) -> str:
+def _shown_location(options: argparse.Namespace) -> str:
     # Never show the password in a URL.
-    where = where_kept(options)
+    where = store_location(options)
     scheme, separator, rest = where.partition("://")
     return f"{scheme}://{rest.rpartition('@')[2]}" if separator else f"`{where}`"
 
@@ -193,7 +193,7 @@ def _next_arguments(parser: argparse.ArgumentParser) -> None:
 
 def _next(options: argparse.Namespace) -> int:
     if options.party:
-        one_of(options.party, PARTIES, "party")
+        require_choice(options.party, PARTIES, "party")
     with open_store(options) as store:
         case = load(store, options)
     print_report(report_in(options).next_acts(case, case.next_acts(), options.party, options.all))
@@ -206,7 +206,7 @@ def _conduct_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def _conduct(options: argparse.Namespace) -> int:
-    until = day(options.as_of) if options.as_of else today()
+    until = parse_date(options.as_of) if options.as_of else today()
     with open_store(options) as store:
         case = load(store, options)
     found = case.conduct(until)
@@ -226,11 +226,11 @@ def _rehearse(options: argparse.Namespace) -> int:
     if len(options.paths) == 1 and not Path(options.paths[0]).exists() and not {"/", "\\"} & set(options.paths[0]):
         with open_store(options) as store:
             try:
-                rehearsed = rehearsing.rehearse_case(casework.load_case(store, options.paths[0], cache()).about(options.component))
+                rehearsed = rehearsal_setup.rehearse_case(casework.load_case(store, options.paths[0], cache()).about(options.component))
             except UnknownCase as error:
                 raise UsageError(f"`{options.paths[0]}` is neither a file nor a case", None, error.hint) from None
     else:
-        rehearsed = rehearsing.rehearse_evidence(options.paths, question_of(options), options.issuer, options.component)
+        rehearsed = rehearsal_setup.rehearse_evidence(options.paths, question_of(options), options.issuer, options.component)
     print_report(report.rehearsal(rehearsed))
     return MET
 
@@ -306,9 +306,9 @@ def _packet(options: argparse.Namespace) -> int:
     with open_store(options) as store:
         case = load(store, options)
         views = (case, *(case.about(component) for component in case.components))
-        case = next((view for view in views if party_called(view, options.to) in packets.RECIPIENTS), case)
-        recipient = party_called(case, options.to)
-        one_of(recipient, packets.RECIPIENTS, "packet recipient")
+        case = next((view for view in views if resolve_party(view, options.to) in packets.RECIPIENTS), case)
+        recipient = resolve_party(case, options.to)
+        require_choice(recipient, packets.RECIPIENTS, "packet recipient")
         made = packets.packet(store, case, recipient, options.keep_names, cache())
     packets.save(made, output, mapping, options.force)
     print_report(packets.describe(made, options.output, options.format))

@@ -8,8 +8,8 @@ from datetime import date
 from pathlib import Path
 from typing import Any
 
-from supportable.case import casework, evidence, forgetting
-from supportable.case.acts import ACTS
+from supportable.case import casework, erasure, evidence
+from supportable.case.actions import ACTS
 from supportable.case.casework import CaseFile
 from supportable.case.commands import (
     EVERY_TIME,
@@ -18,10 +18,10 @@ from supportable.case.commands import (
     ROLES,
     Arrive,
     Ask,
-    Beside,
     Close,
     Correct,
-    Forget,
+    EntryDetails,
+    Erase,
     Perform,
     Record,
     Reopen,
@@ -29,14 +29,14 @@ from supportable.case.commands import (
     Try,
 )
 from supportable.case.commands import Command as Entry
-from supportable.case.moments import day_typed, local_time
-from supportable.case.new_facts import component_given, listing, stated, suspect_ids
+from supportable.case.date_input import local_time, parse_date
+from supportable.case.new_facts import component_given, listing, read_field_values, suspect_ids
 from supportable.case.rules import ATTRIBUTIONS, EFFORTS, ENDS, RELATED
 from supportable.cli.case_shared import cache, component_argument, entry_arguments, load, moment, now, open_store, person, report_in, word
-from supportable.cli.terminal import MET, Command, one_of, print_report, remark, today
+from supportable.cli.terminal import MET, Command, print_note, print_report, require_choice, today
 from supportable.errors import UsageError
-from supportable.evidence.newer import with_reading
 from supportable.evidence.read import Reading
+from supportable.evidence.updating import with_reading
 from supportable.policy.clauses import PARTIES, VENDORS
 from supportable.policy.question import Question
 from supportable.trials.decision import Goal
@@ -75,9 +75,9 @@ def _by_argument(parser: argparse.ArgumentParser) -> None:
 
 def _add(options: argparse.Namespace, entry: Entry, at: str) -> int:
     """Add an entry with its author and attachments, and print the result."""
-    files, contents = evidence.kept_files(options.files)
+    files, contents = evidence.read_attachments(options.files)
     with open_store(options) as store:
-        case = casework.add(store, load(store, options), entry, at, contents, Beside(person(options.person), files))
+        case = casework.add(store, load(store, options), entry, at, contents, EntryDetails(person(options.person), files))
     return _recorded(options, case)
 
 
@@ -110,10 +110,10 @@ def _record_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def _record(options: argparse.Namespace) -> int:
-    one_of(options.what, tuple(_RECORDS), "kind of record")
+    require_choice(options.what, tuple(_RECORDS), "kind of record")
     for option, kind in (("outcome", "effort"), ("basis", "attribution")):
         if getattr(options, option) and options.what != kind:
-            remark(f"`--{option}` was ignored: it applies only to `record {options.case} {kind} ...`")
+            print_note(f"`--{option}` was ignored: it applies only to `record {options.case} {kind} ...`")
     at = now()
     when = moment(options.at, at)
     details = {"text": options.text, **_details(options, when)}
@@ -135,7 +135,7 @@ def _details(options: argparse.Namespace, when: str) -> dict[str, Any]:
         case "effort":
             return {"effort": words, "outcome": options.outcome or "pending"}
         case "attribution":
-            one_of(words, ATTRIBUTIONS, "finding about the cause")
+            require_choice(words, ATTRIBUTIONS, "finding about the cause")
             basis, text = (options.basis, options.text) if options.basis else (options.text, "")
             return {
                 "attribution": words,
@@ -148,7 +148,7 @@ def _details(options: argparse.Namespace, when: str) -> dict[str, Any]:
         case "known-issue":
             return {"known": words}
         case "related":
-            one_of(words, RELATED, "answer")
+            require_choice(words, RELATED, "answer")
             return {"related": words}
         case "deadline":
             if len(options.words) != 3:
@@ -156,7 +156,7 @@ def _details(options: argparse.Namespace, when: str) -> dict[str, Any]:
                     "a deadline needs a party, an action and a date", None, "for example: deadline customer engage-vendor 2026-12-01"
                 )
             party, act, until = options.words
-            one_of(party, PARTIES, "party")
+            require_choice(party, PARTIES, "party")
             return {"party": party, "act": act, "until": _due(until, when)}
         case "goal":
             return EVERY_TIME if words == "every-time" else _goal_of(options.words)
@@ -168,11 +168,11 @@ def _details(options: argparse.Namespace, when: str) -> dict[str, Any]:
 def _due(text: str, when: str, *, ahead: bool = False) -> str:
     """Parse a due date ("" for none). A past date causes a warning, or an error if it must be `ahead`."""
     agreed = local_time(when)[:10]
-    until = day_typed(text, date.fromisoformat(today())) if text else ""
+    until = parse_date(text, date.fromisoformat(today())) if text else ""
     if until and until < agreed:
         if ahead:
             raise UsageError(f"{until} is in the past", None, "specify a future date, or use `--at` to record when the request was made")
-        remark(f"{until} is in the past, so this is already overdue; use `supportable case correct` if that is a mistake")
+        print_note(f"{until} is in the past, so this is already overdue; use `supportable case correct` if that is a mistake")
     return until
 
 
@@ -180,7 +180,7 @@ def _goal_of(words: list[str]) -> dict[str, float]:
     found: dict[str, float] = {}
     for part in words:
         name, _, value = part.partition("=")
-        one_of(name, Goal._fields, "part of a goal")
+        require_choice(name, Goal._fields, "part of a goal")
         try:
             found[name] = float(value)
         except ValueError:
@@ -226,9 +226,11 @@ def _refer(options: argparse.Namespace) -> int:
     when = moment(options.at, at)
     engaged = [Perform("customer", "engage-vendor", when, options.engaged)] if options.engaged else []
     referral = Perform("support-provider", "refer-to-vendor", when, options.text)
-    files, contents = evidence.kept_files(options.files)
+    files, contents = evidence.read_attachments(options.files)
     with open_store(options) as store:
-        case = casework.add_all(store, load(store, options), [*engaged, referral], at, contents, Beside(person(options.person), files))
+        case = casework.add_all(
+            store, load(store, options), [*engaged, referral], at, contents, EntryDetails(person(options.person), files)
+        )
     return _recorded(options, case)
 
 
@@ -312,12 +314,12 @@ def _evidence(options: argparse.Namespace) -> int:
         raise UsageError(
             "files and FIELD=VALUE cannot be combined", None, "run the command once for each; quote values that contain spaces"
         )
-    return _judge_again(options, lambda case: stated(case.deployment, facts) if facts else options.paths)
+    return _judge_again(options, lambda case: read_field_values(case.deployment, facts) if facts else options.paths)
 
 
 def _judge_again(options: argparse.Namespace, new: Callable[[CaseFile], Reading | list[str]], about: str = "") -> int:
     at = now()
-    files, contents = evidence.kept_files(options.files)
+    files, contents = evidence.read_attachments(options.files)
     with open_store(options) as store:
         case = load(store, options)
         case, found = evidence.judge_again(
@@ -328,7 +330,7 @@ def _judge_again(options: argparse.Namespace, new: Callable[[CaseFile], Reading 
             when=moment(options.at, at),
             by=options.by,
             today=Question(as_of=today(), known=today(), cache=cache()),
-            beside=Beside(person(options.person), files),
+            beside=EntryDetails(person(options.person), files),
             contents=contents,
         )
     print_report(report_in(options).compared(case.about(about), found))
@@ -400,13 +402,13 @@ def _forget_arguments(parser: argparse.ArgumentParser) -> None:
 
 def _forget(options: argparse.Namespace) -> int:
     if options.files:
-        remark("`--file` was ignored: attach the file to a note instead")
+        print_note("`--file` was ignored: attach the file to a note instead")
     at = now()
     with open_store(options) as store:
         case = load(store, options)
-        removal, found = forgetting.forget(case.log, options.events)
-        entry = Forget(found, options.why, options.by, moment(options.at, at))
-        case = casework.forget(store, case, entry, at, removal, Beside(person(options.person)))
+        removal, found = erasure.plan_erasure(case.log, options.events)
+        entry = Erase(found, options.why, options.by, moment(options.at, at))
+        case = casework.forget(store, case, entry, at, removal, EntryDetails(person(options.person)))
     return _recorded(options, case)
 
 
@@ -432,9 +434,9 @@ def _trial_arguments(parser: argparse.ArgumentParser) -> None:
 def _trial(options: argparse.Namespace) -> int:
     at = now()
     when = moment(options.at, at)
-    one_of(options.role, ROLES, "role of an environment")
-    one_of(options.outcome, OUTCOMES, "outcome of a trial")
-    files, contents = evidence.kept_files(options.files)
+    require_choice(options.role, ROLES, "role of an environment")
+    require_choice(options.outcome, OUTCOMES, "outcome of a trial")
+    files, contents = evidence.read_attachments(options.files)
     shown = tuple(evidence.file_digest(Path(file)) for file in options.files)
     with open_store(options) as store:
         case = load(store, options)
@@ -442,7 +444,7 @@ def _trial(options: argparse.Namespace) -> int:
         environment, kept = evidence.judge_environment(case, store, options.paths, options.environment, options.role, cache(), vouched)
         tried = Try(environment, options.outcome, options.by, when, options.count, options.reason, shown, (), options.vouched_by)
         first = [Record("goal", options.by, when, EVERY_TIME)] if options.every_time and case.ledger.goal != Goal(**EVERY_TIME) else []
-        case = casework.add_all(store, case, [*first, tried], at, {**kept, **contents}, Beside(person(options.person), files))
+        case = casework.add_all(store, case, [*first, tried], at, {**kept, **contents}, EntryDetails(person(options.person), files))
     print_report(report_in(options).reproduction(case, casework.decisions(case)))
     return MET
 
@@ -457,6 +459,6 @@ def _close_arguments(parser: argparse.ArgumentParser) -> None:
 
 def _close(options: argparse.Namespace) -> int:
     at = now()
-    one_of(options.end, ENDS, "way to end a case")
+    require_choice(options.end, ENDS, "way to end a case")
     by = options.by or ("customer" if options.end == "withdrawn" else "support-provider")
     return _add(options, Close(options.end, by, moment(options.at, at), options.text), at)

@@ -9,13 +9,13 @@ from collections.abc import Iterator, Mapping
 from pathlib import Path
 
 from supportable.case import ticket_fields
-from supportable.case.acts import PROVIDER
+from supportable.case.actions import PROVIDER
 from supportable.case.casework import CaseFile
 from supportable.case.letter_due import KINDS, Choice, choose_letter
 from supportable.cli.case_shared import load, open_store, store_arguments, word
-from supportable.cli.terminal import MET, NOT_MET, Command, one_of, print_report, remark, width
+from supportable.cli.terminal import MET, NOT_MET, Command, print_note, print_report, require_choice, width
 from supportable.files.save import check_places, save_files
-from supportable.pages.words import filled
+from supportable.pages.words import wrap_lines
 
 
 def commands() -> Mapping[str, Command]:
@@ -50,7 +50,7 @@ def _letter(options: argparse.Namespace) -> int:
     output = Path(options.output) if options.output else None
     options.format = options.format or _BY_ENDING.get(output.suffix.lower() if output else "", "text")
     if options.kind:
-        one_of(options.kind, KINDS, "kind of letter")
+        require_choice(options.kind, KINDS, "kind of letter")
     sender, recipient = person_from(options.sender), person_from(options.to)
     check_places([output] if output else [], options.force)
     with open_store(options) as store:
@@ -67,7 +67,7 @@ def _letter(options: argparse.Namespace) -> int:
     print_report(text)
     if options.format != "json":
         for line in _remarks(case, choice):
-            remark(line)
+            print_note(line)
     return MET if letter else NOT_MET
 
 
@@ -75,7 +75,7 @@ def _remarks(case: CaseFile, choice: Choice) -> Iterator[str]:
     name, due = shlex.quote(case.id), choice.due
     if due is None:
         yield f"{case.id}: {'that letter is not' if choice.others else 'no letter is'} due."
-        yield from (line for sentence in choice.not_yet for line in filled(sentence, width(), 2, 4))
+        yield from (line for sentence in choice.not_yet for line in wrap_lines(sentence, width(), 2, 4))
         if case.ledger.state.is_open:
             yield f"Run `supportable case next {name}` to see what to record."
     else:
@@ -100,13 +100,13 @@ def _ticket_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def _ticket(options: argparse.Namespace) -> int:
-    one_of(options.system, tuple(ticket_fields.SYSTEMS), "ticket system")
+    require_choice(options.system, tuple(ticket_fields.SYSTEMS), "ticket system")
     with open_store(options) as store:
         case = load(store, options)
     print_report(ticket_fields.document(case, options.system, vars(options)))
     system = ticket_fields.SYSTEMS[options.system]
     if lacking := [f"{what} (`{_option(name)}`)" for name, what in system.needs.items() if not getattr(options, name)]:
-        remark(f"{system.name} also needs {' and '.join(lacking)}")
+        print_note(f"{system.name} also needs {' and '.join(lacking)}")
     return MET
 
 

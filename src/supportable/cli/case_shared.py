@@ -11,12 +11,12 @@ from pathlib import Path
 
 from supportable.case import casework
 from supportable.case.casework import CaseFile
-from supportable.case.moments import local_time, moment_typed
+from supportable.case.date_input import local_time, parse_time
 from supportable.case.reports import CaseReport, reporter
-from supportable.cli import named
+from supportable.cli import identifiers
 from supportable.cli.question import question_arguments
 from supportable.cli.settings import settings
-from supportable.cli.terminal import one_of, width
+from supportable.cli.terminal import require_choice, width
 from supportable.files.cache import cache_folder
 
 FORMATS = ("text", "json", "html")
@@ -88,7 +88,7 @@ def person(given: str | None) -> str:
 
 def judging_arguments(parser: argparse.ArgumentParser) -> None:
     """Add the options that select the vendor, the policies and the dates."""
-    parser.add_argument("--issuer", type=named.issuer, metavar="ISSUER", default="", help="the vendor of the case, if several apply")
+    parser.add_argument("--issuer", type=identifiers.issuer, metavar="ISSUER", default="", help="the vendor of the case, if several apply")
     question_arguments(parser)
 
 
@@ -99,10 +99,10 @@ def now() -> str:
 
 def moment(given: str | None, now: str) -> str:
     """Convert `--at` to the log's UTC format, defaulting to `now`."""
-    return now if given is None else moment_typed(given, datetime.now().astimezone())
+    return now if given is None else parse_time(given, datetime.now().astimezone())
 
 
-def where_kept(options: argparse.Namespace) -> str:
+def store_location(options: argparse.Namespace) -> str:
     """Return the location of the case store."""
     return options.store or casework.default_store({"SUPPORTABLE_STORE": settings().store, **os.environ})
 
@@ -110,8 +110,8 @@ def where_kept(options: argparse.Namespace) -> str:
 @contextmanager
 def open_store(options: argparse.Namespace) -> Iterator[casework.CaseStore]:
     """Open the case store for the duration of the block."""
-    one_of(options.format, options.formats, "format of this command")
-    store = casework.store_at(where_kept(options))
+    require_choice(options.format, options.formats, "format of this command")
+    store = casework.store_at(store_location(options))
     try:
         yield store
     finally:
@@ -130,5 +130,5 @@ def load(store: casework.CaseStore, options: argparse.Namespace) -> CaseFile:
 
 def report_in(options: argparse.Namespace) -> CaseReport:
     """Return the reports in the format that was asked for."""
-    one_of(options.format, options.formats, "format of this command")
+    require_choice(options.format, options.formats, "format of this command")
     return reporter(options.format, width(), local_time)

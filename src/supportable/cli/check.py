@@ -8,11 +8,23 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from supportable.cli import named
+from supportable.cli import identifiers
 from supportable.cli.commands import FORMATS, exit_code
 from supportable.cli.question import question_arguments, question_of
 from supportable.cli.settings import settings
-from supportable.cli.terminal import FAILED, MET, NOT_MET, NOTHING, UNDECIDED, colour, one_of, output, print_report, remark, width
+from supportable.cli.terminal import (
+    FAILED,
+    MET,
+    NOT_MET,
+    NOTHING,
+    UNDECIDED,
+    colour,
+    output,
+    print_note,
+    print_report,
+    require_choice,
+    width,
+)
 from supportable.errors import SupportableError, UsageError
 
 if TYPE_CHECKING:
@@ -44,7 +56,7 @@ def arguments(parser: argparse.ArgumentParser) -> None:
     )
     add(
         "--issuer",
-        type=named.issuer,
+        type=identifiers.issuer,
         action="append",
         default=[],
         metavar="NAME",
@@ -66,8 +78,8 @@ def arguments(parser: argparse.ArgumentParser) -> None:
 def run(options: argparse.Namespace) -> int:
     """Print the answer, write the requested files, and return the exit code."""
     question = question_of(options)
-    one_of(options.require, _LEVELS, "level")
-    one_of(options.format, FORMATS, "format")
+    require_choice(options.require, _LEVELS, "level")
+    require_choice(options.format, FORMATS, "format")
     outputs = [output(text, _BY_SUFFIX) for text in options.output]
     if options.each:
         return _check_each(options, question, outputs)
@@ -92,7 +104,7 @@ def _check(paths: Sequence[str], options: argparse.Namespace, question: Question
         from supportable.cli.wrong_answer import wrong_answer
 
         save_text(Path(options.report_wrong), wrong_answer(judgement))
-        remark(f"Wrote the facts and the answer, without names, to {options.report_wrong}. Review it, add what is wrong, and send it.")
+        print_note(f"Wrote the facts and the answer, without names, to {options.report_wrong}. Review it, add what is wrong, and send it.")
     for form, path in outputs:
         save_text(path, _for_ci(judgement, status, form, paths, options.full) or checking.render(judgement, form, full=options.full))
     if options.quiet:
@@ -130,7 +142,7 @@ def _check_each(options: argparse.Namespace, question: Question, outputs: Output
 
     paths, skipped = deployment_paths(options.paths, skip_unrelated=options.skip_unrelated)
     for path in skipped:
-        remark(f"{printable(path)}: skipped, not a deployment file")
+        print_note(f"{printable(path)}: skipped, not a deployment file")
     forms = {form for form, _ in outputs} | ({options.format} - {"text"})
     if options.report_wrong or forms - {"sarif"}:
         if len(paths) != 1:
@@ -142,7 +154,7 @@ def _check_each(options: argparse.Namespace, question: Question, outputs: Output
         try:
             judgement, status = _judge([path], options, question)
         except SupportableError as error:
-            remark(f"{printable(path)}: could not be checked\n{error}")
+            print_note(f"{printable(path)}: could not be checked\n{error}")
             codes.append(FAILED)
             runs.append(sarif.failed_run(location, error))
             continue
@@ -164,4 +176,4 @@ def _summarise(codes: Sequence[int]) -> None:
     if set(codes) - {MET}:
         sys.stdout.flush()
         counts = ", ".join(f"{codes.count(code)} {outcome}" for code, outcome in _OUTCOMES.items() if code in codes)
-        remark(f"Deployments: {counts}. For reasons and fixes: supportable check PATH")
+        print_note(f"Deployments: {counts}. For reasons and fixes: supportable check PATH")

@@ -17,7 +17,7 @@ from contextlib import ExitStack
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
-from supportable.cli.terminal import MET, NOT_MET, NOTHING, one_of, print_report, progress, remark, width
+from supportable.cli.terminal import MET, NOT_MET, NOTHING, print_note, print_report, progress, require_choice, width
 from supportable.errors import UsageError, reason_of
 from supportable.evidence import collect
 from supportable.evidence.collectors.script import script
@@ -61,7 +61,7 @@ def arguments(parser: argparse.ArgumentParser) -> None:
 
 def run(options: argparse.Namespace) -> int:
     """Collect on this machine, or print a script that does."""
-    one_of(options.format, ("text", "json"), "format")
+    require_choice(options.format, ("text", "json"), "format")
     limit_s = _limit(options.time_limit)
     _check_sending(options)
     if options.schedule or options.bundle:
@@ -100,7 +100,7 @@ def _collect(options: argparse.Namespace, limit_s: float | None) -> int:
             print_report(collect.report(collection, options.format, width(), os.geteuid() == 0))
         else:
             for item in failed:
-                remark(printable(f"not collected: {item.how}: {item.reason}"))
+                print_note(printable(f"not collected: {item.how}: {item.reason}"))
             print_report(_receipt(send(Path(place)), options.format))
     return NOTHING if not collection.cluster else NOT_MET if failed else MET
 
@@ -134,7 +134,7 @@ def _sender(options: argparse.Namespace) -> Callable[[Path], dict[str, str]]:
             raise UsageError(
                 f"`{bundle}` cannot be read: {reason_of(error)}", None, "give a .tar.gz or .zip of `supportable collect`"
             ) from None
-        return sending.send(data, server, token, waiting=lambda text: remark(printable(text)))
+        return sending.send(data, server, token, waiting=lambda text: print_note(printable(text)))
 
     return send
 

@@ -21,12 +21,12 @@ from supportable.cli.terminal import (
     NOT_MET,
     NOTHING,
     UNDECIDED,
-    WRONG_USE,
+    USAGE_ERROR,
     Command,
-    choose,
     no_arguments,
-    one_of,
     print_report,
+    require_choice,
+    run_chosen_command,
     width,
 )
 from supportable.errors import SupportableError, UsageError, reason_of
@@ -59,7 +59,7 @@ def main(arguments: Sequence[str] | None = None) -> int:
         return code
     except UsageError as error:
         _print_error(error)
-        return WRONG_USE
+        return USAGE_ERROR
     except SupportableError as error:
         _print_error(error, "the deployment could not be checked" if given[:1] == ["check"] else "")
         return FAILED
@@ -92,13 +92,13 @@ def _dispatch(given: list[str]) -> int:
         return int(import_module("supportable.cli.completion").complete(given[1:]))
     if given[:1] == ["help"] and given[1:2] and given[1] in {**_GROUPS, **top_commands()}:
         return _dispatch([*given[1:], "--help"])
-    given = spelled_out(given)
+    given = with_default_subcommand(given)
     if given and given[0] in _GROUPS:
-        return choose(f"supportable {given[0]}", _GROUPS[given[0]], inside(given[0]), given[1:])
-    return choose("supportable", ABOUT, top_commands(), given)
+        return run_chosen_command(f"supportable {given[0]}", _GROUPS[given[0]], subcommands_of(given[0]), given[1:])
+    return run_chosen_command("supportable", ABOUT, top_commands(), given)
 
 
-def spelled_out(given: Sequence[str]) -> list[str]:
+def with_default_subcommand(given: Sequence[str]) -> list[str]:
     """Return a command line with its default subcommand added: `serve` alone means `serve start`."""
     starts = list(given[:1]) == ["serve"] and all(word.startswith("-") and word not in ("-h", "--help") for word in given[1:2])
     return ["serve", "start", *given[1:]] if starts else list(given)
@@ -122,13 +122,13 @@ def every_command() -> dict[tuple[str, ...], Command]:
     found: dict[tuple[str, ...], Command] = {}
     for name, command in top_commands().items():
         if name in _GROUPS:
-            found |= {(name, word): subcommand for word, subcommand in inside(name).items()}
+            found |= {(name, word): subcommand for word, subcommand in subcommands_of(name).items()}
         else:
             found[(name,)] = command
     return found
 
 
-def inside(name: str) -> Mapping[str, Command]:
+def subcommands_of(name: str) -> Mapping[str, Command]:
     """Return the subcommands of a group, or none if `name` is not a group."""
     group: Mapping[str, Command] = import_module(f"supportable.cli.{name}").commands() if name in _GROUPS else {}
     return group
@@ -226,7 +226,7 @@ def _facts(options: argparse.Namespace) -> int:
     packs = packs_of(options)
     if options.topics and (options.fields or options.why is not None):
         raise UsageError("`--topics` cannot be combined with `--fields` or `--why`", None, "use one of them")
-    one_of(options.format, ("text", "json", *(["markdown"] if options.fields else [])), "format")
+    require_choice(options.format, ("text", "json", *(["markdown"] if options.fields else [])), "format")
     if options.topics:
         from supportable.files.cache import cache_folder
         from supportable.policy.load import whole_packs

@@ -10,7 +10,7 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 
 from supportable.cli.question import packs_today
-from supportable.cli.terminal import MET, Command, one_of, parser_of, print_report
+from supportable.cli.terminal import MET, Command, parser_of, print_report, require_choice
 
 SCRIPTS = {
     "bash": r"""_supportable() {
@@ -72,7 +72,7 @@ def arguments(parser: argparse.ArgumentParser) -> None:
 
 def run(options: argparse.Namespace) -> int:
     """Print the script for a shell."""
-    one_of(options.shell, tuple(SCRIPTS), "supported shell")
+    require_choice(options.shell, tuple(SCRIPTS), "supported shell")
     print_report(SCRIPTS[options.shell])
     return MET
 
@@ -82,30 +82,30 @@ def complete(given: Sequence[str]) -> int:
     words = list(given[given.index("--") + 1 :] if "--" in given else given)
     if "--next" in given[:1]:
         words.append("")
-    for name, about in following(words):
+    for name, about in completions(words):
         print_report(f"{name}\t{about}\n" if about else f"{name}\n")
     return MET
 
 
-def following(words: Sequence[str]) -> list[tuple[str, str]]:
+def completions(words: Sequence[str]) -> list[tuple[str, str]]:
     """Return the candidates for the last word, with their descriptions.
 
-    >>> following(["che"])
+    >>> completions(["che"])
     [('check', "check a deployment against its vendors' support policies")]
     """
     *before, last = words or [""]
-    return [(name, about.partition("\n")[0]) for name, about in _possible(before, last) if name.startswith(last)]
+    return [(name, about.partition("\n")[0]) for name, about in _candidates(before, last) if name.startswith(last)]
 
 
-def _possible(before: Sequence[str], last: str) -> Iterator[tuple[str, str]]:
-    from supportable.cli.commands import inside, top_commands
+def _candidates(before: Sequence[str], last: str) -> Iterator[tuple[str, str]]:
+    from supportable.cli.commands import subcommands_of, top_commands
 
     if before[:1] == ["help"]:
         # `help case open` completes like `case open`, but `help --man` is an option of `help` itself.
         before = before if last.startswith("-") else before[1:]
     commands: Mapping[str, Command] = top_commands()
     for number, word in enumerate(before):
-        command, commands = commands.get(word), inside(word) if number == 0 else {}
+        command, commands = commands.get(word), subcommands_of(word) if number == 0 else {}
         if command is None:
             return
         if not commands:

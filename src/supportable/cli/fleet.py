@@ -12,17 +12,29 @@ from functools import partial
 from pathlib import Path
 
 from supportable import checking
-from supportable.cli import named
+from supportable.cli import identifiers
 from supportable.cli.question import packs_of, question_arguments, question_of, vocabulary_argument
-from supportable.cli.terminal import MET, NOT_MET, NOTHING, UNDECIDED, Command, day, one_of, print_report, progress, today, width
+from supportable.cli.terminal import (
+    MET,
+    NOT_MET,
+    NOTHING,
+    UNDECIDED,
+    Command,
+    parse_date,
+    print_report,
+    progress,
+    require_choice,
+    today,
+    width,
+)
 from supportable.errors import UsageError
 from supportable.files.cache import cache_folder
 from supportable.files.save import save_text
 from supportable.fleet import judging, over_time
-from supportable.fleet.answered import DIFFERENT_MAX, PLANS_MAX
+from supportable.fleet.answered import CONFIGURATIONS_ANSWERED_MAX, PLANS_MAX
 from supportable.pages.numbers import many
 
-_TO_LOOK_AT = re.compile(r"(# )?(key|without_key|instance|join|leave_out|everywhere):|# dates:|names:|columns: \{| *# .*\?$|  .*, of: ")
+_NEEDS_REVIEW = re.compile(r"(# )?(key|without_key|instance|join|leave_out|everywhere):|# dates:|names:|columns: \{| *# .*\?$|  .*, of: ")
 """Matches the lines of a generated mapping that the user should confirm or complete."""
 
 
@@ -41,9 +53,9 @@ def commands() -> Mapping[str, Command]:
 
 
 def _interruptible(run: Callable[[argparse.Namespace], int], options: argparse.Namespace) -> int:
-    from supportable.fleet.inventory.interrupts import ending_at_once
+    from supportable.fleet.inventory.interrupts import cancel_queries_on_interrupt
 
-    with ending_at_once():
+    with cancel_queries_on_interrupt():
         return run(options)
 
 
@@ -62,15 +74,15 @@ def _mapping_argument(parser: argparse.ArgumentParser, required: bool = True) ->
     parser.add_argument("--mapping", metavar="FILE", required=required, help=text)
 
 
-def _asked_arguments(parser: argparse.ArgumentParser, mapping_required: bool = True) -> None:
+def _question_arguments(parser: argparse.ArgumentParser, mapping_required: bool = True) -> None:
     _inventory_argument(parser)
     _mapping_argument(parser, mapping_required)
     question_arguments(parser, as_of="the date to check for (default: today)")
 
 
-def _asked(options: argparse.Namespace) -> judging.Asked:
+def _fleet_question(options: argparse.Namespace) -> judging.FleetQuestion:
     question = question_of(options)
-    return judging.Asked(
+    return judging.FleetQuestion(
         inventory=options.inventory,
         mapping=Path(options.mapping) if options.mapping is not None else judging.NORMAL,
         documents=question.documents,
@@ -95,7 +107,7 @@ def _init(options: argparse.Namespace) -> int:
         save_text(Path(options.output), text)
         check = f"supportable fleet check {shlex.quote(options.inventory)} --mapping {shlex.quote(options.output)}"
         check += "".join(f" --pack {shlex.quote(pack)}" for pack in options.pack)
-        asked = [f"  line {at}: {line.strip()}\n" for at, line in enumerate(text.splitlines(), 1) if _TO_LOOK_AT.match(line)]
+        asked = [f"  line {at}: {line.strip()}\n" for at, line in enumerate(text.splitlines(), 1) if _NEEDS_REVIEW.match(line)]
         print_report(f"{options.output}: starter mapping written.\n{''.join(asked)}Review and complete it, then run:\n  {check}\n")
     return MET
 
@@ -110,7 +122,9 @@ def _normalise_arguments(parser: argparse.ArgumentParser) -> None:
 def _normalise(options: argparse.Namespace) -> int:
     if Path(options.output).suffix.lower() != ".parquet":
         raise UsageError(f"`{options.output}` does not end in .parquet", None, "the normalised inventory is written as one Parquet file")
-    report = judging.normalise(judging.Asked(options.inventory, Path(options.mapping), packs=packs_of(options)), Path(options.output))
+    report = judging.normalise(
+        judging.FleetQuestion(options.inventory, Path(options.mapping), packs=packs_of(options)), Path(options.output)
+    )
     print_report(
         f"{options.output}: {many(report.deployments)} from {many(report.rows, 'row')}; {many(report.rows_set_aside, 'row')} skipped\n"
     )
@@ -118,7 +132,7 @@ def _normalise(options: argparse.Namespace) -> int:
 
 
 def _check_arguments(parser: argparse.ArgumentParser) -> None:
-    _asked_arguments(parser, mapping_required=False)
+    _question_arguments(parser, mapping_required=False)
     parser.add_argument(
         "--engine",
         metavar="ENGINE",
@@ -145,10 +159,10 @@ def _check_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument(
         "--different",
         type=_different,
-        default=DIFFERENT_MAX,
+        default=CONFIGURATIONS_ANSWERED_MAX,
         metavar="N",
         help="give answers for up to N distinct configurations, or `all`; "
-        f"0 reports only the support levels, without assumptions (default: {DIFFERENT_MAX})",
+        f"0 reports only the support levels, without assumptions (default: {CONFIGURATIONS_ANSWERED_MAX})",
     )
     _full_argument(parser)
     parser.add_argument(
@@ -170,13 +184,13 @@ def _different(text: str) -> int:
 
 
 def _check(options: argparse.Namespace) -> int:
-    one_of(options.format, ("text", "json", "html"), "format")
-    one_of(options.engine, judging.ENGINES, "engine")
+    require_choice(options.format, ("text", "json", "html"), "format")
+    require_choice(options.engine, judging.ENGINES, "engine")
     if options.engine != "spark" and (options.master or options.remote):
         raise UsageError("`--master` and `--remote` apply only to Spark", None, "add `--engine spark`")
     if options.master and options.remote:
         raise UsageError("`--master` and `--remote` cannot be used together", None, "a Spark Connect server has its own master")
-    cache, asked = cache_folder(os.environ), _asked(options)._replace(different_max=options.different)
+    cache, asked = cache_folder(os.environ), _fleet_question(options)._replace(different_max=options.different)
     if options.format == "html":
         asked = asked._replace(plans_max=PLANS_MAX)
     if not options.deciding:
@@ -188,7 +202,7 @@ def _check(options: argparse.Namespace) -> int:
         found = on_spark.check_fleet(asked, options.output, _count, cache, cluster, options.answers)
     else:
         found = judging.check_fleet(asked, options.output, _count, cache, options.engine, options.answers)
-    _written_or_shown(judging.render(found, options.format, width(), options.full or options.deciding), options.report)
+    _save_or_print(judging.render(found, options.format, width(), options.full or options.deciding), options.report)
     return MET if options.exit_zero else {"met": MET, "not met": NOT_MET, "undecided": UNDECIDED, "nothing": NOTHING}[found.standing]
 
 
@@ -198,11 +212,11 @@ def _count(so_far: int | str) -> None:
 
 
 def _plan_arguments(parser: argparse.ArgumentParser) -> None:
-    _asked_arguments(parser, mapping_required=False)
+    _question_arguments(parser, mapping_required=False)
     parser.add_argument("--to", metavar="LEVEL", default="full", help="the target support level: full or limited (default: full)")
     parser.add_argument(
         "--issuer",
-        type=named.issuer,
+        type=identifiers.issuer,
         action="append",
         default=[],
         metavar="NAME",
@@ -226,8 +240,8 @@ def _plan(options: argparse.Namespace) -> int:
     from supportable.plan import make
     from supportable.policy.clauses import Level
 
-    one_of(options.to, ("full", "limited"), "level to plan for")
-    one_of(options.format, plan.FORMATS, "format")
+    require_choice(options.to, ("full", "limited"), "level to plan for")
+    require_choice(options.format, plan.FORMATS, "format")
     if options.format == "csv" and options.output:
         raise UsageError(
             "`--format csv` and `-o` both write the rows", None, "use only one of them; `--report FILE` saves the CSV to a file"
@@ -235,8 +249,8 @@ def _plan(options: argparse.Namespace) -> int:
     keep = tuple(make.field_named(name) for name in options.keep)
     level, cost = Level[options.to.upper()], Path(options.cost) if options.cost else None
     wish = make.Request(level, tuple(options.issuer), keep, make.values_by_field(options.allow, keep, "--allow"), cost)
-    asked, cache = _asked(options), cache_folder(os.environ)
-    if options.until is not None and day(options.until) < asked.as_of:
+    asked, cache = _fleet_question(options), cache_folder(os.environ)
+    if options.until is not None and parse_date(options.until) < asked.as_of:
         raise UsageError(f"`--until {options.until}` is before {asked.as_of}", None, "specify a later date")
     wish = wish._replace(until=options.until or "")
     if options.format == "csv":
@@ -244,7 +258,7 @@ def _plan(options: argparse.Namespace) -> int:
     else:
         found = plan.plan_fleet(asked, wish, options.output, _count, cache)
         text = plan.render(found, options.format, width())
-    _written_or_shown(text, options.report)
+    _save_or_print(text, options.report)
     if not found.planned:
         return MET if found.lasting else NOTHING
     if found.lifted == found.planned:
@@ -253,7 +267,7 @@ def _plan(options: argparse.Namespace) -> int:
 
 
 def _forecast_arguments(parser: argparse.ArgumentParser) -> None:
-    _asked_arguments(parser)
+    _question_arguments(parser)
     parser.add_argument("--until", metavar="DATE", required=True, help="the last date of the forecast")
     _full_argument(parser)
     parser.add_argument("--format", metavar="FORMAT", default="text", help="text (default), json, html or ics (a calendar)")
@@ -261,12 +275,12 @@ def _forecast_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def _forecast(options: argparse.Namespace) -> int:
-    one_of(options.format, ("text", "json", "html", "ics"), "format")
-    asked, until = _asked(options), day(options.until)
+    require_choice(options.format, ("text", "json", "html", "ics"), "format")
+    asked, until = _fleet_question(options), parse_date(options.until)
     if until <= asked.as_of:
         raise UsageError(f"`{until}` is not after `{asked.as_of}`", None, "`--until` must be later than `--as-of` (default: today)")
     found = over_time.forecast_fleet(asked, until, _count, cache_folder(os.environ))
-    _written_or_shown(over_time.render_forecast(found, options.format, width(), options.full), options.output)
+    _save_or_print(over_time.render_forecast(found, options.format, width(), options.full), options.output)
     return MET
 
 
@@ -278,7 +292,12 @@ def _diff_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("--before", action="append", default=[], metavar="PACK@REV", help="use this pack for the earlier side (repeatable)")
     parser.add_argument("--after", action="append", default=[], metavar="PACK@REV", help="use this pack for the later side (repeatable)")
     parser.add_argument(
-        "--document", type=named.document, action="append", default=[], metavar="ID", help="check against this document only (repeatable)"
+        "--document",
+        type=identifiers.document,
+        action="append",
+        default=[],
+        metavar="ID",
+        help="check against this document only (repeatable)",
     )
     parser.add_argument("--pack", action="append", default=[], metavar="DIR", help="also use this pack, on both sides (repeatable)")
     parser.add_argument("--as-of", metavar="DATE[..DATE]", help="the dates to check for, before and after (default: today)")
@@ -291,10 +310,10 @@ def _diff_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def _diff(options: argparse.Namespace) -> int:
-    one_of(options.format, ("text", "json", "html"), "format")
+    require_choice(options.format, ("text", "json", "html"), "format")
     as_of, known = (_two_days(given) for given in (options.as_of, options.known))
     sides = [
-        judging.Asked(
+        judging.FleetQuestion(
             inventory=inventory,
             mapping=Path(mapping),
             documents=tuple(options.document),
@@ -313,7 +332,7 @@ def _diff(options: argparse.Namespace) -> int:
             "specify a second inventory, `--before` or `--after PACK@REV`, or two dates (`--as-of DATE..DATE`)",
         )
     found = over_time.diff_fleets(sides[0], sides[1], options.before, options.after, _count)
-    _written_or_shown(over_time.render_diff(found, options.format, width(), options.full), options.output)
+    _save_or_print(over_time.render_diff(found, options.format, width(), options.full), options.output)
     return MET
 
 
@@ -322,10 +341,10 @@ def _two_days(given: str | None) -> tuple[str, str]:
     if given is None:
         return (today(),) * 2
     first, two, last = given.partition("..")
-    return day(first), day(last if two else first)
+    return parse_date(first), parse_date(last if two else first)
 
 
-def _written_or_shown(text: str, output: str | None) -> None:
+def _save_or_print(text: str, output: str | None) -> None:
     if output is None:
         print_report(text)
     else:
@@ -334,13 +353,13 @@ def _written_or_shown(text: str, output: str | None) -> None:
 
 
 def _explain_arguments(parser: argparse.ArgumentParser) -> None:
-    _asked_arguments(parser)
+    _question_arguments(parser)
     parser.add_argument("key", metavar="KEY", help="the key of the deployment")
     parser.add_argument("--format", metavar="FORMAT", default="text", help="as for `supportable check` (default: text)")
 
 
 def _explain(options: argparse.Namespace) -> int:
-    one_of(options.format, ("text", "json", "markdown", "html", "sarif", "junit"), "format")
-    judgement = judging.explain_key(_asked(options), options.key, cache_folder(os.environ))
+    require_choice(options.format, ("text", "json", "markdown", "html", "sarif", "junit"), "format")
+    judgement = judging.explain_key(_fleet_question(options), options.key, cache_folder(os.environ))
     print_report(checking.render(judgement, options.format, width=width()))
     return MET

@@ -10,7 +10,7 @@ import argparse
 from supportable.cli.question import packs_today
 from supportable.cli.terminal import MET, print_report, width
 from supportable.errors import UsageError
-from supportable.pages.words import filled
+from supportable.pages.words import wrap_lines
 
 ENVIRONMENT = {
     "SUPPORTABLE_CACHE": "the folder for compiled policies; empty for none (default: your cache folder)",
@@ -57,7 +57,7 @@ def run(options: argparse.Namespace) -> int:
     if not options.words:
         main(["--help"])
         return MET
-    text = about(options.words, width())
+    text = search_help(options.words, width())
     if not text:
         words = " ".join(options.words)
         raise UsageError(f"no help found for `{words}`", None, "`supportable help` lists the commands")
@@ -65,7 +65,7 @@ def run(options: argparse.Namespace) -> int:
     return MET
 
 
-def about(words: list[str], width: int) -> str:
+def search_help(words: list[str], width: int) -> str:
     """Return the commands, facts and rules that mention these words, or an empty string."""
     from supportable.authoring.clause_search import clauses_about
     from supportable.cli.commands import every_command
@@ -90,9 +90,9 @@ def about(words: list[str], width: int) -> str:
     for title, (found, all_of_them) in groups.items():
         lines += ["", title] if found else []
         for name, says in found[:ABOUT_MAX]:
-            lines += [f"  {name}", *filled(says, width, 6, 6)]
+            lines += [f"  {name}", *wrap_lines(says, width, 6, 6)]
         if len(found) > ABOUT_MAX:
-            lines += filled(f"{len(found) - ABOUT_MAX} more: {all_of_them}", width, 2, 4)
+            lines += wrap_lines(f"{len(found) - ABOUT_MAX} more: {all_of_them}", width, 2, 4)
     return "\n".join(lines[1:]) + "\n" if lines else ""
 
 

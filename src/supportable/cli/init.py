@@ -34,7 +34,7 @@ def arguments(parser: argparse.ArgumentParser) -> None:
 def run(options: argparse.Namespace) -> int:
     """Print or write the file."""
     from supportable.advisor import Advisor
-    from supportable.answer.parts import Asked
+    from supportable.answer.parts import OpenQuestion
     from supportable.ask.reading import parse
     from supportable.ask.start_file import start_file
     from supportable.ask.systems import SYSTEM
@@ -58,7 +58,7 @@ def run(options: argparse.Namespace) -> int:
     target = Path(options.output) if options.output else None
     if target is not None and target.exists():
         raise UsageError(f"`{target}` already exists", None, "specify another file, or remove it first")
-    asked = [Asked(question.text, (question.field,), "") for question in _questions(Advisor(), reading, examples)]
+    asked = [OpenQuestion(question.text, (question.field,), "") for question in _questions(Advisor(), reading, examples)]
     text = start_file(known, asked, str(target or "FILE"), examples)
     if target is None:
         print_report(text)
@@ -77,7 +77,7 @@ def _questions(advisor: Advisor, known: Reading, examples: dict[str, Value]) -> 
         question = advice.question
         asked.append(question)
         # An unsupported system has no further questions, so choose an answer that keeps it supported.
-        for answer in [*_likely(question, examples), dict.fromkeys(question.fields)]:
+        for answer in [*_sample_answers(question, examples), dict.fromkeys(question.fields)]:
             advice = advisor.check(known, answers=answers | answer, as_of=today())
             if advice.answer.status not in (NOT_SUPPORTED, LIMITED):
                 break
@@ -87,7 +87,7 @@ def _questions(advisor: Advisor, known: Reading, examples: dict[str, Value]) -> 
     return asked
 
 
-def _likely(question: NextQuestion, examples: Mapping[str, Value]) -> Iterator[dict[str, Value | None]]:
+def _sample_answers(question: NextQuestion, examples: Mapping[str, Value]) -> Iterator[dict[str, Value | None]]:
     """Yield sample answers to try: the example or an application without rules first, then the first choices that state a fact."""
     stating = [choice for choice in question.choices if choice.facts.get(question.field, "none") != "none"]
     wanted = examples.get(question.field, "other" if question.field == "workload.product" else None)

@@ -15,13 +15,13 @@ from supportable.advisor import Advice
 from supportable.answer.parts import OPEN
 from supportable.ask.next_question import NextQuestion
 from supportable.errors import SupportableError
-from supportable.evidence.names.telling import told
+from supportable.evidence.names.descriptions import describe_values
 from supportable.evidence.plain_values import Answers
 from supportable.evidence.read import Reading, read_evidence
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, Value
 from supportable.files.save import save_text
-from supportable.pages.words import filled, printable
+from supportable.pages.words import printable, wrap_lines
 from supportable.plan.rewrite.rewriting import ADDED, Change, rewritten
 
 Given = list[dict[str, Value | None]]
@@ -47,7 +47,7 @@ class Dialogue:
         """Ask until no question remains or the user stops; return the final advice."""
         advice = self.advise({})
         if advice.question is not None:
-            self.say("\n".join(filled(HOW, width)) + "\n")
+            self.say("\n".join(wrap_lines(HOW, width)) + "\n")
         while advice.question is not None:
             if not self._ask(advice.question, width):
                 break
@@ -55,7 +55,7 @@ class Dialogue:
             self._keep(advice)
             # The headline of an open answer is its next question, unless something is wrong already.
             stands = "more information needed" if advice.answer.status == OPEN and not advice.answer.findings else advice.answer.headline
-            self.say("\n".join(filled(printable(f"So far: {stands}"), width, 0, 2)) + "\n")
+            self.say("\n".join(wrap_lines(printable(f"So far: {stands}"), width, 0, 2)) + "\n")
         return advice
 
     def _answers(self) -> dict[str, Value | None]:
@@ -63,9 +63,9 @@ class Dialogue:
 
     def _ask(self, question: NextQuestion, width: int) -> bool:
         """Repeat a question until it is answered; return `False` if the user stops."""
-        self.say("\n" + "\n".join([*filled(question.text, width, 0, 2), *listed(question, width)]) + "\n")
+        self.say("\n" + "\n".join([*wrap_lines(question.text, width, 0, 2), *listed(question, width)]) + "\n")
         if question.how:
-            self.say("\n".join(filled(printable(f"To find out: {question.how}"), width, 2, 4)) + "\n")
+            self.say("\n".join(wrap_lines(printable(f"To find out: {question.how}"), width, 2, 4)) + "\n")
         while True:
             try:
                 typed = self.hear("> ").strip()
@@ -79,7 +79,7 @@ class Dialogue:
                     self.asked.pop()
                 return True
             if typed.casefold() == "why":
-                self.say("\n".join(filled(printable(question.why or "It determines which vendors' rules apply."), width, 2, 4)) + "\n")
+                self.say("\n".join(wrap_lines(printable(question.why or "It determines which vendors' rules apply."), width, 2, 4)) + "\n")
                 continue
             try:
                 answer = question.read(_chosen(question, typed) or None)
@@ -90,7 +90,7 @@ class Dialogue:
             self.asked.append(question)
             understood = _understood(question, typed, answer)
             if understood:
-                self.say("\n".join(filled(printable(f"= {understood}"), width, 0, 2)) + "\n")
+                self.say("\n".join(wrap_lines(printable(f"= {understood}"), width, 0, 2)) + "\n")
             return True
 
     def _keep(self, advice: Advice) -> None:
@@ -174,7 +174,7 @@ def _understood(question: NextQuestion, typed: str, answer: Mapping[str, Value |
     texts = [choice.text for choice in question.choices]
     if _chosen(question, typed) in texts:
         return _chosen(question, typed) if typed not in texts else ""
-    return told({field: ABSENT if value == "none" else value for field, value in answer.items() if value is not None})
+    return describe_values({field: ABSENT if value == "none" else value for field, value in answer.items() if value is not None})
 
 
 def free_name(file: Path) -> Path:

@@ -7,7 +7,7 @@ import gc
 import sys
 from importlib.util import find_spec
 
-from supportable.cli.terminal import MET, remark
+from supportable.cli.terminal import MET, print_note
 from supportable.errors import SupportableError
 from supportable.files.installation import install_command
 
@@ -27,7 +27,7 @@ def run(options: argparse.Namespace) -> int:
 
     server = Server(Advisor(packs=options.pack))
     if sys.stdin.isatty():
-        remark("Waiting for an MCP client on standard input; your assistant starts this command itself. Ctrl-D ends it.")
+        print_note("Waiting for an MCP client on standard input; your assistant starts this command itself. Ctrl-D ends it.")
     gc.freeze()
     server.run("stdio")
     return MET

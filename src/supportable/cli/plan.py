@@ -11,11 +11,23 @@ import sys
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from supportable.cli import named
+from supportable.cli import identifiers
 from supportable.cli.question import question_arguments, question_of
-from supportable.cli.terminal import MET, NOT_MET, NOTHING, UNDECIDED, colour, hear, one_of, output, print_report, progress, width
+from supportable.cli.terminal import (
+    MET,
+    NOT_MET,
+    NOTHING,
+    UNDECIDED,
+    colour,
+    output,
+    print_report,
+    progress,
+    read_line,
+    require_choice,
+    width,
+)
 from supportable.errors import ContradictionError, UsageError
-from supportable.facts.dates import is_day
+from supportable.facts.dates import is_date
 
 if TYPE_CHECKING:
     from supportable.plan.planned import Planned
@@ -32,7 +44,7 @@ def arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("--to", metavar="LEVEL", default="full", help="the support level to reach: full or limited (default: full)")
     parser.add_argument(
         "--issuer",
-        type=named.issuer,
+        type=identifiers.issuer,
         action="append",
         default=[],
         metavar="NAME",
@@ -77,8 +89,8 @@ def run(options: argparse.Namespace) -> int:
     from supportable.policy.clauses import Level
 
     question = question_of(options)
-    one_of(options.to, _LEVELS, "target level")
-    one_of(options.format, make.FORMATS, "format")
+    require_choice(options.to, _LEVELS, "target level")
+    require_choice(options.format, make.FORMATS, "format")
     outputs = [output(target, _BY_SUFFIX) for target in options.output]
     keep = tuple(make.field_named(name) for name in options.keep)
     reading = read_evidence(options.paths)
@@ -120,14 +132,14 @@ def run(options: argparse.Namespace) -> int:
 
 def _begin_with(headline: str, form: str) -> None:
     """Print the headline before the error. For formats other than text it goes to standard error, so that parsers get no output."""
-    from supportable.pages.words import filled, printable
+    from supportable.pages.words import printable, wrap_lines
 
-    text = "\n".join(filled(printable(headline), width(), 0, 2)) + "\n\n"
+    text = "\n".join(wrap_lines(printable(headline), width(), 0, 2)) + "\n\n"
     print(text, end="", file=sys.stdout if form == "text" else sys.stderr, flush=True)
 
 
 def _until(text: str, as_of: str) -> str:
-    if text and not (is_day(text) and text > as_of):
+    if text and not (is_date(text) and text > as_of):
         raise UsageError(f"`--until {text}` is not a date after {as_of}", None, "use the form `2030-12-31`")
     return text
 
@@ -149,11 +161,11 @@ def _apply(planned: Planned, path: Path, sure: bool) -> None:
     way, deployment = planned.plan.ways[0], planned.plan.deployment
     made = apply.applied(planned, path)
     print_report("\n" + (made.difference(colour()) or f"`{path}` already has these changes\n"))
-    for line in apply.to_be_looked_at(way, deployment):
+    for line in apply.reset_reminders(way, deployment):
         print_report(f"{line}\n")
     if made.new == made.old:
         return
-    if not sure and (not sys.stdin.isatty() or hear(f"write `{path}`? [y/N] ").strip().lower() not in ("y", "yes")):
+    if not sure and (not sys.stdin.isatty() or read_line(f"write `{path}`? [y/N] ").strip().lower() not in ("y", "yes")):
         print_report(f"nothing was written to `{path}`; use `--yes` to write it")
         return
     apply.save(made)

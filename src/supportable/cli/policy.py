@@ -8,9 +8,9 @@ from collections.abc import Mapping
 from pathlib import Path
 
 from supportable.authoring import packs as policies
-from supportable.cli import named, policy_feeds
+from supportable.cli import identifiers, policy_feeds
 from supportable.cli.question import packs_of
-from supportable.cli.terminal import FAILED, MET, NOT_MET, UNDECIDED, Command, day, one_of, print_report, today, width
+from supportable.cli.terminal import FAILED, MET, NOT_MET, UNDECIDED, Command, parse_date, print_report, require_choice, today, width
 from supportable.errors import UsageError
 from supportable.files.cache import cache_folder
 from supportable.files.save import save_text
@@ -60,7 +60,7 @@ def _show_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def _show(options: argparse.Namespace) -> int:
-    one_of(options.format, ("text", "json", "html"), "format of `policy show`")
+    require_choice(options.format, ("text", "json", "html"), "format of `policy show`")
     print_report(policies.policy_show(options.names, packs_of(options), width(), options.format))
     return MET
 
@@ -86,7 +86,7 @@ def _witness_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def _lint(options: argparse.Namespace) -> int:
-    one_of(options.format, ("text", "json"), "format of `policy lint`")
+    require_choice(options.format, ("text", "json"), "format of `policy lint`")
     from supportable.authoring.lint import policy_lint
 
     found = policy_lint(
@@ -120,9 +120,9 @@ def _coverage_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def _coverage(options: argparse.Namespace) -> int:
-    one_of(options.format, ("text", "json") if options.systems else ("text",), "format of `policy coverage`")
+    require_choice(options.format, ("text", "json") if options.systems else ("text",), "format of `policy coverage`")
     if options.systems:
-        from supportable.authoring.keeping import systems_coverage
+        from supportable.authoring.maintenance import systems_coverage
 
         if options.document or options.source:
             raise UsageError("`--systems` does not take a document", None, "omit the document and `--source`")
@@ -145,9 +145,9 @@ def _freshness_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def _freshness(options: argparse.Namespace) -> int:
-    from supportable.authoring.keeping import freshness
+    from supportable.authoring.maintenance import freshness
 
-    one_of(options.format, ("text", "json"), "format of `policy freshness`")
+    require_choice(options.format, ("text", "json"), "format of `policy freshness`")
     sources = Path(options.sources) if options.sources else None
     text, worst = freshness(options.names, options.pack, sources, options.format, width())
     print_report(text)
@@ -157,7 +157,7 @@ def _freshness(options: argparse.Namespace) -> int:
 def _gaps_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("names", nargs="*", help=argparse.SUPPRESS)
     parser.add_argument(
-        "--document", type=named.document, action="append", default=[], metavar="ID", help="use only this document (repeatable)"
+        "--document", type=identifiers.document, action="append", default=[], metavar="ID", help="use only this document (repeatable)"
     )
     parser.add_argument("--as-of", metavar="DATE", help="use the rules in effect on this date (default: today)")
     _witness_arguments(parser)
@@ -165,7 +165,7 @@ def _gaps_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def _gaps(options: argparse.Namespace) -> int:
-    one_of(options.format, ("text", "json"), "format of `policy gaps`")
+    require_choice(options.format, ("text", "json"), "format of `policy gaps`")
     if options.names:
         raise UsageError(f"unexpected argument `{options.names[0]}`", None, "narrow with `--document ID`, add packs with `--pack DIR`")
     found = policies.policy_gaps(options.document, packs_of(options), _as_of(options), options.format, width())
@@ -175,7 +175,7 @@ def _gaps(options: argparse.Namespace) -> int:
 
 
 def _as_of(options: argparse.Namespace) -> str:
-    return day(options.as_of) if options.as_of else today()
+    return parse_date(options.as_of) if options.as_of else today()
 
 
 def _save_witnesses(options: argparse.Namespace, witnesses: Mapping[str, str]) -> None:
@@ -200,13 +200,13 @@ def _new_arguments(parser: argparse.ArgumentParser) -> None:
 
 def _new(options: argparse.Namespace) -> int:
     from supportable.authoring.new import new_pack
-    from supportable.authoring.scaffold import About
+    from supportable.authoring.scaffold import DocumentInfo
 
     if not options.output:
         raise UsageError("no output folder given", None, "specify it with `-o FOLDER`")
     if not (options.words.isascii() and options.words.isdigit() and len(options.words) < 6):
         raise UsageError(f"`{options.words}` is not a number of words", None, "write a whole number, 0 for none")
-    about = About(
+    about = DocumentInfo(
         pack="",
         document=options.id,
         retrieved=today(),
@@ -214,7 +214,7 @@ def _new(options: argparse.Namespace) -> int:
         title=options.title,
         address=options.address,
         revision=options.revision,
-        published=day(options.published) if options.published else "",
+        published=parse_date(options.published) if options.published else "",
     )
     print_report(new_pack(Path(options.source), Path(options.output), about, int(options.words)))
     return MET
@@ -230,7 +230,7 @@ def _diff_arguments(parser: argparse.ArgumentParser) -> None:
 def _diff(options: argparse.Namespace) -> int:
     from supportable.authoring.new import diff_packs
 
-    one_of(options.format, ("text", "json"), "format of `policy diff`")
+    require_choice(options.format, ("text", "json"), "format of `policy diff`")
     found = diff_packs(options.before, options.after, _as_of(options), options.format, width())
     _save_witnesses(options, found.witnesses)
     print_report(found.report)
@@ -244,9 +244,9 @@ def _table_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def _table(options: argparse.Namespace) -> int:
-    from supportable.authoring.keeping import pack_table
+    from supportable.authoring.maintenance import pack_table
 
-    one_of(options.format, ("markdown",), "format of `policy table`")
+    require_choice(options.format, ("markdown",), "format of `policy table`")
     text = pack_table(options.pack, cache_folder(os.environ))
     if options.output:
         save_text(Path(options.output), text)
@@ -271,7 +271,7 @@ def _import_dates(options: argparse.Namespace) -> int:
 
     if not options.output:
         raise UsageError("no output folder given", None, "specify it with `-o DIR`")
-    published = day(options.published) if options.published else None
+    published = parse_date(options.published) if options.published else None
     files = [Path(name) for name in options.files]
     print_report(import_dates(files, Path(options.output), today(), published, options.revision))
     return MET
@@ -287,7 +287,7 @@ def _export_arguments(parser: argparse.ArgumentParser) -> None:
 def _export_dates(options: argparse.Namespace) -> int:
     from supportable.authoring.imports import export_dates
 
-    one_of(options.format, ("openeox",), "format of `policy export-dates`")
+    require_choice(options.format, ("openeox",), "format of `policy export-dates`")
     if not options.output:
         raise UsageError("no output folder given", None, "specify it with `-o DIR`")
     print_report(export_dates(options.name, options.pack, Path(options.output)))

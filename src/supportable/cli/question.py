@@ -9,8 +9,8 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from supportable.cli import named
-from supportable.cli.terminal import day, today
+from supportable.cli import identifiers
+from supportable.cli.terminal import parse_date, today
 from supportable.errors import UsageError
 from supportable.policy.question import Question
 
@@ -29,7 +29,7 @@ def question_arguments(
     if by_document:
         parser.add_argument(
             "--document",
-            type=named.document,
+            type=identifiers.document,
             action="append",
             default=[],
             metavar="ID",
@@ -56,7 +56,7 @@ def question_of(options: argparse.Namespace, *, known_words: Sequence[str] = ())
     return Question(
         documents=tuple(options.document),
         packs=packs_of(options),
-        as_of=day(options.as_of) if options.as_of else today(),
+        as_of=parse_date(options.as_of) if options.as_of else today(),
         known=_known(options.known, known_words) if options.known else today(),
         now="" if options.as_of else time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime()),
         cache=cache_folder(os.environ),
@@ -89,6 +89,6 @@ def _known(text: str, words: Sequence[str]) -> str:
     if text in words:
         return text
     try:
-        return day(text)
+        return parse_date(text)
     except UsageError as error:
         raise UsageError(error.message, None, ", or ".join([str(error.hint), *(f"`{word}`" for word in words)])) from None

@@ -8,7 +8,7 @@ from pathlib import Path
 from secrets import randbelow
 
 from supportable.case import casework, reproduction
-from supportable.case.commands import Beside
+from supportable.case.commands import EntryDetails
 from supportable.cli.case_shared import (
     PLAIN,
     cache,
@@ -21,7 +21,7 @@ from supportable.cli.case_shared import (
     report_in,
     store_arguments,
 )
-from supportable.cli.terminal import MET, UNDECIDED, Command, one_of, print_report, progress, remark, today
+from supportable.cli.terminal import MET, UNDECIDED, Command, print_note, print_report, progress, require_choice, today
 from supportable.policy.clauses import PARTIES
 from supportable.trials.decision import UNDECIDED as NOT_DECIDED
 from supportable.trials.decision import Goal, plan
@@ -74,12 +74,12 @@ def _run_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def _run(options: argparse.Namespace) -> int:
-    one_of(options.by, PARTIES, "party")
+    require_choice(options.by, PARTIES, "party")
     lab, folder, seed = Path(options.lab), Path(options.output), randbelow(2**31)
     if options.case:
         with open_store(options) as store:
             done, _ = reproduction.run_lab_for_case(
-                lab, folder, store, options.case, options.by, _show, now, seed, cache(), Beside(person(None))
+                lab, folder, store, options.case, options.by, _show, now, seed, cache(), EntryDetails(person(None))
             )
     else:
         done = reproduction.run_lab(lab, folder, _show, now, seed, cache(), today())
@@ -90,7 +90,7 @@ def _run(options: argparse.Namespace) -> int:
 def _show(far: reproduction.Progress) -> None:
     """Show the progress bar. Warnings are printed even without a terminal."""
     if far.sentence:
-        remark(f"{far.environment}: {far.sentence}")
+        print_note(f"{far.environment}: {far.sentence}")
     done = 20 * far.finished // max(1, far.at_most)
     progress(f"[{'#' * done}{'.' * (20 - done)}] {far.finished} of at most {far.at_most}  {far.environment}: {far.step}")
 

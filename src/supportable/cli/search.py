@@ -6,7 +6,7 @@ import argparse
 import os
 
 from supportable.cli.question import question_arguments, question_of
-from supportable.cli.terminal import MET, NOTHING, colour, one_of, print_report, width
+from supportable.cli.terminal import MET, NOTHING, colour, print_report, require_choice, width
 
 FORMATS = ("text", "json")
 SCHEMA = "supportable/search/1"
@@ -27,13 +27,13 @@ def run(options: argparse.Namespace) -> int:
 
     from supportable.answer.json import plain_rule
     from supportable.answer.rule_text import painter, rule_lines
-    from supportable.pages.words import filled
+    from supportable.pages.words import wrap_lines
     from supportable.policy.load import compiled_packs
     from supportable.search.index import index_for
     from supportable.search.ranking import search
     from supportable.verdict.issuers import of_issuers
 
-    one_of(options.format, FORMATS, "format")
+    require_choice(options.format, FORMATS, "format")
     question = question_of(options)
     issuers = {pack.pack.issuer for pack in of_issuers(compiled_packs(question), options.issuer)} if options.issuer else ()
     rules = search(index_for(question, os.environ), " ".join(options.words), question, limit=options.limit, issuers=issuers).rules
@@ -41,9 +41,9 @@ def run(options: argparse.Namespace) -> int:
         lines = [json.dumps({"schema": SCHEMA, "as_of": question.as_of, "rules": [*map(plain_rule, rules)]}, indent=2, ensure_ascii=False)]
     elif rules:
         lines = ["Closest rules, best first (not a verdict)", "", *rule_lines(rules, width(), painter(colour()), ids=True), ""]
-        lines += filled(f"One rule in full: `supportable explain {rules[0].clause}`", width(), 2, 4)
+        lines += wrap_lines(f"One rule in full: `supportable explain {rules[0].clause}`", width(), 2, 4)
     else:
-        lines = filled(
+        lines = wrap_lines(
             "No rule matches. Name a product and a subject, in English: `supportable search DAG witness on a NAS`", width(), 0, 2
         )
     print_report("\n".join(lines) + "\n")

@@ -22,15 +22,15 @@ from supportable.cli.serve_data import (
     store_arguments,
 )
 from supportable.cli.serve_notify import NOTIFY_TEST
-from supportable.cli.terminal import MET, Command, one_of, print_report, remark
+from supportable.cli.terminal import MET, Command, print_note, print_report, require_choice
 from supportable.errors import SupportableError, UsageError
 from supportable.files.installation import install_command, launch_command
 from supportable.pages.words import counted
 from supportable.serve.access.roles import TOKEN_RIGHTS, UNLIMITED, Who
-from supportable.serve.kept import keys
-from supportable.serve.kept.database import open_database
-from supportable.serve.kept.folder import LOCAL, Folder
-from supportable.serve.kept.schema import STEPS
+from supportable.serve.storage import keys
+from supportable.serve.storage.database import open_database
+from supportable.serve.storage.folder import LOCAL, Folder
+from supportable.serve.storage.schema import STEPS
 
 if TYPE_CHECKING:
     from supportable.serve.config import Settings
@@ -134,7 +134,7 @@ def _start(options: argparse.Namespace) -> int:
             _greet(options, folder)
         sys.stdout.flush()
 
-    run_server(folder, question, settings, host=host, port=_port(options), say=remark, ready=ready)
+    run_server(folder, question, settings, host=host, port=_port(options), say=print_note, ready=ready)
     return MET
 
 
@@ -163,7 +163,7 @@ def _new_link(options: argparse.Namespace, folder: Folder) -> str:
 
 
 def _link(options: argparse.Namespace) -> int:
-    from supportable.serve.kept.backup import require_console
+    from supportable.serve.storage.backup import require_console
 
     require_console(folder := folder_of(options))
     print_report(f"{_new_link(options, folder)}\n")
@@ -186,9 +186,9 @@ def _token_arguments(parser: argparse.ArgumentParser) -> None:
 
 def _token(options: argparse.Namespace) -> int:
     from supportable.serve.access import audit, tokens
-    from supportable.serve.kept.backup import require_console
+    from supportable.serve.storage.backup import require_console
 
-    one_of(options.may, tuple(TOKEN_RIGHTS), "right")
+    require_choice(options.may, tuple(TOKEN_RIGHTS), "right")
     if (options.may == "send") != bool(options.deployment):
         raise UsageError("`--may send` and `--deployment` must be used together", None, "specify both, or neither")
     scope = {name: " ".join((getattr(options, name) or "").split()) for name in ("deployment", "owner")}
@@ -215,14 +215,14 @@ def _site_arguments(parser: argparse.ArgumentParser) -> None:
 
 def _site(options: argparse.Namespace) -> int:
     _require_libraries()
-    from supportable.facts.dates import is_day
+    from supportable.facts.dates import is_date
     from supportable.files.save import save_files
     from supportable.policy.load import whole_packs
     from supportable.serve.policies import policies_of
     from supportable.serve.views.policies import site_files
 
     folder = Path(options.folder)
-    if options.as_of and not is_day(options.as_of):
+    if options.as_of and not is_date(options.as_of):
         raise UsageError(f"`{options.as_of}` is not a date", None, "use YYYY-MM-DD, for example 2026-01-31")
     policies = policies_of(whole_packs(packs_of(options), ()))
     files = [(folder / name, data) for name, data in site_files(policies, options.as_of or "").items()]

@@ -14,11 +14,11 @@ from supportable.cli.terminal import MET, Command, print_report
 from supportable.errors import UsageError
 from supportable.files.postgresql import SCHEMES, URL_FORM, without_password
 from supportable.pages.words import counted
-from supportable.serve.kept.folder import Folder
-from supportable.serve.kept.schema import STEPS
+from supportable.serve.storage.folder import Folder
+from supportable.serve.storage.schema import STEPS
 
 if TYPE_CHECKING:
-    from supportable.serve.kept.backup import Contents
+    from supportable.serve.storage.backup import Contents
 
 DATABASE_VARIABLE = "SUPPORTABLE_DATABASE"
 
@@ -72,7 +72,7 @@ def _folder(options: argparse.Namespace, url: str) -> Folder:
 
 def _as_last_run(options: argparse.Namespace, folder: Folder) -> Folder:
     """Return a folder with the case store that the console last used, so that no copy misses the cases."""
-    from supportable.serve.kept.backup import with_last_store
+    from supportable.serve.storage.backup import with_last_store
 
     return folder if options.store else with_last_store(folder)
 
@@ -106,7 +106,7 @@ def _backup_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def _backup(options: argparse.Namespace) -> int:
-    from supportable.serve.kept.backup import save_backup
+    from supportable.serve.storage.backup import save_backup
 
     contents = save_backup(_as_last_run(options, folder_of(options)), Path(options.file), replace=options.force)
     print_report(f"{options.file}: {_counts(contents)}\n")
@@ -120,7 +120,7 @@ def _restore_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def _restore(options: argparse.Namespace) -> int:
-    from supportable.serve.kept.backup import check_backup, restore_backup
+    from supportable.serve.storage.backup import check_backup, restore_backup
 
     if options.check:
         print_report(f"{options.file}: {_counts(check_backup(Path(options.file)))}; nothing was restored\n")
@@ -132,7 +132,7 @@ def _restore(options: argparse.Namespace) -> int:
 
 
 def _check(options: argparse.Namespace) -> int:
-    from supportable.serve.kept.backup import check_folder
+    from supportable.serve.storage.backup import check_folder
 
     folder = _as_last_run(options, folder_of(options))
     contents = check_folder(folder)
@@ -142,7 +142,7 @@ def _check(options: argparse.Namespace) -> int:
 
 
 def _move(options: argparse.Namespace) -> int:
-    from supportable.serve.kept.backup import move_to_postgresql
+    from supportable.serve.storage.backup import move_to_postgresql
 
     if not (url := _database_url(options)):
         raise UsageError("no database to move to was given", None, f"specify it with `--database {URL_FORM}`, or in {DATABASE_VARIABLE}")

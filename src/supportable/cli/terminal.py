@@ -22,7 +22,7 @@ from supportable.facts.tuples import NamedTuple
 if TYPE_CHECKING:
     from supportable.cli.progress import Line
 
-MET, FAILED, WRONG_USE, NOTHING, NOT_MET, UNDECIDED = 0, 1, 2, 3, 10, 11
+MET, FAILED, USAGE_ERROR, NOTHING, NOT_MET, UNDECIDED = 0, 1, 2, 3, 10, 11
 
 
 class Parser(argparse.ArgumentParser):
@@ -63,14 +63,14 @@ def no_arguments(_parser: argparse.ArgumentParser) -> None:
     """Take no arguments."""
 
 
-def choose(program: str, about: str, commands: Mapping[str, Command], given: Sequence[str]) -> int:
+def run_chosen_command(program: str, about: str, commands: Mapping[str, Command], given: Sequence[str]) -> int:
     """Run the command that the first word names, and return its exit code. Without a word, list the commands."""
     if given and given[0] in commands:
         command = commands[given[0]]
         options = parser_of(f"{program} {given[0]}", command).parse_args(given[1:])
         _display["color"] = options.color or ""
         if options.color is not None:
-            one_of(options.color, WHEN, "value of `--color`")
+            require_choice(options.color, WHEN, "value of `--color`")
         if (command.machine or getattr(options, "format", "text") != "text") and isinstance(sys.stdout, TextIOWrapper):
             # Output for programs has the same bytes on every system.
             sys.stdout.reconfigure(encoding="utf-8", newline="\n")
@@ -91,7 +91,7 @@ def choose(program: str, about: str, commands: Mapping[str, Command], given: Seq
     )
     parser.parse_args(given)
     parser.print_help()
-    return MET if given else WRONG_USE
+    return MET if given else USAGE_ERROR
 
 
 def parser_of(program: str, command: Command) -> Parser:
@@ -121,7 +121,7 @@ def _progress_shown(doing: str) -> Iterator[None]:
     try:
         yield
     finally:
-        hush()
+        clear_progress()
 
 
 def progress(text: str) -> None:
@@ -130,7 +130,7 @@ def progress(text: str) -> None:
         line.show(text)
 
 
-def remark(sentence: str) -> None:
+def print_note(sentence: str) -> None:
     """Print a permanent line to standard error."""
     for line in _lines:
         line.say(sentence)
@@ -138,15 +138,15 @@ def remark(sentence: str) -> None:
         sys.stderr.write(f"{sentence}\n")
 
 
-def hush() -> None:
+def clear_progress() -> None:
     """Remove the progress line before other output."""
     while _lines:
         _lines.pop().end()
 
 
-def hear(prompt: str) -> str:
+def read_line(prompt: str) -> str:
     """Prompt for a line of input."""
-    hush()
+    clear_progress()
     return input(prompt)
 
 
@@ -155,7 +155,7 @@ def today() -> str:
     return time.strftime("%Y-%m-%d")
 
 
-def day(text: str) -> str:
+def parse_date(text: str) -> str:
     """Return a date in ISO format; raise `UsageError` if the text is not a date."""
     # Imported here because most runs are for today, and the command must start fast.
     from datetime import date
@@ -166,7 +166,7 @@ def day(text: str) -> str:
         raise UsageError(f"`{text}` is not a date", None, "use YYYY-MM-DD, for example 2008-06-01") from None
 
 
-def one_of(text: str, known: Sequence[str], what: str) -> None:
+def require_choice(text: str, known: Sequence[str], what: str) -> None:
     """Raise `UsageError`, suggesting the closest choice, unless `text` is in `known`."""
     if text not in known:
         raise unknown_word(text, known, what)
@@ -207,7 +207,7 @@ def colour() -> bool:
 
 def print_report(text: str) -> None:
     """Write a report to standard output."""
-    hush()
+    clear_progress()
     # A terminal that cannot show a character shows a question mark, never a traceback.
     encoding = sys.stdout.encoding or "utf-8"
     sys.stdout.write(text.encode(encoding, "replace").decode(encoding))

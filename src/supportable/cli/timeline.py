@@ -5,7 +5,7 @@ from __future__ import annotations
 import argparse
 
 from supportable.cli.question import question_arguments, question_of
-from supportable.cli.terminal import MET, NOTHING, day, one_of, output, print_report, width
+from supportable.cli.terminal import MET, NOTHING, output, parse_date, print_report, require_choice, width
 from supportable.errors import UsageError
 
 _BY_SUFFIX = {".txt": "text", ".json": "json", ".html": "html", ".ics": "ics"}
@@ -44,10 +44,10 @@ def run(options: argparse.Namespace) -> int:
     from supportable.timeline import make
     from supportable.verdict.spans import EACH_DAY
 
-    one_of(options.format, make.FORMATS, "format")
+    require_choice(options.format, make.FORMATS, "format")
     outputs = [output(argument, _BY_SUFFIX) for argument in options.output]
     question = question_of(options, known_words=(EACH_DAY,))
-    since, until = (day(argument) if argument is not None else None for argument in (options.since, options.until))
+    since, until = (parse_date(argument) if argument is not None else None for argument in (options.since, options.until))
     if since is not None and until is not None and until < since:
         raise UsageError(f"`--until {until}` is before `--from {since}`", None, "swap the two dates")
     found = make.timeline_of(options.paths, question, since=since, until=until)

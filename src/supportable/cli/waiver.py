@@ -7,7 +7,7 @@ import sys
 from pathlib import Path
 
 from supportable.cli.question import question_arguments, question_of
-from supportable.cli.terminal import MET, Command, one_of, print_report
+from supportable.cli.terminal import MET, Command, print_report, require_choice
 from supportable.cli.why_not import LEVELS
 
 
@@ -29,7 +29,7 @@ def _request(options: argparse.Namespace) -> int:
     from supportable.policy.clauses import Level
     from supportable.waivers import why_not
 
-    one_of(options.to, LEVELS, "support level to request")
+    require_choice(options.to, LEVELS, "support level to request")
     letter = why_not.request(options.clause, options.paths, Level[options.to.upper()], question_of(options))
     if options.output:
         save_text(Path(options.output), letter.text)

@@ -5,7 +5,7 @@ from __future__ import annotations
 import argparse
 
 from supportable.cli.question import question_of
-from supportable.cli.terminal import MET, NOTHING, one_of, print_report, width
+from supportable.cli.terminal import MET, NOTHING, print_report, require_choice, width
 
 LEVELS = ("full", "limited")
 
@@ -23,8 +23,8 @@ def run(options: argparse.Namespace) -> int:
     from supportable.policy.clauses import Level
     from supportable.waivers import why_not
 
-    one_of(options.why_not, LEVELS, "support level")
-    one_of(options.format, why_not.FORMATS, "format")
+    require_choice(options.why_not, LEVELS, "support level")
+    require_choice(options.format, why_not.FORMATS, "format")
     asked = why_not.why_not(options.words, Level[options.why_not.upper()], question_of(options))
     print_report(why_not.render(asked, options.format, width()))
     return MET if asked.speaks else NOTHING

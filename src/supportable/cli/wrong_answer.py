@@ -10,7 +10,7 @@ from importlib.metadata import version
 import yaml
 
 from supportable.answer.make import answer_of
-from supportable.case.redaction import Redaction, fields_kept, names_of, redact_deployment
+from supportable.case.redaction import Redaction, fields_to_include, names_of, redact_deployment
 from supportable.evidence.plain_values import values_from
 from supportable.policy.topics import topics_of
 from supportable.verdict.judge import Judgement, judge
@@ -29,7 +29,9 @@ def wrong_answer(judgement: Judgement) -> str:
     packs = [pack for verdict in judgement.verdicts for pack in verdict.packs]
     rules = [(clause, pack.pack.matrices) for pack in packs for clause in pack.pack.clauses]
     redaction = Redaction(names_of([judgement.deployment], (), "", rules), rules)
-    deployment = redact_deployment(judgement.deployment, redaction, fields_kept(rules, ()) | topics_of(judgement.deployment)).deployment
+    deployment = redact_deployment(
+        judgement.deployment, redaction, fields_to_include(rules, ()) | topics_of(judgement.deployment)
+    ).deployment
     again = judgement._replace(deployment=deployment, verdicts=judge(deployment, packs), waivers=())
     answer = answer_of(again)
     policies = [f"{pack.pack.id} {pack.pack.revision}" for pack in packs if pack.pack.issuer in answer.involved and pack.skipped is None]

@@ -23,10 +23,10 @@ Members = Sequence[tuple[str, bytes]]
 _ENDINGS = {".tar.gz": "tar", ".tgz": "tar", ".zip": "zip"}
 
 
-def form_of(place: str) -> str:
+def bundle_format(place: str) -> str:
     """Return the bundle format for a path: `tar`, `zip` or `folder`. Raise `UsageError` for any other extension.
 
-    >>> form_of("a.tar.gz"), form_of("evidence/")
+    >>> bundle_format("a.tar.gz"), bundle_format("evidence/")
     ('tar', 'folder')
     """
     if place.endswith("/") or Path(place).is_dir():
@@ -39,10 +39,10 @@ def form_of(place: str) -> str:
     )
 
 
-def check_place(place: str) -> None:
+def check_bundle_path(place: str) -> None:
     """Raise `UsageError` if a bundle cannot or must not be written to this path. Call this before collecting."""
     path = Path(place)
-    if form_of(place) != "folder":
+    if bundle_format(place) != "folder":
         check_places([path], replace=False)
     elif path.exists() and (not path.is_dir() or any(path.iterdir())):
         raise UsageError(f"`{place}` already exists and is not empty", None, "specify another folder")
@@ -52,8 +52,8 @@ def check_place(place: str) -> None:
 
 def save_bundle(place: str, members: Members, folder: str, when: float) -> None:
     """Write a bundle; in an archive, all members go under `folder`. On failure, write nothing and raise `SupportableError`."""
-    form = form_of(place)
-    check_place(place)
+    form = bundle_format(place)
+    check_bundle_path(place)
     if form == "folder":
         _save_folder(Path(place), members)
         return

@@ -64,7 +64,7 @@ def open_bundle(path: Path) -> Iterator[Member | Unopened]:
         ) from refused
     except OSError as error:
         hint = "ask its owner for read permission" if isinstance(error, PermissionError) else None
-        raise EvidenceError(f"`{shown(where)}` {_cannot(error)}", hint=hint) from error
+        raise EvidenceError(f"`{shown(where)}` {_read_error(error)}", hint=hint) from error
     yield from members
     if rest := quota.rest(name):
         yield rest
@@ -120,7 +120,7 @@ def _directory(where: str, listed: tuple[list[str], int], name: str, quota: Quot
             else:
                 members = _directory(inner_where, _listed(inner_where), inner, quota, depth + 1)
         except OSError as error:
-            members = iter([Unopened(inner, _cannot(error))])
+            members = iter([Unopened(inner, _read_error(error))])
         yield from members
     if left:
         quota.leave(left)
@@ -140,7 +140,7 @@ def _entry(where: str, status: os.stat_result, name: str, quota: Quota) -> Itera
         except Refused as refused:
             yield Unopened(name, str(refused))
         except OSError as error:
-            yield Unopened(name, _LINK if error.errno == errno.ELOOP else _cannot(error))
+            yield Unopened(name, _LINK if error.errno == errno.ELOOP else _read_error(error))
         else:
             yield from _file(file, name, quota)
 
@@ -163,7 +163,7 @@ def _file(file: BinaryIO, name: str, quota: Quota) -> Iterator[Member | Unopened
             kind = kind_of(file.read(512))
             file.seek(0)
         except OSError as error:
-            yield Unopened(name, _cannot(error))
+            yield Unopened(name, _read_error(error))
             return
         if kind is None:
             yield _plain(file, size, name, quota)
@@ -195,7 +195,7 @@ def _plain(file: BinaryIO, size: int, name: str, quota: Quota) -> Member | Unope
             return too_big(name, len(data), data)
         quota.spend(len(data))
     except OSError as error:
-        return Unopened(name, _cannot(error))
+        return Unopened(name, _read_error(error))
     except Refused as refused:
         return Unopened(name, str(refused))
     return Member(name, data)
@@ -209,5 +209,5 @@ def _special(mode: int) -> str:
     return "a device" if stat.S_ISCHR(mode) or stat.S_ISBLK(mode) else "neither a file nor a directory"
 
 
-def _cannot(error: OSError) -> str:
+def _read_error(error: OSError) -> str:
     return f"cannot be read: {reason_of(error)}"

@@ -10,11 +10,11 @@ from importlib.metadata import version
 from pathlib import Path
 from typing import NamedTuple
 
-from supportable.evidence.bundle_writing import check_place, save_bundle
-from supportable.evidence.collectors.fetching import around, fetch
+from supportable.evidence.bundle_writing import check_bundle_path, save_bundle
+from supportable.evidence.collectors.fetching import collection_context, fetch
 from supportable.evidence.collectors.items import Item, Run
 from supportable.evidence.collectors.linux import ITEMS
-from supportable.evidence.collectors.own_name import own_name
+from supportable.evidence.collectors.node_name import node_name
 from supportable.evidence.collectors.script import windows_script as windows_script
 from supportable.evidence.manifest import MANIFEST, ItemToCollect, Manifest, written
 
@@ -44,8 +44,8 @@ def collect(
 
     `when` and `stamp` are the same time, as seconds and as text. Databases are queried only with `login`.
     """
-    check_place(place)
-    found = list(fetch(items, around(environment, limit_s, root, login=login), lambda: False, told))
+    check_bundle_path(place)
+    found = list(fetch(items, collection_context(environment, limit_s, root, login=login), lambda: False, told))
     texts: dict[str, str] = {}
     for result in found:
         texts[result.item] = texts.get(result.item, "") + (result.data or b"").decode("utf-8", "replace")
@@ -53,7 +53,7 @@ def collect(
         tool=f"supportable {version('supportable')}",
         system="linux",
         host=host,
-        node=own_name(texts, host),
+        node=node_name(texts, host),
         when=stamp,
         items=tuple(result.entry for result in found),
     )
@@ -62,7 +62,7 @@ def collect(
     return Collection(manifest, place, any(result.cluster and result.data is not None for result in found))
 
 
-def asked(items: Sequence[Item] = ITEMS) -> tuple[ItemToCollect, ...]:
+def item_descriptions(items: Sequence[Item] = ITEMS) -> tuple[ItemToCollect, ...]:
     """Return the descriptions of the items to collect."""
     return tuple(
         ItemToCollect(
@@ -91,4 +91,4 @@ def table(form: str, width: int) -> str:
     """Return the list of items to collect as text or JSON."""
     from supportable.evidence import collection_report as reports
 
-    return reports.render_table_json(asked()) if form == "json" else reports.render_table(asked(), width)
+    return reports.render_table_json(item_descriptions()) if form == "json" else reports.render_table(item_descriptions(), width)

@@ -6,11 +6,11 @@ import json
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from supportable.evidence.words import collect, shown
+from supportable.evidence.formatting import collect, shown
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Fact, Known, Unknown, Unread
 from supportable.facts.fields import FIELDS, LISTINGS, topics_in
-from supportable.pages.words import filled, printable
+from supportable.pages.words import printable, wrap_lines
 
 
 def render(
@@ -25,7 +25,7 @@ def render(
         if not found.items and not found.sources:
             continue
         state = "complete" if found.complete else f"incomplete: {printable(found.reason)}"
-        lines += ["", *filled(f"{listing}: {len(found.items)}, {state}", width, 0, 2)]
+        lines += ["", *wrap_lines(f"{listing}: {len(found.items)}, {state}", width, 0, 2)]
         for item in found.items:
             lines.append(f"  {printable(item.name)}")
             lines += _known(item.facts, [name for name in FIELDS if FIELDS[name].listing == listing], "    ") or ["    no further facts"]
@@ -36,25 +36,25 @@ def render(
     for listing, kind in LISTINGS.items():
         found = deployment.listing(listing)
         if not found.complete:
-            lines += filled(f"the complete list of {listing}: {kind.collect}", width, 2, 4)
+            lines += wrap_lines(f"the complete list of {listing}: {kind.collect}", width, 2, 4)
         for name in (name for name in FIELDS if FIELDS[name].listing == listing):
             lacking = [item.name for item in found.items if isinstance(item.fact(name), Unknown)]
             if lacking:
-                lines += filled(f"{name} of {', '.join(map(printable, lacking))}: {collect(name)}", width, 2, 4)
+                lines += wrap_lines(f"{name} of {', '.join(map(printable, lacking))}: {collect(name)}", width, 2, 4)
             for item in found.items:
                 fact = item.fact(name)
                 if isinstance(fact, Unknown) and fact.sources:
                     text = f"{printable(item.name)}: {printable(fact.reason)}"
-                    lines += filled(text, width, 4, 6)
+                    lines += wrap_lines(text, width, 4, 6)
     for file, reader in read:
         lines += ["", "Files read"] if file == read[0][0] else []
         lines.append(f"  {printable(file)} ({reader}{', no facts' if file in silent else ''})")
     for skipped in unread:
         lines += ["", "Files not read"] if skipped is unread[0] else []
-        lines += filled(f"{printable(skipped.file)}: {printable(skipped.reason)}", width, 2, 4)
+        lines += wrap_lines(f"{printable(skipped.file)}: {printable(skipped.reason)}", width, 2, 4)
     for observation in deployment.unattributed:
         lines += ["", "Facts that could not be assigned to a node"] if observation is deployment.unattributed[0] else []
-        lines += filled(f"{observation.field} in {printable(str(observation.source))}", width, 2, 4)
+        lines += wrap_lines(f"{observation.field} in {printable(str(observation.source))}", width, 2, 4)
     return "\n".join(lines) + "\n"
 
 
@@ -70,9 +70,9 @@ def _known(facts: Mapping[str, Fact], names: list[str], indent: str) -> list[str
 
 
 def _gap(name: str, fact: Fact, width: int) -> Iterator[str]:
-    yield from filled(f"{name}: {collect(name)}", width, 2, 4)
+    yield from wrap_lines(f"{name}: {collect(name)}", width, 2, 4)
     if isinstance(fact, Unknown) and fact.sources:
-        yield from filled(printable(fact.reason), width, 4, 4)
+        yield from wrap_lines(printable(fact.reason), width, 4, 4)
 
 
 def render_json(deployment: Deployment, read: tuple[tuple[str, str], ...], unread: tuple[Unread, ...]) -> str:

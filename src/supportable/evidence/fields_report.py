@@ -11,7 +11,7 @@ from supportable.evidence.names.atoms import joined
 from supportable.evidence.names.index import ways_to_write
 from supportable.evidence.names.keys import label
 from supportable.facts.fields import FIELDS, LISTINGS, Field
-from supportable.pages.words import filled
+from supportable.pages.words import wrap_lines
 
 _NAMES_SHOWN = 3
 
@@ -36,12 +36,12 @@ def render_fields(words: Sequence[str], width: int) -> str:
     """Return fields as text."""
     lines = []
     for name, kind in LISTINGS.items() if not words else ():
-        lines += filled(f"{name}: a list; {kind.meaning}", width, 0, 4)
+        lines += wrap_lines(f"{name}: a list; {kind.meaning}", width, 0, 4)
     for field in fields_with(words):
         ordered = ", in this order" if field.ordered else ""
         lines += ["", field.name]
         for text in (f"{field.meaning} ({field.kind}{ordered})", *_values(field), f"how to find it: {field.collect}"):
-            lines += filled(text, width, 4, 4)
+            lines += wrap_lines(text, width, 4, 4)
     return "\n".join(lines).lstrip("\n") + "\n"
 
 

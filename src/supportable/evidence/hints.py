@@ -20,7 +20,7 @@ _SERVICE = "cluster.service"
 _Products = frozenset[object]
 
 
-def settled(found: Iterable[Found]) -> list[Found]:
+def resolve_hints(found: Iterable[Found]) -> list[Found]:
     """Convert each hint to an observation or drop it, and drop findings that a better source overrides."""
     found = list(found)
     if any(entry.field in _OF_MACHINES for entry in found if type(entry) is Observation) or any(
@@ -30,10 +30,10 @@ def settled(found: Iterable[Found]) -> list[Found]:
         from supportable.evidence.machine_conflicts import with_member_names, without_conflicts
 
         found = without_conflicts(with_member_names(found))
-    return _decided(found) if Hint in map(type, found) else found
+    return _resolved(found) if Hint in map(type, found) else found
 
 
-def _decided(found: Sequence[Found]) -> list[Found]:
+def _resolved(found: Sequence[Found]) -> list[Found]:
     hints = [hint for hint in found if type(hint) is Hint]
     reported: dict[str, set[object]] = {}
     for observation in found:

@@ -16,7 +16,7 @@ FOLDERS = ("commands/", "files/")
 """The bundle folders that may contain only files written by `collect`."""
 
 
-class Seals:
+class ManifestVerifier:
     """Tracks the manifests in one path and the hashes of their files. `again` reopens the path."""
 
     def __init__(self, again: Callable[[], Iterable[Member | Unopened]]) -> None:
@@ -43,7 +43,7 @@ class Seals:
         if not self._manifests:
             return list(found), list(read), list(unread)
         # Imported lazily: most runs read no bundle with a manifest.
-        from supportable.evidence.readers.understood import of_a_part
+        from supportable.evidence.readers.completeness import valid_for_partial_text
 
         if any(self._belongs(name) for name in self._early):
             again = (
@@ -63,7 +63,7 @@ class Seals:
                 part
                 for entry in found
                 if entry.source.file not in broken
-                for part in (of_a_part([entry]) if entry.source.file in partial else [entry])
+                for part in (valid_for_partial_text([entry]) if entry.source.file in partial else [entry])
             ],
             [pair for pair in read if pair[0] not in broken],
             [skipped for skipped in unread if skipped.file not in broken or skipped.file not in self._digests] + left,

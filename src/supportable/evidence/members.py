@@ -218,7 +218,7 @@ def nested(data: bytes) -> str | None:
     return f"a {kind} archive inside an archive, which is not opened" if kind else None
 
 
-def take(read: Callable[[int], bytes]) -> bytes:
+def read_limited(read: Callable[[int], bytes]) -> bytes:
     """Read a file in chunks, and raise `Refused` as soon as it exceeds the size limit, regardless of its header."""
     # BytesIO hands over its buffer without a copy, which joining the chunks would make.
     whole = BytesIO()

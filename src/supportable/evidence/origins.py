@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 from supportable.facts.deployment import Listing, assemble, attributed, item_key
-from supportable.facts.fact import Collected, Fact, Known, Listed, Observation, Unknown, Unrecognised, Words
+from supportable.facts.fact import Collected, Fact, Interpretation, Known, Listed, Observation, Unknown, Unrecognised
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.facts.tuples import NamedTuple
 
@@ -43,7 +43,7 @@ class Origins(NamedTuple):
     stray: tuple[Observation, ...]
 
 
-def origins(name: str, observations: Iterable[Observation | Listed | Collected | Words | Unrecognised]) -> Origins:
+def origins(name: str, observations: Iterable[Observation | Listed | Collected | Interpretation | Unrecognised]) -> Origins:
     """Trace the value of a field, or the items of a listing."""
     seen = list(observations)
     deployment = assemble("", seen)

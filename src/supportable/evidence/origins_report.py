@@ -6,12 +6,12 @@ import json
 from collections.abc import Iterator
 from typing import Any
 
+from supportable.evidence.formatting import collect, shown
 from supportable.evidence.origins import Origin, Origins
-from supportable.evidence.words import collect, shown
 from supportable.facts.deployment import redacted
 from supportable.facts.fact import ABSENT, THIS_MACHINE, Known, Observation, Unknown, Unread
 from supportable.facts.fields import FIELDS, LISTINGS
-from supportable.pages.words import filled, printable
+from supportable.pages.words import printable, wrap_lines
 
 _WHY = {
     "nobody-looked": "unknown, because the evidence does not mention it",
@@ -24,24 +24,24 @@ _WHY = {
 def render(report: Origins, read: tuple[tuple[str, str], ...], unread: tuple[Unread, ...], width: int) -> str:
     """Return the field's description, followed by each fact with its observations."""
     readers = dict(read)
-    lines = filled(f"{report.field}: {_meaning(report.field)}", width, 0, 2)
+    lines = wrap_lines(f"{report.field}: {_meaning(report.field)}", width, 0, 2)
     for origin in report.origins:
         if report.field not in LISTINGS or origin.observations:
             lines += ["", *_origin(origin, readers, width)]
     if report.listing is not None:
         lines += ["", *_listing(report, readers, width)]
     if report.stray:
-        lines += ["", *filled("Ignored, because the file could not be assigned to a node:", width, 0, 2)]
+        lines += ["", *wrap_lines("Ignored, because the file could not be assigned to a node:", width, 0, 2)]
     for observation in report.stray:
         lines += _found(observation, readers, width)
     whole = report.listing is None or report.listing.complete
     open_ones = not whole or any(origin.why_unknown for origin in report.origins)
     if open_ones:
-        lines += ["", *filled(f"How to find it: {collect(report.field)}", width, 0, 2)]
+        lines += ["", *wrap_lines(f"How to find it: {collect(report.field)}", width, 0, 2)]
     if unread and open_ones:
         lines += ["", f"Files that were not read and may contain it: {len(unread)}"]
         for file in unread[:20]:
-            lines += filled(f"{printable(file.file)}: {printable(file.reason)}", width, 2, 4)
+            lines += wrap_lines(f"{printable(file.file)}: {printable(file.reason)}", width, 2, 4)
         lines += [f"  and {len(unread) - 20} more; `supportable facts` lists them all"] if len(unread) > 20 else []
     return "\n".join(lines) + "\n"
 
@@ -57,28 +57,28 @@ def _origin(origin: Origin, readers: dict[str, str], width: int) -> Iterator[str
     of = "" if origin.item is None or origin.field in LISTINGS else f" of {printable(origin.item)}"
     reason = origin.why_unknown
     if origin.field in LISTINGS:
-        yield from filled(f"{printable(origin.item or '')} is mentioned", width, 0, 2)
+        yield from wrap_lines(f"{printable(origin.item or '')} is mentioned", width, 0, 2)
     elif reason is None:
-        yield from filled(f"{origin.field}{of} = {shown(origin.fact)}", width, 0, 2)
+        yield from wrap_lines(f"{origin.field}{of} = {shown(origin.fact)}", width, 0, 2)
     else:
         more = f": {printable(origin.fact.reason)}" if reason == "other-facts" and isinstance(origin.fact, Unknown) else ""
-        yield from filled(f"{origin.field}{of}: {_WHY[reason]}{more}", width, 0, 2)
+        yield from wrap_lines(f"{origin.field}{of}: {_WHY[reason]}{more}", width, 0, 2)
     if origin.concluded and origin.field not in LISTINGS:
-        yield from filled(f"derived from {', '.join(printable(str(source)) for source in origin.fact.sources)}", width, 4, 6)
+        yield from wrap_lines(f"derived from {', '.join(printable(str(source)) for source in origin.fact.sources)}", width, 4, 6)
     for observation in origin.observations:
         yield from _found(observation, readers, width)
     if any(observation.item == THIS_MACHINE for observation in origin.observations):
         note = f"a file without a host name is assigned to the only node named in the nearest files: {printable(origin.item or '')}"
-        yield from filled(note, width, 4, 6)
+        yield from wrap_lines(note, width, 4, 6)
 
 
 def _found(observation: Observation, readers: dict[str, str], width: int) -> Iterator[str]:
     reader = readers.get(observation.source.file)
     by = f", read as {reader}" if reader else ", read in part"
-    yield from filled(f"`{_value(observation)}` in {printable(str(observation.source))}{by}", width, 4, 6)
+    yield from wrap_lines(f"`{_value(observation)}` in {printable(str(observation.source))}{by}", width, 4, 6)
     if observation.written is not None:
         named = f", mapped by {printable(observation.named_by)}" if observation.named_by else ", mapped by its reader"
-        yield from filled(f"written as `{printable(redacted(observation.written))}`{named}", width, 6, 8)
+        yield from wrap_lines(f"written as `{printable(redacted(observation.written))}`{named}", width, 6, 8)
 
 
 def _value(observation: Observation) -> str:
@@ -92,13 +92,13 @@ def _listing(report: Origins, readers: dict[str, str], width: int) -> Iterator[s
     assert listing is not None
     name = report.field if report.field in LISTINGS else FIELDS[report.field].listing or ""
     if not listing.items and not listing.sources:
-        yield from filled(f"The list of {name} is unknown: the evidence mentions none.", width, 0, 2)
+        yield from wrap_lines(f"The list of {name} is unknown: the evidence mentions none.", width, 0, 2)
         return
     state = "complete" if listing.complete else f"incomplete: {printable(listing.reason)}"
-    yield from filled(f"The list of {name} is {state}.", width, 0, 2)
+    yield from wrap_lines(f"The list of {name} is {state}.", width, 0, 2)
     for entry in report.listed:
         reader = readers.get(entry.source.file, "in part")
-        yield from filled(
+        yield from wrap_lines(
             f"{', '.join(map(printable, entry.names)) or 'none'} in {printable(str(entry.source))}, read as {reader}", width, 4, 6
         )
 

@@ -10,14 +10,14 @@ from collections.abc import Iterator, Mapping, Sequence
 from supportable.errors import DeploymentFileError, Place, Problem
 from supportable.evidence.readers import open_reader
 from supportable.facts.deployment import Deployment, Item, Listing, Values, assemble, deployment_of, derive, fact_of, item_key, values_of
-from supportable.facts.fact import ABSENT, ASKED, Fact, Listed, Observation, Source, Value, Words, _Absent
+from supportable.facts.fact import ABSENT, USER_INPUT, Fact, Interpretation, Listed, Observation, Source, Value, _Absent
 from supportable.facts.fields import FIELDS, LISTINGS, in_order
 from supportable.files.yaml_nodes import Items, Node, Scalar, Table
 
 Answers = Mapping[str, Value | None]
 """Answers by full field name. `None` means "I don't know"."""
 
-Said = Observation | Listed | Words
+Entry = Observation | Listed | Interpretation
 UNNAMED_NODES = ("node 1", "node 2")
 """The default nodes of a cluster that lists none."""
 
@@ -30,7 +30,7 @@ def deployment_from(values: Mapping[str, object], *, name: str = "my cluster") -
     (False, 6)
     """
     given = values.get("deployment")
-    return assemble(given if isinstance(given, str) and given else name, _said(values))
+    return assemble(given if isinstance(given, str) and given else name, _entries_of(values))
 
 
 def values_from(deployment: Deployment) -> dict[str, object]:
@@ -80,7 +80,7 @@ def with_answers(deployment: Deployment, answers: Answers) -> Deployment:
         items = [{"name": node_name, **{field.removeprefix("nodes."): value for field, value in of_nodes.items()}} for node_name in names]
         whole["nodes"] = {"partial": True, "items": items}
     try:
-        found = _said(whole)
+        found = _entries_of(whole)
     except DeploymentFileError as error:
         # Report an invalid answer once, not once per node. The message already names the field.
         raise DeploymentFileError(dict.fromkeys(problem._replace(place=None) for problem in error.problems)) from None
@@ -99,7 +99,7 @@ def with_answers(deployment: Deployment, answers: Answers) -> Deployment:
     for entry in found:
         if isinstance(entry, Listed) and entry.listing != "nodes" and not entry.names:
             listings[entry.listing] = Listing((), True, "", (entry.source,))
-    words = tuple(entry for entry in found if isinstance(entry, Words))
+    words = tuple(entry for entry in found if isinstance(entry, Interpretation))
     return derive(deployment_of(deployment.name, facts, listings, deployment.unattributed))._replace(words=deployment.words + words)
 
 
@@ -112,10 +112,10 @@ def _counted(nodes: Listing, count: Value | None) -> Listing:
         hint = f"write a whole number, at least {max(1, len(nodes.items))}"
         raise DeploymentFileError([Problem(f"`{text}` is not a valid number of nodes", Place("/nodes"), hint)])
     more = (Item(f"node {number}", {}, {}) for number in range(len(nodes.items) + 1, int(text) + 1))
-    return Listing((*nodes.items, *more), True, "", (Source(ASKED, None, f"{text} nodes"),))
+    return Listing((*nodes.items, *more), True, "", (Source(USER_INPUT, None, f"{text} nodes"),))
 
 
-def _by_item(found: Sequence[Said]) -> Iterator[tuple[str | None, dict[str, list[Observation]]]]:
+def _by_item(found: Sequence[Entry]) -> Iterator[tuple[str | None, dict[str, list[Observation]]]]:
     by_item: dict[str | None, dict[str, list[Observation]]] = {}
     for entry in found:
         if isinstance(entry, Observation) and entry.field in FIELDS:
@@ -123,7 +123,7 @@ def _by_item(found: Sequence[Said]) -> Iterator[tuple[str | None, dict[str, list
     yield from by_item.items()
 
 
-def _said(values: Mapping[str, object]) -> list[Said]:
+def _entries_of(values: Mapping[str, object]) -> list[Entry]:
     """Return the observations for these values, each citing the given value as its source."""
     problems: list[Problem] = []
     tree = _node(values, "", problems)
@@ -132,15 +132,15 @@ def _said(values: Mapping[str, object]) -> list[Said]:
     found = list(open_reader("deployment_file").observe(tree, problems)) if not problems else []
     if problems:
         raise DeploymentFileError(problems)
-    return [entry._replace(source=Source(ASKED, None, _shown(entry))) for entry in found]
+    return [entry._replace(source=Source(USER_INPUT, None, _shown(entry))) for entry in found]
 
 
-def _shown(said: Said) -> str:
+def _shown(said: Entry) -> str:
     if isinstance(said, Observation):
         value = "none" if said.value is ABSENT else str(said.value)
         written = said.written or (value.lower() if isinstance(said.value, bool) else value)
         return written if said.field in LISTINGS else f"{said.source.place}: {written}"
-    return said.words if isinstance(said, Words) else said.listing
+    return said.words if isinstance(said, Interpretation) else said.listing
 
 
 def _node(value: object, pointer: str, problems: list[Problem]) -> Node | None:

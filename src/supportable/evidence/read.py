@@ -7,17 +7,17 @@ from functools import partial
 from pathlib import Path
 
 from supportable.evidence.bundles import Member, Unopened, open_bundle, open_files
-from supportable.evidence.integrity import Seals
-from supportable.evidence.looking import NEVER_QUOTED, look_at_beginning, look_into
+from supportable.evidence.dispatch import NEVER_QUOTED, read_file, read_oversized
+from supportable.evidence.integrity import ManifestVerifier
 from supportable.evidence.readers import open_reader
 from supportable.evidence.readers.reader import Evidence, Found
 from supportable.evidence.unwrapping import unwrapped
 from supportable.evidence.waiver import Waiver
 from supportable.facts.deployment import Deployment, assemble
-from supportable.facts.fact import Collected, Listed, Observation, Unread, Unrecognised, Words
+from supportable.facts.fact import Collected, Interpretation, Listed, Observation, Unread, Unrecognised
 from supportable.facts.tuples import NamedTuple
 
-_OBSERVED = (Observation, Listed, Collected, Words)
+_OBSERVED = (Observation, Listed, Collected, Interpretation)
 
 
 class Gathered(NamedTuple):
@@ -27,7 +27,7 @@ class Gathered(NamedTuple):
     """
 
     name: str
-    observations: tuple[Observation | Listed | Collected | Words, ...]
+    observations: tuple[Observation | Listed | Collected | Interpretation, ...]
     read: tuple[tuple[str, str], ...]
     unread: tuple[Unread, ...]
     waivers: tuple[Waiver, ...] = ()
@@ -90,15 +90,15 @@ def _gather(bundles: Iterable[Callable[[], Iterable[Member | Unopened]]], otherw
     unread: list[Unread] = []
     name: str | None = None
     for opened in bundles:
-        seals, before = Seals(opened), (len(everything), len(read), len(unread))
+        seals, before = ManifestVerifier(opened), (len(everything), len(read), len(unread))
         for member in opened():
             if not isinstance(member, Member):
-                found, reason = look_at_beginning(member)
+                found, reason = read_oversized(member)
                 everything.extend(found)
                 unread.append(Unread(member.name, reason))
                 continue
             evidence = unwrapped(Evidence(member.name, member.data))
-            known, found, fault = look_into(evidence)
+            known, found, fault = read_file(evidence)
             seals.see(member, found)
             everything.extend(found)
             if fault is not None:
@@ -111,7 +111,7 @@ def _gather(bundles: Iterable[Callable[[], Iterable[Member | Unopened]]], otherw
         everything[before[0] :], read[before[1] :], unread[before[2] :] = settled
     if any(readers not in NEVER_QUOTED for _, readers in read) or unread:
         # Imported lazily for fast startup: a deployment file needs none of it.
-        from supportable.evidence.hints import settled as decided
+        from supportable.evidence.hints import resolve_hints as decided
 
         doubted = {entry.source.file for entry in everything if type(entry) is Unrecognised}
         everything = decided(everything)

@@ -9,9 +9,9 @@ import re
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
+from supportable.evidence.readers.completeness import valid_for_partial_text
 from supportable.evidence.readers.machines import machine_name
 from supportable.evidence.readers.reader import Evidence, Found, Hint
-from supportable.evidence.readers.understood import of_a_part
 from supportable.facts.fact import THIS_MACHINE, Observation, Unrecognised
 
 # `[root@n1 ~]# `, `root@n1:~# `, `n1:~ # `, `PS C:\\> `, `[PS] C:\\>`, `C:\\>`, and of a remote session `[n1]: PS C:\\> `.
@@ -65,7 +65,7 @@ class Output(NamedTuple):
 
     def proven(self, found: Iterable[Found]) -> Iterator[Found]:
         """Yield the findings that this output supports. Partial output gives no complete list, no count and no absence."""
-        return of_a_part(found) if _SHOWS_A_PART.search(self.command) else iter(found)
+        return valid_for_partial_text(found) if _SHOWS_A_PART.search(self.command) else iter(found)
 
     def placed(self, entry: Found) -> Found:
         """Assign a `THIS_MACHINE` finding to the machine in the prompt."""
@@ -104,7 +104,7 @@ def outputs(evidence: Evidence, within: int = 8192) -> tuple[Output, ...] | None
     return tuple(found)
 
 
-def apart(output: Output, starts: list[int]) -> Iterator[Output]:
+def split_output(output: Output, starts: list[int]) -> Iterator[Output]:
     """Split an output at these lines. The prompt's command name and machine apply only to the first piece."""
     lines = output.data.split(b"\n")
     for start, end in zip([0, *starts], [*starts, None], strict=True):

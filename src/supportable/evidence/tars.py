@@ -32,8 +32,8 @@ from supportable.evidence.members import (
     is_tar,
     may_unpack,
     nested,
+    read_limited,
     reading_order,
-    take,
     too_big,
 )
 
@@ -243,7 +243,7 @@ def _unpacked(stream: _Plain | _Packed, entry: _Entry) -> bytes:
             raise Refused(f"it expands to more than {RATIO_MAX} times its size, which suggests a zip bomb")
         return chunk
 
-    return take(read)
+    return read_limited(read)
 
 
 def _entries(stream: _Plain | _Packed) -> Iterator[_Entry]:

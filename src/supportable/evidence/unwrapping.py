@@ -19,7 +19,7 @@ _DECLARED = lazy_pattern(rb"""\A(\s{0,20}<\?xml[^>]{0,80}?)\sencoding=["'][\w.-]
 # Terminal control sequences (ECMA-48, 5.4), window titles, and characters erased by a backspace.
 _TERMINAL = lazy_pattern(rb"\x1b\[[0-?]{0,40}[ -/]{0,8}[@-~]|\x1b\][^\x07\x1b\n]{0,300}(?:\x07|\x1b\\)|\x1b[()][0-9A-B]|.\x08")
 # Non-breaking, narrow non-breaking, en, em and figure spaces become spaces. Zero-width characters are removed.
-_BLANKS = lazy_pattern(b"\xc2\xa0|\xe2\x80\xaf|\xe2\x80[\x82\x83\x87]")
+_SPECIAL_SPACES = lazy_pattern(b"\xc2\xa0|\xe2\x80\xaf|\xe2\x80[\x82\x83\x87]")
 _NO_WIDTH = lazy_pattern(b"\xe2\x80[\x8b\x8e\x8f]|\xe2\x81\xa0|\xef\xbb\xbf")
 _TRAILING = lazy_pattern(rb"[ \t]+(?=\r?(?:\n|\Z))")
 _QUOTED = lazy_pattern(rb"(?:> ?)+")
@@ -62,7 +62,7 @@ def unwrapped(evidence: Evidence) -> Evidence:
     if b"\x1b" in data or b"\x08" in data:
         data = _TERMINAL.sub(b"", data)
     if b"\xc2\xa0" in data or b"\xe2\x80" in data or b"\xe2\x81\xa0" in data:
-        data = _NO_WIDTH.sub(b"", _BLANKS.sub(b" ", data))
+        data = _NO_WIDTH.sub(b"", _SPECIAL_SPACES.sub(b" ", data))
     if len(data) <= _LARGEST:
         data = _without_prefix(_without_entities(data))
         if b" \n" in data or b"\t\n" in data or b" \r\n" in data:

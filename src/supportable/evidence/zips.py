@@ -26,9 +26,9 @@ from supportable.evidence.members import (
     inside,
     may_unpack,
     nested,
+    read_limited,
     reading_order,
     size_text,
-    take,
     too_big,
 )
 
@@ -124,7 +124,7 @@ def _unpacked(archive: ZipFile, info: ZipInfo, counted: _Counted, quota: Quota) 
                 raise Refused(f"it expands to more than {RATIO_MAX} times its size, which suggests a zip bomb")
             return chunk
 
-        data = take(read)
+        data = read_limited(read)
     if len(data) != info.file_size:
         raise BadZipFile
     return data

@@ -10,20 +10,20 @@ from collections.abc import Iterator
 from typing import Union
 
 from supportable.facts.dates import UNDATED, Dates
-from supportable.facts.fact import ABSENT, Value, _Absent, of_its_kind
+from supportable.facts.fact import ABSENT, Value, _Absent, equal_by_type
 from supportable.facts.fields import FIELDS
 from supportable.facts.truth import FALSE, TRUE, UNKNOWN, Truth
 from supportable.facts.tuples import NamedTuple
 
 
-@of_its_kind
+@equal_by_type
 class Always(NamedTuple):
     """A constant condition: `always` or `never`."""
 
     truth: Truth
 
 
-@of_its_kind
+@equal_by_type
 class Is(NamedTuple):
     """The field has one of these values. `ABSENT` stands for `none`, and an absent field equals nothing else."""
 
@@ -31,7 +31,7 @@ class Is(NamedTuple):
     values: tuple[Value | _Absent, ...]
 
 
-@of_its_kind
+@equal_by_type
 class Order(NamedTuple):
     """The field is `at_least`, `at_most`, `above` or `below` the bound. False if it is absent or its value is of another family."""
 
@@ -40,35 +40,35 @@ class Order(NamedTuple):
     bound: Value
 
 
-@of_its_kind
+@equal_by_type
 class Present(NamedTuple):
     """The field has a value."""
 
     field: str
 
 
-@of_its_kind
+@equal_by_type
 class All(NamedTuple):
     """Every part holds."""
 
     parts: tuple[Condition, ...]
 
 
-@of_its_kind
+@equal_by_type
 class Any(NamedTuple):
     """At least one part holds."""
 
     parts: tuple[Condition, ...]
 
 
-@of_its_kind
+@equal_by_type
 class Not(NamedTuple):
     """The part does not hold."""
 
     part: Condition
 
 
-@of_its_kind
+@equal_by_type
 class Every(NamedTuple):
     """The part holds for every item. `if_empty` is the result for a complete, empty listing."""
 
@@ -77,7 +77,7 @@ class Every(NamedTuple):
     if_empty: Truth = Truth.UNKNOWN
 
 
-@of_its_kind
+@equal_by_type
 class Some(NamedTuple):
     """The part holds for at least one item."""
 
@@ -85,14 +85,14 @@ class Some(NamedTuple):
     part: Condition
 
 
-@of_its_kind
+@equal_by_type
 class Same(NamedTuple):
     """All items of the field's listing have the same value. Absence counts as a distinct value."""
 
     field: str
 
 
-@of_its_kind
+@equal_by_type
 class Count(NamedTuple):
     """The number of items is `at_least`, `at_most`, `above` or `below` the bound, or is `even` or `odd` (with bound 0)."""
 
@@ -101,7 +101,7 @@ class Count(NamedTuple):
     bound: int
 
 
-@of_its_kind
+@equal_by_type
 class InMatrix(NamedTuple):
     """A row of the matrix lists this combination."""
 

@@ -5,14 +5,14 @@ A contract without an end date is active. Expired contracts are moved to `Listin
 
 from __future__ import annotations
 
-from supportable.facts.dates import NO_DAY
+from supportable.facts.dates import NO_DATE
 from supportable.facts.deployment import Deployment, Item
 
 
-def with_lasting_contracts(deployment: Deployment, as_of: str) -> Deployment:
+def with_active_contracts(deployment: Deployment, as_of: str) -> Deployment:
     """Return the deployment without the contracts that ended before `as_of`."""
     contracts = deployment.listing("contracts")
-    lasting = tuple(contract for contract in contracts.items if as_of == NO_DAY or not _ended(contract, as_of))
+    lasting = tuple(contract for contract in contracts.items if as_of == NO_DATE or not _ended(contract, as_of))
     if len(lasting) == len(contracts.items):
         return deployment
     ended = tuple(contract for contract in contracts.items if _ended(contract, as_of))

@@ -32,14 +32,14 @@ class Dates(NamedTuple):
 
 UNDATED = Dates()
 
-NO_DAY = "9999-12-31"
+NO_DATE = "9999-12-31"
 """The default for `as_of` and `known`: all publications count, and date-dependent rules are not evaluated."""
 
 
-def is_day(text: str) -> bool:
+def is_date(text: str) -> bool:
     """Whether the text is a valid date in the format YYYY-MM-DD.
 
-    >>> is_day("2026-02-28"), is_day("2026-02-29"), is_day("2026-2-1"), is_day("20260201")
+    >>> is_date("2026-02-28"), is_date("2026-02-29"), is_date("2026-2-1"), is_date("20260201")
     (True, False, False, False)
     """
     # Imported lazily, here and below, for fast startup: most runs need no date arithmetic.
@@ -51,16 +51,16 @@ def is_day(text: str) -> bool:
         return False
 
 
-def day_after(text: str) -> str:
+def next_date(text: str) -> str:
     """Return the next date. The maximum date is returned unchanged.
 
-    >>> day_after("2026-02-28")
+    >>> next_date("2026-02-28")
     '2026-03-01'
     """
-    return day_from(text, 1)
+    return add_days(text, 1)
 
 
-def day_from(text: str, days: int) -> str:
+def add_days(text: str, days: int) -> str:
     """Add `days` (which may be negative) to a date, clamping to the supported range."""
     from datetime import date, timedelta
 

@@ -20,11 +20,12 @@ from supportable.facts.derived import IS_LISTED, conclude
 from supportable.facts.fact import (
     ABSENT,
     DISAGREE,
-    NOT_LOOKED_AT,
+    NO_EVIDENCE,
     THIS_MACHINE,
     Absent,
     Collected,
     Fact,
+    Interpretation,
     Known,
     Listed,
     Observation,
@@ -33,7 +34,6 @@ from supportable.facts.fact import (
     Unknown,
     Unrecognised,
     Value,
-    Words,
     _Absent,
 )
 from supportable.facts.fields import FIELDS, LISTINGS, THIRD_PARTY
@@ -58,7 +58,7 @@ class Item(NamedTuple):
     values: Values
 
     def fact(self, name: str) -> Fact:
-        return self.facts.get(name, NOT_LOOKED_AT)
+        return self.facts.get(name, NO_EVIDENCE)
 
 
 class Listing(NamedTuple):
@@ -84,19 +84,19 @@ class Deployment(NamedTuple):
     listings: Mapping[str, Listing] = {}
     unattributed: tuple[Observation, ...] = ()
     values: Values = {}  # noqa: RUF012 - as above
-    words: tuple[Words, ...] = ()
+    words: tuple[Interpretation, ...] = ()
     """The distinct phrases that the user typed, with their interpretations."""
     collected: tuple[Collected, ...] = ()
     """The `collect` bundles in the evidence."""
 
     def fact(self, name: str) -> Fact:
-        return self.facts.get(name, NOT_LOOKED_AT)
+        return self.facts.get(name, NO_EVIDENCE)
 
     def listing(self, name: str) -> Listing:
-        return self.listings.get(name, _NOTHING_LISTED)
+        return self.listings.get(name, _EMPTY_LISTING)
 
 
-_NOTHING_LISTED = Listing()
+_EMPTY_LISTING = Listing()
 
 
 def deployment_of(
@@ -131,7 +131,7 @@ def values_of(facts: Mapping[str, Fact]) -> Values:
     return {name: fact.value if isinstance(fact, Known) else ABSENT for name, fact in facts.items() if not isinstance(fact, Unknown)}
 
 
-def assemble(name: str, observations: Iterable[Observation | Listed | Collected | Words | Unrecognised]) -> Deployment:
+def assemble(name: str, observations: Iterable[Observation | Listed | Collected | Interpretation | Unrecognised]) -> Deployment:
     """Build a deployment from observations, in the given order.
 
     >>> made = assemble("a", [Observation("cluster.service", "mscs", Source("a.yaml", 2))])
@@ -143,7 +143,7 @@ def assemble(name: str, observations: Iterable[Observation | Listed | Collected 
     collected = [entry for entry in seen if isinstance(entry, Collected)]
     for bundle in collected:
         if bundle.machine and item_key("nodes", bundle.host) != item_key("nodes", bundle.machine):
-            seen = [_as_its_cluster_calls_it(entry, bundle) if isinstance(entry, (Observation, Unrecognised)) else entry for entry in seen]
+            seen = [_with_node_name(entry, bundle) if isinstance(entry, (Observation, Unrecognised)) else entry for entry in seen]
     named, unattributed = attributed([entry for entry in seen if isinstance(entry, Observation)], listed, collected)
     named, listed = by_name(named, listed)
     whole: dict[str, list[Observation]] = {}
@@ -169,7 +169,7 @@ def assemble(name: str, observations: Iterable[Observation | Listed | Collected 
     }
     if Unrecognised in map(type, seen):
         entries = [entry for entry in seen if isinstance(entry, (Observation, Unrecognised))]
-        _leave_unknown(owned["nodes"], attributed(entries, listed, collected)[0])
+        _record_unrecognised(owned["nodes"], attributed(entries, listed, collected)[0])
     _imply(tuple(owned[THIRD_PARTY].values()), facts, tuple(owned["nodes"].values()))
     conclude(facts, tuple(owned["nodes"].values()))
     listings = {}
@@ -184,18 +184,18 @@ def assemble(name: str, observations: Iterable[Observation | Listed | Collected 
             own |= {"changes.validated_by": followed} if followed is not None else {}
             items.append(Item(shown, own, values_of(own)))
         listings[listing] = _listing(listing, tuple(items), sources)
-    words = {(entry.words, entry.text): entry for entry in reversed(seen) if isinstance(entry, Words)}
+    words = {(entry.words, entry.text): entry for entry in reversed(seen) if isinstance(entry, Interpretation)}
     made = deployment_of(name, facts, listings, tuple(unattributed))
     return made._replace(words=tuple(reversed(words.values())), collected=tuple(collected))
 
 
-def _as_its_cluster_calls_it(entries: _Finding, bundle: Collected) -> _Finding:
+def _with_node_name(entries: _Finding, bundle: Collected) -> _Finding:
     """Replace a bundle's host name with its node name in an observation, so that the machine is not counted twice."""
     own = entries.item and entries.field.startswith("nodes") and item_key("nodes", entries.item) == item_key("nodes", bundle.host)
     return cast("_Finding", entries._replace(item=bundle.machine)) if own and bundle.folder in _folders(entries.source.file) else entries
 
 
-def _leave_unknown(nodes: Mapping[str, dict[str, Fact]], entries: Iterable[Observation | Unrecognised]) -> None:
+def _record_unrecognised(nodes: Mapping[str, dict[str, Fact]], entries: Iterable[Observation | Unrecognised]) -> None:
     """Record unrecognised values as unknown facts of existing nodes. A known value wins, so that users can override them."""
     for entry in entries:
         if isinstance(entry, Unrecognised) and (own := nodes.get(item_key("nodes", entry.item))) is not None:

@@ -142,7 +142,7 @@ def _concluded(rule: Rule, bits: Sequence[int], owners: Sequence[tuple[Facts, in
         for facts, passed in owners:
             if passed & bit:
                 for source in facts[field].sources:
-                    sources[_because(source, rule.why)] = None
+                    sources[_with_reason(source, rule.why)] = None
                 break
         else:
             return None
@@ -158,27 +158,27 @@ def _holds(test: Condition, field: str, facts: Mapping[str, Fact]) -> bool:
     return isinstance(fact, (Known, Absent)) and fits(test, {field: fact.value if isinstance(fact, Known) else ABSENT})
 
 
-def follows(field: str, fact: Fact) -> bool:
+def is_derived(field: str, fact: Fact) -> bool:
     """Return whether a fact was derived rather than observed."""
     reasons = (IS_LISTED, *(rule.why for rule in rules() if rule.field == field))
     return bool(fact.sources) and all((source.place or "").endswith(reasons) for source in fact.sources)
 
 
-def _because(source: Source, why: str) -> Source:
+def _with_reason(source: Source, why: str) -> Source:
     return source._replace(place=f"{source.place}: {why}" if source.place else why)
 
 
 def _clash(own: Facts, clash: Clash) -> bool:
     if not all(_holds(test, test.field, own) for test in clash):
         return False
-    details = "; ".join(_told(test.field, own[test.field]) for test in clash)
+    details = "; ".join(_describe(test.field, own[test.field]) for test in clash)
     sources = tuple(dict.fromkeys(source for test in clash for source in own[test.field].sources))
     for test in clash:
         own[test.field] = Unknown(f"{DISAGREE}: {details}", sources)
     return True
 
 
-def _told(field: str, fact: Fact) -> str:
+def _describe(field: str, fact: Fact) -> str:
     value = "none" if not isinstance(fact, Known) else str(fact.value).lower() if isinstance(fact.value, bool) else fact.value
     where = f" in {fact.sources[0]}" if fact.sources else ""
     return f"`{field.partition('.')[2]}: {value}`{where}"

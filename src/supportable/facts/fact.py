@@ -39,7 +39,7 @@ ABSENT = _Absent.ABSENT
 
 QUESTION = "your question"
 """The name of a deployment that was read from a question."""
-ASKED = "(question)"
+USER_INPUT = "(question)"
 """The source file name of facts that the user stated in a question or an answer. The source's `place` holds the user's words."""
 
 THIS_MACHINE = ""
@@ -75,7 +75,7 @@ class Unrecognised(NamedTuple):
     item: str = THIS_MACHINE
 
 
-class Words(NamedTuple):
+class Interpretation(NamedTuple):
     """A phrase that the user typed, with its interpretation as display `text` and as `fields` by full name.
 
     If `fields` is empty, the phrase was not recognised, and `text` lists its possible meanings, if any. `implied` phrases were not typed
@@ -120,7 +120,7 @@ class Collected(NamedTuple):
 Kind = TypeVar("Kind", bound=type)
 
 
-def of_its_kind(kind: Kind) -> Kind:
+def equal_by_type(kind: Kind) -> Kind:
     """Make a named tuple compare equal only to instances of the same class, like a dataclass.
 
     Named tuples are used because defining a frozen dataclass adds 0.4 ms to every startup, ten times as much as a named tuple.
@@ -140,7 +140,7 @@ def of_its_kind(kind: Kind) -> Kind:
     return kind
 
 
-@of_its_kind
+@equal_by_type
 class Known(NamedTuple):
     """A value from the evidence, with all sources that agree on it."""
 
@@ -148,7 +148,7 @@ class Known(NamedTuple):
     sources: tuple[Source, ...] = ()
 
 
-@of_its_kind
+@equal_by_type
 class Absent(NamedTuple):
     """The evidence shows that the item does not exist."""
 
@@ -159,7 +159,7 @@ DISAGREE = "sources disagree"
 """The prefix of the reason when sources conflict. Stored deployments are matched against it, so it must not change."""
 
 
-@of_its_kind
+@equal_by_type
 class Unknown(NamedTuple):
     """There is no evidence, it is unreadable, or the `sources` disagree; `reason` says which."""
 
@@ -174,7 +174,7 @@ class Unknown(NamedTuple):
 
 Fact = Known | Absent | Unknown
 
-NOT_LOOKED_AT = Unknown("no evidence was read about it")
+NO_EVIDENCE = Unknown("no evidence was read about it")
 
 
 class Read(NamedTuple):

@@ -11,9 +11,9 @@ from supportable.facts.deployment import Deployment, Item, Values, deployment_of
 from supportable.facts.fact import ABSENT, Absent, Fact, Known
 from supportable.facts.fields import THIRD_PARTY
 from supportable.facts.named_components import Found, listed, named, of_kind, of_product
-from supportable.facts.newer import with_newer
 from supportable.facts.scopes import atoms_of, fits
 from supportable.facts.truth import TRUE
+from supportable.facts.updating import with_newer
 
 __all__ = ["component_kinds", "component_named", "components_of", "is_called", "without_component"]
 

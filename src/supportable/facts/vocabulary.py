@@ -98,7 +98,7 @@ def add(vocabularies: Iterable[Vocabulary], into: list[Vocabulary] = ADDED) -> N
         if new:
             extend_catalogue(new)
             into[:] = [*(vocabulary for vocabulary in into if vocabulary not in new), *new]
-            forget()
+            clear_caches()
 
 
 def catalogue() -> tuple[dict[str, Any], ...]:
@@ -114,7 +114,7 @@ def start_with(shipped: Iterable[Vocabulary], made: Sequence[Mapping[str, Any]])
     LISTINGS.update(made[2])
 
 
-def forget() -> None:
+def clear_caches() -> None:
     """Clear all caches derived from the catalogue."""
     for drop in ON_ADDITION:
         drop()

@@ -12,7 +12,7 @@ ASK = "ask the administrator"
 """The fallback if a field has no other method."""
 
 
-class Way(NamedTuple):
+class CollectionMethod(NamedTuple):
     """A method: `how` applies if `when` holds, and the reader `read_by` parses its output. A `special` method is product-specific."""
 
     how: str
@@ -21,10 +21,10 @@ class Way(NamedTuple):
     special: bool = False
 
 
-def ways_in_words(ways: Iterable[Way]) -> str:
+def describe_methods(ways: Iterable[CollectionMethod]) -> str:
     """Join the methods into one phrase.
 
-    >>> ways_in_words([Way("`a`"), Way("`b`"), Way("with Acme, `c`", special=True)])
+    >>> describe_methods([CollectionMethod("`a`"), CollectionMethod("`b`"), CollectionMethod("with Acme, `c`", special=True)])
     '`a`, or `b`; with Acme, `c`'
     """
     text, last = "", None

@@ -100,7 +100,7 @@ class Entries:
 
     def _found(self, name: str) -> str:
         own = self._own(name)
-        if own and _is_mine(own) and _is_mine(str(self._folder)):
+        if own and _is_private(own) and _is_private(str(self._folder)):
             return own
         prebuilt = self._prebuilt(name)
         if prebuilt is None or not all(map(_is_as_safe, (prebuilt, PREBUILT), (Path(__file__), Path(__file__).parent))):
@@ -125,7 +125,7 @@ class Entries:
         return ""
 
 
-def kept(name: str, folders: Sequence[str], also: object, make: Callable[[], _Made]) -> _Made:
+def cached(name: str, folders: Sequence[str], also: object, make: Callable[[], _Made]) -> _Made:
     """Return the result of `make`, cached for as long as the package `folders` and `also` are unchanged."""
     entries = Entries(cache_folder(os.environ), [str(PACKAGE / folder) for folder in folders], also)
     value: _Made | None = entries.load(name)
@@ -166,7 +166,7 @@ def _digest(folder: str, files: tuple[tuple[str, int, int], ...]) -> str:
     return fingerprint((place.name, [(name, (place / name).read_bytes()) for name, _, _ in files])) if files else ""
 
 
-def _is_mine(path: str) -> bool:
+def _is_private(path: str) -> bool:
     """Return whether a file or folder exists, and only this user can write it."""
     try:
         state = os.stat(path)  # noqa: PTH116 - a `Path` for each entry would slow every start

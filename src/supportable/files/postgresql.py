@@ -87,7 +87,7 @@ def configure_session(connection: Connection[Any], busy_s: float, settings: Mapp
     connection.execute(query.encode(), [part for pair in values.items() for part in pair])
 
 
-def reason_told(message: str, parameters: Mapping[str, Any]) -> str:
+def safe_reason(message: str, parameters: Mapping[str, Any]) -> str:
     """Extract the reason from a connection error of libpq, after a colon; empty if it contains a secret."""
     lines = [line.strip() for line in message.splitlines() if line.strip() and not line.strip().startswith("Is the server running")]
     reason = re.sub(r"^.*failed: |^- ", "", lines[-1]) if lines else ""

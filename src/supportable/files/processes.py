@@ -26,14 +26,14 @@ GUARD = (
 """An `sh` script that runs the command line in its first argument."""
 
 
-class Taker(Protocol):
+class OutputSink(Protocol):
     """A receiver of a command's output."""
 
     def add(self, piece: bytes) -> None:
         """Receive the next chunk."""
 
 
-class Ran(NamedTuple):
+class ProcessResult(NamedTuple):
     """The result of a process: `exit_code` if it exited normally, otherwise `None` and the reason in `why`."""
 
     exit_code: int | None
@@ -51,10 +51,10 @@ def run_process(
     arguments: Sequence[str],
     folder: Path,
     environment: Mapping[str, str],
-    outputs: tuple[Taker, Taker],
+    outputs: tuple[OutputSink, OutputSink],
     limit_s: float,
     is_given_up: Callable[[], bool],
-) -> Ran:
+) -> ProcessResult:
     """Run a process until it exits. Kill its process group if it reaches the time limit or `is_given_up` returns true."""
     started = time.monotonic()
     try:
@@ -68,9 +68,9 @@ def run_process(
             start_new_session=True,
         )
     except (OSError, ValueError) as error:
-        return Ran(None, f"could not be started: {getattr(error, 'strerror', None) or error}")
+        return ProcessResult(None, f"could not be started: {getattr(error, 'strerror', None) or error}")
     try:
-        why, timed_out = _attend(process, outputs, started + limit_s, is_given_up, limit_s)
+        why, timed_out = _supervise(process, outputs, started + limit_s, is_given_up, limit_s)
     except BaseException:
         _end(process)
         raise
@@ -81,12 +81,12 @@ def run_process(
     code = process.returncode
     if not why and code < 0:
         why = f"was terminated by signal {-code}"
-    return Ran(exit_code=None if why else code, why=why, seconds=round(time.monotonic() - started, 3), timed_out=timed_out)
+    return ProcessResult(exit_code=None if why else code, why=why, seconds=round(time.monotonic() - started, 3), timed_out=timed_out)
 
 
-def _attend(
+def _supervise(
     process: subprocess.Popen[bytes],
-    outputs: tuple[Taker, Taker],
+    outputs: tuple[OutputSink, OutputSink],
     deadline: float,
     is_given_up: Callable[[], bool],
     limit_s: float,
@@ -127,7 +127,7 @@ def _wait(process: subprocess.Popen[bytes]) -> None:
         pass
 
 
-def _read(stream: int, output: Taker) -> bool | None:
+def _read(stream: int, output: OutputSink) -> bool | None:
     """Read a chunk of output. Return `False` at EOF and `None` if no data is available yet."""
     try:
         piece = os.read(stream, _PIECE)

@@ -37,7 +37,7 @@ def known_keys(table: Table, keys: Iterable[str], problems: Problems) -> None:
             problems.say(f"unknown key `{key.text}`", key.place, near(key.text, keys, f"valid keys: {', '.join(keys)}"))
 
 
-def needed(table: Table, key: str, problems: Problems, hint: str | None = None) -> Scalar | None:
+def required_scalar(table: Table, key: str, problems: Problems, hint: str | None = None) -> Scalar | None:
     """Return the scalar of a required key. Report a problem and return `None` if it is missing or empty."""
     node = table.get(key)
     if isinstance(node, Scalar) and node.text.strip():

@@ -17,8 +17,8 @@ NODES_MAX = 500_000
 
 _BEGINS = (yaml.ScalarEvent, yaml.SequenceStartEvent, yaml.MappingStartEvent)
 # JSON escapes characters above U+FFFF as surrogate pairs (RFC 8259, section 7), which YAML rejects.
-_HALVES = lazy_pattern(rb"(?<!\\)((?:\\\\)*)\\u([dD][89abAB][0-9a-fA-F]{2})(?:\\u([dD][c-fC-F][0-9a-fA-F]{2}))?")
-_HALF = lazy_pattern(rb"(?<!\\)((?:\\\\)*)\\u[dD][c-fC-F][0-9a-fA-F]{2}")
+_SURROGATE_PAIR = lazy_pattern(rb"(?<!\\)((?:\\\\)*)\\u([dD][89abAB][0-9a-fA-F]{2})(?:\\u([dD][c-fC-F][0-9a-fA-F]{2}))?")
+_LOW_SURROGATE = lazy_pattern(rb"(?<!\\)((?:\\\\)*)\\u[dD][c-fC-F][0-9a-fA-F]{2}")
 
 
 def read_events(data: bytes, file: str) -> tuple[Node | None, list[Problem]]:
@@ -28,7 +28,7 @@ def read_events(data: bytes, file: str) -> tuple[Node | None, list[Problem]]:
         # YAML forbids tabs where JSON allows them; inside JSON strings a raw tab is not valid anyway.
         data = data.replace(b"\t", b" ")
         if b"\\ud" in data or b"\\uD" in data:
-            data = _HALF.sub(rb"\1\\ufffd", _HALVES.sub(_joined, data))
+            data = _LOW_SURROGATE.sub(rb"\1\\ufffd", _SURROGATE_PAIR.sub(_joined, data))
     try:
         return _Builder(file, problems).build(data), problems
     except yaml.MarkedYAMLError as error:

@@ -12,11 +12,11 @@ from functools import cache
 from typing import TYPE_CHECKING, NamedTuple
 
 from supportable.answer.parts import Answer
-from supportable.facts.dates import day_from
+from supportable.facts.dates import add_days
 from supportable.facts.deployment import Deployment, derive
 from supportable.fleet.answered import Action, Actions, ranked
-from supportable.fleet.answers_counted import Alike, worst_finding
-from supportable.fleet.engines.answers import Answering
+from supportable.fleet.answers_counted import DeploymentGroup, worst_finding
+from supportable.fleet.engines.answers import AnswerCollector
 from supportable.policy.question import Question
 
 if TYPE_CHECKING:
@@ -27,7 +27,7 @@ COVERED_MIN = 0.9
 """The share of the deployments needing work that plans must cover."""
 
 
-class Work(NamedTuple):
+class FirstTask(NamedTuple):
     """The first task for one deployment, with its due date (`None`: now) and reason. A plain fix has no `hours`."""
 
     steps: tuple[str, ...]
@@ -36,11 +36,11 @@ class Work(NamedTuple):
     hours: int | None
 
 
-Planner = Callable[[int, Answer], Work | None]
+Planner = Callable[[int, Answer], FirstTask | None]
 """Returns the first task for a configuration, given its index among the answers and its answer."""
 
 
-def actions_of(kinds: Sequence[tuple[Answer, Alike]], until: str, planner: Planner, plans_max: int) -> Actions:
+def actions_of(kinds: Sequence[tuple[Answer, DeploymentGroup]], until: str, planner: Planner, plans_max: int) -> Actions:
     """Return the actions for current problems and for support that ends by `until`, calling `planner` at most `plans_max` times."""
     needing = {
         at: alike.labels.total() for at, (answer, alike) in enumerate(kinds) if answer.findings or (answer.until and answer.until <= until)
@@ -51,7 +51,7 @@ def actions_of(kinds: Sequence[tuple[Answer, Alike]], until: str, planner: Plann
     fixes = {(finding.issuer, finding.fix) for at in needing if (finding := worst_finding(kinds[at][0])) is not None and finding.fix}
     # A fix that extends another with a remark counts as the same action.
     plain = {(issuer, fix): min(other for by, other in fixes if by == issuer and fix.startswith(other)) for issuer, fix in fixes}
-    together: dict[object, list[tuple[Work, Alike]]] = {}
+    together: dict[object, list[tuple[FirstTask, DeploymentGroup]]] = {}
     for at in needing:
         answer, alike = kinds[at]
         worst = worst_finding(answer)
@@ -61,12 +61,12 @@ def actions_of(kinds: Sequence[tuple[Answer, Alike]], until: str, planner: Plann
         elif worst is not None and worst.fix:
             # A generic fix such as "upgrade to a supported release" is a separate action for each vendor.
             fix = plain[worst.issuer, worst.fix]
-            together.setdefault((worst.issuer, fix), []).append((Work((fix,), None, worst.text, None), alike))
+            together.setdefault((worst.issuer, fix), []).append((FirstTask((fix,), None, worst.text, None), alike))
     found = sorted(map(_action, together.values()), key=lambda action: (-action.deployments, -action.now, action.by or "", action.steps))
     return Actions(tuple(found), whole, whole - sum(needing[at] for at in planned), until)
 
 
-def _action(having: Sequence[tuple[Work, Alike]]) -> Action:
+def _action(having: Sequence[tuple[FirstTask, DeploymentGroup]]) -> Action:
     why, labels = Counter[str](), Counter[str | None]()
     for work, alike in having:
         why[work.why] += alike.labels.total()
@@ -83,7 +83,9 @@ def _action(having: Sequence[tuple[Work, Alike]]) -> Action:
     )
 
 
-def fleet_actions(answering: Answering, question: Question, topics: Sequence[str], plans_max: int, say: Callable[[str], None]) -> Actions:
+def fleet_actions(
+    answering: AnswerCollector, question: Question, topics: Sequence[str], plans_max: int, say: Callable[[str], None]
+) -> Actions:
     """Return the actions for the next twelve months, with the plans of `fleet plan`."""
 
     @cache
@@ -93,20 +95,20 @@ def fleet_actions(answering: Answering, question: Question, topics: Sequence[str
         say("planning the top actions")
         return Planning(Request(reasons=False), question, topics=topics)
 
-    def planner(kind: int, answer: Answer) -> Work | None:
+    def planner(kind: int, answer: Answer) -> FirstTask | None:
         return _first_work(planning(), answering.example(kind), answer)
 
-    return actions_of(answering.kinds(), day_from(question.as_of, DAYS_AHEAD), planner, plans_max)
+    return actions_of(answering.kinds(), add_days(question.as_of, DAYS_AHEAD), planner, plans_max)
 
 
-def _first_work(planning: Planning, deployment: Deployment, answer: Answer) -> Work | None:
+def _first_work(planning: Planning, deployment: Deployment, answer: Answer) -> FirstTask | None:
+    from supportable.fleet.configuration_plans import summarise_plan
     from supportable.fleet.engines.configurations import in_order
-    from supportable.fleet.plans import counted_of
 
     listings = {name: in_order(listing, name, list(range(len(listing.items)))) for name, listing in deployment.listings.items()}
-    plan = counted_of(planning.plan(derive(deployment._replace(listings=listings)), among_many=True, before=answer))
+    plan = summarise_plan(planning.plan(derive(deployment._replace(listings=listings)), among_many=True, before=answer))
     if not plan.tasks:
         return None
     task, worst = plan.tasks[0], worst_finding(answer)
     why = worst.text if worst is not None and task.by is None else " ".join(task.why)
-    return Work(tuple(dict.fromkeys(step.title for step in task.steps)), task.by, why, task.hours)
+    return FirstTask(tuple(dict.fromkeys(step.title for step in task.steps)), task.by, why, task.hours)

@@ -14,7 +14,7 @@ STATUSES = (NOT_SUPPORTED, LIMITED, NOT_COVERED, OPEN, SUPPORTED)
 KEYS_MAX = 5
 """The number of deployments listed as examples."""
 
-DIFFERENT_MAX = 20_000
+CONFIGURATIONS_ANSWERED_MAX = 20_000
 """The default limit on distinct configurations to answer. This many take minutes, whereas support levels alone take seconds."""
 
 PLANS_MAX = 40
@@ -24,7 +24,7 @@ Groups = tuple[tuple[str, int], ...]
 """Values of the mapping's first label (usually customers) with their deployment counts, largest first."""
 
 
-class Matter(NamedTuple):
+class ProblemCount(NamedTuple):
     """A problem, its fix, the number of affected deployments and example keys."""
 
     status: str
@@ -60,7 +60,7 @@ class Actions(NamedTuple):
     until: str
 
 
-class Answered(NamedTuple):
+class DeploymentAnswer(NamedTuple):
     """One deployment with the headline of its answer. The field names are JSON keys."""
 
     key: str
@@ -70,7 +70,7 @@ class Answered(NamedTuple):
     conditions: tuple[str, ...] = ()
 
 
-class Loss(NamedTuple):
+class EndOfSupport(NamedTuple):
     """An end-of-support date of a release, with the number of affected deployments and example keys."""
 
     day: str
@@ -80,7 +80,7 @@ class Loss(NamedTuple):
     groups: Groups = ()
 
 
-class Changed(NamedTuple):
+class AnswerChange(NamedTuple):
     """Deployments whose answer changed in the same way (`worse`, `better`, `open`, `new` or `gone`) for the same reason."""
 
     kind: str
@@ -94,14 +94,14 @@ class FleetAnswers(NamedTuple):
     """Deployment counts by status, problem, open question and assumption."""
 
     statuses: Mapping[str, int]
-    matters: tuple[Matter, ...]
+    matters: tuple[ProblemCount, ...]
     questions: tuple[tuple[str, int], ...]
     groups: tuple[tuple[str, Mapping[str, int]], ...] = ()
     """Status counts for each value of the first label, most unsupported deployments first."""
     not_covered: tuple[tuple[str, int], ...] = ()
     assumed: tuple[tuple[str, int], ...] = ()
     """The assumptions behind supported results; those that are often wrong come first."""
-    each: tuple[Answered, ...] = ()
+    each: tuple[DeploymentAnswer, ...] = ()
     """Every deployment, worst first; empty if the fleet is too large to list."""
     conditional: int = 0
     """How many supported deployments are supported only with conditions."""
@@ -110,7 +110,7 @@ class FleetAnswers(NamedTuple):
     """How many open answers are for machines whose releases are in support."""
     ended: int = 0
     """How many open answers are past end of support unless extended support was bought."""
-    worst: tuple[Matter, ...] = ()
+    worst: tuple[ProblemCount, ...] = ()
     """The problems again, with each deployment counted only under its worst."""
     label: str = ""
     """The name of the first label of the mapping."""
@@ -130,16 +130,16 @@ class FleetAnswers(NamedTuple):
 IN_SUPPORT, ENDED = "in-support", "ended"
 
 
-def standing_of(answer: Answer) -> str:
+def refined_status(answer: Answer) -> str:
     """Return the status, refining an open answer to `ENDED` (unless extended support was bought) or `IN_SUPPORT` (a machine)."""
     if answer.status != OPEN:
         return answer.status
     return ENDED if answer.findings else IN_SUPPORT if answer.life_cycle else OPEN
 
 
-def shown_standing(answer: Answer) -> str:
+def displayed_status(answer: Answer) -> str:
     """Return the refined status of an answer, with conditional support as a status of its own."""
-    return CONDITIONAL if answer.conditions else standing_of(answer)
+    return CONDITIONAL if answer.conditions else refined_status(answer)
 
 
 def ranked(counted: Mapping[str, int]) -> Groups:

@@ -8,21 +8,21 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from supportable.answer.parts import LIMITED, NOT_COVERED, NOT_SUPPORTED, OPEN, SUPPORTED, Answer
-from supportable.fleet.answered import KEYS_MAX, Changed
+from supportable.fleet.answered import KEYS_MAX, AnswerChange
 
 KINDS = ("worse", "open", "better", "new", "gone")
 """The ways in which an answer can change, worst first."""
-_KNOWN = {SUPPORTED: 0, LIMITED: 1, NOT_SUPPORTED: 2}
+_SEVERITY = {SUPPORTED: 0, LIMITED: 1, NOT_SUPPORTED: 2}
 
 
-def compared(before: Mapping[str, Answer], after: Mapping[str, Answer]) -> tuple[Changed, ...]:
+def compare_answers(before: Mapping[str, Answer], after: Mapping[str, Answer]) -> tuple[AnswerChange, ...]:
     """Return the changes, worst and most frequent first."""
     found: dict[tuple[str, str], list[str]] = {}
     for key in (*before, *(key for key in after if key not in before)):
         difference = change_between(before.get(key), after.get(key))
         if difference is not None:
             found.setdefault(difference, []).append(key)
-    made = [Changed(kind, why, len(keys), tuple(sorted(keys)[:KEYS_MAX])) for (kind, why), keys in found.items()]
+    made = [AnswerChange(kind, why, len(keys), tuple(sorted(keys)[:KEYS_MAX])) for (kind, why), keys in found.items()]
     return tuple(sorted(made, key=lambda change: (KINDS.index(change.kind), -change.deployments, change.why)))
 
 
@@ -31,7 +31,7 @@ def change_between(before: Answer | None, after: Answer | None) -> tuple[str, st
     if before is None or after is None:
         there = after or before
         assert there is not None
-        return ("new" if before is None else "gone"), _stands(there)
+        return ("new" if before is None else "gone"), _status_reason(there)
     came = [finding.text for finding in after.findings if finding.text not in {other.text for other in before.findings}]
     went = [finding.text for finding in before.findings if finding.text not in {other.text for other in after.findings}]
     hoped = {finding.text for finding in before.findings if finding.unless} - {
@@ -51,13 +51,13 @@ def change_between(before: Answer | None, after: Answer | None) -> tuple[str, st
     if after.status in (OPEN, NOT_COVERED):
         asked = after.questions[0].text if after.questions else next(iter(after.not_covered), after.headline)
         return ("worse", came[0]) if came else ("open", asked)
-    worse = _KNOWN[after.status] > _KNOWN.get(before.status, 0)
+    worse = _SEVERITY[after.status] > _SEVERITY.get(before.status, 0)
     if worse:
-        return "worse", came[0] if came else _stands(after)
-    return "better", f"Resolved: {went[0]}" if went else _stands(after)
+        return "worse", came[0] if came else _status_reason(after)
+    return "better", f"Resolved: {went[0]}" if went else _status_reason(after)
 
 
-def _stands(answer: Answer) -> str:
+def _status_reason(answer: Answer) -> str:
     return (
         answer.findings[0].text
         if answer.findings

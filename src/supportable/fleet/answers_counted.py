@@ -10,10 +10,20 @@ from collections.abc import Container, Iterable, Sequence
 from typing import NamedTuple
 
 from supportable.answer.parts import LIMITED, NOT_SUPPORTED, OPEN, SUPPORTED, Answer, Problem
-from supportable.fleet.answered import ENDED, IN_SUPPORT, KEYS_MAX, STATUSES, FleetAnswers, Matter, ranked, shown_standing, standing_of
+from supportable.fleet.answered import (
+    ENDED,
+    IN_SUPPORT,
+    KEYS_MAX,
+    STATUSES,
+    FleetAnswers,
+    ProblemCount,
+    displayed_status,
+    ranked,
+    refined_status,
+)
 
 
-class Alike(NamedTuple):
+class DeploymentGroup(NamedTuple):
     """Deployments with the same relevant facts: example keys, and counts by label."""
 
     keys: list[str]
@@ -36,11 +46,11 @@ def _current(findings: Sequence[Problem], life_cycles: Container[str]) -> list[P
     return [finding for finding in once if not (finding.status == LIMITED and finding.clause in life_cycles and finding.address in over)]
 
 
-def counted(answers: Iterable[tuple[Answer, Alike]], life_cycles: Container[str] = ()) -> FleetAnswers:
+def count_answers(answers: Iterable[tuple[Answer, DeploymentGroup]], life_cycles: Container[str] = ()) -> FleetAnswers:
     """Count deployments by status, problem, question and assumption. `life_cycles` holds the ids of the life-cycle clauses."""
     statuses, standings, questions, uncovered, assumed = (Counter[str]() for _ in range(5))
-    problems: dict[tuple[str, str | None], list[tuple[Problem, Alike]]] = {}
-    worst: dict[tuple[str, str | None], list[tuple[Problem, Alike]]] = {}
+    problems: dict[tuple[str, str | None], list[tuple[Problem, DeploymentGroup]]] = {}
+    worst: dict[tuple[str, str | None], list[tuple[Problem, DeploymentGroup]]] = {}
     also: dict[tuple[str, str | None], Counter[str]] = {}
     groups: dict[str, Counter[str]] = {}
     shown: dict[str | None, Counter[str]] = {}
@@ -49,9 +59,9 @@ def counted(answers: Iterable[tuple[Answer, Alike]], life_cycles: Container[str]
     for answer, alike in answers:
         count = alike.labels.total()
         statuses[answer.status] += count
-        standings[standing_of(answer)] += count
+        standings[refined_status(answer)] += count
         for name, own in alike.labels.items():
-            shown.setdefault(name, Counter())[shown_standing(answer)] += own
+            shown.setdefault(name, Counter())[displayed_status(answer)] += own
             if name is not None:
                 groups.setdefault(name, Counter())[answer.status] += own
         findings = _current(answer.findings, life_cycles)
@@ -71,7 +81,7 @@ def counted(answers: Iterable[tuple[Answer, Alike]], life_cycles: Container[str]
             conditional.update(alike.labels if answer.conditions else {})
     return FleetAnswers(
         statuses={status: statuses[status] for status in STATUSES},
-        matters=_in_order(map(_matter, problems.values())),
+        matters=_in_order(map(_problem_count, problems.values())),
         questions=ranked(questions),
         groups=tuple(
             (name, {status: own[status] for status in STATUSES})
@@ -83,12 +93,12 @@ def counted(answers: Iterable[tuple[Answer, Alike]], life_cycles: Container[str]
         conditional_by_group={name: count for name, count in conditional.items() if name is not None},
         in_support=standings[IN_SUPPORT],
         ended=standings[ENDED],
-        worst=_in_order(_matter(having)._replace(also=ranked(also[key])) for key, having in worst.items()),
+        worst=_in_order(_problem_count(having)._replace(also=ranked(also[key])) for key, having in worst.items()),
         standings_by_group=shown,
     )
 
 
-def _in_order(problems: Iterable[Matter]) -> tuple[Matter, ...]:
+def _in_order(problems: Iterable[ProblemCount]) -> tuple[ProblemCount, ...]:
     return tuple(
         sorted(
             problems, key=lambda problem: (problem.unless is not None, STATUSES.index(problem.status), -problem.deployments, problem.text)
@@ -96,12 +106,12 @@ def _in_order(problems: Iterable[Matter]) -> tuple[Matter, ...]:
     )
 
 
-def _matter(having: Sequence[tuple[Problem, Alike]]) -> Matter:
+def _problem_count(having: Sequence[tuple[Problem, DeploymentGroup]]) -> ProblemCount:
     worst = min((finding for finding, _ in having), key=lambda finding: (STATUSES.index(finding.status), finding.fix is None, finding.fix))
     labels: Counter[str | None] = Counter()
     for _, alike in having:
         labels.update(alike.labels)
-    return Matter(
+    return ProblemCount(
         status=worst.status,
         text=worst.text,
         fix=worst.fix,

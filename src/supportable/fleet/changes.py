@@ -15,15 +15,17 @@ from supportable.fleet.results import KINDS, NOT_THERE, Shares
 from supportable.pages.levels import LEVELS
 
 State = TypeVar("State", bound=Hashable)
-Mix = tuple[int, int, int]
+Combination = tuple[int, int, int]
 """A combination of inventory, policy and date: 0 for before, 1 for after."""
 
-MIXES: tuple[Mix, ...] = tuple((evidence, policy, calendar) for evidence in (0, 1) for policy in (0, 1) for calendar in (0, 1))
+COMBINATIONS: tuple[Combination, ...] = tuple(
+    (evidence, policy, calendar) for evidence in (0, 1) for policy in (0, 1) for calendar in (0, 1)
+)
 _WEIGHTS = (Fraction(1, 3), Fraction(1, 6), Fraction(1, 3))
 """The probability that a factor changes after a given set of 0, 1 or 2 others."""
 
 
-def shares(states: Mapping[Mix, State]) -> Shares:
+def shares(states: Mapping[Combination, State]) -> Shares:
     """Split the change from state (0, 0, 0) to state (1, 1, 1) between the three factors; all shares are 0 if nothing changed.
 
     >>> only_policy = {mix: "limited" if mix[1] else "full" for mix in MIXES}
@@ -32,9 +34,9 @@ def shares(states: Mapping[Mix, State]) -> Shares:
     """
     if states[0, 0, 0] == states[1, 1, 1]:
         return Shares(Fraction(0), Fraction(0), Fraction(0))
-    reached = {mix: int(states[mix] == states[1, 1, 1]) for mix in MIXES}
+    reached = {mix: int(states[mix] == states[1, 1, 1]) for mix in COMBINATIONS}
     found = [Fraction(0)] * 3
-    for mix in MIXES:
+    for mix in COMBINATIONS:
         for factor in range(3):
             if not mix[factor]:
                 joined = tuple(1 if at == factor else side for at, side in enumerate(mix))

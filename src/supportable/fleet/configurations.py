@@ -19,11 +19,11 @@ from supportable.policy.clauses import Pack, conditions_read, fields_read
 from supportable.policy.procedures import Note, Procedure, UpgradePath, procedure_notes, procedures, upgrade_paths
 from supportable.policy.versions import fields_of_assumptions
 
-CODES_KEPT = 1 << 17
+CODES_CACHED = 1 << 17
 """The size of the code cache for one field."""
 
 
-def _read_beside_clauses() -> set[str]:
+def _fields_read_outside_clauses() -> set[str]:
     """Return the fields that select assumptions, upgrade paths and procedures."""
     ways: list[Procedure | UpgradePath | Note] = [*procedures(), *upgrade_paths(), *procedure_notes()]
     conditions = [condition for way in ways for condition in (way.before, way.after)]
@@ -40,7 +40,7 @@ class FactCodes:
     def __init__(self, packs: Iterable[Pack], model: Model, allow: Collection[str] = ()) -> None:
         self._atoms: dict[str, dict[Atom, None]] = {}
         compared: set[str] = set()
-        allow = {*allow, *_read_beside_clauses()}
+        allow = {*allow, *_fields_read_outside_clauses()}
         # Assumptions and derived facts depend on the name and Boolean fields.
         read = {*allow, "contracts.until", *(name for name, field in FIELDS.items() if field.kind in ("name", "boolean"))}
         for pack in packs:
@@ -66,7 +66,7 @@ class FactCodes:
         codes = self._codes[field]
         found = codes.get(value)
         if found is None:
-            if len(codes) >= CODES_KEPT:
+            if len(codes) >= CODES_CACHED:
                 codes.clear()
             signatures = self._signatures[field]
             found = codes[value] = signatures.setdefault(self._signature(field, value), len(signatures) + 1)

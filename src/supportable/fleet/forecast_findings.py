@@ -10,25 +10,25 @@ from collections.abc import Iterable, Mapping, Sequence
 from functools import cache
 from typing import Any
 
-from supportable.answer.findings import matter_of
+from supportable.answer.findings import describe_failure
 from supportable.facts.deployment import Deployment, derive
-from supportable.fleet.results import IssuerForecast, Reason, Turn
+from supportable.fleet.results import ChangeDate, IssuerForecast, Reason
 from supportable.fleet.rows import KEY, doubted_deployment
 from supportable.plan.after import nameless
-from supportable.policy.clauses import Pack, Selecting
+from supportable.policy.clauses import Pack, PackSelector
 
 
 def with_findings(
     courses: Sequence[IssuerForecast], packs: Mapping[str, Sequence[Pack]], batches: Iterable[Any], known: str
 ) -> tuple[IssuerForecast, ...]:
     """Return the forecasts with a finding for each reason of a drop. `packs` are by issuer and not filtered by date."""
-    examples = _looked_up({reason.key for course in courses for turn in course.turns for reason in turn.falls_because}, batches)
+    examples = _find_deployments({reason.key for course in courses for turn in course.turns for reason in turn.falls_because}, batches)
 
     @cache
-    def selecting(issuer: str) -> list[Selecting]:
-        return [Selecting(pack) for pack in packs[issuer]]
+    def selecting(issuer: str) -> list[PackSelector]:
+        return [PackSelector(pack) for pack in packs[issuer]]
 
-    def explained(issuer: str, turn: Turn) -> Turn:
+    def explained(issuer: str, turn: ChangeDate) -> ChangeDate:
         failing = {reason.clause for reason in turn.falls_because}
         having = (
             dated.on(as_of=turn.day, known=known) for dated in selecting(issuer) if any(rule.id in failing for rule in dated.pack.clauses)
@@ -36,14 +36,14 @@ def with_findings(
         clauses = {clause.id: (clause, pack) for pack in having for clause in pack.clauses}
 
         def finding(reason: Reason) -> str | None:
-            return matter_of(*clauses[reason.clause], examples[reason.key]) if reason.clause in clauses else None
+            return describe_failure(*clauses[reason.clause], examples[reason.key]) if reason.clause in clauses else None
 
         return turn._replace(falls_because=tuple(reason._replace(finding=finding(reason)) for reason in turn.falls_because))
 
     return tuple(course._replace(turns=tuple(explained(course.issuer, turn) for turn in course.turns)) for course in courses)
 
 
-def _looked_up(keys: set[str], batches: Iterable[Any]) -> dict[str, Deployment]:
+def _find_deployments(keys: set[str], batches: Iterable[Any]) -> dict[str, Deployment]:
     """Return the deployments with these keys, stopping once all are found."""
     found: dict[str, Deployment] = {}
     for batch in batches if keys else ():

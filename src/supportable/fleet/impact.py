@@ -54,7 +54,7 @@ def order_of(change: Change) -> tuple[str, str, str, str]:
     return ("0" if change.kind == "look" else "1", change.field, type(change.value).__name__, str(change.value))
 
 
-class Lifting:
+class ChangeRanker:
     """Stores plans as bit sets, so that testing one against a set of changes is a single operation."""
 
     def __init__(self, found: Iterable[Liftable]) -> None:

@@ -19,9 +19,9 @@ from supportable.errors import UsageError
 from supportable.facts.deployment import derive
 from supportable.facts.fact import Source
 from supportable.fleet.actions import fleet_actions
-from supportable.fleet.answered import DIFFERENT_MAX, Actions
-from supportable.fleet.engines.answers import Answering, answer_schema
-from supportable.fleet.engines.endings import Endings
+from supportable.fleet.answered import CONFIGURATIONS_ANSWERED_MAX, Actions
+from supportable.fleet.engines.answers import AnswerCollector, answer_schema
+from supportable.fleet.engines.end_of_support import EndOfSupportCounter
 from supportable.fleet.inventory.columns import propose_mapping
 from supportable.fleet.inventory.doubts import schema_with_doubts, with_doubts
 from supportable.fleet.inventory.inventories import open_inventory, open_mapped
@@ -48,7 +48,7 @@ from supportable.verdict.judge import Judgement
 from supportable.verdict.judge import judge as judge_deployment
 
 if TYPE_CHECKING:
-    from supportable.fleet.engines.issuers import Counted, EngineMaker, IssuerJudge
+    from supportable.fleet.engines.issuers import EngineMaker, IssuerCounts, IssuerJudge
 
 GROUPS = ("workload.product", "workload.release")
 LABEL = "|label"
@@ -61,7 +61,7 @@ Progress = Callable[[int | str], None]
 """Receives the number of deployments checked so far, and then a message for each further slow step."""
 
 
-class Asked(NamedTuple):
+class FleetQuestion(NamedTuple):
     """The inventory, policies, dates and limits for a fleet check. Public as `supportable.fleets.Asked`."""
 
     inventory: str
@@ -76,7 +76,7 @@ class Asked(NamedTuple):
     alone: bool = True
     """Whether to look for single facts that decide the most deployments, which costs several times as much as the check."""
 
-    different_max: int = DIFFERENT_MAX
+    different_max: int = CONFIGURATIONS_ANSWERED_MAX
     """With more distinct configurations than this, none is answered, unless the table of answers is requested."""
 
     plans_max: int = 0
@@ -93,7 +93,7 @@ class Asked(NamedTuple):
 
 
 def check_fleet(
-    asked: Asked,
+    asked: FleetQuestion,
     output: str | Path | None,
     on_progress: Progress,
     cache: Path | None,
@@ -106,20 +106,20 @@ def check_fleet(
     """
     compiled = compiled_packs(asked.question(cache))
     # Commit the output last, after closing the inventory: both may be tables of the same database.
-    with _written(output) as writer, answers_written(answers) as answer_writer, opened_fleet(asked) as (fleet, folder):
+    with _levels_output(output) as writer, answers_output(answers) as answer_writer, opened_fleet(asked) as (fleet, folder):
         from supportable.fleet.engines.derived import with_derived
         from supportable.fleet.engines.issuers import IssuerJudge
 
-        refuse_itself(fleet, output)
+        refuse_to_overwrite_inventory(fleet, output)
         groups = (*GROUPS, *(name for name in fleet.schema.names if name.endswith(LABEL)))
         maker, batches = _engine(engine, with_doubts(fleet))
         searching = asked.alone or bool(asked.searches and writer)
         strict = compiled_with_topics(compiled, topics_among(fleet.schema.names))
         judges = [IssuerJudge(issuer, packs, groups, maker, searching=searching) for issuer, packs in with_levels(strict).items()]
         buffer = JudgedRows(folder / "judged") if writer is not None and asked.searches else None
-        refuse_itself(fleet, answers)
+        refuse_to_overwrite_inventory(fleet, answers)
         answering = answering_for(asked, compiled, answers is not None)
-        endings = Endings(compiled, asked.as_of, asked.known)
+        endings = EndOfSupportCounter(compiled, asked.as_of, asked.known)
         done = 0
         for read in batches:
             batch = with_derived(read)
@@ -142,7 +142,7 @@ def check_fleet(
             where=asked.inventory,
             issuers=issuers,
             report=fleet.report(),
-            says=says_of(issuers, strict),
+            says=clause_texts(issuers, strict),
             as_of=asked.as_of,
             known=asked.known,
             answers=found,
@@ -173,7 +173,7 @@ def _write_rows(buffer: JudgedRows, writer: Output, judges: Sequence[IssuerJudge
 
 
 @contextmanager
-def opened_fleet(asked: Asked) -> Iterator[tuple[Fleet | NormalFleet, Path]]:
+def opened_fleet(asked: FleetQuestion) -> Iterator[tuple[Fleet | NormalFleet, Path]]:
     """Open the inventory, through its mapping unless it is normalised, together with a temporary folder."""
     if asked.mapping == NORMAL:
         require_libraries()
@@ -189,7 +189,7 @@ def opened_fleet(asked: Asked) -> Iterator[tuple[Fleet | NormalFleet, Path]]:
         yield Fleet(inventory, mapping), inventory.workspace.folder
 
 
-def topics_of_fleet(asked: Asked) -> list[str]:
+def topics_of_fleet(asked: FleetQuestion) -> list[str]:
     """Return the topics that the deployments of an inventory may state."""
     if asked.mapping != NORMAL:
         return asked.load_mapping().topics
@@ -209,17 +209,17 @@ def _engine(name: str, batches: Iterable[Any]) -> tuple[EngineMaker, Iterable[An
     return by_tables, batches
 
 
-def normalise(asked: Asked, output: Path) -> InventoryReport:
+def normalise(asked: FleetQuestion, output: Path) -> InventoryReport:
     """Write an inventory atomically as normalised Parquet, and return the report on its rows."""
     with opened_fleet(asked) as (fleet, _):
         from supportable.fleet.engines.arrow import save_parquet
 
-        refuse_itself(fleet, output)
+        refuse_to_overwrite_inventory(fleet, output)
         save_parquet(with_doubts(fleet), schema_with_doubts(fleet), output)
         return fleet.report()
 
 
-def summary_of(issuer: str, found: Counted) -> IssuerSummary:
+def summary_of(issuer: str, found: IssuerCounts) -> IssuerSummary:
     """Convert an engine's counts for one issuer into a summary."""
     groups = {name.removesuffix(LABEL): _groups(values) for name, values in found.groups.items()}
     return IssuerSummary(
@@ -247,13 +247,13 @@ def _groups(values: Mapping[str | None, Mapping[int, int]]) -> tuple[Group, ...]
     return tuple(sorted(groups, key=lambda group: (-group.deployments, group.value is None, group.value or "")))
 
 
-def says_of(issuers: Sequence[IssuerSummary], compiled: Iterable[Compiled]) -> dict[str, str]:
+def clause_texts(issuers: Sequence[IssuerSummary], compiled: Iterable[Compiled]) -> dict[str, str]:
     """Return the text of each clause that fails or is unknown."""
     named = {clause for issuer in issuers for clause, _ in (*issuer.failed, *issuer.unknown)}
     return {clause.id: clause.says for prepared in compiled for clause in prepared.pack.clauses if clause.id in named}
 
 
-def explain_key(asked: Asked, key: str, cache: Path | None) -> Judgement:
+def explain_key(asked: FleetQuestion, key: str, cache: Path | None) -> Judgement:
     """Return the answer and verdicts of one deployment, as `check` would; raise `UsageError` if the key is not found."""
     mapping = asked.load_mapping()
     compiled = compiled_packs(asked.question(cache))
@@ -303,18 +303,18 @@ def _ranked(counted: Counter[str]) -> tuple[tuple[str, int], ...]:
     return tuple(sorted(counted.items(), key=lambda entry: (-entry[1], entry[0])))
 
 
-def answering_for(asked: Asked, compiled: Sequence[Compiled], each: bool) -> Answering | None:
+def answering_for(asked: FleetQuestion, compiled: Sequence[Compiled], each: bool) -> AnswerCollector | None:
     """Return the collector of answers, or `None` with `--document`. With `each`, it answers every deployment without a limit."""
     if asked.documents:
         if each:
             raise UsageError("`--answers` cannot be used with `--document`", None, "use only one of them")
         return None
     if each:
-        return Answering(compiled, asked.as_of, keys_max=sys.maxsize, different_max=sys.maxsize)
-    return Answering(compiled, asked.as_of, different_max=asked.different_max)
+        return AnswerCollector(compiled, asked.as_of, keys_max=sys.maxsize, different_max=sys.maxsize)
+    return AnswerCollector(compiled, asked.as_of, different_max=asked.different_max)
 
 
-def actions_for(asked: Asked, answering: Answering | None, on_progress: Progress, cache: Path | None) -> Actions | None:
+def actions_for(asked: FleetQuestion, answering: AnswerCollector | None, on_progress: Progress, cache: Path | None) -> Actions | None:
     """Return the top actions, or `None` if there are no answers."""
     if answering is None or answering.too_many:
         return None
@@ -322,7 +322,7 @@ def actions_for(asked: Asked, answering: Answering | None, on_progress: Progress
     return fleet_actions(answering, asked.question(cache), topics, asked.plans_max, on_progress)
 
 
-def why_unanswered(asked: Asked, answering: Answering | None) -> str | None:
+def why_unanswered(asked: FleetQuestion, answering: AnswerCollector | None) -> str | None:
     """Explain why a fleet has no answers, unless the user turned them off."""
     if answering is None or not answering.too_many or not asked.different_max:
         return None
@@ -331,7 +331,7 @@ def why_unanswered(asked: Asked, answering: Answering | None) -> str | None:
 
 
 @contextmanager
-def answers_written(output: str | Path | None) -> Iterator[Output | None]:
+def answers_output(output: str | Path | None) -> Iterator[Output | None]:
     """Open the output for the table of answers, if one is requested."""
     if output is None:
         yield None
@@ -342,7 +342,7 @@ def answers_written(output: str | Path | None) -> Iterator[Output | None]:
 
 
 @contextmanager
-def _written(output: str | Path | None) -> Iterator[Output | None]:
+def _levels_output(output: str | Path | None) -> Iterator[Output | None]:
     """Open the output for the table of levels; it is committed if the block succeeds."""
     if output is None:
         yield None
@@ -354,7 +354,7 @@ def _written(output: str | Path | None) -> Iterator[Output | None]:
         yield opened
 
 
-def refuse_itself(fleet: Fleet | NormalFleet, output: str | Path | None) -> None:
+def refuse_to_overwrite_inventory(fleet: Fleet | NormalFleet, output: str | Path | None) -> None:
     """Raise `UsageError` if the output would overwrite a file of the inventory."""
     if output is None or not Path(output).exists():
         return

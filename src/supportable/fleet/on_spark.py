@@ -14,8 +14,8 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 from supportable.errors import EngineError, Place
 from supportable.fleet import judging
-from supportable.fleet.engines.answers import Answering
-from supportable.fleet.engines.endings import Endings
+from supportable.fleet.engines.answers import AnswerCollector
+from supportable.fleet.engines.end_of_support import EndOfSupportCounter
 from supportable.fleet.inventory.normal_form import NormalFleet, report_of_normal
 from supportable.fleet.results import FleetCheck
 from supportable.fleet.rows import topics_among
@@ -38,15 +38,15 @@ class Cluster(NamedTuple):
     @property
     def here(self) -> bool:
         """Whether the executors use this machine's file system."""
-        from supportable.fleet.engines.spark_session import is_here
+        from supportable.fleet.engines.spark_session import is_local
 
         if self.session is not None:
-            return hasattr(self.session, "_jvm") and is_here(str(self.session.sparkContext.master))
-        return is_here(self.remote or self.master or "local[*]")
+            return hasattr(self.session, "_jvm") and is_local(str(self.session.sparkContext.master))
+        return is_local(self.remote or self.master or "local[*]")
 
 
 def check_fleet(
-    asked: judging.Asked,
+    asked: judging.FleetQuestion,
     output: str | None,
     on_progress: judging.Progress,
     cache: Path | None,
@@ -81,13 +81,13 @@ def check_fleet(
             decided_by = [judge.undecided.search(asked.searches) for judge in judges]
             write_rows(session, rows_frame(session, frame, judges, decided_by, asked.inventory), out)
         on_progress(deployments)
-        says = judging.says_of(issuers, strict)
+        says = judging.clause_texts(issuers, strict)
         batches: Iterable[Any] = ()
         if here is not None:
             batches = NormalFleet(str(here))
         elif answers is not None or (asked.different_max and not asked.documents):
             batches = batches_of(frame, asked.inventory)
-        answering, endings = _answered(asked, compiled, batches, answers)
+        answering, endings = _compute_answers(asked, compiled, batches, answers)
         return FleetCheck(
             where=asked.inventory,
             issuers=issuers,
@@ -103,14 +103,17 @@ def check_fleet(
         )
 
 
-def _answered(
-    asked: judging.Asked, compiled: Sequence[Compiled], batches: Iterable[Any], answers: str | None
-) -> tuple[Answering | None, Endings]:
+def _compute_answers(
+    asked: judging.FleetQuestion, compiled: Sequence[Compiled], batches: Iterable[Any], answers: str | None
+) -> tuple[AnswerCollector | None, EndOfSupportCounter]:
     """Compute answers and end-of-support dates for the batches, and write the table of answers to `answers` if given."""
     from supportable.fleet.engines.derived import with_derived
 
-    answering, endings = judging.answering_for(asked, compiled, answers is not None), Endings(compiled, asked.as_of, asked.known)
-    with judging.answers_written(answers) as writer:
+    answering, endings = (
+        judging.answering_for(asked, compiled, answers is not None),
+        EndOfSupportCounter(compiled, asked.as_of, asked.known),
+    )
+    with judging.answers_output(answers) as writer:
         for batch in batches:
             endings.take(with_derived(batch))
             if answering is not None:
@@ -149,7 +152,7 @@ def _session(cluster: Cluster) -> Iterator[SparkSession]:
 
 
 @contextmanager
-def _frame(session: SparkSession, asked: judging.Asked, cluster: Cluster) -> Iterator[tuple[DataFrame, Any, Path | None]]:
+def _frame(session: SparkSession, asked: judging.FleetQuestion, cluster: Cluster) -> Iterator[tuple[DataFrame, Any, Path | None]]:
     """Yield the normalised inventory as a data frame, the report on its rows, and its local file if it has one."""
     from supportable.fleet.engines.spark_fleet import frame_of, read_frame
 

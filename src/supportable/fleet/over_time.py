@@ -12,33 +12,33 @@ from importlib import import_module
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from supportable.fleet.answers_compared import compared
-from supportable.fleet.changes import MIXES, ORDER, shares
-from supportable.fleet.engines.answers import Answering
-from supportable.fleet.engines.endings import Endings
+from supportable.fleet.answers_compared import compare_answers
+from supportable.fleet.changes import COMBINATIONS, ORDER, shares
+from supportable.fleet.engines.answers import AnswerCollector
+from supportable.fleet.engines.end_of_support import EndOfSupportCounter
 from supportable.fleet.forecast_findings import with_findings
 from supportable.fleet.inventory.doubts import with_doubts
 from supportable.fleet.inventory.inventories import Inventory, open_mapped
 from supportable.fleet.inventory.mapping_files import load_mapping
 from supportable.fleet.inventory.normalise import Fleet
-from supportable.fleet.judging import Asked, Progress, answering_for, issuers_of_fleets
+from supportable.fleet.judging import FleetQuestion, Progress, answering_for, issuers_of_fleets
 from supportable.fleet.results import (
     KINDS,
+    AttributedChange,
+    ChangeDate,
     FleetDiff,
     FleetForecast,
     IssuerDiff,
     IssuerForecast,
-    Move,
+    LevelChange,
     Reason,
     Shares,
-    Shift,
     Side,
-    Turn,
 )
 from supportable.fleet.rows import KEY, columns_read
 from supportable.fleet.snapshots import join
 from supportable.pages.levels import LEVELS
-from supportable.policy.clauses import Pack, Selecting
+from supportable.policy.clauses import Pack, PackSelector
 from supportable.policy.load import compiled_packs, narrowed, prepare, whole_packs
 from supportable.policy.pack_revisions import named_pack
 from supportable.policy.topics import with_topics
@@ -48,35 +48,35 @@ if TYPE_CHECKING:
     from supportable.fleet.engines.snapshots import MomentTables
 
 
-Watching = Answering | Endings
+BatchObserver = AnswerCollector | EndOfSupportCounter
 """Receives the batches of a fleet while they are evaluated."""
 
-Named = dict[str, list[Pack]]
+PacksByIssuer = dict[str, list[Pack]]
 """Packs by issuer, not filtered by date."""
 
 ANSWERED_MAX = 2_000
 """A forecast includes the answers for its first day only up to this many configurations; more would dominate its run time."""
 
 
-def forecast_fleet(asked: Asked, until: str, on_progress: Progress, cache: Path | None = None) -> FleetForecast:
+def forecast_fleet(asked: FleetQuestion, until: str, on_progress: Progress, cache: Path | None = None) -> FleetForecast:
     """Evaluate an inventory for each date from `asked.as_of` to `until` on which a document, clause or table row starts or ends."""
     mapping = asked.load_mapping()
     issuers = _by_issuer([with_topics(pack, mapping.topics) for pack in whole_packs(asked.packs, asked.documents, cache)])
     made = {issuer: _forecast_tables(issuer, packs, asked, until) for issuer, packs in issuers.items()}
     compiled = compiled_packs(asked.question(cache))
-    endings = Endings(compiled, asked.as_of, asked.known)
+    endings = EndOfSupportCounter(compiled, asked.as_of, asked.known)
     answering = answering_for(asked._replace(different_max=min(asked.different_max, ANSWERED_MAX)), compiled, each=False)
     with open_mapped(asked.inventory, mapping) as inventory:
         fleet = Fleet(inventory, mapping)
-        observers: list[Watching] = [endings] if answering is None else [endings, answering]
+        observers: list[BatchObserver] = [endings] if answering is None else [endings, answering]
         patterns = _patterns({issuer: tables for issuer, (tables, _) in made.items()}, fleet, on_progress, observers)
-        courses = tuple(_course(issuer, *made[issuer], patterns[issuer]) for issuer in issuers)
+        courses = tuple(_issuer_forecast(issuer, *made[issuer], patterns[issuer]) for issuer in issuers)
         named = {reason.clause for course in courses for turn in course.turns for reason in (*turn.falls_because, *turn.others_because)}
         return FleetForecast(
             where=asked.inventory,
             report=fleet.report(),
             issuers=with_findings(courses, issuers, with_doubts(Fleet(inventory, mapping)), asked.known),
-            says=_says(issuers.values(), named),
+            says=_clause_texts(issuers.values(), named),
             first=asked.as_of,
             until=until,
             known=asked.known,
@@ -85,42 +85,42 @@ def forecast_fleet(asked: Asked, until: str, on_progress: Progress, cache: Path 
         )
 
 
-_KEPT = ("surely", "failed", "unknown", "harmless")
+_STORED_MASKS = ("surely", "failed", "unknown", "harmless")
 
 
-def _by_issuer(packs: Sequence[Pack]) -> Named:
+def _by_issuer(packs: Sequence[Pack]) -> PacksByIssuer:
     wanted = issuers_of_fleets(packs)
     return {pack.issuer: [other for other in packs if other.issuer == pack.issuer] for pack in packs if pack.issuer in wanted}
 
 
-def _says(packs: Iterable[Iterable[Pack]], named: set[str]) -> dict[str, str]:
+def _clause_texts(packs: Iterable[Iterable[Pack]], named: set[str]) -> dict[str, str]:
     return {clause.id: clause.says for some in packs for pack in some for clause in pack.clauses if clause.id in named}
 
 
-def _forecast_tables(issuer: str, packs: Sequence[Pack], asked: Asked, until: str) -> tuple[MomentTables, tuple[str, ...]]:
+def _forecast_tables(issuer: str, packs: Sequence[Pack], asked: FleetQuestion, until: str) -> tuple[MomentTables, tuple[str, ...]]:
     from supportable.fleet.engines.snapshots import compile_moments
 
-    dated = [Selecting(pack) for pack in packs]
+    dated = [PackSelector(pack) for pack in packs]
     turns = {day for pack in dated for day in pack.calendar.as_of if asked.as_of < day <= until}
     days = (asked.as_of, *sorted(turns))
     return compile_moments(join(issuer, [[pack.on(as_of=day, known=asked.known) for pack in dated] for day in days])), days
 
 
-def _course(issuer: str, made: MomentTables, days: Sequence[str], table: Any) -> IssuerForecast:
-    from supportable.fleet.engines.changes import Behind, side_of
+def _issuer_forecast(issuer: str, made: MomentTables, days: Sequence[str], table: Any) -> IssuerForecast:
+    from supportable.fleet.engines.changes import ResponsibleClauses, side_of
     from supportable.fleet.engines.snapshots import masks_from
 
     if table is None:
         return IssuerForecast(issuer, ((days[0], dict.fromkeys(LEVELS, 0)),), ())
     masks, counts, keys = masks_from(table, made.tables.words), table.column("count").to_numpy(), table.column("key")
-    behind, sides = Behind(made), [side_of(made, number, masks) for number in range(len(days))]
+    behind, sides = ResponsibleClauses(made), [side_of(made, number, masks) for number in range(len(days))]
     steps, turns = [(days[0], _levels(sides[0].states, counts))], []
     for day, before, after in zip(days[1:], sides[:-1], sides[1:], strict=True):
-        moved = _moved(behind, before, after, counts, keys)
+        moved = _level_changes(behind, before, after, counts, keys)
         if moved.moves:
             falls = moved.because.get("falls", ())
             others = _ranked([reason for kind, some in moved.because.items() if kind != "falls" for reason in some])
-            turns.append(Turn(day=day, moves=tuple(move for move, _ in moved.moves), falls_because=falls, others_because=others))
+            turns.append(ChangeDate(day=day, moves=tuple(move for move, _ in moved.moves), falls_because=falls, others_because=others))
             steps.append((day, _levels(after.states, counts)))
     return IssuerForecast(issuer, tuple(steps), tuple(turns))
 
@@ -134,18 +134,20 @@ def _levels(states: Any, counts: Any) -> dict[str, int]:
     return levels
 
 
-class _Moved(NamedTuple):
+class _LevelChanges(NamedTuple):
     """The level changes with their rows, and the clauses responsible for each kind of change."""
 
-    moves: list[tuple[Move, Any]]
+    moves: list[tuple[LevelChange, Any]]
     because: dict[str, tuple[Reason, ...]]
 
 
-def _moved(behind: changes.Behind, before: changes.SideRows, after: changes.SideRows, counts: Any, keys: Any) -> _Moved:
+def _level_changes(
+    behind: changes.ResponsibleClauses, before: changes.SideRows, after: changes.SideRows, counts: Any, keys: Any
+) -> _LevelChanges:
     """Compare two sides. Each pattern represents `counts` rows, and `keys` holds the key of its first row."""
     import numpy as np
 
-    from supportable.fleet.engines.changes import KIND_OF, UNCHANGED, kept, state_word
+    from supportable.fleet.engines.changes import KIND_OF, UNCHANGED, select_rows, state_word
 
     kinds = KIND_OF[before.states, after.states]
     rows = np.flatnonzero(kinds != UNCHANGED)
@@ -153,17 +155,17 @@ def _moved(behind: changes.Behind, before: changes.SideRows, after: changes.Side
     for row in rows.tolist():
         name = (KINDS[kinds[row]], state_word(int(before.states[row])), state_word(int(after.states[row])))
         grouped.setdefault(name, []).append(row)
-    moves = [(Move(*name, int(counts[some].sum()), str(keys[some[0]])), some) for name, some in grouped.items()]
+    moves = [(LevelChange(*name, int(counts[some].sum()), str(keys[some[0]])), some) for name, some in grouped.items()]
     moves.sort(key=lambda move: (ORDER[move[0].kind], -move[0].deployments, move[0].before, move[0].after))
     because: dict[str, tuple[Reason, ...]] = {}
-    causes = behind.find(kept(before, rows), kept(after, rows))
+    causes = behind.find(select_rows(before, rows), select_rows(after, rows))
     for kind in sorted({int(kinds[row]) for row in rows.tolist()}):
         these = np.flatnonzero(kinds[rows] == kind)
         sums = counts[rows[these]] @ causes[these].astype(np.int64)
         firsts = causes[these].argmax(axis=0)
         reasons = [Reason(behind.names[at], int(sums[at]), str(keys[int(rows[these[firsts[at]]])])) for at in np.flatnonzero(sums).tolist()]
         because[KINDS[kind]] = _ranked(reasons)
-    return _Moved(moves, because)
+    return _LevelChanges(moves, because)
 
 
 def _ranked(reasons: Iterable[Reason]) -> tuple[Reason, ...]:
@@ -191,7 +193,7 @@ ROWS_COMPARED = 1_000_000
 """The largest number of deployments whose answers are compared individually."""
 
 
-class Compared(NamedTuple):
+class ComparisonSide(NamedTuple):
     """One side of a comparison: an inventory, its mapping, the unfiltered packs and the dates."""
 
     inventory: str
@@ -202,38 +204,42 @@ class Compared(NamedTuple):
     known: str
 
 
-def diff_fleets(before: Asked, after: Asked, named_before: Sequence[str], named_after: Sequence[str], on_progress: Progress) -> FleetDiff:
+def diff_fleets(
+    before: FleetQuestion, after: FleetQuestion, named_before: Sequence[str], named_after: Sequence[str], on_progress: Progress
+) -> FleetDiff:
     """Compare two sides, with the named packs (`PACK@REVISION`) replacing the built-in ones."""
     whole = whole_packs(before.packs, ())
     sides = []
     for asked, named in ((before, named_before), (after, named_after)):
         packs, description = side_packs(whole, named, asked.documents)
         sides.append(
-            Compared(
+            ComparisonSide(
                 inventory=asked.inventory, mapping=asked.mapping, packs=packs, description=description, as_of=asked.as_of, known=asked.known
             )
         )
     return diff_fleet(sides[0], sides[1], on_progress)
 
 
-def diff_fleet(before: Compared, after: Compared, on_progress: Progress) -> FleetDiff:
+def diff_fleet(before: ComparisonSide, after: ComparisonSide, on_progress: Progress) -> FleetDiff:
     """Evaluate both sides, and return the changes with the responsible clauses and the share of each cause."""
     topics = {topic for side in (before, after) for topic in load_mapping(side.mapping).topics}
     policies = [([with_topics(pack, topics) for pack in side.packs], side.known) for side in (before, after)]
     issuers = sorted(issuers_of_fleets([pack for packs, _ in policies for pack in packs]))
     made = {issuer: _diff_tables(issuer, policies, (before.as_of, after.as_of)) for issuer in issuers}
     same = (before.inventory, before.mapping) == (after.inventory, after.mapping)
-    observers = [Answering(prepare(side.packs, (), side.as_of, side.known), side.as_of, keys_max=ROWS_COMPARED) for side in (before, after)]
+    observers = [
+        AnswerCollector(prepare(side.packs, (), side.as_of, side.known), side.as_of, keys_max=ROWS_COMPARED) for side in (before, after)
+    ]
     if same:
         pairs, reports = _one_inventory(made, before, on_progress, observers)
     else:
         pairs, reports = _two_inventories(made, before, after, on_progress, observers)
     answers = [watcher.by_key(on_progress) for watcher in observers]
-    changed = compared(answers[0], answers[1]) if answers[0] is not None and answers[1] is not None else None
+    changed = compare_answers(answers[0], answers[1]) if answers[0] is not None and answers[1] is not None else None
     found = tuple(_difference(issuer, made[issuer], pairs.get(issuer)) for issuer in issuers)
     named = {reason.clause for difference in found for some in difference.because.values() for reason in some}
     sides = [Side(where=side.inventory, packs=side.description, as_of=side.as_of, known=side.known) for side in (before, after)]
-    says = _says((packs for packs, _ in policies), named)
+    says = _clause_texts((packs for packs, _ in policies), named)
     return FleetDiff(before=sides[0], after=sides[1], issuers=found, reports=reports, says=says, changed=changed)
 
 
@@ -241,17 +247,17 @@ def _diff_tables(issuer: str, policies: Sequence[tuple[Sequence[Pack], str]], da
     """Return the tables for the four combinations of policy and date, with the date varying fastest."""
     from supportable.fleet.engines.snapshots import compile_moments
 
-    sides = [([Selecting(pack) for pack in packs if pack.issuer == issuer], known) for packs, known in policies]
+    sides = [([PackSelector(pack) for pack in packs if pack.issuer == issuer], known) for packs, known in policies]
     moments = [[pack.on(as_of=day, known=known) for pack in dated] for dated, known in sides for day in days]
     return compile_moments(join(issuer, moments))
 
 
-def _words(made: MomentTables) -> list[str]:
-    return [f"{name}|{word}" for name in _KEPT for word in range(made.tables.words)]
+def _mask_column_names(made: MomentTables) -> list[str]:
+    return [f"{name}|{word}" for name in _STORED_MASKS for word in range(made.tables.words)]
 
 
 def _one_inventory(
-    made: Mapping[str, MomentTables], chosen: Compared, on_progress: Progress, observers: Sequence[Watching]
+    made: Mapping[str, MomentTables], chosen: ComparisonSide, on_progress: Progress, observers: Sequence[BatchObserver]
 ) -> tuple[dict[str, Any], tuple[Any, ...]]:
     """Return each issuer's row patterns when both sides have the same inventory."""
     with _opened(chosen) as inventory:
@@ -259,35 +265,37 @@ def _one_inventory(
         return _patterns(made, fleet, on_progress, observers), (fleet.report(),)
 
 
-def _patterns(made: Mapping[str, MomentTables], fleet: Fleet, on_progress: Progress, observers: Sequence[Watching] = ()) -> dict[str, Any]:
+def _patterns(
+    made: Mapping[str, MomentTables], fleet: Fleet, on_progress: Progress, observers: Sequence[BatchObserver] = ()
+) -> dict[str, Any]:
     """Evaluate a fleet, and return each issuer's distinct masks with their row counts."""
     from supportable.fleet.engines.snapshots import Patterns, mask_columns
 
-    found = {issuer: Patterns(_words(tables)) for issuer, tables in made.items()}
+    found = {issuer: Patterns(_mask_column_names(tables)) for issuer, tables in made.items()}
     for batch, issuer, masks in _judged(made, fleet, on_progress, observers):
-        found[issuer].add(mask_columns(masks, _KEPT), batch.column(KEY))
+        found[issuer].add(mask_columns(masks, _STORED_MASKS), batch.column(KEY))
     return {issuer: collected.table() for issuer, collected in found.items()}
 
 
-def _opened(side: Compared) -> Inventory:
+def _opened(side: ComparisonSide) -> Inventory:
     mapping = load_mapping(side.mapping)
     return open_mapped(side.inventory, mapping)
 
 
 def _judged(
-    made: Mapping[str, MomentTables], fleet: Fleet, on_progress: Progress, observers: Sequence[Watching] = ()
+    made: Mapping[str, MomentTables], fleet: Fleet, on_progress: Progress, observers: Sequence[BatchObserver] = ()
 ) -> Iterator[tuple[Any, str, Any]]:
     from supportable.fleet.engines.derived import with_derived
-    from supportable.fleet.engines.tables import Judging
+    from supportable.fleet.engines.tables import TableRunner
     from supportable.fleet.engines.topics import with_unused_topics
 
-    judges, done = {issuer: Judging(tables.tables) for issuer, tables in made.items()}, 0
+    judges, done = {issuer: TableRunner(tables.tables) for issuer, tables in made.items()}, 0
     # When two inventories are compared, one may lack a topic column of the other.
     read_by_clauses = columns_read(tables.joined.pack for tables in made.values())[0]
     for read in with_doubts(fleet):
         batch = with_derived(with_unused_topics(read, read_by_clauses))
         for watcher in observers:
-            watcher.take(read if isinstance(watcher, Answering) else batch)
+            watcher.take(read if isinstance(watcher, AnswerCollector) else batch)
         for issuer, judge in judges.items():
             yield batch, issuer, judge.masks(batch)
         done += batch.num_rows
@@ -295,7 +303,11 @@ def _judged(
 
 
 def _two_inventories(
-    made: Mapping[str, MomentTables], before: Compared, after: Compared, on_progress: Progress, observers: Sequence[Watching]
+    made: Mapping[str, MomentTables],
+    before: ComparisonSide,
+    after: ComparisonSide,
+    on_progress: Progress,
+    observers: Sequence[BatchObserver],
 ) -> tuple[dict[str, Any], tuple[Any, ...]]:
     """Return each issuer's patterns of row pairs matched by key; a side that lacks the row has NULLs."""
     reports = []
@@ -304,14 +316,14 @@ def _two_inventories(
         folder, connection = first.workspace.folder, first.workspace.connection
         for number, (inventory, side) in enumerate(((first, before), (second, after))):
             fleet = Fleet(inventory, load_mapping(side.mapping))
-            for issuer, path in _kept_masks(made, fleet, folder, number, on_progress, observers[number]).items():
+            for issuer, path in _save_masks(made, fleet, folder, number, on_progress, observers[number]).items():
                 tables[issuer].append(path)
             reports.append(fleet.report())
         return {issuer: _paired(connection, made[issuer], paths) for issuer, paths in tables.items()}, tuple(reports)
 
 
-def _kept_masks(
-    made: Mapping[str, MomentTables], fleet: Fleet, folder: Path, number: int, on_progress: Progress, observers: Watching
+def _save_masks(
+    made: Mapping[str, MomentTables], fleet: Fleet, folder: Path, number: int, on_progress: Progress, observers: BatchObserver
 ) -> dict[str, str]:
     """Write the keys and masks of an inventory to one Parquet file per issuer, and return the paths."""
     import pyarrow as pa
@@ -320,12 +332,13 @@ def _kept_masks(
     from supportable.fleet.engines.snapshots import mask_columns
 
     schemas = {
-        issuer: pa.schema([(KEY, pa.string()), *((name, pa.uint64()) for name in _words(compiled))]) for issuer, compiled in made.items()
+        issuer: pa.schema([(KEY, pa.string()), *((name, pa.uint64()) for name in _mask_column_names(compiled))])
+        for issuer, compiled in made.items()
     }
     paths = {issuer: str(folder / f"side{number}.{at}.parquet") for at, issuer in enumerate(made)}
     writers = {issuer: pq.ParquetWriter(paths[issuer], schemas[issuer]) for issuer in made}
     for batch, issuer, masks in _judged(made, fleet, on_progress, [observers]):
-        columns = {KEY: batch.column(KEY).cast(pa.string()), **mask_columns(masks, _KEPT)}
+        columns = {KEY: batch.column(KEY).cast(pa.string()), **mask_columns(masks, _STORED_MASKS)}
         writers[issuer].write_table(pa.table(columns, schema=schemas[issuer]))
     for writer in writers.values():
         writer.close()
@@ -334,7 +347,7 @@ def _kept_masks(
 
 def _paired(connection: Any, made: MomentTables, paths: Sequence[str]) -> Any:
     """Return the patterns of pairs, in the order of their first keys."""
-    words = _words(made)
+    words = _mask_column_names(made)
     columns = ", ".join(f'{side}."{word}" AS "{side}.{word}"' for side in ("b", "a") for word in words)
     sides = "b.key IS NOT NULL AS here_b, a.key IS NOT NULL AS here_a"
     query = (
@@ -347,7 +360,7 @@ def _paired(connection: Any, made: MomentTables, paths: Sequence[str]) -> Any:
 def _difference(issuer: str, made: MomentTables, table: Any) -> IssuerDiff:
     import numpy as np
 
-    from supportable.fleet.engines.changes import Behind, side_of
+    from supportable.fleet.engines.changes import ResponsibleClauses, side_of
     from supportable.fleet.engines.snapshots import masks_from
 
     if table is None or not table.num_rows:
@@ -356,13 +369,15 @@ def _difference(issuer: str, made: MomentTables, table: Any) -> IssuerDiff:
     masks, here = [], []
     for side in ("b", "a"):
         two = f"here_{side}" in table.column_names
-        chosen = table.select([f"{side}.{word}" for word in _words(made)]).rename_columns(_words(made)) if two else table
+        chosen = (
+            table.select([f"{side}.{word}" for word in _mask_column_names(made)]).rename_columns(_mask_column_names(made)) if two else table
+        )
         here.append(np.asarray(table.column(f"here_{side}").to_numpy()) if two else np.ones(len(counts), bool))
         masks.append(masks_from(_filled(chosen) if two else chosen, made.tables.words))
-    sides = {mix: side_of(made, 2 * mix[1] + mix[2], masks[mix[0]], here[mix[0]]) for mix in MIXES}
+    sides = {mix: side_of(made, 2 * mix[1] + mix[2], masks[mix[0]], here[mix[0]]) for mix in COMBINATIONS}
     first, last = sides[0, 0, 0], sides[1, 1, 1]
-    moved = _moved(Behind(made), first, last, counts, keys)
-    cube = np.stack([sides[mix].states for mix in MIXES], axis=1)
+    moved = _level_changes(ResponsibleClauses(made), first, last, counts, keys)
+    cube = np.stack([sides[mix].states for mix in COMBINATIONS], axis=1)
     known: dict[bytes, Shares] = {}
     changes = []
     for move, rows in moved.moves:
@@ -372,9 +387,9 @@ def _difference(issuer: str, made: MomentTables, table: Any) -> IssuerDiff:
             owed[cube[row].tobytes()] += int(counts[row])
         for states, number in owed.items():
             if states not in known:
-                known[states] = shares(dict(zip(MIXES, states, strict=True)))
+                known[states] = shares(dict(zip(COMBINATIONS, states, strict=True)))
             total = [subtotal + number * share for subtotal, share in zip(total, known[states], strict=True)]
-        changes.append(Shift(move, Shares(*total)))
+        changes.append(AttributedChange(move, Shares(*total)))
     return IssuerDiff(
         issuer=issuer,
         before=_levels(first.states, counts),

@@ -1,6 +1,6 @@
 """Plan the changes for every deployment of an inventory, with due dates.
 
-The result is a `FleetPlanned` and, optionally, an atomically written table with one row per deployment. `docs/fleet-plans.md` describes its
+The result is a `FleetPlan` and, optionally, an atomically written table with one row per deployment. `docs/fleet-plans.md` describes its
 columns.
 """
 
@@ -15,16 +15,24 @@ from typing import Any
 
 from supportable.answer.parts import Answer
 from supportable.facts.deployment import derive
+from supportable.fleet.configuration_plans import NOT_COVERED_OUTCOME, NOTHING_TO_DO, ConfigurationPlan, summarise_plan
 from supportable.fleet.configurations import FactCodes
-from supportable.fleet.engines.answers import Answering
+from supportable.fleet.engines.answers import AnswerCollector
 from supportable.fleet.inventory.doubts import with_doubts
 from supportable.fleet.inventory.workspace import require_libraries
-from supportable.fleet.judging import Asked, Progress, answering_for, by_issuer, opened_fleet, refuse_itself, topics_of_fleet
+from supportable.fleet.judging import (
+    FleetQuestion,
+    Progress,
+    answering_for,
+    by_issuer,
+    opened_fleet,
+    refuse_to_overwrite_inventory,
+    topics_of_fleet,
+)
 from supportable.fleet.output.judged_rows import JudgedRows
 from supportable.fleet.output.outputs import open_output
-from supportable.fleet.plan_results import OUTCOMES, STANDINGS, FleetPlanned, WeighedPlans
+from supportable.fleet.plan_results import OUTCOMES, STANDINGS, FleetPlan, WeightedPlans
 from supportable.fleet.plan_schedule import Configuration, jobs_of, tallied, waiting_of
-from supportable.fleet.plans import NOBODY_SPEAKS, NOTHING_TO_DO, ConfigurationPlan, counted_of
 from supportable.fleet.reports.plan_words import row_words
 from supportable.plan.make import Planning, Request
 from supportable.plan.search_space import Requirements
@@ -37,7 +45,7 @@ CONFIGURATIONS_MAX = 2_000
 """The number of configurations that get a plan, most common first."""
 
 
-def plan_fleet(asked: Asked, request: Request, output: str | Path | None, on_progress: Progress, cache: Path | None) -> FleetPlanned:
+def plan_fleet(asked: FleetQuestion, request: Request, output: str | Path | None, on_progress: Progress, cache: Path | None) -> FleetPlan:
     """Plan each configuration as `plan` does, to last three years or until `request.until`, and aggregate the work.
 
     The table is written to `output` if given (see `fleet/output/outputs.py`).
@@ -52,17 +60,17 @@ def plan_fleet(asked: Asked, request: Request, output: str | Path | None, on_pro
 
 
 def _planned(
-    asked: Asked, request: Request, output: str | Path | None, writer: Any, on_progress: Progress, cache: Path | None
-) -> FleetPlanned:
+    asked: FleetQuestion, request: Request, output: str | Path | None, writer: Any, on_progress: Progress, cache: Path | None
+) -> FleetPlan:
     planning = Planning(request._replace(reasons=False), asked.question(cache), topics=topics_of_fleet(asked))
     model, issuers = planning.model, by_issuer(planning.asked)
     requirements = Requirements(planning.asked, request.level, request.issuers, model.rules)
     with opened_fleet(asked) as (fleet, folder):
         from supportable.fleet.engines.configurations import Configurations
-        from supportable.fleet.engines.levels import Standing
+        from supportable.fleet.engines.levels import TargetLevelJudge
 
-        refuse_itself(fleet, output)
-        judging = Standing({name: issuers[name] for name in requirements.issuers}, request.level, requirements.named)
+        refuse_to_overwrite_inventory(fleet, output)
+        judging = TargetLevelJudge({name: issuers[name] for name in requirements.issuers}, request.level, requirements.named)
         known = Configurations(FactCodes([*planning.whole, requirements.rules.pack], model, (*request.allow, *planning.topics)))
         buffer = JudgedRows(folder / "planned")
         compiled = [pack for pack in compiled_packs(asked.question(cache)) if not request.issuers or pack.pack.issuer in request.issuers]
@@ -71,7 +79,7 @@ def _planned(
         answers = answering.answers(on_progress) if answering is not None else []
         plans = _plans(planning, known, {number: answers[kind] for number, kind in kind_of.items()} if answers else {}, on_progress)
         found = [Configuration(*parts) for parts in zip(plans, known.counts, known.keys, known.groups, strict=True)]
-        weighted = WeighedPlans(found, model)
+        weighted = WeightedPlans(found, model)
         if writer is not None:
             on_progress("writing the rows")
             for _, rows in buffer.read():
@@ -79,7 +87,7 @@ def _planned(
         says = {requirement.clause.id: requirement.clause.says for requirement in requirements.requirements}
         standings = {standing: counted[standing] for standing in STANDINGS}
         outcomes, deployments = weighted.outcomes(weighed=False), weighted.outcomes(weighed=True)
-        return FleetPlanned(
+        return FleetPlan(
             where=asked.inventory,
             level=request.level.word,
             issuers=request.issuers or requirements.issuers,
@@ -109,7 +117,7 @@ def _planned(
 
 
 def _sorted_rows(
-    fleet: Any, judging: Any, known: Any, answering: Answering | None, buffer: JudgedRows | None, on_progress: Progress
+    fleet: Any, judging: Any, known: Any, answering: AnswerCollector | None, buffer: JudgedRows | None, on_progress: Progress
 ) -> tuple[Counter[str], dict[int | None, int]]:
     """Group the rows into configurations. Return the counts by status, and the index of each configuration's answer."""
     from supportable.fleet.engines.derived import with_derived
@@ -134,7 +142,7 @@ def _plans(planning: Planning, known: Any, answers: Mapping[int | None, Answer],
     order = sorted(range(len(plans)), key=lambda number: (-known.counts[number], known.keys[number]))[:CONFIGURATIONS_MAX]
     for done, number in enumerate(order, 1):
         on_progress(f"planning configuration {done} of {len(order)}")
-        plans[number] = counted_of(planning.plan(derive(known.deployments[number]), among_many=True, before=answers.get(number)))
+        plans[number] = summarise_plan(planning.plan(derive(known.deployments[number]), among_many=True, before=answers.get(number)))
     return plans
 
 
@@ -153,7 +161,7 @@ def _finished(rows: Any, plans: list[ConfigurationPlan], answers: Sequence[Answe
 
     found = rows.to_pylist()
     for row in found:
-        plan = plans[row["configuration"]] if row["configuration"] is not None else ConfigurationPlan(NOBODY_SPEAKS)
+        plan = plans[row["configuration"]] if row["configuration"] is not None else ConfigurationPlan(NOT_COVERED_OUTCOME)
         row["status"] = plan.status
         if answers:
             answer = answers[row[_KIND]]
@@ -170,13 +178,13 @@ def _finished(rows: Any, plans: list[ConfigurationPlan], answers: Sequence[Answe
     return pa.Table.from_pylist(found, ROWS)
 
 
-def render(found: FleetPlanned, form: str, width: int) -> str:
+def render(found: FleetPlan, form: str, width: int) -> str:
     """Render the result as text, JSON or HTML."""
     module = import_module(f"supportable.fleet.reports.plan_{form}")
     return str(module.render(found, width) if form == "text" else module.render(found))
 
 
-def plan_fleet_as_csv(asked: Asked, request: Request, on_progress: Progress, cache: Path | None) -> tuple[FleetPlanned, str]:
+def plan_fleet_as_csv(asked: FleetQuestion, request: Request, on_progress: Progress, cache: Path | None) -> tuple[FleetPlan, str]:
     """Return the result, and its table as CSV."""
     with tempfile.TemporaryDirectory(prefix="supportable-") as folder:
         path = Path(folder) / "rows.csv"

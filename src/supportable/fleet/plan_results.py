@@ -12,9 +12,9 @@ from typing import Any, NamedTuple
 from supportable.facts.fact import Value, _Absent
 from supportable.facts.fields import LISTINGS
 from supportable.fleet.answered import FleetAnswers
-from supportable.fleet.impact import Change, Liftable, Lifting, Round
+from supportable.fleet.configuration_plans import ConfigurationPlan, PlannedChanges
+from supportable.fleet.impact import Change, ChangeRanker, Liftable, Round
 from supportable.fleet.plan_schedule import Configuration, Job
-from supportable.fleet.plans import ConfigurationPlan, FleetWay
 from supportable.fleet.results import Ranked
 from supportable.plan.cost_model import Model
 
@@ -26,7 +26,7 @@ OUTCOMES = ("proven", "not proven", "no way", "not known", "not found", "not sea
 on an open question; none found in time; not attempted because there are too many configurations.
 """
 
-Valued = tuple[tuple[Value | _Absent, int], ...]
+ValueCounts = tuple[tuple[Value | _Absent, int], ...]
 """Values with their deployment counts, largest first."""
 
 
@@ -40,8 +40,8 @@ class ChangeReport(NamedTuple):
     change: Change
     does: str
     deployments: int
-    turns_out: Valued
-    comes_with: tuple[tuple[str, Valued], ...]
+    turns_out: ValueCounts
+    comes_with: tuple[tuple[str, ValueCounts], ...]
     clauses: Ranked
 
 
@@ -52,14 +52,14 @@ class Lift(NamedTuple):
     changes: tuple[ChangeReport, ...]
 
 
-class WaySet(NamedTuple):
+class ChangeSet(NamedTuple):
     """A set of changes that is a complete plan, and the number of deployments that it lifts by itself."""
 
     changes: tuple[Change, ...]
     deployments: int
 
 
-class Blocked(NamedTuple):
+class Blocker(NamedTuple):
     """Clauses that cannot be met, alone or together, with the number of affected deployments and an example key."""
 
     clauses: tuple[str, ...]
@@ -68,7 +68,7 @@ class Blocked(NamedTuple):
     walls: tuple[str, ...]
 
 
-class FleetPlanned(NamedTuple):
+class FleetPlan(NamedTuple):
     """The result of planning for an inventory.
 
     `standings` counts deployments. `outcomes` and `deployments` count the planned configurations and deployments by `OUTCOMES`. `lifts` is
@@ -84,8 +84,8 @@ class FleetPlanned(NamedTuple):
     outcomes: Mapping[str, int]
     deployments: Mapping[str, int]
     lifts: tuple[Lift, ...]
-    alone: tuple[WaySet, ...]
-    blocked: tuple[Blocked, ...]
+    alone: tuple[ChangeSet, ...]
+    blocked: tuple[Blocker, ...]
     says: Mapping[str, str]
     report: Any
     model: str
@@ -117,19 +117,19 @@ class FleetPlanned(NamedTuple):
         return self.deployments["proven"] + self.deployments["not proven"]
 
 
-class WeighedPlans:
+class WeightedPlans:
     """The plans of all configurations, weighted by their numbers of deployments."""
 
     def __init__(self, found: Sequence[Configuration], model: Model) -> None:
         self.found, self.model = found, model
-        self.lifting = Lifting(
+        self.lifting = ChangeRanker(
             Liftable(configuration.deployments, configuration.plan.cost, (frozenset(configuration.plan.way.changes),))
             for configuration in found
             if configuration.plan.way is not None
         )
         self.rounds = self.lifting.rounds()
         self.lifted_in: dict[int, int] = {}
-        self.chosen: dict[int, FleetWay] = {}
+        self.chosen: dict[int, PlannedChanges] = {}
         done: set[Change] = set()
         for at, step in enumerate(self.rounds):
             done.update(step.changes)
@@ -176,20 +176,20 @@ class WeighedPlans:
             clauses=named,
         )
 
-    def alone(self) -> tuple[WaySet, ...]:
+    def alone(self) -> tuple[ChangeSet, ...]:
         """Return each set of changes that lifts by itself."""
-        return tuple(WaySet(*entry) for entry in self.lifting.alone())
+        return tuple(ChangeSet(*entry) for entry in self.lifting.alone())
 
-    def blocked(self) -> tuple[Blocked, ...]:
+    def blocked(self) -> tuple[Blocker, ...]:
         """Return the clauses that make a plan impossible, most deployments first."""
-        found: dict[object, Blocked] = {}
+        found: dict[object, Blocker] = {}
         for configuration in self.found:
             if configuration.plan.outcome == "no way":
                 clauses, walls = configuration.plan.core, configuration.plan.walls
-                before = found.get((clauses, walls), Blocked(clauses=clauses, deployments=0, key=configuration.keys[0], walls=walls))
+                before = found.get((clauses, walls), Blocker(clauses=clauses, deployments=0, key=configuration.keys[0], walls=walls))
                 found[clauses, walls] = before._replace(deployments=before.deployments + configuration.deployments)
         return tuple(sorted(found.values(), key=lambda blocker: (-blocker.deployments, blocker.clauses)))
 
 
-def _ranked(counted: Counter[Value | _Absent]) -> Valued:
+def _ranked(counted: Counter[Value | _Absent]) -> ValueCounts:
     return tuple(sorted(counted.items(), key=lambda entry: (-entry[1], str(entry[0]))))

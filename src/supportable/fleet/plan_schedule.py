@@ -10,7 +10,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import NamedTuple
 
 from supportable.fleet.answered import STATUSES, Groups, ranked
-from supportable.fleet.plans import ConfigurationPlan, Task
+from supportable.fleet.configuration_plans import ConfigurationPlan, Task
 
 KEYS_MAX = 5
 

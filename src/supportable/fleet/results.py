@@ -9,7 +9,7 @@ from collections.abc import Mapping
 from fractions import Fraction
 from typing import Any, NamedTuple
 
-from supportable.fleet.answered import Actions, Changed, FleetAnswers, Loss, Matter
+from supportable.fleet.answered import Actions, AnswerChange, EndOfSupport, FleetAnswers, ProblemCount
 from supportable.pages.levels import LEVELS, Group
 
 NOT_THERE = "not there"
@@ -59,9 +59,9 @@ class FleetCheck(NamedTuple):
     known: str
     answers: FleetAnswers | None = None
     """The aggregated answers; `None` if there are too many configurations."""
-    losses: tuple[Loss, ...] = ()
+    losses: tuple[EndOfSupport, ...] = ()
     """Upcoming end-of-support dates, earliest first."""
-    ended: tuple[Matter, ...] = ()
+    ended: tuple[ProblemCount, ...] = ()
     """Life cycles that have ended, regardless of any other facts."""
     unanswered: str | None = None
     """Why there are no answers, and how to get them."""
@@ -91,7 +91,7 @@ class Reason(NamedTuple):
     finding: str | None = None
 
 
-class Move(NamedTuple):
+class LevelChange(NamedTuple):
     """Deployments whose level changed from `before` to `after`, with an example key."""
 
     kind: str
@@ -101,11 +101,11 @@ class Move(NamedTuple):
     key: str
 
 
-class Turn(NamedTuple):
+class ChangeDate(NamedTuple):
     """A date on which levels change, with the responsible clauses, listed separately for drops and other changes."""
 
     day: str
-    moves: tuple[Move, ...]
+    moves: tuple[LevelChange, ...]
     falls_because: tuple[Reason, ...]
     others_because: tuple[Reason, ...]
 
@@ -119,7 +119,7 @@ class IssuerForecast(NamedTuple):
 
     issuer: str
     steps: tuple[tuple[str, Mapping[str, int]], ...]
-    turns: tuple[Turn, ...]
+    turns: tuple[ChangeDate, ...]
 
 
 class FleetForecast(NamedTuple):
@@ -132,7 +132,7 @@ class FleetForecast(NamedTuple):
     first: str
     until: str
     known: str
-    losses: tuple[Loss, ...] = ()
+    losses: tuple[EndOfSupport, ...] = ()
     """End-of-support dates in the period, earliest first."""
     answers: FleetAnswers | None = None
     """The answers on the first day, as in `fleet check`; `None` if there are too many configurations."""
@@ -149,10 +149,10 @@ class Shares(NamedTuple):
     calendar: Fraction
 
 
-class Shift(NamedTuple):
+class AttributedChange(NamedTuple):
     """A level change with its causes."""
 
-    move: Move
+    move: LevelChange
     shares: Shares
 
 
@@ -162,7 +162,7 @@ class IssuerDiff(NamedTuple):
     issuer: str
     before: Mapping[str, int]
     after: Mapping[str, int]
-    changes: tuple[Shift, ...]
+    changes: tuple[AttributedChange, ...]
     because: Mapping[str, tuple[Reason, ...]]
 
 
@@ -183,5 +183,5 @@ class FleetDiff(NamedTuple):
     issuers: tuple[IssuerDiff, ...]
     reports: tuple[Any, ...]
     says: Mapping[str, str]
-    changed: tuple[Changed, ...] | None = None
+    changed: tuple[AnswerChange, ...] | None = None
     """The changes in the answers; `None` if there are too many configurations."""

@@ -16,7 +16,7 @@ LEVELS = tuple(Tier(id=level.word, label=level.word, level=level, why="") for le
 """The tiers of a merged pack. An issuer's packs may use different tiers, so the common levels are used."""
 
 
-class Joined(NamedTuple):
+class MergedPack(NamedTuple):
     """A merged pack. `clauses` holds the original clause ids, and `moments` the indices of the clauses in effect at each moment."""
 
     pack: Pack
@@ -24,7 +24,7 @@ class Joined(NamedTuple):
     moments: tuple[tuple[int, ...], ...]
 
 
-def join(issuer: str, moments: Sequence[Sequence[Pack]]) -> Joined:
+def join(issuer: str, moments: Sequence[Sequence[Pack]]) -> MergedPack:
     """Return the pack that holds the requirements of all moments."""
     matrices: dict[Matrix, str] = {}
     found: dict[tuple[str, str, Level, Condition, Condition | None], int] = {}
@@ -46,7 +46,7 @@ def join(issuer: str, moments: Sequence[Sequence[Pack]]) -> Joined:
                 names = {name: _named(tables[name], matrices) for name in matrices_read(clause)}
                 applies, requires = clause.applies, clause.requires
                 if names:
-                    applies, requires = _asking(applies, names), requires and _asking(requires, names)
+                    applies, requires = _with_renamed_matrices(applies, names), requires and _with_renamed_matrices(requires, names)
                 level = pack.tier(clause.caps).level
                 place = found.setdefault((pack.id, clause.id, level, applies, requires), len(found))
                 if place == len(clauses):
@@ -60,7 +60,7 @@ def join(issuer: str, moments: Sequence[Sequence[Pack]]) -> Joined:
     pack = Pack(
         id=issuer, issuer=issuer, subject="joined", revision="", tiers=LEVELS, documents=(), clauses=tuple(clauses), matrices=tables_asked
     )
-    return Joined(pack, tuple(own), tuple(places))
+    return MergedPack(pack, tuple(own), tuple(places))
 
 
 def _named(matrix: Matrix, matrices: dict[Matrix, str]) -> str:
@@ -69,16 +69,16 @@ def _named(matrix: Matrix, matrices: dict[Matrix, str]) -> str:
     return matrices.setdefault(matrix._replace(ended=()), f"{len(matrices)}:{matrix.id}")
 
 
-def _asking(condition: Condition, names: Mapping[str, str]) -> Condition:
+def _with_renamed_matrices(condition: Condition, names: Mapping[str, str]) -> Condition:
     """Return the condition with its matrices renamed."""
     match condition:
         case InMatrix(name):
             return InMatrix(names[name])
         case All(parts) | Any(parts):
-            return type(condition)(tuple(_asking(part, names) for part in parts))
+            return type(condition)(tuple(_with_renamed_matrices(part, names) for part in parts))
         case Not(part):
-            return Not(_asking(part, names))
+            return Not(_with_renamed_matrices(part, names))
         case Every() | Some():
-            return condition._replace(part=_asking(condition.part, names))
+            return condition._replace(part=_with_renamed_matrices(condition.part, names))
         case _:
             return condition

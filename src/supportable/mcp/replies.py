@@ -12,7 +12,7 @@ from typing import Any
 
 Reply = dict[str, Any]
 
-ROOM = 3_800
+REPLY_BYTES_MAX = 3_800
 """The size limit for both copies in bytes. The rest of 4 KB is left for the protocol's envelope."""
 TEXT_MAX = 900
 FULL = "pass full: true"
@@ -52,12 +52,12 @@ def tidied(value: Any, longest: int | None = TEXT_MAX) -> Any:
     return value if longest is None or len(value) <= longest else f"{value[:longest]}…"
 
 
-def fitted(reply: Reply, *, first: Collection[str] = (), room: int | None = ROOM, how: str = FULL) -> Reply:
+def truncated_to_fit(reply: Reply, *, first: Collection[str] = (), room: int | None = REPLY_BYTES_MAX, how: str = FULL) -> Reply:
     """Return a tidied reply with its lists truncated to fit `room`. `more` counts the omitted items, and says `how` to get them.
 
     Each list gets one item, then the lists in `first` get all of theirs, then the others take turns.
 
-    >>> fitted({"rows": ["a" * 50] * 4}, room=400)["more"]
+    >>> truncated_to_fit({"rows": ["a" * 50] * 4}, room=400)["more"]
     {'rows': 2, 'how': 'pass full: true'}
     """
     whole: Reply = tidied(reply, room and TEXT_MAX)

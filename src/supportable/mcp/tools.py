@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from supportable.advisor import Advice, Advisor
-from supportable.answer.parts import Asked, Problem, Rule
+from supportable.answer.parts import OpenQuestion, Problem, Rule
 from supportable.case.new_facts import component_given
 from supportable.case.support_process import support_process
 from supportable.errors import SupportableError, UsageError
@@ -16,9 +16,9 @@ from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT
 from supportable.facts.fields import in_order
 from supportable.mcp.arguments import UNREAD, reading_of
-from supportable.mcp.replies import ROOM, Reply, fitted
+from supportable.mcp.replies import REPLY_BYTES_MAX, Reply, truncated_to_fit
 from supportable.plan import make
-from supportable.plan.said import SaidPlan, said_of
+from supportable.plan.summary import PlanSummary, summary_of
 from supportable.reference.coverage import Subject
 from supportable.reference.versions import VersionRule
 
@@ -39,7 +39,7 @@ class Tools:
         """Return the closest rules in brief."""
         rules = self._advisor.search(query, product=product, limit=limit or RULES, as_of=as_of)
         note = "Closest rules, not a verdict. If none applies, the policies may not cover the question." if rules else "No rule matches."
-        return fitted({"note": note, "rules": [*map(_brief, rules)]}, room=None if limit else ROOM, how="pass limit")
+        return truncated_to_fit({"note": note, "rules": [*map(_brief, rules)]}, room=None if limit else REPLY_BYTES_MAX, how="pass limit")
 
     def get_rule(self, ids: str | Sequence[str], as_of: str | None = None, product: str = "", full: bool = False) -> Reply:
         """Return rules with their sources. The size limit applies to each rule separately."""
@@ -51,7 +51,7 @@ class Tools:
             source |= {"revision": found.revision, "read": f"{found.read}, on {found.retrieved}", "when": rule.conditions or ""}
             condition = {"requires": found.requires, "if_it_fails": found.leaves, "topics": found.topics, "rows": rule.rows}
             reply = {**_brief(rule), "vendor": issuer_name(rule.issuer), **source, **condition, "applies_if": found.applies}
-            rules.append(fitted(reply, first=("rows",), room=None if full else ROOM - 40))
+            rules.append(truncated_to_fit(reply, first=("rows",), room=None if full else REPLY_BYTES_MAX - 40))
         return {"rules": rules}
 
     def find_fields(self, words: str, product: str = "", full: bool = False) -> Reply:
@@ -61,7 +61,7 @@ class Tools:
             cut = len(found.values) > VALUES and not full
             values = (*found.values[:VALUES], f"({len(found.values) - VALUES} more)") if cut else found.values
             fields.append({"name": found.name, "meaning": found.meaning, "values": values, "example": found.example, "rules": found.rules})
-        return fitted({"fields": fields, "note": "" if fields else "No field or topic matches."}, room=_room(full))
+        return truncated_to_fit({"fields": fields, "note": "" if fields else "No field or topic matches."}, room=_room(full))
 
     def check(
         self,
@@ -87,7 +87,7 @@ class Tools:
         reply |= {"not_judged": not_judged, "not_understood": [*dict.fromkeys(answer.not_understood)], "unread": unread}
         reply |= _focused(advice) if advice.focus else answer_reply(advice, full=full)
         reply |= {"facts_read": [*_facts(reading.deployment)] if evidence else ()}
-        return fitted(reply, first=("findings", "focus_rules", "not_covered", "unread"), room=_room(full))
+        return truncated_to_fit(reply, first=("findings", "focus_rules", "not_covered", "unread"), room=_room(full))
 
     def lookup_versions(self, product: str, release: str = "", with_: str = "", as_of: str | None = None, full: bool = False) -> Reply:
         """Return the life cycle and compatibility rows for a release."""
@@ -99,14 +99,14 @@ class Tools:
         note = "Single rules, not a verdict on a system."
         note += " No rule mentions this combination." if with_ and not found.compatibility else ""
         note += "" if found.life_cycle else " Its life cycle is not known."
-        return fitted({"note": note, **lists}, first=("compatibility" if with_ else "life_cycle",), room=_room(full))
+        return truncated_to_fit({"note": note, **lists}, first=("compatibility" if with_ else "life_cycle",), room=_room(full))
 
     def plan(self, facts: Facts, as_of: str | None = None, full: bool = False) -> Reply:
         """Return the steps to full support."""
         reading = reading_of(facts)
         if len(reading.deployment.listing("nodes").items) > NODES_PLANNED:
             raise UsageError(f"this tool plans for up to {NODES_PLANNED} nodes", None, "list only one node of each kind")
-        said = said_of(make.plan(reading, make.Request(reasons=False), self._advisor.question(as_of)))
+        said = summary_of(make.plan(reading, make.Request(reasons=False), self._advisor.question(as_of)))
         reply = {
             "now": said.headline,
             "result": said.answer,
@@ -119,8 +119,12 @@ class Tools:
             "assumed": said.ordinary,
             "note": "" if full or not said.phases else "full: true adds how each step is done, an estimate and its source.",
         }
-        shown = fitted(reply, first=("steps", "obstacles"), room=_room(full))
-        return fitted(reply | {"steps": _steps(said, ())}, first=("steps", "obstacles")) if "steps" in shown.get("more", ()) else shown
+        shown = truncated_to_fit(reply, first=("steps", "obstacles"), room=_room(full))
+        return (
+            truncated_to_fit(reply | {"steps": _steps(said, ())}, first=("steps", "obstacles"))
+            if "steps" in shown.get("more", ())
+            else shown
+        )
 
     def support_process(
         self,
@@ -151,7 +155,7 @@ class Tools:
             "note": "" if duties else "No rule describes this vendor's support process for this case.",
             "other_components": [other.name for other in found.other_components],
         }
-        return fitted(reply, first=("duties",), room=_room(full))
+        return truncated_to_fit(reply, first=("duties",), room=_room(full))
 
     def coverage(self, product: str = "", full: bool = False) -> Reply:
         """Return the subjects, years and gaps of a product, or the vendors of all."""
@@ -161,10 +165,12 @@ class Tools:
             read_on = max((subject.retrieved for subject in found.subjects), default="")
             note = "" if subjects else "No rule covers it."
             reply = {"note": note, "releases": found.releases, "read_on": read_on, "subjects": subjects, "gaps": found.gaps}
-            return fitted(reply, room=_room(full))
+            return truncated_to_fit(reply, room=_room(full))
         issuers = dict.fromkeys(subject.issuer for subject in found.subjects)
         vendors = [f"{issuer_name(name)} ({_extent([own for own in found.subjects if own.issuer == name])})" for name in issuers]
-        return fitted({"vendors": vendors, "known_gaps": len(found.gaps), "note": "Name a product or vendor for its subjects and gaps."})
+        return truncated_to_fit(
+            {"vendors": vendors, "known_gaps": len(found.gaps), "note": "Name a product or vendor for its subjects and gaps."}
+        )
 
     def refusal(self, error: SupportableError) -> Reply:
         """Return every problem of an error; for a mistake in the facts, also the fields that may have been meant."""
@@ -172,11 +178,11 @@ class Tools:
         wrong = [problem for problem in error.problems if problem.place and problem.place.line is None and problem.place.file != UNREAD]
         words = " ".join(word for problem in wrong[:3] for word in problem.message.split("`")[1::2])[:200]
         near = [found.example for found in self._advisor.fields(words, limit=4)] if words else []
-        return fitted({"problems": problems, "nearest": near}, first=("problems",), how="fix these first")
+        return truncated_to_fit({"problems": problems, "nearest": near}, first=("problems",), how="fix these first")
 
 
 def _room(full: bool) -> int | None:
-    return None if full else ROOM
+    return None if full else REPLY_BYTES_MAX
 
 
 def _brief(rule: Rule) -> Reply:
@@ -184,7 +190,7 @@ def _brief(rule: Rule) -> Reply:
     return {**brief, "note": "; ".join(rule.notes)}
 
 
-def _question(asked: Asked) -> Reply:
+def _question(asked: OpenQuestion) -> Reply:
     return {"text": asked.text, "fields": asked.fields, "how": asked.how}
 
 
@@ -233,7 +239,7 @@ def _facts(deployment: Deployment) -> Iterator[str]:
         yield f"{field}: {', '.join(values)}"
 
 
-def _steps(said: SaidPlan, details: Sequence[str]) -> list[Reply]:
+def _steps(said: PlanSummary, details: Sequence[str]) -> list[Reply]:
     return [
         {"when": phase.title if step is phase.steps[0] else "", "do": step.title, "then": step.after}
         | {key: text for key, text in (("how", step.how), ("estimate", step.takes), ("source", step.source)) if key in details}

@@ -53,7 +53,7 @@ def levels_in_words(levels: Mapping[str, int]) -> str:
     return ", ".join(f"{number(count)} {level_words(level)}" for level, count in by_level(levels)) or "no deployments"
 
 
-def added_up(counted: Iterable[Mapping[str, int]]) -> dict[str, int]:
+def sum_levels(counted: Iterable[Mapping[str, int]]) -> dict[str, int]:
     """Sum several sets of counts by level."""
     found: dict[str, int] = {}
     for levels in counted:
@@ -62,7 +62,7 @@ def added_up(counted: Iterable[Mapping[str, int]]) -> dict[str, int]:
     return found
 
 
-class Cut(NamedTuple):
+class LargestGroups(NamedTuple):
     """The largest groups, the number of other groups, and the others' combined counts."""
 
     shown: tuple[Group, ...]
@@ -75,7 +75,7 @@ class Cut(NamedTuple):
         return sum(self.rest.values())
 
 
-def largest(groups: Sequence[Group], at_most: int = GROUPS_SHOWN) -> Cut:
+def largest(groups: Sequence[Group], at_most: int = GROUPS_SHOWN) -> LargestGroups:
     """Keep the first `at_most` groups, which must be sorted largest first, and sum the rest."""
     others = groups[at_most:]
-    return Cut(tuple(groups[:at_most]), len(others), added_up(group.levels for group in others))
+    return LargestGroups(tuple(groups[:at_most]), len(others), sum_levels(group.levels for group in others))

@@ -53,7 +53,7 @@ def counted(count: int, noun: str) -> str:
 _GROUPED = re.compile(r"(?<=\d) (?=\d{3}(?!\w))")
 
 
-def filled(text: str, width: int, first: int = 0, rest: int = 0) -> list[str]:
+def wrap_lines(text: str, width: int, first: int = 0, rest: int = 0) -> list[str]:
     """Wrap a text, indenting the first line by `first` and the others by `rest`. Long words stay whole so that keys can be copied."""
     held = _GROUPED.sub("\0", text)
     lines = wrap(held, width, initial_indent=" " * first, subsequent_indent=" " * rest, break_long_words=False, break_on_hyphens=False)

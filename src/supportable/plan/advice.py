@@ -7,19 +7,19 @@ from typing import NamedTuple
 
 from supportable.answer.machines import implies_cluster, is_machine
 from supportable.answer.parts import NOT_SUPPORTED, Answer
-from supportable.facts.dates import day_after, day_from
-from supportable.plan.after import After
-from supportable.plan.aim import GAIN_DAYS, Reached
+from supportable.facts.dates import add_days, next_date
+from supportable.plan.after import ResultEvaluator
+from supportable.plan.aim import GAIN_DAYS, TargetResult
 from supportable.plan.interim import minor_update, rolling_upgrade
 from supportable.plan.offers import Offer, offers_of
-from supportable.plan.phases import LARGE, TOPOLOGY, DueWork, is_for_the_new, phases_of, slots_of
+from supportable.plan.phases import MIGRATION_FIELDS, TOPOLOGY, DueWork, is_for_new_system, phases_of, slots_of
 from supportable.plan.procedures import RELEASE, SYSTEM
 from supportable.plan.releases import MINOR
-from supportable.plan.schedule import Done, Schedule
+from supportable.plan.schedule import Schedule, ScheduledStep
 from supportable.plan.search import Choice, Planner
 from supportable.plan.search_space import YOU
-from supportable.plan.steps import Step, Way, way_of
-from supportable.plan.tidying import tidied
+from supportable.plan.simplify import simplified
+from supportable.plan.steps import Alternative, Step, alternative_of
 
 JUDGED_MAX = 8
 """Up to this many steps, the status is shown after each step; with more, only after each phase."""
@@ -33,12 +33,12 @@ class Phase(NamedTuple):
     """
 
     by: str | None
-    steps: tuple[Done, ...]
+    steps: tuple[ScheduledStep, ...]
     after: Answer
     choice: Choice
     because: str = ""
     ends: str | None = None
-    instead: tuple[Done, ...] = ()
+    instead: tuple[ScheduledStep, ...] = ()
 
 
 class Advice(NamedTuple):
@@ -75,15 +75,25 @@ class Advice(NamedTuple):
         return self.phases[-1].after if self.phases else self.unchanged or self.before
 
 
-def advice_of(way: Way | None, planner: Planner, answers: After, later: Callable[[str], After], until: str, *, before: Answer) -> Advice:
+def advice_of(
+    way: Alternative | None,
+    planner: Planner,
+    answers: ResultEvaluator,
+    later: Callable[[str], ResultEvaluator],
+    until: str,
+    *,
+    before: Answer,
+) -> Advice:
     """Return the advice for the first plan, or for the unchanged deployment if there is none. `later` evaluates on another date."""
     offers = {(offer.name, offer.product): offer for offer in offers_of(answers)}
     needed = [
-        {requirement.clause.id for requirement in step.needed} for step in (way.steps if way is not None else ()) if step.field in LARGE
+        {requirement.clause.id for requirement in step.needed}
+        for step in (way.steps if way is not None else ())
+        if step.field in MIGRATION_FIELDS
     ]
     ends = [end[0] for end in (answers.due(planner, {}, clauses) for clauses in needed) if end is not None]
     for day in sorted({day for day in (before.until, *ends) if day is not None and day < until}):
-        for offer in offers_of(later(day_after(day)), ends=day):
+        for offer in offers_of(later(next_date(day)), ends=day):
             offers.setdefault((offer.name, offer.product), offer)
     bought = [offer for offer in offers.values() if offer.bought]
     phases = _within_the_plan(list(_phases(way, planner, answers=answers, bought=bought)), before) if way is not None else ()
@@ -98,7 +108,7 @@ def advice_of(way: Way | None, planner: Planner, answers: After, later: Callable
     return advice._replace(unchanged=before._replace(until=lasting.until, ends=lasting.ends))
 
 
-def _settled(way: Way | None, planner: Planner, answers: After) -> frozenset[str]:
+def _settled(way: Alternative | None, planner: Planner, answers: ResultEvaluator) -> frozenset[str]:
     nodes = [node.values for node in answers.known.listing("nodes").items]
     everywhere = (field for values in nodes[:1] for field in values if all(field in other for other in nodes))
     moves = planner.space.model.moves
@@ -107,23 +117,25 @@ def _settled(way: Way | None, planner: Planner, answers: After) -> frozenset[str
     return frozenset((*answers.known.values, *everywhere, *worked, *anew))
 
 
-def stopgap_of(advice: Advice, now: Reached, *, answers: After) -> Phase | None:
+def stopgap_of(advice: Advice, now: TargetResult, *, answers: ResultEvaluator) -> Phase | None:
     """Return the cheapest fix for today, if it needs no migration and the plan begins with one."""
     choice = now.found.choice or {}
-    urgent = advice.leading is not None and advice.leading.by is None and any(step.field in LARGE for step in advice.first)
-    if not urgent or any(field in LARGE for field, _ in choice):
+    urgent = advice.leading is not None and advice.leading.by is None and any(step.field in MIGRATION_FIELDS for step in advice.first)
+    if not urgent or any(field in MIGRATION_FIELDS for field, _ in choice):
         return None
-    return next(_phases(way_of(now.planner, tidied(now.planner, choice), answers.packs, ()), now.planner, answers=answers), None)
+    return next(
+        _phases(alternative_of(now.planner, simplified(now.planner, choice), answers.packs, ()), now.planner, answers=answers), None
+    )
 
 
-def as_advised(way: Way, advice: Advice) -> Way:
+def as_advised(way: Alternative, advice: Advice) -> Alternative:
     """Return a plan with its changes sorted into the order of the advice."""
     slots = [slot for phase in advice.phases for done in phase.steps for slot in slots_of(done.step)]
     places = {slot: at for at, slot in enumerate(slots)}
     return way._replace(steps=tuple(sorted(way.steps, key=lambda step: (step.kind != "look", places.get(slots_of(step)[0], len(slots))))))
 
 
-def _phases(way: Way, planner: Planner, *, answers: After, bought: Sequence[Offer] = ()) -> Iterator[Phase]:
+def _phases(way: Alternative, planner: Planner, *, answers: ResultEvaluator, bought: Sequence[Offer] = ()) -> Iterator[Phase]:
     """Yield the phases of a plan, with the procedure and resulting status of each step."""
     changes = [step for step in way.steps if step.kind == "change"]
     moved = any(step.field == RELEASE for step in changes)
@@ -147,11 +159,11 @@ def _phases(way: Way, planner: Planner, *, answers: After, bought: Sequence[Offe
             yield Phase(due.by, (*steps[:-1], steps[-1]._replace(after=after)), after, schedule.choice(), due.because, instead=instead)
 
 
-def _carried_out(schedule: Schedule, due: DueWork, *, answer_each: bool) -> tuple[list[Done], DueWork | None]:
+def _carried_out(schedule: Schedule, due: DueWork, *, answer_each: bool) -> tuple[list[ScheduledStep], DueWork | None]:
     """Return the steps of a phase, and the remainder that can wait because an intermediate release is supported long enough."""
-    steps: list[Done] = []
+    steps: list[ScheduledStep] = []
     wanted = any(asked.pack.issuer == YOU for step in due.steps for asked in step.needed)
-    worth = day_from(due.by or schedule.answers.as_of, GAIN_DAYS)
+    worth = add_days(due.by or schedule.answers.as_of, GAIN_DAYS)
     for done in schedule.carry_out(due.steps):
         left = schedule.left_of(due.steps)
         alone = answer_each and not done.beside and all(step.field != done.step.field for step in left)
@@ -162,12 +174,12 @@ def _carried_out(schedule: Schedule, due: DueWork, *, answer_each: bool) -> tupl
     return steps, None
 
 
-def _instead(schedule: Schedule, due: DueWork) -> tuple[Done, ...]:
+def _instead(schedule: Schedule, due: DueWork) -> tuple[ScheduledStep, ...]:
     """Return the rolling upgrade that can replace a migration to a new operating system."""
-    large = [step for step in due.steps if step.field in LARGE]
+    large = [step for step in due.steps if step.field in MIGRATION_FIELDS]
     if [step.field for step in large] != [SYSTEM] or not schedule.needs_new_cluster(due.steps):
         return ()
-    small = [step for step in due.steps if step not in large and not is_for_the_new(step, due.steps, planner=schedule.planner)]
+    small = [step for step in due.steps if step not in large and not is_for_new_system(step, due.steps, planner=schedule.planner)]
     list(schedule.carry_out(small))
     return rolling_upgrade(schedule, large[0], due.by)
 

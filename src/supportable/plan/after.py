@@ -8,24 +8,24 @@ from __future__ import annotations
 
 from collections.abc import Collection, Hashable, Iterable, Sequence
 
-from supportable.answer.coverage import is_life_cycle
+from supportable.answer.context import context_among_many, context_of
+from supportable.answer.evaluator import SharedCache
+from supportable.answer.fails_for_all import surely_failing
 from supportable.answer.findings import Failure
-from supportable.answer.ground import ground_among_many, ground_of
-from supportable.answer.looks import Memory
 from supportable.answer.make import answer_of, brief_answer
 from supportable.answer.parts import NOT_COVERED, NOT_SUPPORTED, OPEN, SUPPORTED, Answer
-from supportable.answer.sentences import Places, joined, reads_that_fail
-from supportable.answer.whatever import surely_failing
+from supportable.answer.required_questions import is_life_cycle
+from supportable.answer.sentences import Placeholders, joined, reads_that_fail
 from supportable.facts.deployment import Deployment, Item, deployment_of, derive, values_of
-from supportable.facts.derived import follows
+from supportable.facts.derived import is_derived
 from supportable.facts.fact import ABSENT, Absent, Fact, Known
 from supportable.facts.fields import LISTINGS
 from supportable.plan.changing import changed
-from supportable.plan.path.deadlines import Days, Last, fields_of_releases, state_of
+from supportable.plan.path.deadlines import ExpiryFinder, LastDay, fields_of_releases, state_of
 from supportable.plan.search import Choice, Planner
 from supportable.policy.compile import Compiled
 from supportable.policy.endings import ending_of
-from supportable.policy.sayings import filled, places_of
+from supportable.policy.templates import placeholders_of, render_template
 from supportable.verdict.deciding import FactRef
 from supportable.verdict.explain import Explainer
 from supportable.verdict.judge import Judgement, judge
@@ -43,18 +43,18 @@ class SharedAnswers:
 
     def __init__(self, *, brief: bool = False) -> None:
         self.brief = brief
-        self.memory = Memory()
+        self.memory = SharedCache()
         self.answers: dict[Hashable, Answer] = {}
 
     def make_room(self) -> None:
         """Clear caches that have grown too large."""
         if self.memory.full:
-            self.memory = Memory()
+            self.memory = SharedCache()
         if len(self.answers) > ANSWERS_MAX:
             self.answers.clear()
 
 
-class After:
+class ResultEvaluator:
     """Evaluates the results of choices against the packs of one date."""
 
     def __init__(
@@ -70,7 +70,7 @@ class After:
         self.known, self.packs, self.as_of, self.published, self.waivers = known, packs, as_of, published, waivers
         self.documents: tuple[str, ...] = ()
         """The documents that the user restricted the plan to. They need not answer every required question."""
-        self.days: Days | None = None
+        self.days: ExpiryFinder | None = None
         """Finds the end date of a result from all dated rules; the answer itself only knows the dates in tables."""
         self._shared = shared or SharedAnswers()
         self._shared.make_room()
@@ -96,7 +96,7 @@ class After:
 
     def failures(self) -> list[Failure]:
         """Return the requirements that the deployment fails now, with their offers. No text is generated."""
-        ground = ground_of(self._judged(self.known)) if self.waivers else ground_among_many(self.known, self.packs, self._shared.memory)
+        ground = context_of(self._judged(self.known)) if self.waivers else context_among_many(self.known, self.packs, self._shared.memory)
         return surely_failing(ground, ground.run(ground.known))
 
     def answer_for(self, deployment: Deployment, ready: Answer | None = None) -> Answer:
@@ -106,11 +106,11 @@ class After:
             answers[key] = ready or self._answered(deployment)
         return answers[key]
 
-    def _last(self, planner: Planner, choice: Choice, clauses: Collection[str] | None = None) -> tuple[Last, Deployment]:
+    def _last(self, planner: Planner, choice: Choice, clauses: Collection[str] | None = None) -> tuple[LastDay, Deployment]:
         space = planner.space
-        deployment = space.deployment_with(choice, planner.unset_by(choice))
+        deployment = space.deployment_with(choice, planner.reset_slots(choice))
         if self.days is None:
-            return Last(None), deployment
+            return LastDay(None), deployment
         # A choice may exchange one assumed release for another.
         unnamed = {slot[0] for slot, value in choice.items() if slot in space.latitude.usual and value is not ABSENT}
         return self.days.last(deployment, clauses, unnamed.intersection(fields_of_releases())), deployment
@@ -131,7 +131,7 @@ class After:
         return found._replace(status=SUPPORTED, headline=f"No rule of {joined(self.documents)} fails", not_covered=())
 
 
-def _ends(last: Last, deployment: Deployment) -> str:
+def _ends(last: LastDay, deployment: Deployment) -> str:
     """Describe what ends on a date, as a phrase that follows "when": from the table `endings`, or else the next day's finding."""
     if not last.then:
         return "a policy document expires"
@@ -140,8 +140,8 @@ def _ends(last: Last, deployment: Deployment) -> str:
     reads = reads_that_fail(*Explainer(deployment, pack.matrices).evaluate_clause(clause))
     ahead = ending_of(clause.id)
     # A sentence with the end date is in the past tense, so it does not fit here.
-    saying = ahead or ("" if "end" in places_of(clause.failed) else clause.failed)
-    finding = filled(saying, Places(pack.issuer, deployment, reads).value, capital=not ahead) if saying else None
+    saying = ahead or ("" if "end" in placeholders_of(clause.failed) else clause.failed)
+    finding = render_template(saying, Placeholders(pack.issuer, deployment, reads).value, capital=not ahead) if saying else None
     return (finding or f"this rule is no longer met: {clause.says}").rstrip(".")
 
 
@@ -160,7 +160,7 @@ def after(known: Deployment, planner: Planner, choice: Choice) -> Deployment:
         for slot, value in choice.items()
         if slot not in usual and slot[0] not in LISTINGS
     }
-    gone = set(planner.unset_by(choice)) - set(chosen)
+    gone = set(planner.reset_slots(choice)) - set(chosen)
     nodes = known.listing("nodes")
     items = tuple(_changed(item, item.name, chosen, gone) for item in nodes.items)
     whole = _changed(Item("", known.facts, known.values), None, chosen, gone)
@@ -172,5 +172,5 @@ def _changed(item: Item, owner: str | None, chosen: dict[FactRef, Fact], gone: I
     out = {field for field, name in gone if name == owner}
     new = {field: fact for (field, name), fact in chosen.items() if name == owner}
     # Derived facts must be derived again after the work.
-    facts = {field: fact for field, fact in item.facts.items() if field not in out and not follows(field, fact)} | new
+    facts = {field: fact for field, fact in item.facts.items() if field not in out and not is_derived(field, fact)} | new
     return Item(item.name, facts, values_of(facts))

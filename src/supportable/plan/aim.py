@@ -9,23 +9,23 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import NamedTuple
 
-from supportable.answer.coverage import is_life_cycle
 from supportable.answer.parts import Answer
+from supportable.answer.required_questions import is_life_cycle
 from supportable.facts.conditions import Always, walk
-from supportable.facts.dates import day_after, day_from
+from supportable.facts.dates import add_days, next_date
 from supportable.facts.fact import Value, _Absent
 from supportable.facts.truth import UNKNOWN
 from supportable.facts.vocabulary import per_catalogue
-from supportable.plan.after import After, after
+from supportable.plan.after import ResultEvaluator, after
+from supportable.plan.baseline import SETTINGS, Baseline, exceptions_of
 from supportable.plan.changing import changed
 from supportable.plan.cost_model import Model
-from supportable.plan.lasting import is_later, later_packs
-from supportable.plan.latitude import Latitude
-from supportable.plan.phases import LARGE
+from supportable.plan.exceptions import SearchExceptions
+from supportable.plan.future_rules import is_later, later_packs
+from supportable.plan.phases import MIGRATION_FIELDS
 from supportable.plan.procedures import RELEASE, SYSTEM
-from supportable.plan.search import NODES_MAX, Choice, Found, Planner, core_of
-from supportable.plan.search_space import NOBODY_SPEAKS, Requirement, Requirements, SearchSpace
-from supportable.plan.supposing import SETTINGS, Footing, latitude_of
+from supportable.plan.search import NODES_MAX, Choice, Planner, SearchResult, core_of
+from supportable.plan.search_space import NO_POLICY_APPLIES, Requirement, Requirements, SearchSpace
 from supportable.policy.clauses import Level, matrices_read
 from supportable.policy.compile import Compiled, Outcomes
 from supportable.policy.procedures import all_numbered_releases, numbered_releases
@@ -49,11 +49,11 @@ PLATFORMS = ("nodes.hypervisor", "cluster.service")
 PLATFORMS_MAX = 4
 """The most plans with other platforms that are compared."""
 
-WORTH = 1.25
+COST_FACTOR_MAX = 1.25
 """A much longer-lasting plan is preferred if it costs at most this multiple of the cheapest, to avoid migrating twice."""
 
 
-class Terms(NamedTuple):
+class Constraints(NamedTuple):
     """The target level, the issuers (empty: all that are involved) and the user's constraints."""
 
     level: Level
@@ -71,30 +71,30 @@ class Ending(NamedTuple):
     day: str | None = None
 
 
-class Reached(NamedTuple):
+class TargetResult(NamedTuple):
     """A search result and its planner. `opened` are the clauses that may stay unknown because their documents are silent."""
 
     planner: Planner
-    found: Found
+    found: SearchResult
     opened: frozenset[str] = frozenset()
     ending: Ending = Ending()
 
 
-Grounds = dict[tuple[str | None, Ending] | None, Requirements]
+RequirementsByDate = dict[tuple[str | None, Ending] | None, Requirements]
 """Requirements by target date. The key `None` holds today's requirements without those from `--want`."""
 
 
-class Aims:
+class TargetSearch:
     """Runs the searches for one deployment, each for a date until which the level must hold."""
 
     def __init__(
         self,
-        footing: Footing,
+        footing: Baseline,
         packs: Sequence[Compiled],
         packs_on: Callable[[str], Iterable[Compiled]],
-        terms: Terms,
+        terms: Constraints,
         planner_for: Callable[[SearchSpace], Planner],
-        grounds: Grounds,
+        grounds: RequirementsByDate,
     ) -> None:
         """`grounds` is a cache that all deployments with the same packs and terms may share."""
         self.footing, self.packs, self.packs_on, self.terms, self.planner_for = footing, packs, packs_on, terms, planner_for
@@ -111,7 +111,7 @@ class Aims:
         self.kept: tuple[str, ...] = ()
         """Platform fields that are not changed merely to last longer."""
 
-    def reach(self, now: Reached, until: str, *, longer: Sequence[str], answers: After) -> Reached:
+    def reach(self, now: TargetResult, until: str, *, longer: Sequence[str], answers: ResultEvaluator) -> TargetResult:
         """Return the cheapest plan that lasts until a date, or else the one that lasts longest. `now` is the plan for today.
 
         If changes are needed anyway and a little more work lasts until one of the `longer` dates, the first such plan is returned.
@@ -125,12 +125,12 @@ class Aims:
             best = self._longest(now, until, answers)
         for day in longer if best.found.cost else ():
             more = self._try(day, best.opened, best.ending)
-            cheap = more.found.choice is not None and best.found.cost <= more.found.cost <= best.found.cost * WORTH
+            cheap = more.found.choice is not None and best.found.cost <= more.found.cost <= best.found.cost * COST_FACTOR_MAX
             if cheap and _fields(more) == _fields(best) and self._open(more, answers) <= self._open(best, answers):
                 return more
         return best
 
-    def _open(self, way: Reached, answers: After) -> int:
+    def _open(self, way: TargetResult, answers: ResultEvaluator) -> int:
         """Count the questions that remain after a plan, except those that a setting resolves."""
         moves, answer = self.terms.model.moves, _answer_after(way, answers)
         asked = [
@@ -140,10 +140,10 @@ class Aims:
         ]
         return len(answer.not_covered) + len(asked)
 
-    def today(self, answers: After, before: Answer) -> Reached:
+    def today(self, answers: ResultEvaluator, before: Answer) -> TargetResult:
         """Return the cheapest plan for today, preferring one that leaves no more questions uncovered than `before`."""
-        ways: list[tuple[bool, int, Reached]] = []
-        first: Reached | None = None
+        ways: list[tuple[bool, int, TargetResult]] = []
+        first: TargetResult | None = None
         for _ in range(PLATFORMS_MAX):
             way = self._try(None, frozenset())
             if way.found.choice is None:
@@ -152,7 +152,7 @@ class Aims:
             if way.found.choice is None:
                 break
             moved = {
-                (slot, value) for slot, value in way.found.choice.items() if slot[0] in PLATFORMS and way.planner.space.sets_anew(slot)
+                (slot, value) for slot, value in way.found.choice.items() if slot[0] in PLATFORMS and way.planner.space.is_change(slot)
             }
             # A single candidate needs no answer for comparison.
             open_now = bool(moved or ways) and len(_answer_after(way, answers).not_covered) > len(before.not_covered)
@@ -167,17 +167,17 @@ class Aims:
         self.excluded -= {(slot, value) for slot, value in (best[2].found.choice or {}).items()}
         return best[2]
 
-    def _longest(self, now: Reached, until: str, answers: After) -> Reached:
+    def _longest(self, now: TargetResult, until: str, answers: ResultEvaluator) -> TargetResult:
         """Return the plan in which everything that can last until the date does, and the rest lasts as long as possible."""
         best, ending = self._without_ends(now, until)
         way, enough = best, ""
         for _ in range(LONGER_MAX):
             day = answers.answer(way.planner, way.found.choice or {}).until
             if day is None or day >= min(enough, until) or way.found.cost <= best.found.cost:
-                best, enough = way, day_from(day or until, GAIN_DAYS)
+                best, enough = way, add_days(day or until, GAIN_DAYS)
             if day is None or day >= until:
                 break
-            more = self._try(until, way.opened, Ending(ending, day_after(day)))
+            more = self._try(until, way.opened, Ending(ending, next_date(day)))
             if more.found.choice is None and (silent := self._silent_on_hosts(way, ending) - way.opened):
                 more = self._try(until, way.opened | silent, more.ending)
             if more.found.choice is None or more.found.choice == way.found.choice:
@@ -187,21 +187,21 @@ class Aims:
         if ends & (_fields(best) - _fields(now)):
             # A replacement that still expires early must also gain enough time.
             first, last = (answers.answer(reached.planner, reached.found.choice or {}).until for reached in (now, best))
-            return now if first is not None and last is not None and last < day_from(first, GAIN_DAYS) else best
+            return now if first is not None and last is not None and last < add_days(first, GAIN_DAYS) else best
         return best
 
-    def _silent_on_hosts(self, way: Reached, ending: frozenset[str]) -> frozenset[str]:
+    def _silent_on_hosts(self, way: TargetResult, ending: frozenset[str]) -> frozenset[str]:
         """Return the clauses that may be silent on a newer host release. A question for the vendor is better than an end of support."""
         asked = self.ground.requirements
         fields = _host_fields().intersection(field for rule in asked if rule.clause.id in ending for field in rule.fields)
         space, chosen = way.planner.space, way.found.choice or {}
         newest = {row.value for field in fields for entry in numbered_releases(field) for row in entry.releases[-1:]}
-        if all(chosen.get(slot, space.held_now(slot)) in newest or not space.sets_anew(slot) for slot in space.slots_of(fields)):
+        if all(chosen.get(slot, space.current_value(slot)) in newest or not space.is_change(slot) for slot in space.slots_of(fields)):
             return frozenset()
         about = (rule for rule in asked if not fields.isdisjoint(rule.fields) and not is_life_cycle(rule.pack))
         return frozenset(rule.clause.id for rule in about if may_be_silent(rule))
 
-    def _without_ends(self, now: Reached, until: str) -> tuple[Reached, frozenset[str]]:
+    def _without_ends(self, now: TargetResult, until: str) -> tuple[TargetResult, frozenset[str]]:
         """Return the plan that lasts until a date except for the clauses that cannot be met then, and those clauses."""
         # The cause is usually the short-lived hypervisor. Try that first: finding it clause by clause costs more than the whole plan.
         asked = self._grounds[until, Ending()].requirements
@@ -218,14 +218,14 @@ class Aims:
             if way.found.choice is not None:
                 return way, ending
             core, _ = core_of(way.planner, way.found.cost, NODES_MAX // 3) if way.found.proven else ((), False)
-            asked = [way.planner.space.ground.requirements[number] for number in core if number != NOBODY_SPEAKS]
+            asked = [way.planner.space.ground.requirements[number] for number in core if number != NO_POLICY_APPLIES]
             later = {requirement.clause.id for requirement in asked if is_later(requirement.pack)}
             if not later - ending:
                 break
             ending |= later
         return now, ending
 
-    def _try(self, day: str | None, opened: frozenset[str], ending: Ending = Ending()) -> Reached:  # noqa: B008 - never changed
+    def _try(self, day: str | None, opened: frozenset[str], ending: Ending = Ending()) -> TargetResult:  # noqa: B008 - never changed
         planner = self.planner(day, opened, ending)
         found, space = planner.cheapest(), planner.space
         # Extended support for one release does not carry over to the next.
@@ -236,7 +236,7 @@ class Aims:
             space.latitude = space.latitude._replace(lifted=space.latitude.lifted - over)
             planner = self.planner_for(space)
             found = planner.cheapest()
-        return Reached(planner, found, opened, ending)
+        return TargetResult(planner, found, opened, ending)
 
     def planner(self, day: str | None = None, opened: frozenset[str] = frozenset(), ending: Ending = Ending()) -> Planner:  # noqa: B008
         """Return the planner for a state that reaches the level today and, if given, on `day`."""
@@ -261,19 +261,19 @@ class Aims:
         base = changed(self.footing.deployment, {slot: value for slot, value in choice.items() if slot in usual})
         work = {slot: value for slot, value in choice.items() if slot not in usual}
         moves = terms.model.moves
-        ordered = {field: moves[field]._replace(after=(*moves[field].after, *first)) for field in LARGE if field in moves}
+        ordered = {field: moves[field]._replace(after=(*moves[field].after, *first)) for field in MIGRATION_FIELDS if field in moves}
         model = terms.model._replace(moves={**moves, **ordered})
         return SearchSpace(self.ground, base, model, terms.keep, terms.allow, latitude=self._latitude(self.ground, opened)), work
 
-    def _latitude(self, ground: Requirements, opened: frozenset[str]) -> Latitude:
-        found = latitude_of(self.footing, ground)
+    def _latitude(self, ground: Requirements, opened: frozenset[str]) -> SearchExceptions:
+        found = exceptions_of(self.footing, ground)
         if not opened:
             return found
         return found._replace(
             open=found.open.union(requirement.number for requirement in ground.requirements if requirement.clause.id in opened)
         )
 
-    def _opened(self, blocked: Reached) -> Reached:
+    def _opened(self, blocked: TargetResult) -> TargetResult:
         """Return a plan that lets as few clauses as possible stay unknown, or `blocked` if there is none."""
         opened: frozenset[str] = frozenset()
         last = blocked
@@ -281,7 +281,7 @@ class Aims:
             if not last.found.proven:
                 break
             core, _ = core_of(last.planner, last.found.cost, NODES_MAX // 3)
-            asked = [last.planner.space.ground.requirements[number] for number in core if number != NOBODY_SPEAKS]
+            asked = [last.planner.space.ground.requirements[number] for number in core if number != NO_POLICY_APPLIES]
             silent = [requirement.clause.id for requirement in asked if may_be_silent(requirement) and requirement.clause.id not in opened]
             if not silent:
                 break
@@ -301,12 +301,12 @@ def _host_fields() -> frozenset[str]:
     return frozenset(entry.field for entry in all_numbered_releases() if entry.hosts)
 
 
-def _answer_after(way: Reached, answers: After) -> Answer:
+def _answer_after(way: TargetResult, answers: ResultEvaluator) -> Answer:
     """Return the answer for the result of a plan, without computing its end date."""
     return answers.answer_for(after(answers.known, way.planner, way.found.choice or {}))
 
 
-def _fields(way: Reached) -> set[str]:
+def _fields(way: TargetResult) -> set[str]:
     """Return the fields that a plan changes."""
     return {field for field, _ in way.planner.anew(way.found.choice or {})}
 

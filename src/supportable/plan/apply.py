@@ -10,25 +10,25 @@ from collections.abc import Collection, Sequence
 from pathlib import Path
 from typing import NamedTuple
 
-from supportable.answer.suppose import is_supposed
+from supportable.answer.defaults import is_assumed
 from supportable.errors import DeploymentFileError, Place, Problem, SupportableError, reason_of
 from supportable.evidence.readers import deployment_file
 from supportable.evidence.readers.reader import Evidence
 from supportable.facts.deployment import Deployment
-from supportable.facts.derived import follows
+from supportable.facts.derived import is_derived
 from supportable.facts.fact import Fact, Unknown
 from supportable.facts.fields import TOPICS
 from supportable.files.save import save_text
 from supportable.plan.advice import Advice
-from supportable.plan.latitude import OF_A_RELEASE
+from supportable.plan.baseline import PLACEHOLDER_NODES
+from supportable.plan.exceptions import RELEASE_SPECIFIC
 from supportable.plan.planned import Planned
 from supportable.plan.releases import MINOR, SYSTEM
 from supportable.plan.rewrite import rewriting
 from supportable.plan.rewrite.rewriting import Act, Change
-from supportable.plan.rewrite.spelling import forgotten, spelled_out
+from supportable.plan.rewrite.spelling import spelled_out, with_unknown
 from supportable.plan.rewrite.topics import with_topic
-from supportable.plan.steps import Way
-from supportable.plan.supposing import STAND_INS
+from supportable.plan.steps import Alternative
 from supportable.verdict.deciding import FactRef
 
 
@@ -49,7 +49,7 @@ def applied(planned: Planned, path: Path) -> Rewriting:
     way = planned.plan.ways[0]
     assert planned.advice is not None
     changes = list(dict.fromkeys([*changes_of(way), *settings_of(planned.advice)]))
-    return rewrite(path, changes, set_anew(way, planned.plan.deployment))
+    return rewrite(path, changes, reset_facts(way, planned.plan.deployment))
 
 
 def rewrite(path: Path, changes: Sequence[Change], gone: Collection[FactRef] = ()) -> Rewriting:
@@ -59,22 +59,22 @@ def rewrite(path: Path, changes: Sequence[Change], gone: Collection[FactRef] = (
     """
     text = _text(path)
     _check(path.name, text)
-    over = [slot for slot in gone if slot[0] in OF_A_RELEASE]
+    over = [slot for slot in gone if slot[0] in RELEASE_SPECIFIC]
     of_fields = [change for change in changes if change.field not in TOPICS]
     new = rewriting.rewritten(spelled_out(text, path.name, of_fields, over), path.name, of_fields)
     for topic, _, value in changes:
         if topic in TOPICS and not isinstance(value, Act):
             new = with_topic(new, path.name, topic, value)
-    new = forgotten(new, path.name, over) if over else new
+    new = with_unknown(new, path.name, over) if over else new
     _check(path.name, new)
     return Rewriting(path, text, new)
 
 
-def changes_of(way: Way) -> list[Change]:
+def changes_of(way: Alternative) -> list[Change]:
     """Return a plan's changes to the file. Values that the plan only assumes are omitted, because they are unverified."""
     done = [step for step in way.steps if step.kind != "look"]
     # Placeholder nodes do not appear in the file.
-    return [Change(step.field, item, step.values[0]) for step in done for item in (step.items or (None,)) if item not in STAND_INS]
+    return [Change(step.field, item, step.values[0]) for step in done for item in (step.items or (None,)) if item not in PLACEHOLDER_NODES]
 
 
 def settings_of(advice: Advice) -> list[Change]:
@@ -83,23 +83,23 @@ def settings_of(advice: Advice) -> list[Change]:
     made = [(setting.field, setting.value, done.step.items) for done in steps for setting in done.settings]
     stays = all(done.step.field != SYSTEM for done in steps)
     updates = [(MINOR, done.step.values[0], done.step.items) for done in steps if stays and done.step.field == MINOR]
-    return [Change(field, node, value) for field, value, nodes in (*made, *updates) for node in nodes if node not in STAND_INS]
+    return [Change(field, node, value) for field, value, nodes in (*made, *updates) for node in nodes if node not in PLACEHOLDER_NODES]
 
 
-def set_anew(way: Way, deployment: Deployment) -> list[FactRef]:
+def reset_facts(way: Alternative, deployment: Deployment) -> list[FactRef]:
     """Return the stated facts that a plan resets without choosing a new value."""
     after = _facts_of(way.after)
     return [
         slot
         for slot, fact in _facts_of(deployment).items()
-        if not isinstance(fact, Unknown) and isinstance(after.get(slot), Unknown) and not is_supposed(fact) and not follows(slot[0], fact)
+        if not isinstance(fact, Unknown) and isinstance(after.get(slot), Unknown) and not is_assumed(fact) and not is_derived(slot[0], fact)
     ]
 
 
-def to_be_looked_at(way: Way, deployment: Deployment) -> list[str]:
+def reset_reminders(way: Alternative, deployment: Deployment) -> list[str]:
     """Return one reminder per field that the plan resets, because its value in the file may be outdated."""
     found: dict[str, list[str]] = {}
-    for field, item in set_anew(way, deployment):
+    for field, item in reset_facts(way, deployment):
         found.setdefault(field, []).extend([item] if item is not None else [])
     return [
         f"check {field}{' of ' + ', '.join(items) if items else ''} afterwards: the planned work resets it"

@@ -12,7 +12,7 @@ from supportable.pages.html import sentence
 from supportable.pages.mermaid import COLOURS, label
 from supportable.pages.status import FILLS, shown_status
 from supportable.plan.planned import Planned
-from supportable.plan.said import said_of
+from supportable.plan.summary import summary_of
 
 WIDTH = 60
 """Characters per line in a box; Mermaid 10 does not wrap text."""
@@ -25,7 +25,7 @@ def render(planned: Planned) -> str:
 
 
 def _lines(planned: Planned) -> Iterator[str]:
-    said, advice = said_of(planned), planned.advice
+    said, advice = summary_of(planned), planned.advice
     assert advice is not None
     yield f"now[{_label([f'{said.name}, {said.day}', said.headline])}]:::{FILLS[shown_status(advice.before)]}"
     before = "now"

@@ -11,7 +11,7 @@ from types import MappingProxyType
 from typing import NamedTuple
 
 from supportable.facts.conditions import Condition
-from supportable.facts.dates import NO_DAY
+from supportable.facts.dates import NO_DATE
 from supportable.facts.fact import ABSENT, Value, _Absent
 from supportable.facts.fields import FIELDS, LISTINGS
 
@@ -96,7 +96,7 @@ class Model(NamedTuple):
     usual: Mapping[str, tuple[Value | _Absent, ...]] = MappingProxyType({})
     released: Mapping[str, Mapping[Value, str]] = MappingProxyType({})
     not_yet: Mapping[str, frozenset[Value]] = MappingProxyType({})
-    day: str = NO_DAY
+    day: str = NO_DATE
 
     def cost(self, price: Price) -> int:
         """Return the weighted sum of a price, which plans minimise."""

@@ -5,12 +5,12 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from supportable.pages.html import sentence
-from supportable.pages.words import filled
-from supportable.plan.path.words import AtLines, PathPage, StageLines, path_page, until
+from supportable.pages.words import wrap_lines
+from supportable.plan.path.words import PathPage, StageLines, StateLines, path_page, until
 from supportable.plan.planned import Planned
-from supportable.plan.said import said_of
+from supportable.plan.summary import summary_of
 from supportable.plan.text import render as screen
-from supportable.plan.words import MINDING, Page, RequirementLines, StepLines, page_of
+from supportable.plan.words import DUTIES_HEADING, Page, RequirementLines, StepLines, page_of
 
 _ASKED_MAX, _NAMED_MAX = 3, 16
 
@@ -19,27 +19,30 @@ def render(planned: Planned, width: int = 80) -> str:
     """Return the default report followed by the details."""
     page = page_of(planned)
     lines = [*screen(planned, width, whole=True).splitlines(), "", "Details"]
-    lines += [line for text in page.now for line in filled(f"before: {text}", width, 0, 2)]
-    lines += filled(page.answer, width, 0, 2)
-    if page.counts_on:
-        lines += filled(page.counts_on, width, 0, 2)
+    lines += [line for text in page.now for line in wrap_lines(f"before: {text}", width, 0, 2)]
+    lines += wrap_lines(page.answer, width, 0, 2)
+    if page.unknown_facts_note:
+        lines += wrap_lines(page.unknown_facts_note, width, 0, 2)
     if page.first:
         lines += ["", *(line for step in page.first for line in _step(step, width))]
     lines += _way(page, width)
-    caution = said_of(planned).of_the_path
-    lines += ["", *filled(caution, width)] if caution else []
+    caution = summary_of(planned).rollout_caution
+    lines += ["", *wrap_lines(caution, width)] if caution else []
     lines += _path(path_page(planned.path), width) if planned.path is not None else ()
     if page.minding:
-        lines += ["", MINDING]
-        lines += [line for duty in page.minding for line in filled(f"- {duty.says} ({duty.clause})", width, 0, 2)]
+        lines += ["", DUTIES_HEADING]
+        lines += [line for duty in page.minding for line in wrap_lines(f"- {duty.says} ({duty.clause})", width, 0, 2)]
     lines += _others(page, width)
     if page.core:
-        lines += ["", *filled(page.core_head[:1].upper() + page.core_head[1:], width, 0, 2)]
+        lines += ["", *wrap_lines(page.core_head[:1].upper() + page.core_head[1:], width, 0, 2)]
         for blocker in page.core:
-            lines += [*_ground(blocker.ground, 2, width), *(line for fact in blocker.facts for line in filled(f"- {fact}", width, 4, 6))]
+            lines += [
+                *_requirement(blocker.ground, 2, width),
+                *(line for fact in blocker.facts for line in wrap_lines(f"- {fact}", width, 4, 6)),
+            ]
     if page.unread:
-        lines += ["", "Not read", *(line for file, reason in page.unread for line in filled(f"{file}: {reason}", width, 2, 4))]
-    return "\n".join([*lines, "", *filled(page.model, width, 0, 2)]) + "\n"
+        lines += ["", "Not read", *(line for file, reason in page.unread for line in wrap_lines(f"{file}: {reason}", width, 2, 4))]
+    return "\n".join([*lines, "", *wrap_lines(page.model, width, 0, 2)]) + "\n"
 
 
 def _way(page: Page, width: int) -> Iterator[str]:
@@ -51,75 +54,77 @@ def _way(page: Page, width: int) -> Iterator[str]:
         yield from _step(step, width)
     yield ""
     for text in first.after or ("no document applies",):
-        yield from filled(f"after: {text}", width, 0, 2)
-    yield from filled(f"total cost: {first.cost}", width, 0, 2)
+        yield from wrap_lines(f"after: {text}", width, 0, 2)
+    yield from wrap_lines(f"total cost: {first.cost}", width, 0, 2)
 
 
 def _step(step: StepLines, width: int) -> Iterator[str]:
     room = len(f"{step.number}. ")
-    yield from filled(f"{step.number}. {step.title}", width, 0, room)
+    yield from wrap_lines(f"{step.number}. {step.title}", width, 0, room)
     for told in (*step.now, step.must, f"how to find it: {step.get_it}" if step.get_it else "", step.otherwise):
         if told:
-            yield from filled(told, width, room, room + 2)
-    yield from filled(step.costs, width, room, room + 2)
+            yield from wrap_lines(told, width, room, room + 2)
+    yield from wrap_lines(step.costs, width, room, room + 2)
     for ground in step.asked_by[:_ASKED_MAX]:
-        yield from filled(f"required by {ground.clause}: " + (f'"{ground.quote}"' if ground.quote else ground.says), width, room, room + 2)
+        yield from wrap_lines(
+            f"required by {ground.clause}: " + (f'"{ground.quote}"' if ground.quote else ground.says), width, room, room + 2
+        )
     if len(step.asked_by) > _ASKED_MAX:
         further = [rule.clause for rule in step.asked_by[_ASKED_MAX:]]
         names = ", ".join(further[:_NAMED_MAX]) + (f" and {len(further) - _NAMED_MAX} more" if len(further) > _NAMED_MAX else "")
-        yield from filled(f"and by {names}", width, room, room + 2)
+        yield from wrap_lines(f"and by {names}", width, room, room + 2)
 
 
 def _path(path: PathPage, width: int) -> Iterator[str]:
     yield ""
     for text in (sentence(path.answer), *path.notes, path.looks, *(deadline.said for deadline in path.deadlines), path.until):
         if text:
-            yield from filled(text, width, 0, 2)
+            yield from wrap_lines(text, width, 0, 2)
     yield from _at("at the start", path.start, 0, width)
     for stage in path.stages:
         yield ""
         yield from _stage(stage, width)
     for ground, by in path.blocked:
-        yield from _ground(ground, 2, width)
-        yield from filled(by, width, 4, 6)
+        yield from _requirement(ground, 2, width)
+        yield from wrap_lines(by, width, 4, 6)
     if path.clauses:
         yield ""
         yield "Rules not met during the rollout or after its deadlines"
     for ground in path.clauses:
-        yield from _ground(ground, 2, width)
+        yield from _requirement(ground, 2, width)
 
 
 def _stage(stage: StageLines, width: int) -> Iterator[str]:
-    yield from filled(f"Stage {stage.number}: {stage.title}" + (f": {stage.does[0]}" if len(stage.does) == 1 else ""), width, 0, 2)
+    yield from wrap_lines(f"Stage {stage.number}: {stage.title}" + (f": {stage.does[0]}" if len(stage.does) == 1 else ""), width, 0, 2)
     for text in stage.does if len(stage.does) > 1 else ():
-        yield from filled(f"- {text}", width, 2, 4)
+        yield from wrap_lines(f"- {text}", width, 2, 4)
     if stage.throughout:
-        yield from filled(stage.throughout, width, 2, 4)
+        yield from wrap_lines(stage.throughout, width, 2, 4)
     for step in stage.steps:
-        yield from filled(f"step {step.number}: {step.title}", width, 2, 4)
+        yield from wrap_lines(f"step {step.number}: {step.title}", width, 2, 4)
         for text in step.beside:
-            yield from filled(text, width, 4, 6)
+            yield from wrap_lines(text, width, 4, 6)
         if not step.same:
             yield from _at(step.while_out or "then", step.after, 4, width)
 
 
-def _at(when: str, at: AtLines, room: int, width: int) -> Iterator[str]:
-    yield from filled(f"{when}: {at.says}{until(at)}", width, room, room + 2)
+def _at(when: str, at: StateLines, room: int, width: int) -> Iterator[str]:
+    yield from wrap_lines(f"{when}: {at.says}{until(at)}", width, room, room + 2)
     if at.in_the_way:
-        yield from filled(f"not met: {', '.join(at.in_the_way)}", width, room, room + 2)
+        yield from wrap_lines(f"not met: {', '.join(at.in_the_way)}", width, room, room + 2)
 
 
 def _others(page: Page, width: int) -> Iterator[str]:
     if page.others:
         yield ""
-        yield from filled(page.others[:1].upper() + page.others[1:], width, 0, 2)
+        yield from wrap_lines(page.others[:1].upper() + page.others[1:], width, 0, 2)
     for way in page.ways[1:]:
         for number, text in enumerate(way.differs):
-            yield from filled(f"{'-' if not number else ' '} {text}", width, 2, 6)
+            yield from wrap_lines(f"{'-' if not number else ' '} {text}", width, 2, 6)
 
 
-def _ground(ground: RequirementLines, room: int, width: int) -> Iterator[str]:
-    yield from filled(f"{ground.clause} ({ground.issuer})" if ground.issuer else ground.clause, width, room, room + 2)
-    yield from filled(f'"{ground.quote}"' if ground.quote else ground.says, width, room + 2, room + 3)
+def _requirement(ground: RequirementLines, room: int, width: int) -> Iterator[str]:
+    yield from wrap_lines(f"{ground.clause} ({ground.issuer})" if ground.issuer else ground.clause, width, room, room + 2)
+    yield from wrap_lines(f'"{ground.quote}"' if ground.quote else ground.says, width, room + 2, room + 3)
     if ground.place:
-        yield from filled(ground.place, width, room + 2, room + 2)
+        yield from wrap_lines(ground.place, width, room + 2, room + 2)

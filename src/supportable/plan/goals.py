@@ -36,21 +36,21 @@ from supportable.policy.clauses import Pack
 from supportable.verdict.deciding import FactRef
 
 
-class Aim:
+class TruthTarget:
     """A target for a condition: its truth must equal `truth` or, with `isnt`, differ from it. Only four instances exist."""
 
     def __init__(self, truth: Truth, isnt: bool) -> None:
         self.truth, self.isnt = truth, isnt
         self.together = (truth is TRUE) is not isnt
         """Whether an "and" meets the target only if all its parts do."""
-        self.opposite: Aim
+        self.opposite: TruthTarget
         """The target for the operand of a "not"."""
 
     def fits(self, truth: Truth) -> bool:
         return (truth is self.truth) is not self.isnt
 
 
-HOLDS, FAILS, HOLDS_NOT, FAILS_NOT = Aim(TRUE, False), Aim(FALSE, False), Aim(TRUE, True), Aim(FALSE, True)
+HOLDS, FAILS, HOLDS_NOT, FAILS_NOT = TruthTarget(TRUE, False), TruthTarget(FALSE, False), TruthTarget(TRUE, True), TruthTarget(FALSE, True)
 HOLDS.opposite, FAILS.opposite, HOLDS_NOT.opposite, FAILS_NOT.opposite = FAILS, HOLDS, FAILS_NOT, HOLDS_NOT
 
 
@@ -132,14 +132,14 @@ class Goals:
                 self._pack = pack
                 yield self._goal(applies, HOLDS, None)
 
-    def _goal(self, condition: Condition, aim: Aim, item: str | None) -> Goal:
+    def _goal(self, condition: Condition, aim: TruthTarget, item: str | None) -> Goal:
         key = (id(condition), self._pack.id, aim, item)
         found = self._made.get(key)
         if found is None:
             found = self._made[key] = self._goal_of(condition, aim, item)
         return found
 
-    def _goal_of(self, condition: Condition, aim: Aim, item: str | None) -> Goal:
+    def _goal_of(self, condition: Condition, aim: TruthTarget, item: str | None) -> Goal:
         match condition:
             case Is() | Order() | Present():
                 return self._atom(condition, aim, item)
@@ -164,7 +164,7 @@ class Goals:
             case Always(truth):
                 return YES if aim.fits(truth) else NO
 
-    def _atom(self, atom: Is | Order | Present, aim: Aim, item: str | None) -> Goal:
+    def _atom(self, atom: Is | Order | Present, aim: TruthTarget, item: str | None) -> Goal:
         slot = (atom.field, item if item is not None and FIELDS[atom.field].listing is not None else None)
         states = self.space.states(slot)
         key = (id(atom), aim, states)
@@ -200,7 +200,7 @@ class Goals:
         """Return the goal that the completeness of a listing satisfies `fits`."""
         return self._where((listing, None), lambda value: fits(value is not None))
 
-    def _items(self, listing: str, part: Condition, aim: Aim, together: bool, neutral: Truth, if_empty: Truth) -> Goal:
+    def _items(self, listing: str, part: Condition, aim: TruthTarget, together: bool, neutral: Truth, if_empty: Truth) -> Goal:
         """Return the goal of "every" or "some"; `neutral` is the truth that a complete list adds to its items."""
         names = [item.name for item in self.space.listings[listing].items]
         over = neutral if names else if_empty
@@ -209,7 +209,7 @@ class Goals:
             return whole
         return _join(together, (whole, *(self._goal(part, aim, name) for name in names)))
 
-    def _same(self, field: str, aim: Aim) -> Goal:
+    def _same(self, field: str, aim: TruthTarget) -> Goal:
         listing = FIELDS[field].listing or ""
         slots = [(field, item.name) for item in self.space.listings[listing].items]
         keys = dict.fromkeys(_key(field, value) for slot in slots for value in self.space.states(slot) if value is not None)
@@ -237,14 +237,14 @@ class Goals:
             return differ
         return _join(False, (partial, differ, *(self._where(slot, lambda value: value is None) for slot in slots if not alone)))
 
-    def _in_matrix(self, matrix: Matrix, aim: Aim, item: str | None) -> Goal:
-        def rows(listed: bool, wanted: Aim) -> Iterable[Goal]:
+    def _in_matrix(self, matrix: Matrix, aim: TruthTarget, item: str | None) -> Goal:
+        def rows(listed: bool, wanted: TruthTarget) -> Iterable[Goal]:
             return (self._row(row, wanted, item) for row in matrix.rows if row.listed is listed)
 
         in_list = _join(not aim.together, (YES if aim.fits(matrix.unlisted) else NO, *rows(True, aim)))
         return _join(aim.together, (in_list, *rows(False, aim.opposite)))
 
-    def _row(self, row: Row, aim: Aim, item: str | None) -> Goal:
+    def _row(self, row: Row, aim: TruthTarget, item: str | None) -> Goal:
         return _join(aim.together, (self._atom(cell, aim, item) for cell in row.cells if cell is not None))
 
 

@@ -9,7 +9,7 @@ from collections.abc import Callable, Mapping
 from typing import Any
 
 from supportable.answer.sentences import day_in_words
-from supportable.evidence.words import read_in_words
+from supportable.evidence.formatting import summarise_files_read
 from supportable.pages.html import page
 from supportable.pages.parts import FILTERS
 from supportable.pages.pictures import bar
@@ -17,8 +17,8 @@ from supportable.pages.status import TONES, shown_status
 from supportable.plan.path.pictures import picture
 from supportable.plan.path.words import path_page
 from supportable.plan.planned import Planned
-from supportable.plan.said import INSTEAD, said_of
-from supportable.plan.words import MINDING, page_of
+from supportable.plan.summary import INSTEAD, summary_of
+from supportable.plan.words import DUTIES_HEADING, page_of
 
 FOLDED_AFTER = 12
 """A stage with more steps than this is collapsed."""
@@ -34,7 +34,7 @@ _WORDS: Mapping[str, Callable[..., Any]] = {
 
 def render(planned: Planned) -> str:
     """Return the page."""
-    told, said = page_of(planned), said_of(planned)
+    told, said = page_of(planned), summary_of(planned)
     ways = planned.plan.ways
     return page(
         "plan/page.html.jinja",
@@ -42,7 +42,7 @@ def render(planned: Planned) -> str:
         page=told,
         said=said,
         state=TONES[shown_status(planned.advice.before)] if planned.advice is not None else "open",
-        minding=MINDING,
+        minding=DUTIES_HEADING,
         instead=INSTEAD,
         costs=[step.cost for step in ways[0].steps] if ways else [],
         whole=ways[0].cost if ways else 0,
@@ -50,7 +50,7 @@ def render(planned: Planned) -> str:
         path=path_page(planned.path) if planned.path is not None else None,
         drawn=picture(planned.path) if planned.path is not None else None,
         folded=FOLDED_AFTER,
-        read=read_in_words(planned.read),
+        read=summarise_files_read(planned.read),
         reports=(),
         styles=("plan/style.css.jinja",),
     )

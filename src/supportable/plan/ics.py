@@ -17,9 +17,9 @@ from supportable.pages.html import sentence
 from supportable.pages.words import printable
 from supportable.plan.path.words import Deadline, PathPage, path_page
 from supportable.plan.planned import Planned
-from supportable.plan.said import SaidPlan, said_of
 from supportable.plan.search_space import Requirement
-from supportable.plan.words import ground_of, inside
+from supportable.plan.summary import PlanSummary, summary_of
+from supportable.plan.words import inside, requirement_lines_of
 
 if TYPE_CHECKING:
     from icalendar.cal import Component
@@ -40,7 +40,7 @@ def render(planned: Planned) -> str:
         from icalendar import Calendar, Event, Journal
     except ImportError:
         raise SupportableError("calendar output requires `icalendar`", None, f"run `{install_command('fleet')}`") from None
-    said = said_of(planned)
+    said = summary_of(planned)
     calendar = Calendar()
     calendar.add("prodid", PRODUCT)
     calendar.add("version", "2.0")
@@ -61,7 +61,7 @@ def render(planned: Planned) -> str:
     return made.decode()
 
 
-def _of_advice(planned: Planned, said: SaidPlan) -> Iterator[_Day]:
+def _of_advice(planned: Planned, said: PlanSummary) -> Iterator[_Day]:
     """Yield the work due now, each later deadline, and the date on which the result expires."""
     advice = planned.advice
     assert advice is not None
@@ -80,13 +80,13 @@ def _of_advice(planned: Planned, said: SaidPlan) -> Iterator[_Day]:
         yield _Day(day=last.until, kind="end", summary=printable(last.ends or "support ends"), lines=lines)
 
 
-def _of_path(planned: Planned, said: SaidPlan) -> Iterator[_Day]:
+def _of_path(planned: Planned, said: PlanSummary) -> Iterator[_Day]:
     """Yield the deadlines of single rollout steps."""
     if planned.path is not None:
         path = path_page(planned.path)
         for deadline in path.deadlines:
             summary = f"complete step {deadline.step}: {_step(path, deadline.step)}"
-            yield _Day(day=deadline.day, kind="deadline", summary=summary, lines=(_told(said.headline, path, deadline),))
+            yield _Day(day=deadline.day, kind="deadline", summary=summary, lines=(_description(said.headline, path, deadline),))
 
 
 def _fill(component: Component, planned: Planned, day: str, summary: str, description: str, kind: str = "deadline") -> None:
@@ -103,11 +103,11 @@ def _step(path: PathPage, number: int) -> str:
     return next(step.title for stage in path.stages for step in stage.steps if step.number == number)
 
 
-def _told(head: str, path: PathPage, deadline: Deadline) -> str:
+def _description(head: str, path: PathPage, deadline: Deadline) -> str:
     steps = [f"step {step.number}: {step.title}" for stage in path.stages for step in stage.steps if step.number <= deadline.step]
     return "\n".join([head, f"{sentence(deadline.said)}.", *map(_clause, deadline.then), *steps])
 
 
 def _clause(requirement: Requirement) -> str:
-    ground = ground_of(requirement)
+    ground = requirement_lines_of(requirement)
     return f"{ground.clause}: {ground.quote or ground.says}" + (f" - {ground.place}" if ground.place else "")

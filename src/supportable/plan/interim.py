@@ -6,14 +6,14 @@ from collections.abc import Iterator
 from datetime import date
 
 from supportable.answer.minor_fixes import BOUGHT, EDITION, last_days, minor_of
-from supportable.facts.dates import day_from
+from supportable.facts.dates import add_days
 from supportable.facts.fields import family_of
 from supportable.facts.scopes import Known
-from supportable.plan.after import After
+from supportable.plan.after import ResultEvaluator
 from supportable.plan.estimates import HOURS_A_DAY
 from supportable.plan.procedures import SYSTEM, Hop, procedure_for
 from supportable.plan.releases import MINOR, releases_between
-from supportable.plan.schedule import Done, Schedule
+from supportable.plan.schedule import Schedule, ScheduledStep
 from supportable.plan.steps import Step
 from supportable.policy.products import minor_releases
 
@@ -21,7 +21,7 @@ WORTH_DAYS = 365
 """A rolling upgrade is offered if it postpones the migration by at least this many days."""
 
 
-def minor_update(schedule: Schedule, like: Step) -> Done | None:
+def minor_update(schedule: Schedule, like: Step) -> ScheduledStep | None:
     """Update nodes whose minor release no longer gets fixes to one that does and that breaks no rule."""
     planner, answers = schedule.planner, schedule.answers
     nodes = [node.name for node in planner.space.deployment.listing("nodes").items]
@@ -29,14 +29,14 @@ def minor_update(schedule: Schedule, like: Step) -> Done | None:
     if not behind or planner.space.move(MINOR) is None or MINOR in planner.space.allow or len(set(map(tuple, behind.values()))) > 1:
         return None
     choice = schedule.choice()
-    before = set(planner.in_the_way_of(choice))
+    before = set(planner.unmet_after(choice))
     for minor in next(iter(behind.values())):
-        if before.issuperset(planner.in_the_way_of({**choice, **{(MINOR, name): minor for name in behind}})):
+        if before.issuperset(planner.unmet_after({**choice, **{(MINOR, name): minor for name in behind}})):
             return schedule.on_the_way(Hop({MINOR: minor}), like._replace(field=SYSTEM, items=tuple(behind)))
     return None
 
 
-def _current_minors(node: Known, answers: After) -> Iterator[int]:
+def _current_minors(node: Known, answers: ResultEvaluator) -> Iterator[int]:
     """Yield the later minor releases that are available and get fixes, newest first; none if the node's own still gets them."""
     minors, now = minor_releases(family_of(node.get(SYSTEM))), node.get(MINOR)
     if minors is None or not isinstance(now, int):
@@ -57,10 +57,10 @@ def _current_minors(node: Known, answers: After) -> Iterator[int]:
         yield from reversed(fixed)
 
 
-def rolling_upgrade(schedule: Schedule, step: Step, by: str | None) -> tuple[Done, ...]:
+def rolling_upgrade(schedule: Schedule, step: Step, by: str | None) -> tuple[ScheduledStep, ...]:
     """Return the in-place upgrades that postpone a migration step, if they can be completed by its deadline."""
     today = schedule.answers.as_of
-    found: list[Done] = []
+    found: list[ScheduledStep] = []
     for release in releases_between(SYSTEM, schedule.facts(step.items), step.values[0]):
         known = schedule.facts(step.items)
         how = procedure_for(SYSTEM, before=known, after={**known, SYSTEM: release})
@@ -71,7 +71,7 @@ def rolling_upgrade(schedule: Schedule, step: Step, by: str | None) -> tuple[Don
         found.append(done._replace(after=after))
         if by is not None and sum(part.price.effort for part in found) * len(step.items) > _working_hours(today, by):
             break
-        if not after.findings and (after.until is None or after.until >= day_from(by or today, WORTH_DAYS)):
+        if not after.findings and (after.until is None or after.until >= add_days(by or today, WORTH_DAYS)):
             return tuple(found)
     return ()
 

@@ -9,16 +9,16 @@ import json
 
 from supportable.answer.json import plain_of
 from supportable.answer.parts import Answer
-from supportable.evidence.words import shown
-from supportable.facts.dates import day_after
+from supportable.evidence.formatting import shown
+from supportable.facts.dates import next_date
 from supportable.pages.words import printable
 from supportable.plan.cost_model import Price
 from supportable.plan.json_values import Json, requirement, value
 from supportable.plan.path.json import path_tree
 from supportable.plan.planned import Planned
-from supportable.plan.said import SaidStep, said_of
-from supportable.plan.schedule import Done
-from supportable.plan.steps import Blocked, Obstacle, Step, Way
+from supportable.plan.schedule import ScheduledStep
+from supportable.plan.steps import Alternative, Blocked, Obstacle, Step
+from supportable.plan.summary import StepSummary, summary_of
 from supportable.verdict.judge import Verdict
 from supportable.verdict.words import answer_for_programs
 
@@ -60,7 +60,7 @@ def _advice(planned: Planned) -> Json | None:
     advice = planned.advice
     if advice is None:
         return None
-    last, said = advice.last, said_of(planned)
+    last, said = advice.last, summary_of(planned)
     return {
         "until": planned.until,
         "now": _status(advice.before),
@@ -81,7 +81,7 @@ def _advice(planned: Planned) -> Json | None:
                 "product": offer.product,
                 "bought": offer.bought,
                 "covers": offer.covers,
-                "from": day_after(offer.ends) if offer.ends else None,
+                "from": next_date(offer.ends) if offer.ends else None,
                 "until": offer.until,
             }
             for offer in advice.offers
@@ -94,7 +94,7 @@ def _advice(planned: Planned) -> Json | None:
     }
 
 
-def _advised(done: Done, said: SaidStep) -> Json:
+def _advised(done: ScheduledStep, said: StepSummary) -> Json:
     return {
         "field": done.step.field,
         "items": [printable(item) for item in done.step.items],
@@ -128,7 +128,7 @@ def _verdict(verdict: Verdict) -> Json:
     }
 
 
-def _way(way: Way) -> Json:
+def _way(way: Alternative) -> Json:
     return {
         "cost": way.cost,
         "price": way.price._asdict(),

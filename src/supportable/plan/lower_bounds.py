@@ -17,7 +17,7 @@ NEVER = 1 << 60
 """The cost of an impossible goal."""
 
 
-class Repair(NamedTuple):
+class LowerBound(NamedTuple):
     """A lower bound, the slot to decide first (`None` if the goal is met or impossible), and a promising value.
 
     `slots` is a bit set of the slots that the cost concerns. Bounds with disjoint sets can be added.
@@ -29,7 +29,7 @@ class Repair(NamedTuple):
     slots: int = 0
 
 
-DONE, IMPOSSIBLE = Repair(0, None), Repair(NEVER, None)
+DONE, IMPOSSIBLE = LowerBound(0, None), LowerBound(NEVER, None)
 
 
 class State:
@@ -59,24 +59,24 @@ class Bounds:
             yield self._slots[low.bit_length() - 1]
             bits ^= low
 
-    def ask(self, goal: Goal, state: State) -> Repair:
+    def ask(self, goal: Goal, state: State) -> LowerBound:
         """Return the lower bound for a goal in a state."""
         self.asked += 1
         if isinstance(goal, Leaf):
             slot = goal.slot
-            value = state.held[slot] if slot in state.held else None if slot in state.reset else self.space.held_now(slot)
+            value = state.held[slot] if slot in state.held else None if slot in state.reset else self.space.current_value(slot)
             return DONE if value in goal.fits else self._settling(goal, state)
         # Lazy, because one part often decides.
         ways = (self.ask(part, state) for part in goal.parts)
         return _together(ways) if goal.together else _either(ways)
 
-    def _settling(self, goal: Leaf, state: State) -> Repair:
+    def _settling(self, goal: Leaf, state: State) -> LowerBound:
         """Return the lowest cost of a slot: by changing it directly, or through work that resets it."""
         slot, own, again = goal.slot, goal.own, goal.again
         if slot in state.settled:
             return IMPOSSIBLE
         if slot in state.reset:
-            return IMPOSSIBLE if again is None else Repair(0, slot, again.value)
+            return IMPOSSIBLE if again is None else LowerBound(0, slot, again.value)
         cost, first, value = NEVER, slot, None
         bits = self._bit(slot)
         if own is not None:
@@ -88,7 +88,7 @@ class Bounds:
                     other = max(0, self.space.options(by)[0].cost - state.used.get(by, 0))
                     if other < cost:
                         cost, first, value = other, by, None
-        return IMPOSSIBLE if cost == NEVER else Repair(cost=cost, slot=first, value=value, slots=bits)
+        return IMPOSSIBLE if cost == NEVER else LowerBound(cost=cost, slot=first, value=value, slots=bits)
 
     def _bit(self, slot: FactRef) -> int:
         bit = self._bits.get(slot)
@@ -98,7 +98,7 @@ class Bounds:
         return bit
 
 
-def _either(ways: Iterable[Repair]) -> Repair:
+def _either(ways: Iterable[LowerBound]) -> LowerBound:
     """Return the bound for a disjunction: the cheapest cost, with the slots of all parts."""
     best, slots = IMPOSSIBLE, 0
     for way in ways:
@@ -110,7 +110,7 @@ def _either(ways: Iterable[Repair]) -> Repair:
     return best if best.slots == slots else best._replace(slots=slots)
 
 
-def _together(ways: Iterable[Repair]) -> Repair:
+def _together(ways: Iterable[LowerBound]) -> LowerBound:
     """Return the bound for a conjunction: the sum over parts that share no slot, most expensive first."""
     wanted = []
     for repair in ways:

@@ -14,36 +14,36 @@ from typing import NamedTuple
 
 from supportable.answer.make import answer_of
 from supportable.answer.parts import Answer
-from supportable.answer.unnamed import with_unnamed
+from supportable.answer.unattributed import with_unattributed
 from supportable.errors import ContradictionError, CostFileError, SupportableError, reason_of, unknown_word
 from supportable.evidence.read import Reading, read_evidence
 from supportable.evidence.waiver import Waiver
-from supportable.facts.contracts import with_lasting_contracts
-from supportable.facts.dates import NO_DAY
+from supportable.facts.contracts import with_active_contracts
+from supportable.facts.dates import NO_DATE
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Unknown
 from supportable.facts.fields import FIELDS
 from supportable.facts.vocabulary import ADDED, SHIPPED
-from supportable.files.cache import kept
+from supportable.files.cache import cached
 from supportable.plan.advice import advice_of, as_advised, stopgap_of
-from supportable.plan.after import After, SharedAnswers
-from supportable.plan.aim import Aims, Grounds, Terms
-from supportable.plan.by_day import PacksByDay
+from supportable.plan.after import ResultEvaluator, SharedAnswers
+from supportable.plan.aim import Constraints, RequirementsByDate, TargetSearch
+from supportable.plan.baseline import baseline_of
 from supportable.plan.cost_model import Model
-from supportable.plan.path.deadlines import Days
+from supportable.plan.dated_packs import PacksByDay
+from supportable.plan.option_values import Allowed as Allowed
+from supportable.plan.option_values import field_named as field_named
+from supportable.plan.option_values import values_by_field as values_by_field
+from supportable.plan.path.deadlines import ExpiryFinder
 from supportable.plan.path.path import path_to
-from supportable.plan.phases import LARGE
+from supportable.plan.phases import MIGRATION_FIELDS
 from supportable.plan.planned import Planned
 from supportable.plan.releases import MINOR, with_releases
 from supportable.plan.search import Planner
 from supportable.plan.search_space import SearchSpace
 from supportable.plan.steps import plan_of
-from supportable.plan.supposing import footing_of
 from supportable.plan.target import wanted
 from supportable.plan.topics import with_topic_moves
-from supportable.plan.wishes import Allowed as Allowed
-from supportable.plan.wishes import field_named as field_named
-from supportable.plan.wishes import values_by_field as values_by_field
 from supportable.policy.clauses import Level, Pack
 from supportable.policy.question import Question
 from supportable.policy.topics import topics_of, with_unused
@@ -118,10 +118,10 @@ class Planning:
         _check_issuers(wish.issuers, {compiled.pack.issuer for compiled in self.packs.today})
         self.asked = [compiled for compiled in self.packs.today if not wish.issuers or compiled.pack.issuer in wish.issuers]
         self._issuers = tuple(dict.fromkeys(compiled.pack.issuer for compiled in self.asked))
-        self._grounds: dict[object, Grounds] = {}
-        self._days: dict[object, Days] = {}
+        self._grounds: dict[object, RequirementsByDate] = {}
+        self._days: dict[object, ExpiryFinder] = {}
         self._shared: dict[tuple[str, bool], SharedAnswers] = {}
-        self._answering: dict[object, Callable[[Deployment], After]] = {}
+        self._answering: dict[object, Callable[[Deployment], ResultEvaluator]] = {}
 
     @property
     def whole(self) -> tuple[Pack, ...]:
@@ -137,13 +137,15 @@ class Planning:
     def _shared_on(self, day: str, *, brief: bool) -> SharedAnswers:
         return self._shared.setdefault((day, brief), SharedAnswers(brief=brief))
 
-    def _answers_on(self, day: str, deployment: Deployment, *, involved: tuple[str, ...], brief: bool) -> After:
+    def _answers_on(self, day: str, deployment: Deployment, *, involved: tuple[str, ...], brief: bool) -> ResultEvaluator:
         key = (day, involved, brief)
         if key not in self._answering:
             waivers = self._waivers_on(day)
             packs = [waive(compiled, waivers) for compiled in self.packs.on(day, involved)]
             shared = self._shared_on(day, brief=brief)
-            self._answering[key] = partial(After, packs=packs, as_of=day, published=self.question.known, waivers=waivers, shared=shared)
+            self._answering[key] = partial(
+                ResultEvaluator, packs=packs, as_of=day, published=self.question.known, waivers=waivers, shared=shared
+            )
         return self._answering[key](deployment)
 
     def plan(
@@ -151,25 +153,27 @@ class Planning:
     ) -> Planned:
         """Return one deployment's plan. With `among_many`, a named issuer need not apply; `before` is the current answer, if known."""
         wish, question, model = self.wish, self.question, self.model
-        read = with_lasting_contracts(with_unused(known, self.topics), question.as_of)
+        read = with_active_contracts(with_unused(known, self.topics), question.as_of)
         waivers = self._waivers_on(question.as_of)
         judgement = Judgement(known, judge(read, self.asked, waivers), question.as_of, question.known, waivers=waivers)
         # As in the answer, an unnamed placeholder machine represents every node.
-        deployment = with_unnamed(read)[0]
+        deployment = with_unattributed(read)[0]
         memory = self._shared_on(question.as_of, brief=among_many).memory
-        footing = footing_of(judgement._replace(deployment=deployment), model, wish.want, wish.certain, memory=memory)
+        footing = baseline_of(judgement._replace(deployment=deployment), model, wish.want, wish.certain, memory=memory)
         # If the model lets plans guess the identifying fields, any issuer may turn out to be involved.
         first = footing.first if model.first else ()
         named = () if among_many else wish.issuers
         involved = named or (footing.ground.involved if first == footing.first else self._issuers)
         answers_on = partial(self._answers_on, deployment=deployment, involved=involved, brief=among_many)
         answers, key = answers_on(question.as_of), (named, involved)
-        terms = Terms(wish.level, named, wish.keep, wish.allow, model, (wanted(wish.want),) if wish.want else ())
-        aims = Aims(footing, answers.packs, lambda day: answers_on(day).packs, terms, planner_for, self._grounds.setdefault(key, {}))
+        terms = Constraints(wish.level, named, wish.keep, wish.allow, model, (wanted(wish.want),) if wish.want else ())
+        aims = TargetSearch(
+            footing, answers.packs, lambda day: answers_on(day).packs, terms, planner_for, self._grounds.setdefault(key, {})
+        )
         if not among_many:
             _check_conflicts(judgement, aims.ground.fields)
         if key not in self._days:
-            self._days[key] = Days(aims.ground, self.packs.dated(involved), question.as_of, question.known, surely=True)
+            self._days[key] = ExpiryFinder(aims.ground, self.packs.dated(involved), question.as_of, question.known, surely=True)
         answers.documents, answers.days = question.documents, self._days[key]
         say(f"searching for changes that stay supported until {self.until}")
         longer = () if wish.until else tuple(years_after(question.as_of, years) for years in LONGER)
@@ -189,7 +193,7 @@ class Planning:
             # Work that is due later is ordered by the plan that is made then.
             chosen = advice.leading.choice if advice.leading is not None else way.choice
             due = {slot: value for slot, value in chosen.items() if slot[0] != MINOR or slot in way.choice}
-            small = [step.field for step in takewhile(lambda step: step.field not in LARGE, advice.first)]
+            small = [step.field for step in takewhile(lambda step: step.field not in MIGRATION_FIELDS, advice.first)]
             path = path_to(*aims.walk(reached.opened, due, first=small), wish.out_at_once, answers.days)
         return Planned(
             plan=found._replace(ways=(as_advised(way, advice), *found.ways[1:])) if way is not None else found,
@@ -250,12 +254,12 @@ def render(planned: Planned, form: str, width: int = 80, full: bool = False) -> 
     return str(module.render(planned, width) if form == "text" else module.render(planned))
 
 
-def load_model(own: Path | None, day: str = NO_DAY) -> Model:
+def load_model(own: Path | None, day: str = NO_DATE) -> Model:
     """Return the default cost model, overridden by the file `own`, for a date. Without a date, everything counts as released.
 
     Raise `CostFileError` with every problem in the file.
     """
-    model = kept("cost-model", ("plan", "policy", "facts"), [vocabulary.digest for vocabulary in (*SHIPPED, *ADDED)], _shipped_model)
+    model = cached("cost-model", ("plan", "policy", "facts"), [vocabulary.digest for vocabulary in (*SHIPPED, *ADDED)], _shipped_model)
     if own is None:
         return model.on(day)
     try:

@@ -8,16 +8,16 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from supportable.pages.html import sentence
-from supportable.plan.path.words import AtLines, PathPage, path_page, until
+from supportable.plan.path.words import PathPage, StateLines, path_page, until
 from supportable.plan.planned import Planned
-from supportable.plan.said import INSTEAD, SaidPlan, SaidStep, said_of
-from supportable.plan.words import MINDING, Page, RequirementLines, StepLines, page_of
+from supportable.plan.summary import INSTEAD, PlanSummary, StepSummary, summary_of
+from supportable.plan.words import DUTIES_HEADING, Page, RequirementLines, StepLines, page_of
 from supportable.report.markdown import code, prose
 
 
 def render(planned: Planned) -> str:
     """Return the report: the steps, then the details."""
-    page, said = page_of(planned), said_of(planned)
+    page, said = page_of(planned), summary_of(planned)
     lines = [f"# {prose(page.name)}", "", f"**{prose(said.headline)}**", "", f"{prose(sentence(page.asked))}."]
     lines += ["", prose(said.answer)] if said.answer else []
     for title, body in (
@@ -28,14 +28,14 @@ def render(planned: Planned) -> str:
         ("Ask the vendor", [f"- {prose(text)}" for text in said.ask]),
         ("Check before you start", [f"- [ ] {prose(question.text)} {prose(question.how)}".rstrip() for question in said.questions]),
         ("Assumptions", [f"- {prose(text)}" for text in said.ordinary]),
-        (MINDING, [f"- {prose(duty.says)} ({code(duty.clause)})" for duty in page.minding]),
+        (DUTIES_HEADING, [f"- {prose(duty.says)} ({code(duty.clause)})" for duty in page.minding]),
         (
             "Steps and the rules that require them",
             [*_standings(page), "", f"{prose(sentence(page.answer))}.", *_counts(page), "", *_steps(page)],
         ),
         (
             "Rollout, step by step",
-            [*reversed(_after(said.of_the_path)), *_path(path_page(planned.path))] if planned.path is not None else [],
+            [*reversed(_after(said.rollout_caution)), *_path(path_page(planned.path))] if planned.path is not None else [],
         ),
         ("Alternatives", [*_others(page)]),
         ("Why there is no cheaper plan" if page.ways else "Why there is no plan", [*_core(page)]),
@@ -51,10 +51,10 @@ def _after(text: str) -> list[str]:
 
 
 def _counts(page: Page) -> list[str]:
-    return ["", f"{prose(sentence(page.counts_on))}."] if page.counts_on else []
+    return ["", f"{prose(sentence(page.unknown_facts_note))}."] if page.unknown_facts_note else []
 
 
-def _phases(said: SaidPlan) -> Iterator[str]:
+def _phases(said: PlanSummary) -> Iterator[str]:
     for phase in said.phases:
         if phase.title:
             yield from (f"### {prose(phase.title)}", "")
@@ -69,7 +69,7 @@ def _phases(said: SaidPlan) -> Iterator[str]:
         yield ""
 
 
-def _details(step: SaidStep) -> Iterator[str]:
+def _details(step: StepSummary) -> Iterator[str]:
     texts = (step.how, step.source and f"source: {step.source}", step.takes, step.after and f"result: {step.after}")
     return (f"    - {prose(text)}" for text in texts if text)
 
@@ -106,7 +106,7 @@ def _step(step: StepLines) -> Iterator[str]:
         if text:
             yield f"    - {prose(text)}"
     for rule in step.asked_by:
-        yield f"    - required by {_ground(rule)}"
+        yield f"    - required by {_requirement(rule)}"
 
 
 def _path(path: PathPage) -> Iterator[str]:
@@ -135,17 +135,17 @@ def _path(path: PathPage) -> Iterator[str]:
                 when = step.while_out or "then"
                 yield f"    - {prose(f'{when}: {_at(step.after)}')}"
     for ground, by in path.blocked:
-        yield f"- {_ground(ground)}; {prose(by)}"
+        yield f"- {_requirement(ground)}; {prose(by)}"
     if path.clauses:
         yield from (
             "",
             "### Rules not met during the rollout or after its deadlines",
             "",
-            *(f"- {_ground(clause)}" for clause in path.clauses),
+            *(f"- {_requirement(clause)}" for clause in path.clauses),
         )
 
 
-def _at(at: AtLines) -> str:
+def _at(at: StateLines) -> str:
     return f"{at.says}{until(at)}" + (f"; not met: {', '.join(at.in_the_way)}" if at.in_the_way else "")
 
 
@@ -165,10 +165,10 @@ def _core(page: Page) -> Iterator[str]:
     yield f"{prose(sentence(page.core_reason))}:"
     yield ""
     for blocker in page.core:
-        yield f"- {_ground(blocker.ground)}"
+        yield f"- {_requirement(blocker.ground)}"
         yield from (f"  - {prose(fact)}" for fact in blocker.facts)
 
 
-def _ground(requirement_lines: RequirementLines) -> str:
+def _requirement(requirement_lines: RequirementLines) -> str:
     said = f"“{prose(requirement_lines.quote)}”" if requirement_lines.quote else prose(requirement_lines.says)
     return f"{code(requirement_lines.clause)}: {said}" + (f" — {prose(requirement_lines.place)}" if requirement_lines.place else "")

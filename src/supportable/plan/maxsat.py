@@ -17,8 +17,8 @@ from supportable.facts.fact import Value, _Absent
 from supportable.plan.changing import Current
 from supportable.plan.goals import Goal, Leaf
 from supportable.plan.lower_bounds import NEVER
-from supportable.plan.search import Choice, Found, Planner, work_of
-from supportable.plan.search_space import LOOKED, NOBODY_SPEAKS
+from supportable.plan.search import Choice, Planner, SearchResult, work_of
+from supportable.plan.search_space import CHECKED, NO_POLICY_APPLIES
 from supportable.verdict.deciding import FactRef
 
 YES, NO = 1, -1
@@ -33,7 +33,7 @@ def installed() -> bool:
     return find_spec("pysat") is not None
 
 
-def cheapest(planner: Planner, below: int = NEVER, only: Collection[int] | None = None) -> Found:
+def cheapest(planner: Planner, below: int = NEVER, only: Collection[int] | None = None) -> SearchResult:
     """Return the cheapest choice that costs less than `below`; with `only`, no other requirement counts."""
     formula = _Formula(planner)
     rounds = 0
@@ -42,16 +42,16 @@ def cheapest(planner: Planner, below: int = NEVER, only: Collection[int] | None 
             rounds += 1
             choice = formula.cheapest()
             if choice is None or formula.cost >= below:
-                return Found(choice=None, cost=NEVER, proven=True, at_least=below, looked_at=rounds)
-            left = [number for number in planner.in_the_way_of(choice) if only is None or number in only or number == NOBODY_SPEAKS]
+                return SearchResult(choice=None, cost=NEVER, proven=True, at_least=below, looked_at=rounds)
+            left = [number for number in planner.unmet_after(choice) if only is None or number in only or number == NO_POLICY_APPLIES]
             if not left:
-                return Found(choice=choice, cost=formula.cost, proven=True, at_least=formula.cost, looked_at=rounds)
+                return SearchResult(choice=choice, cost=formula.cost, proven=True, at_least=formula.cost, looked_at=rounds)
             formula.add(left)
     finally:
         formula.close()
 
 
-def others(planner: Planner, first: Found, limit: int) -> tuple[tuple[Choice, ...], bool]:
+def others(planner: Planner, first: SearchResult, limit: int) -> tuple[tuple[Choice, ...], bool]:
     """Return up to `limit` other choices with the same cost as the first, and whether that is all of them."""
     assert first.choice is not None
     plans = {work_of(planner, first.choice): first.choice}
@@ -62,7 +62,7 @@ def others(planner: Planner, first: Found, limit: int) -> tuple[tuple[Choice, ..
             choice = formula.cheapest()
             if choice is None or formula.cost > first.cost:
                 return tuple(plans.values())[1:], True
-            left = planner.in_the_way_of(choice)
+            left = planner.unmet_after(choice)
             if left:
                 formula.add(left)
                 continue
@@ -130,7 +130,7 @@ class _Formula:
         """Encode the requirements with these numbers, which the last choice violates."""
         goals = self.planner.goals
         for number in numbers:
-            if number == NOBODY_SPEAKS:
+            if number == NO_POLICY_APPLIES:
                 goal = goals.heard()
             elif number not in self._written:
                 goal = goals.requirement(number)
@@ -146,7 +146,7 @@ class _Formula:
         # Slots are numbered on first use and the solver breaks ties by number, so sort for a stable result.
         for slot, value in sorted(work, key=str):
             states = self._of(slot)
-            literals += [self._own[slot]] if value is LOOKED else [state.literal for state in states[1:] if state.value == value][:1]
+            literals += [self._own[slot]] if value is CHECKED else [state.literal for state in states[1:] if state.value == value][:1]
         self._hard(*(-literal for literal in literals))
 
     def _literal(self, goal: Goal) -> int:
@@ -168,7 +168,7 @@ class _Formula:
         return self._states[slot]
 
     def _made_of(self, slot: FactRef) -> tuple[_State, ...]:
-        now, options = self.space.held_now(slot), self.space.options(slot)
+        now, options = self.space.current_value(slot), self.space.options(slot)
         resetters = self.space.resetters(slot)
         if not options and not resetters:
             return (_State(YES, now),)

@@ -10,21 +10,21 @@ from collections.abc import Iterator, Sequence
 
 from supportable.answer.sentences import day_in_words
 from supportable.pages.mermaid import COLOURS, label
-from supportable.plan.path.words import AtLines, PathPage, StageLines, path_page, until
+from supportable.plan.path.words import PathPage, StageLines, StateLines, path_page, until
 from supportable.plan.planned import Planned
-from supportable.plan.said import SaidPhase, said_of
-from supportable.plan.words import MINDING, Page, RequirementLines, StepLines, page_of, worst_of
+from supportable.plan.summary import PhaseSummary, summary_of
+from supportable.plan.words import DUTIES_HEADING, Page, RequirementLines, StepLines, page_of, worst_of
 
 
 def render(planned: Planned) -> str:
     """Return the flowchart."""
     path = path_page(planned.path) if planned.path is not None else None
-    later = said_of(planned).phases[1:] if path is not None else ()
+    later = summary_of(planned).phases[1:] if path is not None else ()
     lines = ["flowchart TD", *(f"    {line}" for line in _lines(page_of(planned), path, later))]
     return "\n".join([*lines, *(f"    classDef {name} {look}" for name, look in COLOURS.items())]) + "\n"
 
 
-def _lines(page: Page, path: PathPage | None, later: Sequence[SaidPhase]) -> Iterator[str]:
+def _lines(page: Page, path: PathPage | None, later: Sequence[PhaseSummary]) -> Iterator[str]:
     said = [f"{standing.issuer}: {standing.now}" for standing in page.standings] or ["no document applies"]
     yield f"now[{label([page.name, page.asked, *said])}]:::{worst_of(standing.now_state for standing in page.standings)}"
     if page.ways:
@@ -40,7 +40,7 @@ def _lines(page: Page, path: PathPage | None, later: Sequence[SaidPhase]) -> Ite
     yield from _core(page)
 
 
-def _chain(page: Page, path: PathPage | None, later: Sequence[SaidPhase]) -> Iterator[str]:
+def _chain(page: Page, path: PathPage | None, later: Sequence[PhaseSummary]) -> Iterator[str]:
     """Yield the steps in order; for a rollout, the checks and then the stages."""
     first = page.ways[0]
     steps = [step for step in first.steps if path is None or step.kind == "look"]
@@ -87,7 +87,7 @@ def _chain(page: Page, path: PathPage | None, later: Sequence[SaidPhase]) -> Ite
     if any(step.kind == "look" and not step.fixable for step in steps):
         yield f"again([{label(['plan again with the actual value'])}])"
     if page.minding:
-        yield f"minding[{label([MINDING, *(f'{duty.says} ({duty.clause})' for duty in page.minding)])}]"
+        yield f"minding[{label([DUTIES_HEADING, *(f'{duty.says} ({duty.clause})' for duty in page.minding)])}]"
         yield "after -.- minding"
     for number, way in enumerate(page.ways[1:], 2):
         yield f"way{number}[{label(['an alternative at the same cost', *way.differs])}]"
@@ -112,7 +112,7 @@ def _stage(stage: StageLines) -> Iterator[str]:
     yield "end"
 
 
-def _at(when: str, at: AtLines) -> Iterator[str]:
+def _at(when: str, at: StateLines) -> Iterator[str]:
     yield f"{when}: {at.says}{until(at)}"
     if at.in_the_way:
         yield f"not met: {', '.join(at.in_the_way)}"
@@ -130,10 +130,10 @@ def _core(page: Page) -> Iterator[str]:
     yield f"why[{label([page.core_head])}]"
     yield f"{'after' if page.ways else 'answer'} -.- why"
     for number, blocker in enumerate(page.core, 1):
-        yield f"core{number}[{label([*_ground(blocker.ground), *blocker.facts])}]"
+        yield f"core{number}[{label([*_requirement(blocker.ground), *blocker.facts])}]"
         yield f"why -.- core{number}"
 
 
-def _ground(requirement_lines: RequirementLines) -> Iterator[str]:
+def _requirement(requirement_lines: RequirementLines) -> Iterator[str]:
     yield f"{requirement_lines.clause} ({requirement_lines.issuer})" if requirement_lines.issuer else requirement_lines.clause
     yield f"“{requirement_lines.quote}”" if requirement_lines.quote else requirement_lines.says

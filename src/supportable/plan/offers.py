@@ -11,11 +11,11 @@ from typing import NamedTuple
 
 from supportable.answer.sentences import joined, names_of
 from supportable.facts.deployment import Deployment
-from supportable.plan.after import After
+from supportable.plan.after import ResultEvaluator
 from supportable.plan.procedures import RELEASE, SYSTEM
 from supportable.policy.clauses import Clause, fields_read
 from supportable.policy.compile import NOT_APPLICABLE, listings_of
-from supportable.verdict.turning_points import rows_asked
+from supportable.verdict.level_changes import rows_asked
 
 _PACK = "nodes.os.service_pack"
 
@@ -36,7 +36,7 @@ class Offer(NamedTuple):
     lifts: tuple[str, ...] = ()
 
 
-def offers_of(answers: After, *, ends: str | None = None) -> Iterator[Offer]:
+def offers_of(answers: ResultEvaluator, *, ends: str | None = None) -> Iterator[Offer]:
     """Yield the offers, bought or not, for products that have expired on the date of these answers."""
     known, nodes = answers.known, answers.known.listing("nodes")
     # Do not make offers for nodes that may exist but were not listed.

@@ -6,10 +6,10 @@ Invalid entries are reported and skipped. An entry for a kind of work or a field
 from __future__ import annotations
 
 from supportable.facts.conditions import InMatrix, Is, walk
-from supportable.facts.dates import is_day
+from supportable.facts.dates import is_date
 from supportable.facts.fact import Value, _Absent
 from supportable.facts.fields import FIELDS
-from supportable.files.yaml_checks import Problems, known_keys, near, needed
+from supportable.files.yaml_checks import Problems, known_keys, near, required_scalar
 from supportable.files.yaml_nodes import Items, Node, Scalar, Table
 from supportable.plan.cost_model import LOOK, UNUSUAL, Model, Move, Price, Rule, Work
 from supportable.plan.named_values import with_identifiers
@@ -36,7 +36,7 @@ def parse_changing(tree: Node, under: Model, problems: Problems) -> Model:
         problems.say("a cost model must be a mapping", tree.place, "start with `model: NAME`; `docs/plan.md` has an example")
         return under
     known_keys(tree, _TOP, problems)
-    name = needed(tree, "model", problems, "write `model: NAME`")
+    name = required_scalar(tree, "model", problems, "write `model: NAME`")
     work = {**under.work, **_work(tree, problems)}
     moves, given = dict(under.moves), dict(under.given)
     for key, node in _pairs(tree, "fields", problems):
@@ -74,7 +74,7 @@ def _released(tree: Table, under: Model, problems: Problems) -> dict[str, dict[V
         if not fields:
             known = (text for field in FIELDS.values() if field.ordered for text in field.values)
             problems.say(f"unknown release `{value.text}`", value.place, near(value.text, known, _FIELDS_HINT))
-        elif not isinstance(day, Scalar) or not is_day(day.text):
+        elif not isinstance(day, Scalar) or not is_date(day.text):
             problems.say(f"`{value.text}` has no valid date", day.place, "write its release date as YYYY-MM-DD")
         else:
             for field in fields:
@@ -116,7 +116,7 @@ def _rules(tree: Table, problems: Problems) -> list[Rule]:
             problems.say(f"the rule `{key.text}` must be a mapping", node.place, "write `{if: ..., then: ..., why: ...}`")
             continue
         known_keys(node, _RULE, problems)
-        why = needed(node, "why", problems, "give the reason and its source in one sentence")
+        why = required_scalar(node, "why", problems, "give the reason and its source in one sentence")
         parts = [node.get(name) for name in ("if", "then")]
         if None in parts:
             problems.say("`if` or `then` is missing", node.place, "write conditions as in a pack")
@@ -128,7 +128,7 @@ def _rules(tree: Table, problems: Problems) -> list[Rule]:
             )
             continue
         before = node.get("before")
-        if before is not None and not (isinstance(before, Scalar) and is_day(before.text)):
+        if before is not None and not (isinstance(before, Scalar) and is_date(before.text)):
             problems.say("`before` is not a date", before.place, "write the first date on which the rule no longer applies as YYYY-MM-DD")
             continue
         found.append(
@@ -150,7 +150,7 @@ def _work(tree: Table, problems: Problems) -> dict[str, Work]:
             problems.say(f"the work `{key.text}` must be a mapping", node.place, "write `{says: ..., effort: 1}`")
             continue
         known_keys(node, _WORK, problems)
-        says, further = needed(node, "says", problems), node.get("further")
+        says, further = required_scalar(node, "says", problems), node.get("further")
         own = Table([(part, value) for part, value in node.pairs if part.text in Price._fields], node.place)
         found[key.text] = Work(
             name=key.text,
@@ -192,7 +192,7 @@ def _move(key: Scalar, node: Node, work: dict[str, Work], problems: Problems) ->
         problems.say(f"the entry for `{key.text}` must be a mapping", node.place, "write `{work: ...}`")
         return None
     known_keys(node, _MOVE, problems)
-    kind = needed(node, "work", problems)
+    kind = required_scalar(node, "work", problems)
     if kind is not None and kind.text not in work:
         problems.say(f"unknown work `{kind.text}`", kind.place, near(kind.text, work, f"kinds of work: {', '.join(work)}"))
     to, does = node.get("to"), node.get("does")

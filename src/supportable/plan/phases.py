@@ -9,18 +9,18 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
-from supportable.facts.dates import NO_DAY, day_from
-from supportable.plan.after import After
-from supportable.plan.lasting import is_later
+from supportable.facts.dates import NO_DATE, add_days
+from supportable.plan.after import ResultEvaluator
+from supportable.plan.future_rules import is_later
 from supportable.plan.offers import Offer
 from supportable.plan.procedures import RELEASE, ROLE, SERVICE, SYSTEM
 from supportable.plan.search import Choice, Planner
-from supportable.plan.search_space import NOBODY_SPEAKS
+from supportable.plan.search_space import NO_POLICY_APPLIES
 from supportable.plan.steps import Step
 from supportable.verdict.deciding import FactRef
 
 TOPOLOGY, VALIDATION = "workload.topology", "cluster.validation"
-LARGE = (SYSTEM, SERVICE, RELEASE)
+MIGRATION_FIELDS = (SYSTEM, SERVICE, RELEASE)
 """The fields whose change is a migration, lowest layer first."""
 
 SOON_DAYS = 365
@@ -35,12 +35,14 @@ class DueWork(NamedTuple):
     steps: tuple[Step, ...]
 
 
-def phases_of(choice: Choice, work: Sequence[Step], *, planner: Planner, answers: After, bought: Sequence[Offer]) -> list[DueWork]:
+def phases_of(
+    choice: Choice, work: Sequence[Step], *, planner: Planner, answers: ResultEvaluator, bought: Sequence[Offer]
+) -> list[DueWork]:
     """Group steps by the end of support of what they replace, or by the end of the extended support `bought` for it."""
     today = _due_now(planner, choice, work)
     later = [step for step in work if step not in today]
     ends = [
-        _put_off(step, bought)
+        _extended_deadline(step, bought)
         or answers.due(
             planner,
             part_of(planner, choice, [other for other in work if other is not step]),
@@ -48,46 +50,49 @@ def phases_of(choice: Choice, work: Sequence[Step], *, planner: Planner, answers
         )
         for step in later
     ]
-    large = [end for step, end in zip(later, ends, strict=True) if step.field in LARGE]
+    large = [end for step, end in zip(later, ends, strict=True) if step.field in MIGRATION_FIELDS]
     # Steps without their own deadline belong to the migration, which is due on the earliest of its deadlines.
     first = min(filter(None, large), default=None) or min(filter(None, ends), default=None)
     if first is None and later:
         last = answers.answer(planner, part_of(planner, choice, today))
         first = (last.until, last.ends or "") if last.until else None
-    if first is not None and large and any(step.field in LARGE for step in today) and first[0] <= day_from(answers.as_of, SOON_DAYS):
+    if (
+        first is not None
+        and large
+        and any(step.field in MIGRATION_FIELDS for step in today)
+        and first[0] <= add_days(answers.as_of, SOON_DAYS)
+    ):
         first = None
     days: dict[tuple[str, str] | None, list[Step]] = {None: list(today)}
     for step, end in zip(later, ends, strict=True):
-        days.setdefault(first if end is None or step.field in LARGE else end, []).append(step)
+        days.setdefault(first if end is None or step.field in MIGRATION_FIELDS else end, []).append(step)
     found = [
         DueWork(by=end[0] if end else None, because=end[1] if end else "", steps=tuple(_in_order(planner, steps)))
         for end, steps in days.items()
         if steps
     ]
-    return sorted(found, key=lambda phase: (phase.by is not None, phase.by or NO_DAY))
+    return sorted(found, key=lambda phase: (phase.by is not None, phase.by or NO_DATE))
 
 
-def _put_off(step: Step, bought: Iterable[Offer]) -> tuple[str, str] | None:
+def _extended_deadline(step: Step, bought: Iterable[Offer]) -> tuple[str, str] | None:
     """Return the end of the extended support bought for the release that a step replaces."""
     lifting = (offer for offer in bought if any(asked.clause.id in offer.lifts for asked in step.needed))
     return next(((offer.until, f"extended support for {offer.product} ends") for offer in lifting if offer.until), None)
 
 
-def is_for_the_new(step: Step, steps: Iterable[Step], *, planner: Planner) -> bool:
+def is_for_new_system(step: Step, steps: Iterable[Step], *, planner: Planner) -> bool:
     """Whether a step is part of setting up its phase's new system, rather than a change to the old one."""
     if step.field == SYSTEM or all(step.field != SYSTEM for step in steps):
         return False
-    if step.field in (*LARGE, ROLE, VALIDATION):
+    if step.field in (*MIGRATION_FIELDS, ROLE, VALIDATION):
         return True
-    return step.field.startswith("cluster.") and _in_the_way_today(planner, {}).isdisjoint(
-        requirement.number for requirement in step.needed
-    )
+    return step.field.startswith("cluster.") and _unmet_today(planner, {}).isdisjoint(requirement.number for requirement in step.needed)
 
 
 def _in_order(planner: Planner, steps: Sequence[Step]) -> list[Step]:
     """Order steps with small ones first, except where the cost model's `after` says otherwise."""
     ranks = {SYSTEM: 1, SERVICE: 3, VALIDATION: 4, RELEASE: 5}
-    left = sorted(steps, key=lambda step: (ranks.get(step.field, 2 * is_for_the_new(step, steps, planner=planner)), step.cost))
+    left = sorted(steps, key=lambda step: (ranks.get(step.field, 2 * is_for_new_system(step, steps, planner=planner)), step.cost))
     found, moves = list[Step](), planner.space.model.moves
     while left:
         fields = {step.field for step in left}
@@ -100,20 +105,20 @@ def _in_order(planner: Planner, steps: Sequence[Step]) -> list[Step]:
 def _due_now(planner: Planner, choice: Choice, work: Sequence[Step]) -> list[Step]:
     """Return the steps needed today: as few and as cheap as possible."""
     # Steps that depend on each other can only be postponed together.
-    move = [step for step in work if step.field in LARGE]
-    failing = _in_the_way_today(planner, {})
+    move = [step for step in work if step.field in MIGRATION_FIELDS]
+    failing = _unmet_today(planner, {})
     asked_by_it = [step for step in work if step in move or failing.isdisjoint(requirement.number for requirement in step.needed)]
     kept = list(work)
     for waiting in (work, asked_by_it, move, *([step] for step in sorted(work, key=lambda step: -step.cost))):
         fewer = [step for step in kept if step not in waiting]
-        if not _in_the_way_today(planner, part_of(planner, choice, fewer)):
+        if not _unmet_today(planner, part_of(planner, choice, fewer)):
             kept = fewer
     return kept
 
 
-def _in_the_way_today(planner: Planner, choice: Choice) -> set[int]:
+def _unmet_today(planner: Planner, choice: Choice) -> set[int]:
     asked = planner.space.ground.requirements
-    return {number for number in planner.in_the_way_of(choice) if number != NOBODY_SPEAKS and not is_later(asked[number].pack)}
+    return {number for number in planner.unmet_after(choice) if number != NO_POLICY_APPLIES and not is_later(asked[number].pack)}
 
 
 def part_of(planner: Planner, choice: Choice, steps: Sequence[Step]) -> Choice:
@@ -122,16 +127,16 @@ def part_of(planner: Planner, choice: Choice, steps: Sequence[Step]) -> Choice:
     if any(step.field == RELEASE for step in steps):
         done.add((TOPOLOGY, None))
     space = planner.space
-    comes = set(planner.unset_by(choice))
+    comes = set(planner.reset_slots(choice))
     part = {
         slot: value
         for slot, value in choice.items()
-        if slot in done or (not space.sets_anew(slot) and slot not in comes) or any(by in done for by in space.resetters(slot))
+        if slot in done or (not space.is_change(slot) and slot not in comes) or any(by in done for by in space.resetters(slot))
     }
     # A default of the new release need not be one of the old release.
     for field in dict.fromkeys(slot[0] for slot in part if slot in space.latitude.usual):
         without = {slot: value for slot, value in part.items() if slot[0] != field or slot not in space.latitude.usual}
-        if _in_the_way_today(planner, without) <= _in_the_way_today(planner, part):
+        if _unmet_today(planner, without) <= _unmet_today(planner, part):
             part = without
     return part
 

@@ -12,7 +12,7 @@ from typing import NamedTuple
 from supportable.facts.fact import Value, _Absent
 from supportable.facts.scopes import Known, fits
 from supportable.plan.cost_model import Model, steps
-from supportable.plan.latitude import OF_A_RELEASE
+from supportable.plan.exceptions import RELEASE_SPECIFIC
 from supportable.plan.releases import RELEASE, SYSTEM, is_later, releases_between
 from supportable.policy.procedures import Note, Procedure, UpgradePath, procedure_notes, procedures, upgrade_paths
 
@@ -51,7 +51,7 @@ def notes_for(field: str, *, before: Known, after: Known, beside: bool, nodes: i
 def after_change(known: Known, change: Change, model: Model) -> Known:
     """Return the facts after a change, without the updates of a release that it replaces."""
     move = model.moves.get(next(iter(change)))
-    gone = OF_A_RELEASE.intersection(move.resets if move is not None else ())
+    gone = RELEASE_SPECIFIC.intersection(move.resets if move is not None else ())
     return {**{field: value for field, value in known.items() if field not in gone}, **change}
 
 

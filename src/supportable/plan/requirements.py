@@ -34,7 +34,7 @@ class Requirement(NamedTuple):
     fields: tuple[str, ...]
 
 
-class _Asked:
+class _FieldTests:
     """What some clauses test: the atoms of each field, and the fields that are compared across items."""
 
     def __init__(self) -> None:
@@ -55,7 +55,7 @@ class _Index:
     def __init__(self, pack: Pack, level: Level) -> None:
         self.pack = pack
         self.counting: list[tuple[int, Clause, tuple[str, ...]]] = []
-        self.by_counting, self.by_applying = _Asked(), _Asked()
+        self.by_counting, self.by_applying = _FieldTests(), _FieldTests()
         self.fields: dict[str, None] = {}
         for place, clause in enumerate(pack.clauses):
             fields = tuple(fields_read(clause, pack.matrices))
@@ -154,7 +154,7 @@ class Requirements:
             self.requirements.append(Requirement(number, clause, index.pack, fields))
             yield place, number
 
-    def _ask(self, asked: _Asked) -> None:
+    def _ask(self, asked: _FieldTests) -> None:
         for field, atoms in asked.atoms.items():
             self._atoms.setdefault(field, {}).update(atoms)
         self.compared.update(asked.compared)

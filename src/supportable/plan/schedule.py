@@ -8,25 +8,25 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
+from supportable.answer.defaults import is_assumed
 from supportable.answer.parts import Answer
-from supportable.answer.suppose import is_supposed
 from supportable.facts.deployment import Deployment, Item
 from supportable.facts.fact import Value, _Absent
 from supportable.facts.fields import FIELDS
 from supportable.facts.scopes import Known, fits
-from supportable.plan.after import After
+from supportable.plan.after import ResultEvaluator
 from supportable.plan.cost_model import Model, Price
-from supportable.plan.latitude import OF_A_RELEASE
-from supportable.plan.phases import TOPOLOGY, is_for_the_new, part_of, slots_of
+from supportable.plan.exceptions import RELEASE_SPECIFIC
+from supportable.plan.phases import TOPOLOGY, is_for_new_system, part_of, slots_of
 from supportable.plan.procedures import RELEASE, SYSTEM, Change, Hop, after_change, notes_for, procedure_for, route
 from supportable.plan.releases import MINOR, UPDATES_OF, release_name, releases_for
 from supportable.plan.search import Choice, Planner
-from supportable.plan.steps import Step, Way
+from supportable.plan.steps import Alternative, Step
 from supportable.policy.procedures import Note, Procedure, Setting, UpgradePath, new_system_settings
 from supportable.verdict.deciding import FactRef
 
 
-class Done(NamedTuple):
+class ScheduledStep(NamedTuple):
     """A scheduled step, the changes that come with it, and the answer after it (`None` if the next step completes it).
 
     With `each`, `price` is per node. `beside`: it is done on a new cluster. `name` is the target release, if the value alone is unclear.
@@ -57,7 +57,7 @@ class Done(NamedTuple):
 class Schedule:
     """Simulates the steps of a plan one by one, tracking the deployment."""
 
-    def __init__(self, way: Way, planner: Planner, answers: After) -> None:
+    def __init__(self, way: Alternative, planner: Planner, answers: ResultEvaluator) -> None:
         self.way, self.planner, self.answers = way, planner, answers
         self.model = planner.space.model
         deployment = planner.space.deployment
@@ -98,11 +98,11 @@ class Schedule:
         hows = (procedure_for(SYSTEM, before=self.facts(step.items), after=self._after(step, steps)) for step in systems)
         return any(step.field == RELEASE for step in steps) or any(how is not None and how.beside for how in hows)
 
-    def carry_out(self, steps: Sequence[Step]) -> Iterator[Done]:
+    def carry_out(self, steps: Sequence[Step]) -> Iterator[ScheduledStep]:
         """Yield the steps of one phase with their intermediate hops, unevaluated. Each counts as done once it is yielded."""
         new = self.needs_new_cluster(steps)
         steps = _one_system(steps) if new else steps
-        moving = [step for step in steps if new and (step.field == SYSTEM or is_for_the_new(step, steps, planner=self.planner))]
+        moving = [step for step in steps if new and (step.field == SYSTEM or is_for_new_system(step, steps, planner=self.planner))]
         # An update that the vendor wants installed on the new cluster directly follows its operating system.
         carried = [step for step in steps if new and step.field in UPDATES_OF and self._has_way_beside(step, steps)]
         steps = [part for step in steps if step not in carried for part in (step, *(carried if step.field == SYSTEM else ()))]
@@ -118,13 +118,13 @@ class Schedule:
         """Return those of these steps that are not finished."""
         return tuple(step for step in steps if step not in self._finished)
 
-    def on_the_way(self, hop: Hop, step: Step) -> Done:
+    def on_the_way(self, hop: Hop, step: Step) -> ScheduledStep:
         """Apply an intermediate change that leads to a step."""
         own, *along = (self._step_for(field, value, step) for field, value in hop.change.items())
         known, move = self.facts(own.items), self.model.moves.get(own.field)
         resets = move.resets if move is not None else ()
         # An upgrade in place keeps the edition and the like.
-        kept = [field for field in resets if field not in OF_A_RELEASE and FIELDS[field].kind == "name" and field in known]
+        kept = [field for field in resets if field not in RELEASE_SPECIFIC and FIELDS[field].kind == "name" and field in known]
         stays = {
             slot: known[slot[0]] for field in kept for slot in self._slots(field, step) if slot not in self.planner.space.latitude.usual
         }
@@ -143,7 +143,7 @@ class Schedule:
         updates = (other for other in self._chosen_with(step) if UPDATES_OF.get(other.field) == step.field)
         return {step.field: step.values[0], **{other.field: other.values[0] for other in updates}}
 
-    def _finish(self, step: Step, steps: Sequence[Step], *, beside: bool) -> Iterator[Done]:
+    def _finish(self, step: Step, steps: Sequence[Step], *, beside: bool) -> Iterator[ScheduledStep]:
         known = self.facts(step.items)
         reached = any(slot in self._interim for slot in slots_of(step)) and known.get(step.field) == step.values[0]
         shown, along = [step], tuple(self._along(step))
@@ -167,7 +167,7 @@ class Schedule:
     def _after(self, step: Step, steps: Sequence[Step]) -> Known:
         return {**self.facts(step.items), **{other.field: other.values[0] for other in (*steps, step)}}
 
-    def _done(self, step: Step, along: tuple[Step, ...], steps: Sequence[Step], *, beside: bool) -> Done:
+    def _done(self, step: Step, along: tuple[Step, ...], steps: Sequence[Step], *, beside: bool) -> ScheduledStep:
         before, after = self.facts(step.items), self._after(step, steps)
         how = procedure_for(step.field, before=before, after=after, beside=beside)
         both = beside and any(other.field == RELEASE for other in steps)
@@ -182,7 +182,7 @@ class Schedule:
         self._settings = {**self._settings, **{(entry.field, node): entry.value for entry in settings for node in step.items}}
         price, per_node = _price(step, how, model=self.model, beside=beside, takes_over=step.field == (RELEASE if both else SYSTEM))
         releases = releases_for(step.field, before)
-        return Done(
+        return ScheduledStep(
             step=step,
             along=along,
             after=None,
@@ -227,14 +227,14 @@ class Schedule:
         if step.field == RELEASE:
             yield from (other for other in self.way.steps if other.field == TOPOLOGY and other.kind == "change")
         for other in self._chosen_with(step):
-            now = [self.planner.space.held_now(slot) for slot in slots_of(other)]
+            now = [self.planner.space.current_value(slot) for slot in slots_of(other)]
             if other.field in UPDATES_OF or any(value not in (None, other.values[0]) for value in now):
                 yield other
 
 
 def _stated(owner: Deployment | Item) -> dict[str, Value | _Absent]:
     """Return the values of a deployment or node without assumed updates, on which instructions must not rely."""
-    return {field: value for field, value in owner.values.items() if field not in OF_A_RELEASE or not is_supposed(owner.facts[field])}
+    return {field: value for field, value in owner.values.items() if field not in RELEASE_SPECIFIC or not is_assumed(owner.facts[field])}
 
 
 def _is_part(step: Step, whole: Step) -> bool:

@@ -15,15 +15,15 @@ from supportable.facts.fact import Value, _Absent
 from supportable.facts.fields import FIELDS
 from supportable.plan.changing import Current
 from supportable.plan.goals import Goals, slots_in
-from supportable.plan.lower_bounds import DONE, NEVER, Bounds, Repair, State
-from supportable.plan.search_space import LOOKED, NOBODY_SPEAKS, SearchSpace
+from supportable.plan.lower_bounds import DONE, NEVER, Bounds, LowerBound, State
+from supportable.plan.search_space import CHECKED, NO_POLICY_APPLIES, SearchSpace
 from supportable.policy.compile import Listings
 from supportable.verdict.deciding import FactRef
 
 NODES_MAX = 3_000
 """The most states that one search visits."""
 
-ASKED_MAX = 500
+EVALUATIONS_MAX = 500
 """The most goal evaluations before the solver takes over, if installed. It roughly equals the solver's start-up cost."""
 
 GREED = 5
@@ -35,7 +35,7 @@ DIVE_MAX = 400
 Choice = Mapping[FactRef, Value | _Absent]
 
 
-class Found(NamedTuple):
+class SearchResult(NamedTuple):
     """A search result: the cheapest choice found, its cost, and a lower bound on any other.
 
     `choice` is `None` if none was found. `proven`: there is no cheaper choice or, without a choice, none at all.
@@ -48,12 +48,12 @@ class Found(NamedTuple):
     looked_at: int
 
 
-class _Seen(NamedTuple):
+class _NodeEvaluation(NamedTuple):
     """The evaluation of a node: its unmet requirements with their bounds, the total bound, and where to branch."""
 
-    in_the_way: dict[int, Repair]
+    in_the_way: dict[int, LowerBound]
     bound: int
-    first: Repair
+    first: LowerBound
 
 
 class _Node(NamedTuple):
@@ -64,13 +64,13 @@ class _Node(NamedTuple):
     anew: tuple[FactRef, ...]
     cost: int
     last: FactRef | None = None
-    before: _Seen | None = None
+    before: _NodeEvaluation | None = None
 
 
 class Planner:
     """Runs any number of searches in one space.
 
-    `fall_back` is an exact solver. It takes over once a search exceeds `ASKED_MAX`, and then handles all later searches.
+    `fall_back` is an exact solver. It takes over once a search exceeds `EVALUATIONS_MAX`, and then handles all later searches.
     """
 
     def __init__(self, space: SearchSpace, fall_back: Solver | None = None) -> None:
@@ -89,14 +89,16 @@ class Planner:
         self._reset_by: dict[FactRef, tuple[FactRef, ...]] = {}
         self._runs = space.runs
 
-    def cheapest(self, below: int = NEVER, only: Collection[int] | None = None, nodes_max: int = NODES_MAX, quickly: bool = True) -> Found:
+    def cheapest(
+        self, below: int = NEVER, only: Collection[int] | None = None, nodes_max: int = NODES_MAX, quickly: bool = True
+    ) -> SearchResult:
         """Return the cheapest choice that costs less than `below`; with `only`, no other requirement counts.
 
         After `nodes_max` states, the result is unproven: whatever a greedy search finds if `quickly`, otherwise no choice.
         """
         if self._handed_over and self.fall_back is not None:
             return self.fall_back.cheapest(self, below, only)
-        found = self._search(below, only, nodes_max, 1, None if self.fall_back is None else self.bounds.asked + ASKED_MAX)
+        found = self._search(below, only, nodes_max, 1, None if self.fall_back is None else self.bounds.asked + EVALUATIONS_MAX)
         if found.proven or (self.fall_back is None and not quickly):
             return found
         if self.fall_back is not None:
@@ -107,22 +109,22 @@ class Planner:
         looked_at = found.looked_at + quick.looked_at
         return quick._replace(proven=quick.cost <= found.at_least, at_least=found.at_least, looked_at=looked_at)
 
-    def _search(self, below: int, only: Collection[int] | None, nodes_max: int, greed: int, asked_max: int | None = None) -> Found:
+    def _search(self, below: int, only: Collection[int] | None, nodes_max: int, greed: int, asked_max: int | None = None) -> SearchResult:
         """Search by cost plus `greed` times the lower bound. Only a `greed` of 1 proves the result."""
         start = _Node(held={}, settled=frozenset(), anew=(), cost=0)
-        queue: list[tuple[int, int, int, _Node, _Seen | None]] = [(0, 0, 0, start, None)]
+        queue: list[tuple[int, int, int, _Node, _NodeEvaluation | None]] = [(0, 0, 0, start, None)]
         looked_at = pushed = 0
         while queue:
             rank, _, _, node, seen = heappop(queue)
             if seen is None:
                 looked_at += 1
                 if looked_at > nodes_max or (asked_max is not None and self.bounds.asked > asked_max):
-                    return Found(choice=None, cost=NEVER, proven=False, at_least=rank, looked_at=looked_at)
+                    return SearchResult(choice=None, cost=NEVER, proven=False, at_least=rank, looked_at=looked_at)
                 seen = self._look(node, only)
                 if seen is None or node.cost + seen.bound >= below:
                     continue
                 if not seen.in_the_way:
-                    return Found(choice=_chosen(node), cost=node.cost, proven=greed == 1, at_least=node.cost, looked_at=looked_at)
+                    return SearchResult(choice=_chosen(node), cost=node.cost, proven=greed == 1, at_least=node.cost, looked_at=looked_at)
                 whole = node.cost + greed * seen.bound
                 if whole > rank and queue and queue[0][0] < whole:
                     pushed += 1
@@ -133,7 +135,7 @@ class Planner:
                 if child.cost < below:
                     pushed += 1
                     heappush(queue, (max(rank, child.cost) if greed == 1 else rank, -len(child.settled), -pushed, child, None))
-        return Found(choice=None, cost=NEVER, proven=True, at_least=below, looked_at=looked_at)
+        return SearchResult(choice=None, cost=NEVER, proven=True, at_least=below, looked_at=looked_at)
 
     def bound(self, numbers: Sequence[int]) -> int:
         """Return a lower bound on the cost of meeting these requirements, all of which are unmet."""
@@ -163,19 +165,19 @@ class Planner:
 
     def _moves(self, slot: FactRef) -> bool:
         """Whether choosing a value for the slot is a change. An unknown slot is only checked."""
-        return self.space.sets_anew(slot)
+        return self.space.is_change(slot)
 
-    def in_the_way_of(self, choice: Choice) -> list[int]:
+    def unmet_after(self, choice: Choice) -> list[int]:
         """Return the requirements that are unmet after a choice."""
         return self._left(dict(choice), self.anew(choice))
 
     def first(self) -> tuple[FactRef, ...]:
         """Return the identifying slots that are unknown and that unmet requirements read. They must be known before planning."""
-        found = self.in_the_way_of({})
-        asked = {field for number in found if number != NOBODY_SPEAKS for field in self.space.ground.requirements[number].fields}
-        return tuple(slot for slot in self.space.what_runs() if NOBODY_SPEAKS in found or slot[0] in asked)
+        found = self.unmet_after({})
+        asked = {field for number in found if number != NO_POLICY_APPLIES for field in self.space.ground.requirements[number].fields}
+        return tuple(slot for slot in self.space.what_runs() if NO_POLICY_APPLIES in found or slot[0] in asked)
 
-    def unset_by(self, choice: Choice) -> list[FactRef]:
+    def reset_slots(self, choice: Choice) -> list[FactRef]:
         """Return the slots that a choice resets."""
         found: dict[FactRef, None] = {}
         for slot in self.anew(choice):
@@ -225,11 +227,11 @@ class Planner:
                 listings[name] = (done, complete or (name, None) in new)
         return values, listings
 
-    def _look(self, node: _Node, only: Collection[int] | None) -> _Seen | None:
+    def _look(self, node: _Node, only: Collection[int] | None) -> _NodeEvaluation | None:
         """Evaluate a node, or return `None` if it is a dead end."""
         found = self._left(node.held, node.anew)
         if only is not None:
-            found = [number for number in found if number in only or number == NOBODY_SPEAKS]
+            found = [number for number in found if number in only or number == NO_POLICY_APPLIES]
         state = State(node.held, node.settled, frozenset(reset for by in node.anew for reset in self._resets(by)))
         repairs, again = self._as_before(found, node, state.used)
         for number in again:
@@ -244,12 +246,12 @@ class Planner:
             slot = self._any_slot(found, node)
             if slot is None:
                 return None
-            dearest = Repair(0, slot)
-        return _Seen(repairs, sum(repair.cost for repair in repairs.values()), dearest or DONE)
+            dearest = LowerBound(0, slot)
+        return _NodeEvaluation(repairs, sum(repair.cost for repair in repairs.values()), dearest or DONE)
 
-    def _as_before(self, found: Sequence[int], node: _Node, used: dict[FactRef, int]) -> tuple[dict[int, Repair], list[int]]:
+    def _as_before(self, found: Sequence[int], node: _Node, used: dict[FactRef, int]) -> tuple[dict[int, LowerBound], list[int]]:
         """Return the parent's bounds that the last decision does not affect, and the requirements to re-evaluate."""
-        repairs: dict[int, Repair] = {}
+        repairs: dict[int, LowerBound] = {}
         again: list[int] = []
         before = node.before.in_the_way if node.before is not None else {}
         for number in found:
@@ -262,13 +264,13 @@ class Planner:
                 self._use(repair, used)
         return repairs, again
 
-    def _use(self, repair: Repair, used: dict[FactRef, int]) -> None:
+    def _use(self, repair: LowerBound, used: dict[FactRef, int]) -> None:
         if repair.cost:
             for slot in self.bounds.slots(repair.slots):
                 used[slot] = used.get(slot, 0) + repair.cost
 
-    def _repair(self, number: int, state: State) -> Repair:
-        if number == NOBODY_SPEAKS:
+    def _repair(self, number: int, state: State) -> LowerBound:
+        if number == NO_POLICY_APPLIES:
             return self.bounds.ask(self.goals.heard(), state)
         found = self.bounds.ask(self.goals.requirement(number), state)
         if found is DONE:
@@ -280,7 +282,7 @@ class Planner:
     def _slots(self, number: int) -> Mapping[FactRef, None]:
         """Return the slots that could satisfy a requirement, and those that reset them."""
         if number not in self._shared:
-            goal = self.goals.heard() if number == NOBODY_SPEAKS else self.goals.requirement(number)
+            goal = self.goals.heard() if number == NO_POLICY_APPLIES else self.goals.requirement(number)
             slots = slots_in(goal)
             self._shared[number] = dict.fromkeys([*slots, *(by for slot in slots for by in self.space.resetters(slot))])
         return self._shared[number]
@@ -292,7 +294,7 @@ class Planner:
     def _is_reset(self, slot: FactRef, anew: Collection[FactRef]) -> bool:
         return bool(anew) and any(by in anew for by in self.space.resetters(slot))
 
-    def _children(self, node: _Node, seen: _Seen) -> Sequence[_Node]:
+    def _children(self, node: _Node, seen: _NodeEvaluation) -> Sequence[_Node]:
         """Return the nodes with one more slot decided, the most promising last. Slots that reset a slot are decided before it."""
         wanted, first = seen.first.slot, seen.first.value
         assert wanted is not None
@@ -318,9 +320,9 @@ class Planner:
 class Solver(Protocol):
     """An exact solver for searches that take too long. `others` works like the function of that name."""
 
-    def cheapest(self, planner: Planner, below: int = NEVER, only: Collection[int] | None = None) -> Found: ...
+    def cheapest(self, planner: Planner, below: int = NEVER, only: Collection[int] | None = None) -> SearchResult: ...
 
-    def others(self, planner: Planner, first: Found, limit: int) -> tuple[tuple[Choice, ...], bool]: ...
+    def others(self, planner: Planner, first: SearchResult, limit: int) -> tuple[tuple[Choice, ...], bool]: ...
 
 
 def _chosen(node: _Node) -> Choice:
@@ -364,7 +366,7 @@ CALLS_MAX = 150
 
 
 def _left_by(planner: Planner, choice: Choice) -> frozenset[int]:
-    return frozenset(number for number in planner.in_the_way_of(choice) if number != NOBODY_SPEAKS)
+    return frozenset(number for number in planner.unmet_after(choice) if number != NO_POLICY_APPLIES)
 
 
 def _irreducible(planner: Planner, cost: int, numbers: frozenset[int], nodes_max: int) -> tuple[int, ...]:
@@ -422,10 +424,10 @@ def work_of(planner: Planner, choice: Choice) -> frozenset[tuple[FactRef, Value 
     space, anew = planner.space, planner.anew(choice)
     worked = (slot for slot in choice if slot not in space.latitude.usual)
     own = (slot for slot in worked if not any(by in anew for by in space.resetters(slot)))
-    return frozenset((slot, LOOKED if space.held_now(slot) is None else choice[slot]) for slot in own)
+    return frozenset((slot, CHECKED if space.current_value(slot) is None else choice[slot]) for slot in own)
 
 
-def others(planner: Planner, first: Found, limit: int, nodes_max: int = NODES_MAX) -> tuple[tuple[Choice, ...], bool]:
+def others(planner: Planner, first: SearchResult, limit: int, nodes_max: int = NODES_MAX) -> tuple[tuple[Choice, ...], bool]:
     """Return up to `limit` other choices with the same cost as the first, and whether that is all of them.
 
     Each further plan omits some of the work of every earlier one (Reiter 1987, the hitting set tree).

@@ -13,16 +13,16 @@ from supportable.facts.fact import Known, Value, _Absent
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.plan.changing import Current, changed
 from supportable.plan.cost_model import Model, Move, Price, family, reaches, steps
-from supportable.plan.latitude import OF_A_RELEASE, Latitude
+from supportable.plan.exceptions import RELEASE_SPECIFIC, SearchExceptions
 from supportable.plan.releases import is_update, later_releases, releases_for
 from supportable.plan.requirements import YOU, Atom, Option, Requirement, Requirements
 from supportable.policy.compile import FALSE, UNKNOWN, UNKNOWN_BUT_HARMLESS, Listings, Outcomes, listings_of
 from supportable.policy.procedures import NumberedReleases, numbered_releases
 from supportable.verdict.deciding import FactRef
 
-__all__ = ["LOOKED", "NOBODY_SPEAKS", "YOU", "Atom", "Option", "Requirement", "Requirements", "SearchSpace"]
+__all__ = ["CHECKED", "NO_POLICY_APPLIES", "YOU", "Atom", "Option", "Requirement", "Requirements", "SearchSpace"]
 
-LOOKED = "looked at"
+CHECKED = "looked at"
 """The pseudo-value of a slot that is only checked."""
 
 
@@ -40,7 +40,7 @@ class SearchSpace:
         keep: Iterable[str] = (),
         allow: Mapping[str, tuple[Value | _Absent, ...]] | None = None,
         certain: bool = False,
-        latitude: Latitude = Latitude(),  # noqa: B008 - never changed
+        latitude: SearchExceptions = SearchExceptions(),  # noqa: B008 - never changed
     ) -> None:
         self.ground = ground
         self.latitude = latitude
@@ -67,7 +67,7 @@ class SearchSpace:
         self.broken = frozenset(number for place, number in ground.by_rule if codes[place] == FALSE)
 
     def without(self, excluded: Iterable[tuple[FactRef, Value | _Absent]]) -> SearchSpace:
-        """Return the space without these values for these slots. `LOOKED` excludes checking the slot."""
+        """Return the space without these values for these slots. `CHECKED` excludes checking the slot."""
         other = SearchSpace(self.ground, self.deployment, self.model, self.keep, self.allow, self.certain, self.latitude)
         out = dict(self.excluded)
         for slot, value in excluded:
@@ -75,7 +75,7 @@ class SearchSpace:
         other.excluded, other.runs = out, self.runs
         return other
 
-    def held_now(self, slot: FactRef) -> Current:
+    def current_value(self, slot: FactRef) -> Current:
         """Return a slot's current value; for a listing, `True` if it is complete."""
         if slot not in self._now:
             self._now[slot] = self._found(slot)
@@ -112,7 +112,7 @@ class SearchSpace:
         if slot in self.excluded or field in LISTINGS or field in self.keep or field in self.allow or slot in self._given:
             return self._made(slot, reset)
         known = self.ground.options_of(self.model)
-        key = (field, self.held_now(slot), reset, self.certain, self._held(field), self._families(field), id(self._releases(slot)))
+        key = (field, self.current_value(slot), reset, self.certain, self._held(field), self._families(field), id(self._releases(slot)))
         if key not in known:
             known[key] = self._made(slot, reset)
         return known[key]
@@ -126,25 +126,25 @@ class SearchSpace:
         found = self._states.get(slot)
         if found is None:
             again = self.again(slot)
-            values = [self.held_now(slot), *(option.value for option in self.options(slot)), *(option.value for option in again)]
+            values = [self.current_value(slot), *(option.value for option in self.options(slot)), *(option.value for option in again)]
             found = self._states[slot] = tuple(dict.fromkeys([*values, None] if self.resetters(slot) else values))
         return found
 
     def _made(self, slot: FactRef, reset: bool) -> tuple[Option, ...]:
-        field, now = slot[0], self.held_now(slot)
+        field, now = slot[0], self.current_value(slot)
         if field in LISTINGS:
             return () if now is not None or slot in self.excluded else (Option(True, self.model.cost(self.model.look)),)
         families = self._families(field)
         move, kept = self.move(field), field in self.keep
         found: list[Option] = []
-        certain = self.is_brought(slot)
+        certain = self.is_set_by_plan(slot)
         real = reset or now is not None or certain
         not_yet = self.not_yet(field)
         if slot in self.latitude.usual and not reset:
             found = [Option(value, 0) for value in self.latitude.usual[slot] if value != now and value not in not_yet]
         listed = self._listed(slot, reset)
         values = self.latitude.doubted.get(slot, self._values(slot) if listed is None else listed)
-        stays = reset and now is not None and field not in OF_A_RELEASE and FIELDS[field].kind != "version"
+        stays = reset and now is not None and field not in RELEASE_SPECIFIC and FIELDS[field].kind != "version"
         if stays and isinstance(now, int):
             # The current number represents all that no document distinguishes from it.
             values = [now, *values]
@@ -163,8 +163,8 @@ class SearchSpace:
             elif value != now and move is not None and not kept and reaches(move, now, value):
                 found.append(Option(value, self.model.cost(self.price(slot, now, value))))
         if not reset and slot in self.excluded:
-            out = [self.ground.apart(field, value) for value in self.excluded[slot] if value is not LOOKED]
-            found = [option for option in found if LOOKED not in self.excluded[slot] and self.ground.apart(field, option.value) not in out]
+            out = [self.ground.apart(field, value) for value in self.excluded[slot] if value is not CHECKED]
+            found = [option for option in found if CHECKED not in self.excluded[slot] and self.ground.apart(field, option.value) not in out]
         best: dict[object, Option] = {}
         first = move.to if move is not None and move.to is not None else ()
 
@@ -180,7 +180,7 @@ class SearchSpace:
     @staticmethod
     def _far(field: str, now: Current, value: Value | _Absent, reset: bool) -> int:
         """Return a value's distance from the current one. A reset slot prefers its current value, or the latest update."""
-        if reset and field in OF_A_RELEASE:
+        if reset and field in RELEASE_SPECIFIC:
             return -int(value) if isinstance(value, int) else 0
         return 0 if reset and value == now else 1 + steps(field, now, value)
 
@@ -201,7 +201,7 @@ class SearchSpace:
 
         Work that resets a version may change the product, so all are tried; the rules of `with_releases` select the valid ones.
         """
-        field, now, own = slot[0], self.held_now(slot), self._releases(slot)
+        field, now, own = slot[0], self.current_value(slot), self._releases(slot)
         entries = (numbered_releases(field) if FIELDS[field].kind == "version" else ()) if reset else (own,) if own else ()
         if not entries:
             return None
@@ -238,7 +238,7 @@ class SearchSpace:
         found: list[FactRef] = []
         for field in self.model.first:
             slots = self.slots_of((field,))
-            known = self.certain or any(self.held_now(slot) is not None for slot in slots)
+            known = self.certain or any(self.current_value(slot) is not None for slot in slots)
             found += slots if self.ground.reads(field) and not known else ()
         return tuple(found)
 
@@ -271,13 +271,13 @@ class SearchSpace:
                 by = [owner]
             else:
                 by = [item.name for item in self.listings[listing].items]
-            yield from (source for source in ((move.field, name) for name in by) if self.sets_anew(source) and self.options(source))
+            yield from (source for source in ((move.field, name) for name in by) if self.is_change(source) and self.options(source))
 
-    def sets_anew(self, slot: FactRef) -> bool:
+    def is_change(self, slot: FactRef) -> bool:
         """Whether choosing a value is real work, which may reset other slots, rather than a check or an assumption."""
-        return (self.held_now(slot) is not None or self.is_brought(slot)) and slot not in self.latitude.usual
+        return (self.current_value(slot) is not None or self.is_set_by_plan(slot)) and slot not in self.latitude.usual
 
-    def is_brought(self, slot: FactRef) -> bool:
+    def is_set_by_plan(self, slot: FactRef) -> bool:
         """Whether an unknown slot is set to a value rather than checked."""
         return self.certain or slot in self.latitude.doubted
 
@@ -322,9 +322,9 @@ class SearchSpace:
         found += [number for issuer, numbers in harmless.items() if not speaking[issuer] for number in numbers]
         named, issuers = self.ground.named, self.ground.issuers
         if not (all(speaking[issuer] for issuer in named) if named else any(speaking[issuer] for issuer in issuers)):
-            found.append(NOBODY_SPEAKS)
+            found.append(NO_POLICY_APPLIES)
         return found
 
 
-NOBODY_SPEAKS = -1
+NO_POLICY_APPLIES = -1
 """A pseudo requirement number: an issuer that must have an applicable requirement has none."""

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
-from supportable.answer.coverage import fields_required
 from supportable.answer.parts import LIMITED, NOT_COVERED, OPEN, SUPPORTED, Answer
+from supportable.answer.required_questions import fields_required
 from supportable.answer.sentences import day_in_words, joined
 from supportable.evidence.names import issuer_name
 from supportable.facts.fact import ABSENT
@@ -17,7 +17,7 @@ from supportable.plan.estimates import takes
 from supportable.plan.phases import TOPOLOGY
 from supportable.plan.procedures import RELEASE, ROLE, SERVICE, SYSTEM
 from supportable.plan.releases import MINOR, UPDATES_OF
-from supportable.plan.schedule import Done
+from supportable.plan.schedule import ScheduledStep
 from supportable.plan.steps import Step
 from supportable.plan.words import done_words, inside, named
 from supportable.policy.procedures import Source
@@ -32,7 +32,7 @@ NO_DOCUMENT = "No public vendor document was found for this step."
 NO_DOCUMENT_FOR_PATH = "No public vendor document was found for this upgrade path."
 
 
-class SaidStep(NamedTuple):
+class StepSummary(NamedTuple):
     """A step's title, instructions, estimate and resulting status (empty if a later step gives it).
 
     `source` cites the procedure; if it is not `documented` by the vendor, `how` says so. `label` is the displayed number, or a letter
@@ -57,7 +57,7 @@ class StepWords:
         self._fixes = {finding.clause: finding.fix for finding in before.findings if finding.fix}
         self._said: dict[str, str] = {}
 
-    def said(self, done: Done, number: int, phase: Sequence[Done], label: str = "") -> SaidStep:
+    def said(self, done: ScheduledStep, number: int, phase: Sequence[ScheduledStep], label: str = "") -> StepSummary:
         """Describe one step of a phase."""
         # A new cluster for a new release is built by the procedure for that release.
         leading = next((other for other in phase if other.beside and other.step.field == RELEASE), done) if done.beside else done
@@ -71,7 +71,7 @@ class StepWords:
         entries = (done.path, procedure, *done.notes, *done.settings)
         sources = [*(_rules_asking(done.step) if procedure is None or not procedure.source.vendor else ())]
         sources += [_cited(entry.source) for entry in entries if entry is not None]
-        return SaidStep(
+        return StepSummary(
             number=number,
             label=label or str(number),
             title=self.title(done, phase),
@@ -82,7 +82,7 @@ class StepWords:
             documented=not lacking,
         )
 
-    def title(self, done: Done, phase: Sequence[Done]) -> str:
+    def title(self, done: ScheduledStep, phase: Sequence[ScheduledStep]) -> str:
         """Return what is done, and where."""
         step, along = done.step, _along(done.along)
         value = (printable(done.name) or done_words("{value}", step.field, step.values[0])) + along
@@ -127,7 +127,7 @@ class StepWords:
         word = "limited support" if answer.status == LIMITED else "not supported"
         return printable(f"{still}{word}: {answer.findings[0].text}".rstrip("."))
 
-    def _how(self, done: Done, label: str) -> Iterator[str]:
+    def _how(self, done: ScheduledStep, label: str) -> Iterator[str]:
         """Yield why an intermediate step is needed, the commands of the rule that requires it, and the vendor's procedure."""
         if done.path is not None and self._said.setdefault(done.path.why, label) == label:
             yield done.path.why
@@ -140,7 +140,7 @@ class StepWords:
         yield from (note.says for note in done.notes if self._said.setdefault(note.says, label) == label)
         yield from (setting.how for setting in done.settings)
 
-    def _fix(self, done: Done) -> str:
+    def _fix(self, done: ScheduledStep) -> str:
         step, fixes = done.step, self._fixes
         about = (rule for rule in step.needed if step.field in fields_required(rule.clause, rule.pack))
         found = (fixes.get(rule.clause.id, rule.clause.fix) for rule in about)

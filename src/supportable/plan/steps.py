@@ -14,9 +14,9 @@ from supportable.facts.fact import Fact, Value, _Absent
 from supportable.facts.fields import FIELDS, LISTINGS, in_order
 from supportable.plan.changing import Current
 from supportable.plan.cost_model import Price, family, reaches
-from supportable.plan.search import NODES_MAX, Choice, Found, Planner, core_of, others
-from supportable.plan.search_space import NOBODY_SPEAKS, Requirement
-from supportable.plan.tidying import tidied
+from supportable.plan.search import NODES_MAX, Choice, Planner, SearchResult, core_of, others
+from supportable.plan.search_space import NO_POLICY_APPLIES, Requirement
+from supportable.plan.simplify import simplified
 from supportable.policy.clauses import Level
 from supportable.policy.compile import TRUE, Compiled, listings_of
 from supportable.verdict.deciding import FactRef
@@ -52,7 +52,7 @@ class Step(NamedTuple):
     unusual: bool = False
 
 
-class Way(NamedTuple):
+class Alternative(NamedTuple):
     """One alternative: its steps and cost, the chosen values, and the resulting deployment with its verdicts."""
 
     steps: tuple[Step, ...]
@@ -96,7 +96,7 @@ class Plan(NamedTuple):
     issuers: tuple[str, ...]
     now: tuple[Verdict, ...]
     met: bool
-    ways: tuple[Way, ...]
+    ways: tuple[Alternative, ...]
     proven: bool
     all_told: bool
     at_least: int
@@ -107,7 +107,7 @@ class Plan(NamedTuple):
 
 
 def plan_of(
-    planner: Planner, packs: Sequence[Compiled], found: Found | None = None, *, first: Sequence[str] = (), reasons: bool = True
+    planner: Planner, packs: Sequence[Compiled], found: SearchResult | None = None, *, first: Sequence[str] = (), reasons: bool = True
 ) -> Plan:
     """Return the plan for a planner's space. `packs` are used for the verdicts before and after.
 
@@ -130,8 +130,8 @@ def plan_of(
         core=(),
         core_smallest=True,
     )
-    in_the_way = planner.in_the_way_of({})
-    if first and not set(in_the_way) - {NOBODY_SPEAKS}:
+    in_the_way = planner.unmet_after({})
+    if first and not set(in_the_way) - {NO_POLICY_APPLIES}:
         return plan._replace(proven=False, all_told=False, first=tuple(_first(planner, space.slots_of(first))))
     if not in_the_way:
         return plan._replace(met=True)
@@ -146,12 +146,12 @@ def plan_of(
     all_told = False
     if found.choice is not None and found.proven and reasons:
         more, all_told = others(planner, found, OTHERS_MAX, NODES_MAX // 3)
-    choices = [tidied(planner, choice) for choice in (found.choice, *more)] if found.choice is not None else []
-    ways = tuple(way_of(planner, choice, packs, named) for choice in choices)
+    choices = [simplified(planner, choice) for choice in (found.choice, *more)] if found.choice is not None else []
+    ways = tuple(alternative_of(planner, choice, packs, named) for choice in choices)
     explained = found.proven and (reasons or found.choice is None)
     core, smallest = core_of(planner, found.cost, NODES_MAX // 3) if explained else ((), False)
-    blocked = tuple(_blocked(planner, number) for number in core if number != NOBODY_SPEAKS)
-    minding = tuple(_minding((*now, *ways[0].verdicts))) if ways and any(step.kind == "change" for step in ways[0].steps) else ()
+    blocked = tuple(_blocked(planner, number) for number in core if number != NO_POLICY_APPLIES)
+    minding = tuple(_duties((*now, *ways[0].verdicts))) if ways and any(step.kind == "change" for step in ways[0].steps) else ()
     return plan._replace(
         ways=ways,
         proven=found.proven,
@@ -163,7 +163,7 @@ def plan_of(
     )
 
 
-def _minding(verdicts: Iterable[Verdict]) -> Iterable[Requirement]:
+def _duties(verdicts: Iterable[Verdict]) -> Iterable[Requirement]:
     found: dict[str, Requirement] = {}
     for deployment, compiled in ((verdict.deployment, compiled) for verdict in verdicts for compiled in verdict.packs):
         pack = compiled.pack
@@ -179,15 +179,15 @@ def _judged(deployment: Deployment, packs: Sequence[Compiled], named: Sequence[s
     return tuple(verdict for verdict in judge(deployment, packs) if not named or verdict.issuer in named)
 
 
-def way_of(planner: Planner, choice: Choice, packs: Sequence[Compiled], named: Sequence[str]) -> Way:
+def alternative_of(planner: Planner, choice: Choice, packs: Sequence[Compiled], named: Sequence[str]) -> Alternative:
     """Return a choice as steps, with the verdicts of the `named` issuers, or of all, after it."""
     space = planner.space
     steps = tuple(_steps(planner, choice))
     price = Price()
     for step in steps:
         price = price.plus(step.price)
-    after = space.deployment_with(choice, planner.unset_by(choice))
-    return Way(
+    after = space.deployment_with(choice, planner.reset_slots(choice))
+    return Alternative(
         steps=steps, price=price, cost=sum(step.cost for step in steps), choice=choice, after=after, verdicts=_judged(after, packs, named)
     )
 
@@ -198,7 +198,7 @@ def _first(planner: Planner, slots_asked: Iterable[FactRef]) -> Iterator[Step]:
     alike: dict[str, list[FactRef]] = {}
     for slot in slots_asked:
         alike.setdefault(slot[0], []).append(slot)
-    in_the_way = [space.ground.requirements[number] for number in planner.in_the_way_of({}) if number != NOBODY_SPEAKS]
+    in_the_way = [space.ground.requirements[number] for number in planner.unmet_after({}) if number != NO_POLICY_APPLIES]
     for field, slots in alike.items():
         items = _owners(slots)
         old = tuple((owner, _fact(planner, (field, owner))) for _, owner in slots)
@@ -229,8 +229,8 @@ def _steps(planner: Planner, choice: Choice) -> Iterable[Step]:
     # Assumed values need no step: they already hold, or come with the work.
     for slot in sorted((key for key in choice if key not in planner.space.latitude.usual), key=lambda key: order[key[0]]):
         kind = _kind(planner, choice, slot)
-        values = _leading_on(planner, choice, slot) if kind == "look" else (choice[slot],)
-        alike.setdefault((_ORDER.index(kind), slot[0], values, planner.space.held_now(slot)), []).append(slot)
+        values = _working_values(planner, choice, slot) if kind == "look" else (choice[slot],)
+        alike.setdefault((_ORDER.index(kind), slot[0], values, planner.space.current_value(slot)), []).append(slot)
     for (number, _, values, _), slots in sorted(alike.items(), key=lambda pair: pair[0][0]):
         yield _step(planner, choice, _ORDER[number], slots, values)
 
@@ -239,15 +239,15 @@ def _kind(planner: Planner, choice: Choice, slot: FactRef) -> str:
     anew = planner.anew(choice)
     if any(by in anew for by in planner.space.resetters(slot)):
         return "choose"
-    return "look" if planner.space.held_now(slot) is None and not planner.space.is_brought(slot) else "change"
+    return "look" if planner.space.current_value(slot) is None and not planner.space.is_set_by_plan(slot) else "change"
 
 
-def _leading_on(planner: Planner, choice: Choice, slot: FactRef) -> tuple[Value | _Absent, ...]:
+def _working_values(planner: Planner, choice: Choice, slot: FactRef) -> tuple[Value | _Absent, ...]:
     """Return the values of a slot with which the rest of the choice still works."""
     if slot[0] in LISTINGS:
         return (True,)
     values = planner.space.ground.values(slot[0])
-    fitting = tuple(value for value in values if not planner.in_the_way_of({**choice, slot: value}))
+    fitting = tuple(value for value in values if not planner.unmet_after({**choice, slot: value}))
     return fitting or (choice[slot],)
 
 
@@ -259,16 +259,16 @@ def _step(planner: Planner, choice: Choice, kind: str, slots: Sequence[FactRef],
         if kind == "look":
             price = price.plus(space.model.looking(field, choice[slot]))
         elif kind == "change":
-            price = price.plus(space.price(slot, space.held_now(slot), choice[slot]))
+            price = price.plus(space.price(slot, space.current_value(slot), choice[slot]))
     if kind == "look" and move is not None:
         prices = [space.model.price(move, None, value) for value in values if move.to is None or value in move.to]
         otherwise = min(prices, key=space.model.cost).times(len(slots)) if prices else None
     without = {slot: value for slot, value in choice.items() if slot not in slots}
-    needed = planner.in_the_way_of(without)
+    needed = planner.unmet_after(without)
     items = _owners(slots)
     does = move.does if move is not None else ""
     old = tuple((owner, _fact(planner, (field, owner))) for _, owner in slots)
-    requirements = tuple(space.ground.requirements[number] for number in needed if number != NOBODY_SPEAKS)
+    requirements = tuple(space.ground.requirements[number] for number in needed if number != NO_POLICY_APPLIES)
     every = space.ground.values(field) if kind == "look" and field not in LISTINGS else ()
     others_than = tuple(value for value in every if value not in values)
     unusual = kind == "look" and any(space.model.is_unusual(field, choice[slot]) for slot in slots)
@@ -301,7 +301,7 @@ def _blocked(planner: Planner, number: int) -> Blocked:
     alike: dict[tuple[str, str, tuple[Value | _Absent, ...], Current], list[FactRef]] = {}
     for slot in planner.space.slots_of(field for field in requirement.fields if field not in LISTINGS):
         options = tuple(option.value for option in planner.space.options(slot))
-        alike.setdefault((slot[0], _why_fixed(planner, slot), options, planner.space.held_now(slot)), []).append(slot)
+        alike.setdefault((slot[0], _why_fixed(planner, slot), options, planner.space.current_value(slot)), []).append(slot)
     obstacles = tuple(
         Obstacle(
             field=field,
@@ -318,7 +318,7 @@ def _blocked(planner: Planner, number: int) -> Blocked:
 
 def _later(planner: Planner, slot: FactRef) -> tuple[tuple[Value, str], ...]:
     """Return the values of the same family that are released after the date of the plan, earliest first."""
-    (field, _), now, model = slot, planner.space.held_now(slot), planner.space.model
+    (field, _), now, model = slot, planner.space.current_value(slot), planner.space.model
     alike = (value for value in model.not_yet.get(field, ()) if now is not None and family(field, value) == family(field, now))
     return tuple(sorted(((value, model.released[field][value]) for value in alike), key=lambda pair: (pair[1], str(pair[0]))))
 
@@ -337,7 +337,7 @@ def _why_fixed(planner: Planner, slot: FactRef) -> str:
     move = space.move(field)
     if move is None:
         return space.model.given.get(field, "the cost model has no change for it")
-    now = space.held_now(slot)
+    now = space.current_value(slot)
     if any(reaches(move, now, value) for value in space.not_yet(field)):
         return "no suitable value has been released yet"
     if field in space.allow:

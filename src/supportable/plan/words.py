@@ -11,16 +11,16 @@ from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
 from supportable.answer.sentences import day_in_words
+from supportable.evidence.formatting import collect, shown
 from supportable.evidence.names import name_of
-from supportable.evidence.words import collect, shown
 from supportable.facts.fact import ABSENT, Fact, Unknown, Value, _Absent
 from supportable.facts.fields import FIELDS, LISTINGS, Field
 from supportable.pages.words import counted, printable
+from supportable.plan.baseline import PLACEHOLDER_NODES
 from supportable.plan.cost_model import Price
 from supportable.plan.planned import Planned
 from supportable.plan.search_space import YOU, Requirement
-from supportable.plan.steps import Blocked, Obstacle, Plan, Step, Way
-from supportable.plan.supposing import STAND_INS
+from supportable.plan.steps import Alternative, Blocked, Obstacle, Plan, Step
 from supportable.timeline.words import state
 from supportable.verdict.deciding import OTHER_TEXTS
 from supportable.verdict.judge import Finding, Verdict
@@ -100,7 +100,7 @@ class Page(NamedTuple):
     changes: tuple[str, ...]
     first: tuple[StepLines, ...]
     ways: tuple[WayLines, ...]
-    counts_on: str
+    unknown_facts_note: str
     minding: tuple[RequirementLines, ...]
     others: str
     core_reason: str
@@ -135,8 +135,8 @@ def page_of(planned: Planned) -> Page:
         changes=tuple(_title(step) for step in first.steps if step.kind == "change") if first is not None else (),
         first=tuple(_step(step, number) for number, step in enumerate(plan.first, 1)),
         ways=tuple(_way(way, first) for way in plan.ways),
-        counts_on=_counts_on(first, looks),
-        minding=tuple(ground_of(duty) for duty in plan.minding),
+        unknown_facts_note=_unknown_facts_note(first, looks),
+        minding=tuple(requirement_lines_of(duty) for duty in plan.minding),
         others=_others(plan),
         core_reason=_core_reason(plan),
         core=tuple(_obstruction(blocker, not plan.ways) for blocker in plan.core),
@@ -145,15 +145,15 @@ def page_of(planned: Planned) -> Page:
     )
 
 
-WHAT_RUNS = ("workload.product", "workload.release", "cluster.service", "nodes.os.release")
+IDENTIFYING_FIELDS = ("workload.product", "workload.release", "cluster.service", "nodes.os.release")
 """The fields that identify a deployment. If one of them turns out differently, the whole plan is invalid."""
 
 
-def _counts_on(way: Way | None, looks: int) -> str:
+def _unknown_facts_note(way: Alternative | None, looks: int) -> str:
     if way is None or not looks:
         return ""
     told = f"the plan relies on {counted(looks, 'unknown fact')}; check these first, because they may change the plan"
-    runs = [step.field for step in way.steps if step.kind == "look" and step.field in WHAT_RUNS]
+    runs = [step.field for step in way.steps if step.kind == "look" and step.field in IDENTIFYING_FIELDS]
     return told + (f". The installed software is not known ({', '.join(runs)}): find that out first and plan again" if runs else "")
 
 
@@ -220,7 +220,7 @@ def _these(core: Sequence[Blocked]) -> str:
     return "this rule" if len(core) == 1 else f"these {len(core)} rules together"
 
 
-def _way(way: Way, first: Way | None) -> WayLines:
+def _way(way: Alternative, first: Alternative | None) -> WayLines:
     after = tuple(_standing(verdict) for verdict in way.verdicts if verdict.applies)
     differs = tuple(_title(step) for step in way.steps if first is not None and way is not first and not _has(first, step))
     return WayLines(
@@ -231,7 +231,7 @@ def _way(way: Way, first: Way | None) -> WayLines:
     )
 
 
-def _has(way: Way, step: Step) -> bool:
+def _has(way: Alternative, step: Step) -> bool:
     return any(
         (other.kind, other.field, other.items) == (step.kind, step.field, step.items)
         and (other.kind == "look" or other.values == step.values)
@@ -250,7 +250,7 @@ def _step(step: Step, number: int) -> StepLines:
         get_it=collect(step.field) if step.kind in ("look", "first") else "",
         cost=_price(step.price, step.cost) if step.kind != "choose" else "included in the step above",
         otherwise=_otherwise(step) if look else "",
-        asked_by=tuple(ground_of(requirement) for requirement in step.needed) if step.kind != "first" else (),
+        asked_by=tuple(requirement_lines_of(requirement) for requirement in step.needed) if step.kind != "first" else (),
         fixable=look and step.otherwise is not None and step.field not in LISTINGS,
     )
 
@@ -286,7 +286,7 @@ def _sources(fact: Fact) -> tuple[object, ...]:
 def _must(step: Step) -> str:
     if step.field in LISTINGS:
         return ""
-    return f"the plan assumes: {turning_out(step)}" + (", which is unusual" if step.unusual else "")
+    return f"the plan assumes: {expected_values(step)}" + (", which is unusual" if step.unusual else "")
 
 
 def _asked(step: Step) -> str:
@@ -306,9 +306,9 @@ def _otherwise(step: Step) -> str:
 def _obstruction(blocked: Blocked, facts: bool) -> Obstruction:
     """Describe a blocking clause. Its facts are listed only if there is no plan; otherwise the steps show them."""
     if not facts:
-        return Obstruction(ground_of(blocked.requirement), ())
+        return Obstruction(requirement_lines_of(blocked.requirement), ())
     return Obstruction(
-        ground_of(blocked.requirement),
+        requirement_lines_of(blocked.requirement),
         tuple(_obstacle(obstacle) for obstacle in blocked.obstacles if not isinstance(obstacle.fact, Unknown) or obstacle.why),
     )
 
@@ -322,11 +322,11 @@ def _obstacle(obstacle: Obstacle) -> str:
     return head + (obstacle.why or f"it can be changed to {either(obstacle.could_be)}") + told
 
 
-MINDING = "During this work, the customer"
+DUTIES_HEADING = "During this work, the customer"
 """The heading above the duties; each duty continues the sentence."""
 
 
-def ground_of(asked: Requirement | Finding) -> RequirementLines:
+def requirement_lines_of(asked: Requirement | Finding) -> RequirementLines:
     """Return a clause, or a rule of the cost model, for display."""
     clause, pack = asked.clause, asked.pack
     if not clause.citation.document:
@@ -375,7 +375,7 @@ def inside(sentence: str) -> str:
 
 def named(items: Iterable[str]) -> list[str]:
     """Return the names of items, without placeholder nodes."""
-    return [printable(item) for item in items if item not in STAND_INS and not re.fullmatch(r"\(\d+\)", item)]
+    return [printable(item) for item in items if item not in PLACEHOLDER_NODES and not re.fullmatch(r"\(\d+\)", item)]
 
 
 def value_words(value: Value | _Absent) -> str:
@@ -390,7 +390,7 @@ def value_words(value: Value | _Absent) -> str:
     return {"0.0.1": "earlier than any named", "999999": "later than any named"}.get(text, printable(text))
 
 
-def turning_out(step: Step) -> str:
+def expected_values(step: Step) -> str:
     """Describe the results of a check with which the plan works: as a range if possible, otherwise by the shorter list."""
     good, bad, field = step.values, step.other_values, FIELDS[step.field]
     if not bad:

@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import Any as Anything
 
 from supportable.facts import vocabulary
-from supportable.facts.dates import NO_DAY
+from supportable.facts.dates import NO_DATE
 from supportable.facts.fields import FIELDS, TOPICS
 from supportable.files.cache import PARSER, Entries, dumps, fingerprint
 from supportable.policy import packs
@@ -162,7 +162,7 @@ class Cache:
         if not isinstance(calendar, Calendar):
             whole = self.whole(folder)
             undated = calendar_of(whole._replace(matrices=()))
-            calendar = undated._replace(as_of=(*undated.as_of, NO_DAY), asking=calendar_of(whole).asking)
+            calendar = undated._replace(as_of=(*undated.as_of, NO_DATE), asking=calendar_of(whole).asking)
             entries.save(folder.name, calendar)
         self._calendars[entries] = calendar
         return calendar, whole

@@ -28,7 +28,7 @@ from supportable.facts.conditions import (
     shared,
     walk,
 )
-from supportable.facts.dates import NO_DAY, UNDATED, Dates, day_after
+from supportable.facts.dates import NO_DATE, UNDATED, Dates, next_date
 from supportable.facts.fields import FIELDS
 from supportable.facts.tuples import NamedTuple
 from supportable.policy.looked_for import LookedFor
@@ -304,17 +304,17 @@ CASE_CONDITIONS = {
 """The description of each condition. `{component}` is the third-party component that the case is about."""
 
 
-def select(pack: Pack, documents: tuple[str, ...] = (), as_of: str = NO_DAY, known: str = NO_DAY) -> Pack:
+def select(pack: Pack, documents: tuple[str, ...] = (), as_of: str = NO_DATE, known: str = NO_DATE) -> Pack:
     """Return the pack with only the clauses of `documents` (empty: all) that are in force, with precedence applied.
 
     A clause no longer applies where a clause that it yields to does. `set_aside` lists each document and clause that its dates exclude,
     with the reason. Tables are narrowed to these dates. Without an `as_of` date, clauses that use a dated table are excluded, because
     either outcome would be a guess.
     """
-    return Selecting(pack).on(documents, as_of=as_of, known=known)
+    return PackSelector(pack).on(documents, as_of=as_of, known=known)
 
 
-class Selecting:
+class PackSelector:
     """Runs `select` on one pack for many dates. Most differ only in rows, and share their clauses."""
 
     def __init__(self, pack: Pack) -> None:
@@ -353,7 +353,7 @@ class Calendar(NamedTuple):
         reasons = [(document.id, document.set_aside(as_of, known)) for document in self.documents if not asked or document.id in asked]
         in_force = tuple(name for name, reason in reasons if reason is None)
         reasons += [(clause, _set_aside(dates, as_of)) for clause, document, dates in self.clauses if document in in_force]
-        if as_of == NO_DAY:
+        if as_of == NO_DATE:
             reasons += [
                 (clause, "uses a table with dates, but no date was given") for clause, document in self.asking if document in in_force
             ]
@@ -394,12 +394,12 @@ def calendar_of(pack: Pack) -> Calendar:
         for document in pack.documents
         for since in [document.published or document.not_before]
     ]
-    as_of = {day for dates in dated for day in (dates.since, dates.until and day_after(dates.until)) if day is not None}
+    as_of = {day for dates in dated for day in (dates.since, dates.until and next_date(dates.until)) if day is not None}
     known = {day for dates in dated for day in (dates.published, dates.withdrawn) if day is not None}
     with_dates = {matrix.id for matrix in pack.matrices if matrix.dated}
     asking = tuple((clause.id, clause.citation.document) for clause in pack.clauses if not with_dates.isdisjoint(matrices_read(clause)))
     if asking:
-        as_of.add(NO_DAY)
+        as_of.add(NO_DATE)
     return Calendar(documents=pack.documents, clauses=clauses, as_of=tuple(sorted(as_of)), known=tuple(sorted(known)), asking=asking)
 
 

@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import TypeVar
 
 from supportable.errors import PackError, Problem, UsageError, nearest
-from supportable.facts.dates import NO_DAY
+from supportable.facts.dates import NO_DATE
 from supportable.facts.deployment import Deployment
 from supportable.policy import packs as pack_store
 from supportable.policy.cache import Cache
@@ -47,7 +47,7 @@ def of_each(packs: Iterable[_Named], load: Callable[[_Named], _Loaded]) -> list[
     return found
 
 
-def prepare(packs: Iterable[Pack], documents: Sequence[str] = (), as_of: str = NO_DAY, known: str = NO_DAY) -> list[Compiled]:
+def prepare(packs: Iterable[Pack], documents: Sequence[str] = (), as_of: str = NO_DATE, known: str = NO_DATE) -> list[Compiled]:
     """Return packs narrowed to documents and dates, and compiled."""
     every = list(packs)
     check_documents(documents, every)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 from supportable.facts.conditions import All, Always, Condition, Is, Matrix, Order, Present, Row
-from supportable.facts.dates import UNDATED, Dates, is_day
+from supportable.facts.dates import UNDATED, Dates, is_date
 from supportable.facts.fields import FIELDS
 from supportable.facts.truth import UNKNOWN
 from supportable.files.yaml_checks import Problems, known_keys, near, one_of, place_of
@@ -31,7 +31,7 @@ from supportable.policy.clauses import (
 )
 from supportable.policy.parse_conditions import IF_EMPTY, parse_condition, parse_test
 from supportable.policy.parse_values import flag_of, optional_text, tables_of, text_of, texts_of
-from supportable.policy.sayings import PLACES, unknown_places
+from supportable.policy.templates import PLACEHOLDERS, unknown_placeholders
 
 WORDS_MAX = 12
 
@@ -163,7 +163,7 @@ def _dates(entry: Table, problems: Problems) -> Dates:
     found: list[str | None] = []
     for key in ("from", "until", "published", "withdrawn"):
         written = optional_text(entry, key)
-        if written is not None and not is_day(written):
+        if written is not None and not is_date(written):
             problems.say(f"`{written}` is not a date", place_of(entry, key), "write YYYY-MM-DD, for example 2026-01-31")
             written = None
         found.append(written)
@@ -236,8 +236,8 @@ def _clause(entry: Table, document: str, confidence: str, scope: Condition | Non
         yields_to=tuple(_yields_to(table, problems) for table in tables_of(entry, "yields_to", problems, optional=True)),
         examples=examples_of(entry, problems),
         dates=_effective(entry, problems),
-        failed=saying_of(entry, "failed", problems),
-        fix=saying_of(entry, "fix", problems),
+        failed=template_of(entry, "failed", problems),
+        fix=template_of(entry, "fix", problems),
         answers=tuple(texts_of(entry, "answers", problems)),
         offer=_offer(entry, problems),
         stance=_one_of(entry, "stance", STANCES, problems) if entry.get("stance") is not None else "",
@@ -267,11 +267,11 @@ def _offer(entry: Table, problems: Problems) -> Offer | None:
     return Offer(name, lifts, condition, included=optional_text(written, "included") or "")
 
 
-def saying_of(entry: Table, key: str, problems: Problems) -> str:
+def template_of(entry: Table, key: str, problems: Problems) -> str:
     """Return a sentence template, reporting unknown placeholders."""
     text = optional_text(entry, key) or ""
-    for place in unknown_places(text):
-        hint = near(place, (*FIELDS, *PLACES), f"use a field, or one of {', '.join(PLACES)}")
+    for place in unknown_placeholders(text):
+        hint = near(place, (*FIELDS, *PLACEHOLDERS), f"use a field, or one of {', '.join(PLACEHOLDERS)}")
         problems.say(f"`{{{place}}}` is not a known placeholder", place_of(entry, key), hint)
     return text
 
@@ -318,7 +318,7 @@ def example_of(kind: str, node: Node, problems: Problems) -> Example:
         return Example(kind, node, node.place)
     days = {key: optional_text(node, key) for key in ("as_of", "known")}
     for key, day in days.items():
-        if day is not None and not is_day(day):
+        if day is not None and not is_date(day):
             problems.say(f"`{day}` is not a date", place_of(node, key), "write YYYY-MM-DD, for example 2026-01-31")
     facts = node._replace(pairs=[pair for pair in node.pairs if pair[0].text not in days])
     return Example(kind=kind, deployment=facts, place=node.place, as_of=days["as_of"], known=days["known"])

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from supportable.facts.fact import ABSENT
 from supportable.facts.fields import FIELDS, LISTINGS
-from supportable.files.yaml_checks import Problems, known_keys, needed, place_of
+from supportable.files.yaml_checks import Problems, known_keys, place_of, required_scalar
 from supportable.files.yaml_nodes import Items, Node, Scalar, Table
 from supportable.policy.defaults import AS_REQUIRED, Default, NodeCount, Usual
 from supportable.policy.parse_conditions import parse_scope
@@ -70,7 +70,7 @@ def _usual(field: str, node: Node, problems: Problems) -> Usual:
 
 def _range(field: str, node: Table, problems: Problems) -> Usual:
     known_keys(node, ("from", "to"), problems)
-    first, last = (number_of(node, key, problems) if needed(node, key, problems) else 0 for key in ("from", "to"))
+    first, last = (number_of(node, key, problems) if required_scalar(node, key, problems) else 0 for key in ("from", "to"))
     if FIELDS[field].kind != "integer" or abs(last - first) > RANGE_MAX:
         problems.say(f"a range requires an integer field and can span at most {RANGE_MAX}", node.place, "list the values")
         return ()
@@ -85,6 +85,6 @@ def parse_fewest_nodes(file: Table, problems: Problems) -> list[NodeCount]:
         field = field_of(entry, problems, "one_for_each") if entry.get("one_for_each") else ""
         if field and (FIELDS[field].kind != "integer" or FIELDS[field].listing):
             problems.say(f"`{field}` is not an integer field of the whole deployment", place_of(entry, "one_for_each"))
-        nodes = number_of(entry, "nodes", problems) if needed(entry, "nodes", problems) else 0
+        nodes = number_of(entry, "nodes", problems) if required_scalar(entry, "nodes", problems) else 0
         found.append(NodeCount(parse_scope(entry, "when", problems), nodes, field))
     return found

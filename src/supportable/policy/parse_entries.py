@@ -89,7 +89,7 @@ def facts_of(entry: Table, key: str, problems: Problems) -> dict[str, Value | _A
     return {name.text: value_of(name.text, node, problems) for name, node in pairs if is_field(name.text, name.place, problems)}
 
 
-def check_places(entry: Table, key: str, places: tuple[str, ...], problems: Problems) -> None:
+def check_placeholders(entry: Table, key: str, places: tuple[str, ...], problems: Problems) -> None:
     """Report a text that has other placeholders than these, or a stray brace."""
     node = entry.get(key)
     rest = node.text if isinstance(node, Scalar) else ""

@@ -9,9 +9,9 @@ from supportable.facts.fields import FIELDS, LISTINGS, USES, Field, ListingKind
 from supportable.facts.ways import ASK
 from supportable.files.yaml_checks import Problems, known_keys, near, one_of, place_of
 from supportable.files.yaml_nodes import Scalar, Table
+from supportable.policy.parse_collect import parse_collect
 from supportable.policy.parse_names import entries_of, identifier
 from supportable.policy.parse_values import flag_of, mapping_of, mappings_of, optional_text, text_of, texts_of
-from supportable.policy.parse_ways import parse_collect
 
 FIELD_KINDS = ("boolean", "integer", "version", "date", "text", "name")
 TOPIC_KINDS = ("boolean", "integer", "version")

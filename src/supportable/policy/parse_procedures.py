@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from supportable.facts.dates import is_day
+from supportable.facts.dates import is_date
 from supportable.facts.fact import _Absent
 from supportable.facts.fields import FIELDS
 from supportable.files.yaml_checks import Problems, place_of
 from supportable.files.yaml_nodes import Table
 from supportable.policy.parse_conditions import parse_scope
-from supportable.policy.parse_entries import check_places, facts_of, field_of, number_of, table_entries, value_of
+from supportable.policy.parse_entries import check_placeholders, facts_of, field_of, number_of, table_entries, value_of
 from supportable.policy.parse_values import flag_of, optional_text, text_of
 from supportable.policy.procedures import Note, NumberedReleases, Procedure, Release, Setting, Source, UpgradePath
 
@@ -28,7 +28,7 @@ def parse_procedures(file: Table, problems: Problems) -> list[Procedure]:
 
 
 def _procedure(entry: Table, problems: Problems) -> Procedure:
-    check_places(entry, "title", ("value", "nodes", "each"), problems)
+    check_placeholders(entry, "title", ("value", "nodes", "each"), problems)
     return Procedure(
         field=field_of(entry, problems),
         before=parse_scope(entry, "before", problems),
@@ -82,7 +82,7 @@ def parse_numbered_releases(file: Table, problems: Problems) -> list[NumberedRel
     """Return the entries of `numbered_releases`."""
     found = []
     for entry in table_entries(file, "numbered_releases", ("field", "when", "name", "releases", "hosts", "work", "source"), problems):
-        check_places(entry, "name", ("release",), problems)
+        check_placeholders(entry, "name", ("release",), problems)
         field, name = field_of(entry, problems), text_of(entry, "name", problems)
         text_of(entry, "source", problems)
         if field and FIELDS[field].kind not in ("version", "integer"):
@@ -111,7 +111,7 @@ def _release(row: Table, field: str, name: str, problems: Problems) -> Release |
     if node is None:
         problems.say("`release` is missing", row.place, 'write `{release: "8.0", out: "2022-10-11"}`')
         return None
-    if out and not is_day(out):
+    if out and not is_date(out):
         problems.say(f"`{out}` is not a date", place_of(row, "out"), "write YYYY-MM-DD")
     value = value_of(field, node, problems)
     return None if isinstance(value, _Absent) else Release(value, optional_text(row, "name") or name.replace("{release}", str(value)), out)

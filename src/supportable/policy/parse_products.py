@@ -11,7 +11,7 @@ from supportable.policy.parse_conditions import parse_scope
 from supportable.policy.parse_entries import families_of, field_of, names_of, number_of, table_entries, value_of
 from supportable.policy.parse_values import flag_of, mapping_of, text_of, texts_of
 from supportable.policy.products import Candidates, ClusterService, MinorReleases, OtherSystem, ReleaseField
-from supportable.policy.sayings import unknown_places
+from supportable.policy.templates import unknown_placeholders
 
 _BOUGHT = "nodes.os.extended_support"
 
@@ -91,6 +91,6 @@ def parse_endings(file: Table, problems: Problems) -> list[Ending]:
     found = []
     for entry in table_entries(file, "endings", Ending._fields, problems):
         found.append(Ending(text_of(entry, "says", problems), tuple(texts_of(entry, "clauses", problems))))
-        for place in unknown_places(found[-1].says):
+        for place in unknown_placeholders(found[-1].says):
             problems.say(f"`{{{place}}}` is not a known placeholder", entry.place, "use a field")
     return found

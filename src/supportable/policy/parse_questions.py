@@ -7,10 +7,10 @@ from supportable.facts.fields import FIELDS
 from supportable.files.yaml_checks import Problems, near, place_of
 from supportable.files.yaml_nodes import Table
 from supportable.policy.parse_conditions import NEVER, parse_scope
-from supportable.policy.parse_entries import check_places, field_of, fields_of, number_of, table_entries, value_of
+from supportable.policy.parse_entries import check_placeholders, field_of, fields_of, number_of, table_entries, value_of
 from supportable.policy.parse_values import flag_of, optional_text, text_of
-from supportable.policy.required_questions import FieldQuestion, Involvement, Needed, NotCovered
-from supportable.policy.sayings import PLACES, unknown_places
+from supportable.policy.required_questions import FieldQuestion, Involvement, NotCovered, RequiredQuestion
+from supportable.policy.templates import PLACEHOLDERS, unknown_placeholders
 
 _FIELD_LISTS = ("requires", "requires_any", "reads", "reads_any")
 _KEYS = ("id", "when", "text", "why", *_FIELD_LISTS, "life_cycle", "fine", "ends", "system", "by_product", "rank")
@@ -24,19 +24,19 @@ def parse_involved(file: Table, issuer: str, problems: Problems) -> list[Involve
     return [Involvement(issuer, () if when == NEVER else when.parts if isinstance(when, Any) else (when,))]
 
 
-def parse_questions(file: Table, problems: Problems) -> list[Needed]:
+def parse_questions(file: Table, problems: Problems) -> list[RequiredQuestion]:
     """Return the entries of `questions`."""
     return [_question(entry, problems) for entry in table_entries(file, "questions", _KEYS, problems)]
 
 
-def _question(entry: Table, problems: Problems) -> Needed:
+def _question(entry: Table, problems: Problems) -> RequiredQuestion:
     for key in ("text", "fine", "ends"):
-        for name in unknown_places(optional_text(entry, key) or ""):
-            hint = near(name, (*FIELDS, *PLACES), f"use a field, or one of {', '.join(PLACES)}")
+        for name in unknown_placeholders(optional_text(entry, key) or ""):
+            hint = near(name, (*FIELDS, *PLACEHOLDERS), f"use a field, or one of {', '.join(PLACEHOLDERS)}")
             problems.say(f"`{key}` has the unknown placeholder `{name}`", place_of(entry, key), hint)
     if not any(entry.get(key) for key in _FIELD_LISTS):
         problems.say("any requirement would answer this question", entry.place, f"list its fields under one of {', '.join(_FIELD_LISTS)}")
-    return Needed(
+    return RequiredQuestion(
         id=text_of(entry, "id", problems),
         question=text_of(entry, "text", problems),
         why=text_of(entry, "why", problems),
@@ -81,7 +81,7 @@ def parse_not_covered(file: Table, problems: Problems) -> list[NotCovered]:
     found = []
     for entry in table_entries(file, "not_covered", ("field", "value", "text"), problems):
         field, node = field_of(entry, problems), entry.get("value")
-        check_places(entry, "text", ("value",), problems)
+        check_placeholders(entry, "text", ("value",), problems)
         value = value_of(field, node, problems) if field and node is not None else None
         found.append(NotCovered(field, value, text_of(entry, "text", problems)))
     return found

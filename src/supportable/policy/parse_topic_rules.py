@@ -11,7 +11,7 @@ from supportable.facts.truth import FALSE
 from supportable.files.yaml_checks import Problems, known_keys, near, place_of
 from supportable.files.yaml_nodes import Node, Table
 from supportable.policy.clauses import Pack, TopicGroup, TopicRule
-from supportable.policy.parse import example_of, examples_of, saying_of
+from supportable.policy.parse import example_of, examples_of, template_of
 from supportable.policy.parse_conditions import parse_condition, parse_topics
 from supportable.policy.parse_values import optional_text, tables_of, text_of
 
@@ -63,8 +63,8 @@ def _rule(entry: Table, parent: str, problems: Problems) -> TopicRule:
         applies=All((*map(topic_test, uses), *([applies] if applies else []))) if uses else ALWAYS,
         requires=requires or (Always(FALSE) if caps else None),
         caps=caps,
-        failed=saying_of(entry, "failed", problems),
-        fix=saying_of(entry, "fix", problems),
+        failed=template_of(entry, "failed", problems),
+        fix=template_of(entry, "fix", problems),
         provided=optional_text(entry, "provided") or "",
         place=entry.place,
         examples=examples_of(entry, problems),

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from supportable.files.yaml_checks import Problems, needed
+from supportable.files.yaml_checks import Problems, required_scalar
 from supportable.files.yaml_nodes import Items, Scalar, Table
 
 
@@ -24,7 +24,7 @@ def tables_of(table: Table, key: str, problems: Problems, optional: bool = False
 
 def text_of(table: Table, key: str, problems: Problems) -> str:
     """Return a required text, joined into one line."""
-    node = needed(table, key, problems)
+    node = required_scalar(table, key, problems)
     return " ".join(node.text.split()) if node is not None else ""
 
 

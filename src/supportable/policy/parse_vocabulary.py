@@ -19,6 +19,7 @@ from supportable.files.yaml_checks import Problems, known_keys
 from supportable.files.yaml_nodes import Scalar, Table
 from supportable.policy.pack_files import BASE, Files, is_vocabulary
 from supportable.policy.parse_choices import parse_choices
+from supportable.policy.parse_collect import parse_platforms, parse_ways
 from supportable.policy.parse_components import check_product_kinds, parse_component_kinds, parse_third_party_products
 from supportable.policy.parse_defaults import parse_defaults, parse_fewest_nodes
 from supportable.policy.parse_derived import parse_derived
@@ -46,7 +47,6 @@ from supportable.policy.parse_signs import parse_signs
 from supportable.policy.parse_synonyms import parse_synonyms
 from supportable.policy.parse_values import mappings_of, optional_text
 from supportable.policy.parse_versions import parse_current_builds, parse_known_releases
-from supportable.policy.parse_ways import parse_platforms, parse_ways
 
 TABLES: Mapping[str, Callable[[Table, Problems], Sequence[object]]] = {
     "platforms": parse_platforms,

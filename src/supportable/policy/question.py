@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from supportable.facts.dates import NO_DAY
+from supportable.facts.dates import NO_DATE
 from supportable.facts.tuples import NamedTuple
 
 
@@ -17,7 +17,7 @@ class Question(NamedTuple):
 
     documents: tuple[str, ...] = ()
     packs: tuple[Path | str, ...] = ()
-    as_of: str = NO_DAY
-    known: str = NO_DAY
+    as_of: str = NO_DATE
+    known: str = NO_DATE
     now: str = ""
     cache: Path | None = None

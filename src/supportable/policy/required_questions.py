@@ -24,7 +24,7 @@ class Involvement(NamedTuple):
     alternatives: tuple[Condition, ...]
 
 
-class Needed(NamedTuple):
+class RequiredQuestion(NamedTuple):
     """A question that must be answered where `when` holds. Of several with one id, the first that applies counts.
 
     A clause answers it if it applies, holds, and requires all of `requires` or one of `requires_any`, or reads all of `reads` or one of
@@ -75,7 +75,7 @@ def involved_issuers() -> Mapping[str, tuple[Condition, ...]]:
     return found
 
 
-def required_questions() -> tuple[Needed, ...]:
+def required_questions() -> tuple[RequiredQuestion, ...]:
     """Return the questions in the order in which an answer lists them."""
     return ranked("questions")
 

@@ -10,9 +10,9 @@ from collections.abc import Iterable
 from typing import NamedTuple
 
 from supportable.facts.conditions import Condition
-from supportable.facts.dates import is_day
+from supportable.facts.dates import is_date
 from supportable.facts.fields import FIELDS
-from supportable.files.yaml_checks import Problems, known_keys, near, needed, place_of
+from supportable.files.yaml_checks import Problems, known_keys, near, place_of, required_scalar
 from supportable.files.yaml_nodes import Items, Node, Table
 from supportable.policy.clauses import Document, Pack
 from supportable.policy.looked_for import LookedFor
@@ -20,7 +20,7 @@ from supportable.policy.parse_conditions import parse_test
 from supportable.policy.parse_values import texts_of
 
 
-class Kept(NamedTuple):
+class DocumentSource(NamedTuple):
     """A document's public source: the repository, the path in it, and the commit that was read, if known.
 
     `branch` is set if the text is not maintained on the main branch. `parts` are further files that it includes.
@@ -37,7 +37,7 @@ class Kept(NamedTuple):
 class Upkeep(NamedTuple):
     """What `upkeep.yaml` of a pack holds."""
 
-    kept_in: tuple[Kept, ...] = ()
+    kept_in: tuple[DocumentSource, ...] = ()
     looked_for: tuple[LookedFor, ...] = ()
 
 
@@ -46,20 +46,24 @@ _LIFE_CYCLE = re.compile(r"https://endoflife\.date/([a-z0-9-]+)")
 _COMMIT = re.compile(r"[0-9a-f]{7,40}")
 
 
-def kept_where(document: Document, upkeep: Upkeep) -> Kept | None:
+def source_of(document: Document, upkeep: Upkeep) -> DocumentSource | None:
     """Return a document's public source from the upkeep, else from its address, or `None`."""
     said = next((source for source in upkeep.kept_in if source.document == document.id), None)
     if said is not None:
         return said
     found = _ON_GITHUB.fullmatch(document.address)
     if found is not None:
-        return Kept(document=document.id, repository=found[1], path=found[3], commit=found[2] if _COMMIT.fullmatch(found[2]) else "")
+        return DocumentSource(
+            document=document.id, repository=found[1], path=found[3], commit=found[2] if _COMMIT.fullmatch(found[2]) else ""
+        )
     product = _LIFE_CYCLE.fullmatch(document.address)
     if product is not None:
         # `policy import-dates` writes these; the page of a product is made from the file of its name.
         commits = _COMMIT.findall(document.revision)
         path = f"products/{product[1]}.md"
-        return Kept(document=document.id, repository="endoflife-date/endoflife.date", path=path, commit=commits[-1] if commits else "")
+        return DocumentSource(
+            document=document.id, repository="endoflife-date/endoflife.date", path=path, commit=commits[-1] if commits else ""
+        )
     return None
 
 
@@ -86,7 +90,7 @@ def _entries(tree: Table, key: str, problems: Problems) -> list[Table]:
     return [item for item in written.items if isinstance(item, Table)] if isinstance(written, Items) else []
 
 
-def _kept(entry: Table, pack: Pack, problems: Problems) -> Kept:
+def _kept(entry: Table, pack: Pack, problems: Problems) -> DocumentSource:
     known_keys(entry, ("document", "repository", "path", "commit", "branch"), problems)
     document, repository = (_text(entry, key, problems) for key in ("document", "repository"))
     is_list = isinstance(entry.get("path"), Items)
@@ -101,13 +105,13 @@ def _kept(entry: Table, pack: Pack, problems: Problems) -> Kept:
         problems.say(f"`{commit}` is not a commit hash", place_of(entry, "commit"), "write 7 to 40 hexadecimal digits")
     if branch and not _BRANCH.fullmatch(branch):
         problems.say(f"`{branch}` is not a branch name", place_of(entry, "branch"), "write its name, such as maintenance/12")
-    return Kept(document=document, repository=repository, path=paths[0], commit=commit, branch=branch, parts=tuple(paths[1:]))
+    return DocumentSource(document=document, repository=repository, path=paths[0], commit=commit, branch=branch, parts=tuple(paths[1:]))
 
 
 def _looked_for(entry: Table, pack: Pack, problems: Problems) -> LookedFor:
     known_keys(entry, ("text", "day", "about", "clauses", "differs"), problems)
     text, day, about = _text(entry, "text", problems), _text(entry, "day", problems), entry.get("about")
-    if day and not is_day(day):
+    if day and not is_date(day):
         problems.say(f"`{day}` is not a date", place_of(entry, "day"), "write YYYY-MM-DD, for example 2026-01-31")
     if not isinstance(about, Table) or not about.pairs:
         problems.say("`about` must be a mapping of fields", place_of(entry, "about"), "write `about: {FIELD: VALUE}`")
@@ -135,5 +139,5 @@ def _check_names(names: Iterable[str], known: list[str], where: tuple[Table, str
 
 
 def _text(entry: Table, key: str, problems: Problems) -> str:
-    node = needed(entry, key, problems)
+    node = required_scalar(entry, key, problems)
     return " ".join(node.text.split()) if node is not None else ""

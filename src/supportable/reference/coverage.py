@@ -9,7 +9,7 @@ from supportable.evidence.names import name_of
 from supportable.facts.conditions import Is, Order, Present, walk
 from supportable.facts.fields import FIELDS
 from supportable.policy.looked_for import LookedFor
-from supportable.reference.shelf import Product, Shelf, Shelved, may_be_for
+from supportable.reference.rule_catalogue import CatalogueEntry, Product, RuleCatalogue, may_be_for
 from supportable.search.scope import PRODUCT, RELEASE, SYSTEM, is_specific
 
 
@@ -33,9 +33,9 @@ class Coverage(NamedTuple):
     gaps: tuple[str, ...]
 
 
-def coverage_of(shelf: Shelf, product: Product | None = None) -> Coverage:
+def coverage_of(shelf: RuleCatalogue, product: Product | None = None) -> Coverage:
     """Return what is covered of a product or vendor, or of all."""
-    by_pack: dict[str, list[Shelved]] = {}
+    by_pack: dict[str, list[CatalogueEntry]] = {}
     for shelved in shelf.values():
         if product is None or product.is_subject_of(shelved):
             by_pack.setdefault(shelved.pack.id, []).append(shelved)
@@ -51,7 +51,7 @@ def coverage_of(shelf: Shelf, product: Product | None = None) -> Coverage:
     return Coverage(tuple(map(_subject, groups)), _releases(groups, product) if product else "", tuple(dict.fromkeys(gaps)))
 
 
-def _subject(rules: Sequence[Shelved]) -> Subject:
+def _subject(rules: Sequence[CatalogueEntry]) -> Subject:
     pack = rules[0].pack
     documents = [pack.document(name) for name in {shelved.clause.citation.document for shelved in rules}]
     years = [int(document.published[:4]) for document in documents if document.published]
@@ -60,7 +60,7 @@ def _subject(rules: Sequence[Shelved]) -> Subject:
     return Subject(pack.issuer, pack.subject, len(rules), len(documents), span, len(documents) - len(years), retrieved)
 
 
-def _releases(groups: Sequence[Sequence[Shelved]], product: Product) -> str:
+def _releases(groups: Sequence[Sequence[CatalogueEntry]], product: Product) -> str:
     field = RELEASE if PRODUCT in product.values else SYSTEM
     scopes = [shelved.entry.scope.get(field, ()) for group in groups for shelved in group]
     named = {value for values in scopes if values and is_specific(field, values) for value in values}

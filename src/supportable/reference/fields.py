@@ -15,7 +15,7 @@ from supportable.facts.fact import ABSENT
 from supportable.facts.fields import FIELDS, TOPICS, USES, Field
 from supportable.facts.vocabulary import per_catalogue
 from supportable.language.tokens import stem_of
-from supportable.reference.shelf import Product, Shelf
+from supportable.reference.rule_catalogue import Product, RuleCatalogue
 from supportable.search.query import word_list, words_of
 from supportable.search.scope import SCOPE_FIELDS
 
@@ -41,7 +41,7 @@ class FoundField(NamedTuple):
     rules: int
 
 
-def fields_for(words: str, shelf: Shelf, closest: Sequence[Rule], product: Product | None, *, limit: int) -> list[FoundField]:
+def fields_for(words: str, shelf: RuleCatalogue, closest: Sequence[Rule], product: Product | None, *, limit: int) -> list[FoundField]:
     """Return the fields and topics for some words; `closest` are the rules that search finds for them."""
     stems, index = _stems(words), _index()
     scores: dict[str, float] = {}

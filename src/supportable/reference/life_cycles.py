@@ -23,7 +23,7 @@ from supportable.policy.clauses import Clause, Level, Pack, Tier, matrices_read
 from supportable.policy.products import minor_releases, release_fields
 from supportable.policy.required_questions import UNRELEASED
 
-NOT_OUT, SUPPORTED, ENDS_SOON, PAID, LIMITED, ENDED = "not-out", "supported", "ends-soon", "paid", "limited", "ended"
+NOT_RELEASED, SUPPORTED, ENDS_SOON, PAID, LIMITED, ENDED = "not-out", "supported", "ends-soon", "paid", "limited", "ended"
 SOON = timedelta(days=365)
 _SYSTEM, _RELEASE = "nodes.os.release", "workload.release"
 _PRODUCTS = ("workload.product", "cluster.service", "nodes.hypervisor")
@@ -52,7 +52,7 @@ class Release(NamedTuple):
     def state(self, day: str) -> tuple[str, str]:
         """Return the status on a date, and the name of the current period if regular support has ended."""
         if self.out_since and day < self.out_since:
-            return NOT_OUT, ""
+            return NOT_RELEASED, ""
         if day <= (self.until or _NEVER):
             return ENDS_SOON if date.fromisoformat(self.until or _NEVER) - date.fromisoformat(day) <= SOON else SUPPORTED, ""
         running = next((period for period in self.periods if day <= (period.until or _NEVER)), None)
@@ -114,7 +114,7 @@ def _of_pack(pack: Pack) -> Iterator[LifeCycle]:
         if not any((other.clause, _main(end)) in prevailing for other in end.clause.yields_to):
             products.setdefault(end.product, {}).setdefault(end.name, []).append(end)
     roles = table_roles(pack)
-    early = [row for name, (role, _) in roles.items() if role == NOT_OUT for row in tables[name]]
+    early = [row for name, (role, _) in roles.items() if role == NOT_RELEASED for row in tables[name]]
     on_sale = [(offer, row) for name, (role, offer) in roles.items() if role == PAID for row in tables[name]]
     for product, named in products.items():
         releases = sorted((_release(own, early, on_sale) for own in named.values()), key=_age, reverse=True)
@@ -136,7 +136,7 @@ def table_roles(pack: Pack) -> dict[str, tuple[str, str]]:
     roles: dict[str, tuple[str, str]] = {}
     for clause in pack.clauses if pack.life_cycle else ():
         if UNRELEASED in clause.answers or clause.offer is not None:
-            roles |= dict.fromkeys(matrices_read(clause), (PAID, clause.offer.name) if clause.offer is not None else (NOT_OUT, ""))
+            roles |= dict.fromkeys(matrices_read(clause), (PAID, clause.offer.name) if clause.offer is not None else (NOT_RELEASED, ""))
     for family in FIELDS[_SYSTEM].family_names:
         if (minor := minor_releases(family)) is not None:
             roles |= {f"{minor.document}.{offer}": (PAID, name_of("nodes.os.extended_support", offer)) for offer in minor.offers}

@@ -14,7 +14,7 @@ from supportable.facts.truth import FALSE, TRUE
 from supportable.policy.clauses import TopicRule, matrices_read
 from supportable.policy.condition_words import condition_lines
 from supportable.policy.question import Question
-from supportable.reference.shelf import Product, Shelf, Shelved
+from supportable.reference.rule_catalogue import CatalogueEntry, Product, RuleCatalogue
 from supportable.reference.versions import rows_of
 from supportable.search.query import Query
 from supportable.search.ranking import as_shown
@@ -40,7 +40,7 @@ class RuleDetails(NamedTuple):
     fields: tuple[str, ...]
 
 
-def rule_details(rule_id: str, shelf: Shelf, question: Question, product: Product | None = None) -> RuleDetails:
+def rule_details(rule_id: str, shelf: RuleCatalogue, question: Question, product: Product | None = None) -> RuleDetails:
     """Return a rule, with the rows about a product alone if one is given; raise `UsageError` with the nearest id."""
     shelved = shelf.get(rule_id) or _by_topic_rule(rule_id, shelf)
     clause, pack = shelved.clause, shelved.pack
@@ -64,7 +64,7 @@ def rule_details(rule_id: str, shelf: Shelf, question: Question, product: Produc
     )
 
 
-def _by_topic_rule(rule_id: str, shelf: Shelf) -> Shelved:
+def _by_topic_rule(rule_id: str, shelf: RuleCatalogue) -> CatalogueEntry:
     found = next((shelved for shelved in shelf.values() for rule in shelved.topic_rules if rule.id == rule_id), None)
     if found is None:
         document = rule_id.partition(".")[0]

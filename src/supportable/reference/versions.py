@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
-from supportable.answer.coverage import is_life_cycle
 from supportable.answer.parts import Rule
+from supportable.answer.required_questions import is_life_cycle
 from supportable.errors import UsageError
 from supportable.facts.conditions import Is, Matrix, Order, Row, walk
-from supportable.facts.dates import NO_DAY
+from supportable.facts.dates import NO_DATE
 from supportable.facts.deployment import Deployment, Item, Listing, deployment_of, values_of
 from supportable.facts.fact import Fact, Known
 from supportable.facts.fields import FIELDS
@@ -18,7 +18,7 @@ from supportable.policy.clauses import Clause, fields_in, matrices_read
 from supportable.policy.compile import Compiled
 from supportable.policy.evaluate import evaluate
 from supportable.policy.question import Question
-from supportable.reference.shelf import Product, Shelf, Shelved, may_be_for
+from supportable.reference.rule_catalogue import CatalogueEntry, Product, RuleCatalogue, may_be_for
 from supportable.search.entries import table_row
 from supportable.search.scope import fit_of
 
@@ -44,7 +44,7 @@ class Versions(NamedTuple):
     compatibility: tuple[VersionRule, ...]
 
 
-def versions_of(products: Sequence[Product], shelf: Shelf, packs: Iterable[Compiled], question: Question) -> Versions:
+def versions_of(products: Sequence[Product], shelf: RuleCatalogue, packs: Iterable[Compiled], question: Question) -> Versions:
     """Return the rules in effect on the releases of one product, or on two together; `packs` are compiled for the date."""
     if not all(product.values for product in products):
         raise UsageError("versions are looked up for a product, not for a vendor", None, "`supportable policy show` lists its subjects")
@@ -85,7 +85,7 @@ def rows_of(
         for row in (row for row in matrix.rows if row.dates.known_on(question.known)):
             meets = {product.meets(cell) for cell in row.cells if cell is not None for product in products}
             if False not in meets and (naming is None or (True in meets and _names(row, naming))):
-                found.append((str(row.dates.until) if row.dates.over_by(question.as_of) else NO_DAY, table + table_row(row).text))
+                found.append((str(row.dates.until) if row.dates.over_by(question.as_of) else NO_DATE, table + table_row(row).text))
     return tuple(dict.fromkeys(text for _, text in sorted(found, key=lambda pair: pair[0], reverse=True) if text))
 
 
@@ -96,11 +96,11 @@ def _names(row: Row, products: Sequence[Product]) -> bool:
 
 def _in_order(found: Sequence[tuple[tuple[int, ...], VersionRule]]) -> tuple[VersionRule, ...]:
     """Return rules by their keys, and among equals those of the newer document first; a page without a date is kept up to date."""
-    by_date = sorted(found, key=lambda pair: pair[1].rule.published or NO_DAY, reverse=True)
+    by_date = sorted(found, key=lambda pair: pair[1].rule.published or NO_DATE, reverse=True)
     return tuple(rule for _, rule in sorted(by_date, key=lambda pair: pair[0]))
 
 
-def _version_rule(shelved: Shelved, products: Sequence[Product], question: Question, *, met: bool | None) -> VersionRule:
+def _version_rule(shelved: CatalogueEntry, products: Sequence[Product], question: Question, *, met: bool | None) -> VersionRule:
     clause, has_dates = shelved.clause, is_life_cycle(shelved.pack)
     # A table in `applies` only says whom a requirement is for.
     asked = matrices_read(clause._replace(applies=clause.requires or clause.applies))
@@ -140,7 +140,7 @@ def _requires_a_release(clause: Clause, products: Sequence[Product]) -> bool:
     return any(_is_release(field) and field in product.values for field in fields for product in products)
 
 
-def _is_about(shelved: Shelved, product: Product) -> bool:
+def _is_about(shelved: CatalogueEntry, product: Product) -> bool:
     """Whether a rule is written for the product, or asks which release of its kind there is."""
     if product.is_subject_of(shelved):
         return True
@@ -150,7 +150,7 @@ def _is_about(shelved: Shelved, product: Product) -> bool:
     return any(field in required and FIELDS[field].kind == "name" for field in product.values)
 
 
-def _tests(shelved: Shelved) -> Iterator[Is | Order]:
+def _tests(shelved: CatalogueEntry) -> Iterator[Is | Order]:
     asked = matrices_read(shelved.clause)
     cells = (cell for matrix in shelved.pack.matrices if matrix.id in asked for row in matrix.rows for cell in row.cells)
     return (cell for cell in cells if isinstance(cell, Is | Order))

@@ -59,7 +59,7 @@ def of_involved(judgement: Judgement) -> Judgement:
     return judgement._replace(verdicts=tuple(verdict for verdict in judgement.verdicts if verdict.issuer in involved))
 
 
-def default_standing(judgement: Judgement) -> str:
+def default_result(judgement: Judgement) -> str:
     """Return the result if no level is required: `met` for any "supported" answer, regardless of assumptions."""
     if judgement.answer is None:
         return "nothing"

@@ -10,11 +10,11 @@ from collections import Counter
 from collections.abc import Iterable
 from typing import NamedTuple
 
-from supportable.answer.findings import matter_of
+from supportable.answer.findings import describe_failure
 from supportable.answer.parts import Answer
 from supportable.answer.sentences import day_in_words, days_in_words
+from supportable.evidence.formatting import collect, shown, slot_name
 from supportable.evidence.names import issuer_name
-from supportable.evidence.words import collect, shown, slot_name
 from supportable.facts.attestations import Age, ages
 from supportable.facts.fact import Known, Unknown
 from supportable.facts.fields import LISTINGS
@@ -23,19 +23,19 @@ from supportable.pages.words import counted, printable
 from supportable.policy.clauses import Document
 from supportable.policy.evaluate import Read
 from supportable.verdict.judge import Finding, Judgement, Verdict
-from supportable.verdict.lacking_contracts import lacking_contracts
+from supportable.verdict.missing_contracts import missing_contracts
 from supportable.verdict.waivers import WaiverStatus
 from supportable.verdict.words import (
     CONFIDENCE_WORDS,
     Tally,
-    about_what_is_there,
     cited,
     dated,
+    describe_status,
     duties,
     named,
     not_judged,
+    relevant_findings,
     rows_beside,
-    standing_in_words,
     tally,
     waiver_needed,
     without_waivers,
@@ -105,7 +105,7 @@ class Recommendation(NamedTuple):
     state: str
 
 
-class Said(NamedTuple):
+class Sentence(NamedTuple):
     """One sentence with the clause it comes from."""
 
     clause: str
@@ -116,7 +116,7 @@ class Party(NamedTuple):
     """A party and its duties."""
 
     name: str
-    acts: tuple[Said, ...]
+    acts: tuple[Sentence, ...]
 
 
 class Disagreement(NamedTuple):
@@ -152,7 +152,7 @@ class Text(NamedTuple):
 
 _ISO_DATE = re.compile(r"(?<![\w/.@-])(\d{4}-(?:0[1-9]|1[0-2])-\d\d)(Z|[+-]\d\d:\d\d)?(?![\w/-])")
 _LEFT_OPEN_MAX = 3
-TELLING_MAX = 2
+SCOPE_FACTS_MAX = 2
 """How many facts that determine whether documents apply are listed first."""
 
 
@@ -178,7 +178,7 @@ class IssuerReport(NamedTuple):
     open: tuple[Reason, ...]
     recommended: tuple[Recommendation, ...]
     parties: tuple[Party, ...]
-    not_claimed: tuple[Said, ...]
+    not_claimed: tuple[Sentence, ...]
     rows: tuple[Row, ...]
     documents: tuple[Text, ...]
     documents_judged: int
@@ -222,7 +222,7 @@ def outline(judgement: Judgement, every_clause: bool = True) -> Report:
         known=judgement.known,
         opinions=()
         if judgement.empty
-        else tuple(_opinion(verdict, every_clause, every_because, judgement.answer is None) for verdict in involved),
+        else tuple(_issuer_report(verdict, every_clause, every_because, judgement.answer is None) for verdict in involved),
         not_judged=() if judgement.empty else tuple((printable(what), printable(_long_dates(why))) for what, why in not_judged(judgement)),
         unread=tuple((printable(unread.file), printable(unread.reason)) for unread in judgement.unread),
         read=tuple((printable(file), printable(reader)) for file, reader in judgement.read),
@@ -264,11 +264,11 @@ def _waived(standing: WaiverStatus, judgement: Judgement) -> Waived:
     )
 
 
-def _opinion(verdict: Verdict, every_clause: bool, every_because: bool, deciding: bool) -> IssuerReport:
+def _issuer_report(verdict: Verdict, every_clause: bool, every_because: bool, deciding: bool) -> IssuerReport:
     """Return one vendor's section. The deciding facts are searched for only if there is no answer, which asks better questions."""
     return IssuerReport(
         issuer=printable(issuer_name(verdict.issuer)),
-        answer=standing_in_words(verdict),
+        answer=describe_status(verdict),
         tone=tone_of(verdict),
         label=printable(verdict.label),
         own_words=verdict.decided and verdict.applies and verdict.without_waivers is None,
@@ -302,8 +302,8 @@ def _opinion(verdict: Verdict, every_clause: bool, every_because: bool, deciding
         ),
         parties=_parties(verdict),
         not_claimed=tuple(
-            Said(finding.clause.id, printable(finding.clause.says))
-            for finding in about_what_is_there(verdict)
+            Sentence(finding.clause.id, printable(finding.clause.says))
+            for finding in relevant_findings(verdict)
             if finding.clause.kind == "statement" and finding.outcome == "true" and not finding.clause.part_of
         ),
         rows=tuple(_row(finding) for finding in verdict.findings) if every_clause else (),
@@ -337,7 +337,7 @@ def _reason(finding: Finding, can_fail: bool) -> Reason:
     leaves, label = (tier.level.word, tier.label) if can_fail else ("", "")
     says = finding.clause.says
     if finding.outcome == "false" and not finding.error:
-        says = matter_of(finding.clause, finding.pack, finding.explainer.deployment)
+        says = describe_failure(finding.clause, finding.pack, finding.explainer.deployment)
     plain = (finding.clause.id, says, leaves, label, quote, _long_dates(place), finding.error)
     facts, speaking_against = (fact_lines(finding.facts), ()) if finding.outcome != "unknown" else ((), against(finding))
     beside = tuple(map(_long_dates, rows_beside(finding, if_it_applies=bool(speaking_against))))
@@ -378,15 +378,15 @@ def _deciding(verdict: Verdict) -> tuple[Gap, ...]:
         for part, reads in enumerate(evaluation.missing for evaluation in finding.evaluations()):
             scope_reads.update({read.field for read in reads} if part == 0 else ())
             at_stake.update({read.field: max(rank, at_stake.get(read.field, 0)) for read in reads if part == 1})
-    first = sorted(found, key=lambda gap: -scope_reads[gap.name])[:TELLING_MAX]
+    first = sorted(found, key=lambda gap: -scope_reads[gap.name])[:SCOPE_FACTS_MAX]
     return (*first, *sorted((gap for gap in found if gap not in first), key=lambda gap: -at_stake.get(gap.name, 0)))
 
 
 def _parties(verdict: Verdict) -> tuple[Party, ...]:
-    by_party: dict[str, list[Said]] = {}
+    by_party: dict[str, list[Sentence]] = {}
     for party, text, finding in duties(verdict):
         name = f"{issuer_name(verdict.issuer)} support" if party == "support-provider" else party.replace("-", " ").capitalize()
-        by_party.setdefault(printable(name), []).append(Said(finding.clause.id, printable(text)))
+        by_party.setdefault(printable(name), []).append(Sentence(finding.clause.id, printable(text)))
     return tuple(Party(name, tuple(acts)) for name, acts in by_party.items())
 
 
@@ -425,7 +425,7 @@ def outcome_words(finding: Finding) -> str:
 
 def advice_state(finding: Finding) -> str:
     """Return whether a recommendation is known not to be followed, with the rows of tables that have ended and the contracts it lacks."""
-    return "; ".join(("not followed", *rows_beside(finding), *lacking_contracts(finding))) if finding.outcome == "false" else "not checked"
+    return "; ".join(("not followed", *rows_beside(finding), *missing_contracts(finding))) if finding.outcome == "false" else "not checked"
 
 
 def deciding_sentence(verdict: Verdict) -> str:
@@ -448,7 +448,7 @@ def deciding_sentence(verdict: Verdict) -> str:
 def subject_of(finding: Finding) -> str:
     """Return a finding's rule text; for a failed topic rule the problem instead, because its parent clause covers more."""
     failed_topic = finding.clause.part_of and finding.outcome == "false"
-    return matter_of(finding.clause, finding.pack, finding.explainer.deployment) if failed_topic else finding.clause.says
+    return describe_failure(finding.clause, finding.pack, finding.explainer.deployment) if failed_topic else finding.clause.says
 
 
 def fact_lines(reads: Iterable[Read]) -> tuple[FactLine, ...]:

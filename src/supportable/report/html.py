@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
+from supportable.answer.missing_documents import describe_missing_documents
 from supportable.answer.rule_text import TEMPLATE_NAMES
 from supportable.answer.sentences import day_in_words
 from supportable.answer.servers import servers_of
-from supportable.answer.silence import silence_in_words
 from supportable.evidence.names import issuer_name
 from supportable.pages.html import page
 from supportable.pages.status import TONES
@@ -35,7 +35,7 @@ def render(judgement: Judgement, full: bool = False) -> str:
         servers=servers,
         full=full,
         issuer_name=issuer_name,
-        silence_in_words=silence_in_words,
+        silence_in_words=describe_missing_documents,
         day_in_words=day_in_words,
         **TEMPLATE_NAMES,
     )

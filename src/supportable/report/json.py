@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from supportable.answer.json import plain_of
-from supportable.evidence.words import collect
+from supportable.evidence.formatting import collect
 from supportable.facts.attestations import ages
 from supportable.facts.fact import Known
 from supportable.facts.fields import LISTINGS

@@ -12,10 +12,10 @@ from typing import NamedTuple
 from xml.etree import ElementTree
 
 from supportable.answer.parts import Answer
+from supportable.evidence.formatting import collect, shown
 from supportable.evidence.waiver import Waiver
-from supportable.evidence.words import collect, shown
 from supportable.pages.words import printable
-from supportable.report.alerts import NO_FACT, Alert, alerts_of, default_standing, is_answered, of_involved, unaccepted
+from supportable.report.alerts import NO_FACT, Alert, alerts_of, default_result, is_answered, of_involved, unaccepted
 from supportable.report.content import advice_state, subject_of
 from supportable.report.sarif import JUDGED
 from supportable.verdict.judge import Finding, Judgement, Verdict
@@ -34,7 +34,7 @@ def render(judgement: Judgement, full: bool = False, standing: str = "") -> str:
     """Return the XML document; `standing` is the result behind the exit code."""
     root = ElementTree.Element("testsuites", {"name": _clean(f"supportable: {judgement.deployment.name}")})
     if is_answered(judgement) and not full:
-        suites = list(_suites_of_answer(judgement, standing or default_standing(judgement)))
+        suites = list(_suites_of_answer(judgement, standing or default_result(judgement)))
     else:
         suites = [_strict_suite(verdict, judgement) for verdict in judgement.verdicts]
     suites = suites or [_suite("supportable", {}, (), ["no policy pack was selected", *_not_read(judgement)])]
@@ -57,7 +57,7 @@ def _suites_of_answer(judgement: Judgement, standing: str) -> Iterator[ElementTr
     yield _suite("supportable", properties, cases, [headline, *(answer.details if answer else ()), *_not_read(of_involved(judgement))])
     for verdict in judgement.verdicts if answer is not None else ():
         cases = [_alert_case(alert, standing) for alert in alerts if alert.problem and alert.problem.issuer == verdict.issuer]
-        if answer is not None and (cases := cases + list(_fine_cases(answer, verdict))):
+        if answer is not None and (cases := cases + list(_passed_cases(answer, verdict))):
             yield _suite(verdict.issuer, properties, cases, [headline])
 
 
@@ -69,7 +69,7 @@ def _alert_case(alert: Alert, standing: str) -> ElementTree.Element:
     return _case(_class_of(alert.finding) if alert.finding else alert.problem.issuer, alert.rule, result, [*alert.details, *places])
 
 
-def _fine_cases(answer: Answer, verdict: Verdict) -> Iterator[ElementTree.Element]:
+def _passed_cases(answer: Answer, verdict: Verdict) -> Iterator[ElementTree.Element]:
     """Yield a case for each passed or waived check."""
     failed = {problem.clause for problem in answer.findings}
     fine = {entry.clause: entry for entry in answer.fine if entry.issuer == verdict.issuer and entry.clause not in failed}
@@ -98,7 +98,7 @@ def _suite(name: str, properties: Mapping[str, str], cases: Sequence[ElementTree
     suite = _element("testsuite", name=name, tests=str(len(cases)), **counts, time="0")
     if properties:
         ElementTree.SubElement(suite, "properties").extend([_element("property", name=key, value=text) for key, text in properties.items()])
-    suite.extend([*cases, _said("system-out", notes)])
+    suite.extend([*cases, _text_element("system-out", notes)])
     return suite
 
 
@@ -167,7 +167,7 @@ def _not_read(judgement: Judgement) -> list[str]:
     return lines or ["all input files were read"]
 
 
-def _said(tag: str, lines: list[str]) -> ElementTree.Element:
+def _text_element(tag: str, lines: list[str]) -> ElementTree.Element:
     element = _element(tag)
     element.text = "\n".join(map(_clean, lines))
     return element

@@ -9,9 +9,9 @@ import re
 from collections.abc import Callable, Iterator
 
 from supportable.answer.headline import NO_DOCUMENT
+from supportable.answer.missing_documents import describe_missing_documents
 from supportable.answer.parts import VERDICT, Answer
 from supportable.answer.rule_text import STANCES, scope_of, source_of
-from supportable.answer.silence import silence_in_words
 from supportable.answer.text import validity
 from supportable.evidence.names import issuer_name
 from supportable.pages.words import Piece, counted, pieces, printable
@@ -96,7 +96,7 @@ def _answer(page: Report) -> Iterator[str]:
     yield f"{page.day[:1].upper()}{page.day[1:]}."
     yield ""
     if page.answer is not None:
-        yield from _headed(page.answer)
+        yield from _summary(page.answer)
     if not page.opinions:
         yield "Nothing to check: no facts were found." if page.empty else "No rule applies."
         return
@@ -118,7 +118,7 @@ def _found_rules(answer: Answer) -> Iterator[str]:
     yield from ("", "About the system you named:", "") if answer.findings else ("",)
 
 
-def _headed(answer: Answer) -> Iterator[str]:
+def _summary(answer: Answer) -> Iterator[str]:
     """Yield the answer: headline, problems, questions, passed checks and assumptions."""
     yield f"**{prose(printable(answer.headline))}**"
     yield ""
@@ -132,7 +132,7 @@ def _headed(answer: Answer) -> Iterator[str]:
             quotation = f"“{prose(problem.words)}” — " if problem.words else ""
             yield f"  - {quotation}{prose(issuer_name(problem.issuer))}: {prose(problem.document)}"
     yield from (f"- {NO_DOCUMENT}: {prose(text)}" for text in answer.not_covered)
-    yield from (f"  - {prose(printable(text))}" for text in silence_in_words(answer))
+    yield from (f"  - {prose(printable(text))}" for text in describe_missing_documents(answer))
     yield from (f"- {prose(printable(note.text))}" for note in answer.third_party)
     yield from (f"- {prose(printable(advice.text))}" for advice in answer.advice)
     yield from (f"- {prose(printable(contradiction.text))}" for contradiction in answer.contradictions)

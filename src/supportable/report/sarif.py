@@ -16,7 +16,7 @@ from typing import Any
 from urllib.parse import quote
 
 from supportable.errors import SupportableError
-from supportable.evidence.words import collect, shown
+from supportable.evidence.formatting import collect, shown
 from supportable.facts.fact import Source
 from supportable.pages.json_text import indented
 from supportable.pages.words import printable

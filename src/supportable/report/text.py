@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 
 from supportable.answer import text as answer_text
-from supportable.evidence.words import read_in_words
+from supportable.evidence.formatting import summarise_files_read
 from supportable.pages.html import sentence
-from supportable.pages.words import counted, filled
-from supportable.report.content import TELLING_MAX, FactLine, Gap, IssuerReport, Reason, Report, Waived, outline
+from supportable.pages.words import counted, wrap_lines
+from supportable.report.content import SCOPE_FACTS_MAX, FactLine, Gap, IssuerReport, Reason, Report, Waived, outline
 from supportable.verdict.judge import Judgement
 from supportable.verdict.words import LEVELS_IN_WORDS
 
@@ -41,7 +41,7 @@ def render(judgement: Judgement, width: int = 80, colour: bool = False) -> str:
             lines += [*([f" {issuer}"] if len(_shown(page)) > 1 else []), *body]
     if page.waivers:
         lines += ["", paint("Waivers", "1"), *(line for waiver in page.waivers for line in _waived(waiver, width))]
-    left_out = [line for what, reason in (*page.not_judged, *page.unread) for line in filled(f"{what}: {reason}", width, 2, 4)]
+    left_out = [line for what, reason in (*page.not_judged, *page.unread) for line in wrap_lines(f"{what}: {reason}", width, 2, 4)]
     if left_out:
         lines += ["", paint("Skipped", "1"), *left_out]
     return "\n".join([*lines, "", *_judged(page, width)]) + "\n"
@@ -70,41 +70,43 @@ def _answer(page: Report, judgement: Judgement, width: int, colour: bool, paint:
         yield ""
         yield paint("By vendor", "1")
     else:
-        yield from filled(f"{page.deployment}, {page.day}", width, 0, 2)
+        yield from wrap_lines(f"{page.deployment}, {page.day}", width, 0, 2)
         yield ""
     if page.empty:
-        yield from filled("NOTHING TO CHECK: no facts were found", width, 0, 2)
+        yield from wrap_lines("NOTHING TO CHECK: no facts were found", width, 0, 2)
         advice = "Run `supportable collect` on a node (`supportable collect --script list` shows the products it queries)"
-        yield from filled(f"{advice}. For other products, `supportable init` creates a file to fill in.", width, 2, 2)
+        yield from wrap_lines(f"{advice}. For other products, `supportable init` creates a file to fill in.", width, 2, 2)
         return
     if not page.opinions:
         yield "no rule applies"
     for opinion in _shown(page):
         label = f" - {opinion.issuer} says: {opinion.label}" if opinion.own_words else f" - {opinion.label}" if opinion.applies else ""
-        for number, line in enumerate(filled(f"{opinion.issuer}: {opinion.answer}{label}", width, 0, 2)):
+        for number, line in enumerate(wrap_lines(f"{opinion.issuer}: {opinion.answer}{label}", width, 0, 2)):
             yield line.replace(opinion.answer, paint(opinion.answer, "1;" + _COLOURS[opinion.tone]), 1) if number == 0 else line
         if opinion.without_waivers:
-            yield from filled(opinion.without_waivers, width, 2, 2)
+            yield from wrap_lines(opinion.without_waivers, width, 2, 2)
     others = [*(opinion.issuer for opinion in _silent(page)), *page.others]
     if others:
-        yield from filled(f"Not involved: {', '.join(others)}", width, 0, 2)
+        yield from wrap_lines(f"Not involved: {', '.join(others)}", width, 0, 2)
 
 
 def _why(opinion: IssuerReport, width: int) -> Iterator[str]:
     for reason in opinion.why:
         if reason.leaves:
-            yield from filled(f"FAIL {reason.says}", width, 2, 7)
-            yield from filled(f"{reason.clause}: {_left(reason)}", width, 4, 6)
+            yield from wrap_lines(f"FAIL {reason.says}", width, 2, 7)
+            yield from wrap_lines(f"{reason.clause}: {_left(reason)}", width, 4, 6)
         else:
-            yield from filled(f"ok   {reason.clause}", width, 2, 7)
+            yield from wrap_lines(f"ok   {reason.clause}", width, 2, 7)
         yield from _cited(reason, width)
         yield from _facts(reason.facts, width)
     if opinion.because:
-        yield from filled(f"no rule of {opinion.issuer} applies, because of", width, 2, 4)
+        yield from wrap_lines(f"no rule of {opinion.issuer} applies, because of", width, 2, 4)
         yield from _facts(opinion.because, width)
     for contradiction in opinion.contradictions:
-        yield from filled(f"two documents disagree; {contradiction.yielding} says otherwise: {contradiction.yielding_says}", width, 2, 4)
-        yield from filled(f"{contradiction.prevailing} takes precedence ({contradiction.rule}): {contradiction.why}", width, 4, 4)
+        yield from wrap_lines(
+            f"two documents disagree; {contradiction.yielding} says otherwise: {contradiction.yielding_says}", width, 2, 4
+        )
+        yield from wrap_lines(f"{contradiction.prevailing} takes precedence ({contradiction.rule}): {contradiction.why}", width, 4, 4)
 
 
 def _left(reason: Reason) -> str:
@@ -114,18 +116,18 @@ def _left(reason: Reason) -> str:
 
 def _cited(reason: Reason, width: int) -> Iterator[str]:
     if reason.quote or not reason.leaves:
-        yield from filled(f'"{reason.quote}"' if reason.quote else reason.says, width, 4, 5)
-    yield from filled(reason.place, width, 4, 4)
+        yield from wrap_lines(f'"{reason.quote}"' if reason.quote else reason.says, width, 4, 5)
+    yield from wrap_lines(reason.place, width, 4, 4)
     for row in reason.beside:
-        yield from filled(row, width, 4, 6)
+        yield from wrap_lines(row, width, 4, 6)
     if reason.error:
-        yield from filled(f"the rule could not be evaluated: {reason.error}", width, 4, 4)
+        yield from wrap_lines(f"the rule could not be evaluated: {reason.error}", width, 4, 4)
 
 
 def _facts(facts: tuple[FactLine, ...], width: int) -> Iterator[str]:
     for fact in facts:
         items = [place.item for place in fact.places if place.item]
-        yield from filled(f"{fact.name}{_of(items)} = {fact.value}", width, 4, 6)
+        yield from wrap_lines(f"{fact.name}{_of(items)} = {fact.value}", width, 4, 6)
         sources = list(dict.fromkeys(source for place in fact.places for source in place.sources))
         yield from (f"      {source}" for source in sources[:_PLACES_MAX])
         if len(sources) > _PLACES_MAX:
@@ -140,26 +142,26 @@ def _of(items: list[str]) -> str:
 
 
 def _open(opinion: IssuerReport, width: int) -> Iterator[str]:
-    facts_max, open_max = (_DECIDING_MAX, _OPEN_MAX) if opinion.applies else (TELLING_MAX, TELLING_MAX)
+    facts_max, open_max = (_DECIDING_MAX, _OPEN_MAX) if opinion.applies else (SCOPE_FACTS_MAX, SCOPE_FACTS_MAX)
     if opinion.deciding_sentence:
-        yield from filled(sentence(opinion.deciding_sentence) + (":" if opinion.deciding else ""), width, 2, 2)
+        yield from wrap_lines(sentence(opinion.deciding_sentence) + (":" if opinion.deciding else ""), width, 2, 2)
     for gap in opinion.deciding[:facts_max]:
-        yield from filled(f"{gap.name}{_of([*gap.items])}", width, 4, 6)
-        yield from filled(f"to find out: {gap.collect}", width, 6, 6)
+        yield from wrap_lines(f"{gap.name}{_of([*gap.items])}", width, 4, 6)
+        yield from wrap_lines(f"to find out: {gap.collect}", width, 6, 6)
     if len(opinion.deciding) > facts_max:
         names = [gap.name for gap in opinion.deciding[facts_max:]]
         then = f"less urgent: {', '.join(names)}"
         if not opinion.applies:
             then = f"then, if the rules apply: {', '.join(names[:_OPEN_MAX])}{_more(names)}"
-        yield from filled(then, width, 4, 6)
+        yield from wrap_lines(then, width, 4, 6)
     # Most severe first, then those that need the fewest facts.
     against = sorted(
         (reason for reason in opinion.open if reason.against), key=lambda reason: (-_DEPTH.get(reason.leaves, 0), len(reason.missing))
     )
     if len(opinion.open) > open_max:
         names = [reason.clause for reason in opinion.open]
-        listed = ", ".join(names) if opinion.applies else f"{', '.join(names[:TELLING_MAX])}{_more(names, TELLING_MAX)}"
-        yield from filled(f"{len(names)} rules not checked (`--format markdown` has what each needs): {listed}", width, 2, 4)
+        listed = ", ".join(names) if opinion.applies else f"{', '.join(names[:SCOPE_FACTS_MAX])}{_more(names, SCOPE_FACTS_MAX)}"
+        yield from wrap_lines(f"{len(names)} rules not checked (`--format markdown` has what each needs): {listed}", width, 2, 4)
         # Still show the facts that the evidence mentioned but did not settle.
         doubtful = dict.fromkeys(gap for reason in opinion.open for gap in reason.missing if gap.reasons)
         yield from _missing(tuple(doubtful), width)
@@ -167,7 +169,7 @@ def _open(opinion: IssuerReport, width: int) -> Iterator[str]:
         return
     for reason in opinion.open:
         state = "would fail if it applies" if reason.against else "not checked; if it fails"
-        yield from filled(f"{reason.clause} {state}: {LEVELS_IN_WORDS[reason.leaves]}", width, 2, 4)
+        yield from wrap_lines(f"{reason.clause} {state}: {LEVELS_IN_WORDS[reason.leaves]}", width, 2, 4)
         yield from _cited(reason, width)
         yield from _facts(reason.against, width)
         yield from _missing(reason.missing, width)
@@ -177,12 +179,12 @@ def _against(reasons: list[Reason], width: int) -> Iterator[str]:
     """Yield the rules that known facts would fail if the rules turn out to apply."""
     if not reasons:
         return
-    yield from filled("these would fail if they apply:" if len(reasons) > 1 else "this one would fail if it applies:", width, 2, 4)
+    yield from wrap_lines("these would fail if they apply:" if len(reasons) > 1 else "this one would fail if it applies:", width, 2, 4)
     for reason in reasons[:_AGAINST_MAX]:
         facts = ", ".join(dict.fromkeys(f"{fact.name} = {fact.value}" for fact in reason.against))
-        yield from filled(f"{reason.clause} ({LEVELS_IN_WORDS[reason.leaves]}): {'; '.join((facts, *reason.beside))}", width, 4, 6)
+        yield from wrap_lines(f"{reason.clause} ({LEVELS_IN_WORDS[reason.leaves]}): {'; '.join((facts, *reason.beside))}", width, 4, 6)
     if len(reasons) > _AGAINST_MAX:
-        yield from filled(f"and {len(reasons) - _AGAINST_MAX} more", width, 4, 6)
+        yield from wrap_lines(f"and {len(reasons) - _AGAINST_MAX} more", width, 4, 6)
 
 
 def _more(names: list[str], shown: int = _OPEN_MAX) -> str:
@@ -191,38 +193,38 @@ def _more(names: list[str], shown: int = _OPEN_MAX) -> str:
 
 def _missing(gaps: tuple[Gap, ...], width: int) -> Iterator[str]:
     for gap in gaps:
-        yield from filled(f"missing: {gap.name}{_of([*gap.items])}", width, 4, 6)
+        yield from wrap_lines(f"missing: {gap.name}{_of([*gap.items])}", width, 4, 6)
         for reason in gap.reasons:
-            yield from filled(reason, width, 6, 6)
+            yield from wrap_lines(reason, width, 6, 6)
 
 
 def _waived(waiver: Waived, width: int) -> Iterator[str]:
-    yield from filled(f"{waiver.clause}: {waiver.state}", width, 2, 4)
-    yield from filled(waiver.told, width, 4, 4)
-    yield from filled(waiver.place, width, 4, 4)
+    yield from wrap_lines(f"{waiver.clause}: {waiver.state}", width, 2, 4)
+    yield from wrap_lines(waiver.told, width, 4, 4)
+    yield from wrap_lines(waiver.place, width, 4, 4)
 
 
 def _recommended(opinion: IssuerReport, width: int) -> Iterator[str]:
     for advice in opinion.recommended:
-        yield from filled(f"{advice.says} ({advice.state}; {advice.clause})", width, 2, 4)
+        yield from wrap_lines(f"{advice.says} ({advice.state}; {advice.clause})", width, 2, 4)
 
 
 def _duties(opinion: IssuerReport, width: int) -> Iterator[str]:
     for party in opinion.parties:
         yield f"  {party.name}"
         for act in party.acts:
-            yield from filled(f"- {act.text} ({act.clause})", width, 4, 6)
+            yield from wrap_lines(f"- {act.text} ({act.clause})", width, 4, 6)
 
 
 def _not_claimed(opinion: IssuerReport, width: int) -> Iterator[str]:
     for statement in opinion.not_claimed:
-        yield from filled(f"{statement.text} ({statement.clause})", width, 2, 4)
+        yield from wrap_lines(f"{statement.text} ({statement.clause})", width, 2, 4)
 
 
 def _judged(page: Report, width: int) -> Iterator[str]:
     for opinion in _shown(page):
         tally = opinion.tally
-        yield from filled(
+        yield from wrap_lines(
             f"{opinion.issuer}: {counted(sum(tally), 'rule')} of {counted(opinion.documents_judged, 'document')} checked: "
             f"{tally.true} met or in effect, {tally.false} failed, {tally.unknown} undecided, {tally.not_applicable} do not apply",
             width,
@@ -230,8 +232,8 @@ def _judged(page: Report, width: int) -> Iterator[str]:
             2,
         )
     for attested in page.attested:
-        yield from filled(attested, width, 0, 2)
-    yield from filled(f"read: {read_in_words(page.read, page.silent)}", width, 0, 2)
+        yield from wrap_lines(attested, width, 0, 2)
+    yield from wrap_lines(f"read: {summarise_files_read(page.read, page.silent)}", width, 0, 2)
 
 
 # With several vendors, these sections are shown only for those whose rules certainly apply.

@@ -10,7 +10,7 @@ from supportable.errors import UsageError
 from supportable.evidence.names import issuer_name
 from supportable.evidence.names.atoms import joined
 from supportable.facts.fields import TOPICS, USES
-from supportable.pages.words import filled
+from supportable.pages.words import wrap_lines
 from supportable.policy.clauses import Pack
 
 
@@ -41,5 +41,5 @@ def render_topics(words: Sequence[str], packs: Iterable[Pack], form: str, width:
     for topic in topics:
         kind = f"a value of {topic['like']}" if topic["like"] else topic["kind"]
         vendors = f"rules by {', '.join(map(issuer_name, topic['issuers']))}" if topic["issuers"] else "no rule"
-        lines += [topic["id"], *filled(f"{topic['name']} ({kind}); {vendors}", width, 4, 4)]
+        lines += [topic["id"], *wrap_lines(f"{topic['name']} ({kind}); {vendors}", width, 4, 4)]
     return "\n".join(lines or ["No pack defines a topic."]) + "\n"

@@ -11,8 +11,8 @@ from functools import cache
 from itertools import pairwise
 
 from supportable.evidence.names import full_name_of
+from supportable.evidence.names.parsing import read_text
 from supportable.evidence.names.table import lines
-from supportable.evidence.names.understanding import read_text
 from supportable.facts.fields import FIELDS
 from supportable.facts.tuples import NamedTuple
 from supportable.facts.vocabulary import per_catalogue, table

@@ -11,25 +11,25 @@ from hashlib import sha256
 
 from starlette.responses import Response
 
-from supportable.case import brief, casework, evidence, forgetting, packets, words
+from supportable.case import brief, casework, erasure, evidence, packets, words
+from supportable.case.case_policy import case_vendors
 from supportable.case.casework import CaseFile, CaseRow, CaseStore, Opening
-from supportable.case.commands import EVERY_TIME, Beside, Command, Forget, Record, Try
-from supportable.case.conduct import Objected
-from supportable.case.judging import case_vendors
-from supportable.case.new_facts import stated
+from supportable.case.commands import EVERY_TIME, Command, EntryDetails, Erase, Record, Try
+from supportable.case.compliance import ComplianceProblem
+from supportable.case.new_facts import read_field_values
 from supportable.case.state import ledger_of
 from supportable.evidence.names import issuer_called, issuer_name
 from supportable.evidence.read import Reading
 from supportable.files.archive import archive
-from supportable.serve import clock, components, deployments, entries, learning, nodes
+from supportable.serve import clock, components, deployments, entries, intake, nodes
 from supportable.serve.access import audit, visibility
 from supportable.serve.access.people import everybody
-from supportable.serve.asking import AS_OF
-from supportable.serve.kept import replies
-from supportable.serve.kept.database import Row
+from supportable.serve.questions import AS_OF
 from supportable.serve.refusals import Refusal, changed_meanwhile, not_found
+from supportable.serve.storage import replies
+from supportable.serve.storage.database import Row
 from supportable.serve.web.calls import MB, Call, download
-from supportable.serve.web.inputs import Input, worded
+from supportable.serve.web.inputs import Input, labelled
 from supportable.serve.work import tasks
 
 OPENING = (
@@ -46,7 +46,7 @@ OPENING = (
     Input("document", "Apply only this document", help="Its id, such as `KB810986`."),
 )
 PACKET = (
-    Input("to", "Recipient", choices=worded(packets.RECIPIENTS), help="Leave it empty for the maker of the component."),
+    Input("to", "Recipient", choices=labelled(packets.RECIPIENTS), help="Leave it empty for the maker of the component."),
     Input("keep_names", "Keep the names of machines, clusters and domains", "flag"),
     entries.COMPONENT,
 )
@@ -63,7 +63,7 @@ def listed(call: Call, *, owner: str = "", is_open: bool = False, late: bool = F
         row
         for row in rows
         if is_visible(row.case)
-        and brief.is_wanted(row.summary, today, owner=owner, is_open=is_open, late=late)
+        and brief.matches_filters(row.summary, today, owner=owner, is_open=is_open, late=late)
         and (not ticket or row.summary.get("ticket") == ticket)
     ]
 
@@ -84,7 +84,7 @@ def load(call: Call) -> CaseFile:
     with call.cases() as store:
         # Loading re-evaluates the case, so it is cached until its log changes.
         read = partial(casework.load_case, store, name, call.console.question().cache)
-        log = forgetting.restored(store.events(name))
+        log = erasure.restored(store.events(name))
         case: CaseFile = loaded.get((call.who.tenant, name), read)
         if case.log != log:
             loaded.forget((call.who.tenant, name))
@@ -92,7 +92,7 @@ def load(call: Call) -> CaseFile:
     return case.about(str(call.sent.get("component") or "").strip())
 
 
-def _kept(call: Call, case: CaseFile) -> CaseFile:
+def _cached(call: Call, case: CaseFile) -> CaseFile:
     """Cache a case that was just written, for the next page, and return it."""
     key = (call.who.tenant, case.id)
     call.console.notifier.wake()
@@ -106,7 +106,7 @@ def receipt_of(case: CaseFile) -> str:
     return f"{case.log[-1].number}:{case.log[-1].digest}"
 
 
-def objections(case: CaseFile) -> list[Objected]:
+def objections(case: CaseFile) -> list[ComplianceProblem]:
     """Return the policy's objections to the last entry."""
     return [objected for objected in case.conduct(clock.today()) if objected.number == case.log[-1].number]
 
@@ -115,7 +115,12 @@ def consequences(call: Call, case: CaseFile) -> list[str]:
     """Return the effects of the last entry: trial results, or what new evidence changed for each party."""
     if case.log[-1].kind == "tried":
         tried = case.log[-1].body["environment"]["name"]
-        return [line for trial, decision in casework.decisions(case) if trial.name == tried for line in words.decided(trial, decision)]
+        return [
+            line
+            for trial, decision in casework.decisions(case)
+            if trial.name == tried
+            for line in words.describe_trial_result(trial, decision)
+        ]
     return replies.notice_of(call.database, call.who.tenant, case.id, receipt=receipt_of(case))
 
 
@@ -128,7 +133,7 @@ def open_case(call: Call) -> CaseFile:
         why = f"the deployment has no known {issuer_name(issuer)} product" if issuer else "several vendors are involved"
         raise Refusal(422, why, f"specify the vendor whose policy applies (`issuer`): {', '.join(map(issuer_name, involved))}")
     opening = Opening(
-        paths=learning.for_case(deployments.facts_alone(call, known)),
+        paths=intake.for_case(deployments.reading_without_words(call, known)),
         question=call.console.question(call["as_of"])._replace(documents=(call["document"],) if call["document"] else ()),
         issuer=issuer,
         suspects=components.suspects(call.given),
@@ -139,7 +144,7 @@ def open_case(call: Call) -> CaseFile:
         # One at a time, or two cases of one deployment would be given the same number.
         call.database.begin()
         owner = deployments.owner_of(call, call["deployment"])
-        case = _kept(call, casework.open_case(store, opening, clock.now(), Beside(call.who.person)))
+        case = _cached(call, casework.open_case(store, opening, clock.now(), EntryDetails(call.who.person)))
     call.database.write(
         """INSERT INTO case_systems VALUES (?, ?, ?, ?)
         ON CONFLICT (tenant, case_id) DO UPDATE SET deployment = excluded.deployment, owner = excluded.owner""",
@@ -156,11 +161,11 @@ def add_entry(call: Call, receipts: Sequence[str] | None) -> CaseFile:
         raise changed_meanwhile("case")
     call.audit(audit.DELETION if kind == "forget" else audit.CHANGE, f"Case {case.id}: added an entry ({kind})")
     for upload in call["attached"]:
-        if upload.path.stat().st_size > evidence.FILE_MOST:
-            raise Refusal(413, f"`{upload.name}` is larger than {evidence.FILE_MOST // MB} MB", "attach only the relevant part")
-    files, contents = evidence.kept_files([upload.path for upload in call["attached"]])
+        if upload.path.stat().st_size > evidence.MAX_ATTACHMENT_BYTES:
+            raise Refusal(413, f"`{upload.name}` is larger than {evidence.MAX_ATTACHMENT_BYTES // MB} MB", "attach only the relevant part")
+    files, contents = evidence.read_attachments([upload.path for upload in call["attached"]])
     reading = _reading(call, case) if kind in ("evidence", "fact", "component", "trial") else None
-    at, beside, by = clock.now(), Beside(call.who.person, files), entries.party_of(call.given)
+    at, beside, by = clock.now(), EntryDetails(call.who.person, files), entries.party_of(call.given)
     when = call["at"] or at
     if kind in ("ask", "deadline") and "" < call["until"] < clock.day_of(when):
         raise Refusal(422, f"{call['until']} is in the past", "specify a future date")
@@ -168,11 +173,13 @@ def add_entry(call: Call, receipts: Sequence[str] | None) -> CaseFile:
         raise Refusal(422, "nothing was removed", "removal cannot be undone: set `sure` to true, and attach no files")
     with call.cases() as store, call.at_most_once():
         if kind == "forget":
-            removal, found = forgetting.forget(case.log, ())
+            removal, found = erasure.plan_erasure(case.log, ())
             replies.save_notice(call.database, call.who.tenant, case.id, receipt="", lines=())
-            return casework.forget(store, case, Forget(found=found, why=call["text"], by=by, when=at), at, removal, Beside(call.who.person))
+            return casework.forget(
+                store, case, Erase(found=found, why=call["text"], by=by, when=at), at, removal, EntryDetails(call.who.person)
+            )
         if reading is None:
-            return _kept(call, casework.add_all(store, case, [entries.command_of(call.given, when)], at, contents, beside))
+            return _cached(call, casework.add_all(store, case, [entries.command_of(call.given, when)], at, contents, beside))
         if kind != "trial":
             today = call.console.question()
             case, compared = evidence.judge_again(
@@ -189,13 +196,13 @@ def _reading(call: Call, case: CaseFile) -> Reading:
     if call["kind"] == "component":
         return components.added(case, components.new_component(call.given))
     if call["kind"] == "fact":
-        return stated(case.deployment, [f"{call['field']}={call['value']}"])
-    sent = learning.sent_knowledge(call)
+        return read_field_values(case.deployment, [f"{call['field']}={call['value']}"])
+    sent = intake.sent_knowledge(call)
     if (sent is None) == (not call["deployment"]):
         raise Refusal(422, "new evidence must be either files and text, or a saved deployment", "send one of the two")
     if sent is None:
-        return learning.for_case(deployments.facts_alone(call, deployments.load(call, call["deployment"]).known))
-    reading = learning.for_case(sent[1].reading)
+        return intake.for_case(deployments.reading_without_words(call, deployments.load(call, call["deployment"]).known))
+    reading = intake.for_case(sent[1].reading)
     return reading._replace(deployment=nodes.named(reading.deployment, case.deployment, machine=call["machine"]))
 
 
@@ -227,17 +234,17 @@ def packet(call: Call) -> Response:
         made = packets.packet(store, case, to, call["keep_names"], call.console.question().cache)
     maker = f" ({made.case.component.maker})" if made.case.component.party == to and made.case.component.maker else ""
     what = f"packet for the {to.replace('-', ' ')}{maker}{', with names' if call['keep_names'] else ''}"
-    return _handed_out(call, archive(made.members), what=what, name=f"{made.case.id}-packet.zip")
+    return _logged_download(call, archive(made.members), what=what, name=f"{made.case.id}-packet.zip")
 
 
 def export(call: Call) -> Response:
     """Export the whole case as tamper-evident JSON Lines. The download is logged."""
     with call.cases() as store:
         lines = casework.export_case(store, call.part("case"))
-    return _handed_out(call, lines.encode(), what="export of the whole case", name=f"{call.part('case')}.jsonl")
+    return _logged_download(call, lines.encode(), what="export of the whole case", name=f"{call.part('case')}.jsonl")
 
 
-def _handed_out(call: Call, data: bytes, *, what: str, name: str) -> Response:
+def _logged_download(call: Call, data: bytes, *, what: str, name: str) -> Response:
     values = (call.who.tenant, call.part("case"), clock.now(), call.who.person, what, sha256(data).hexdigest())
     insert = """INSERT INTO handed_out (tenant, case_id, at, person, what, digest, ordinal)
         SELECT ?, ?, ?, ?, ?, ?, coalesce(max(ordinal), 0) + 1 FROM handed_out WHERE tenant = ? AND case_id = ?"""
@@ -246,7 +253,7 @@ def _handed_out(call: Call, data: bytes, *, what: str, name: str) -> Response:
     return download(data, name)
 
 
-def handed_out(call: Call) -> Sequence[Row]:
+def download_log(call: Call) -> Sequence[Row]:
     """Return the download log of the requested case, newest first."""
     query = "SELECT at, person, what, digest FROM handed_out WHERE tenant = ? AND case_id = ? ORDER BY ordinal DESC"
     return call.database.rows(query, call.who.tenant, call.part("case"))

@@ -14,8 +14,8 @@ from supportable.facts.deployment import Deployment, Item, Listing, deployment_o
 from supportable.facts.derived import IS_LISTED, rules
 from supportable.facts.fact import Absent, Fact, Known
 from supportable.facts.fields import FIELDS, in_order
-from supportable.facts.newer import with_newer
-from supportable.serve.kept.known import Knowledge
+from supportable.facts.updating import with_newer
+from supportable.serve.storage.knowledge import Knowledge
 
 NOT_KNOWN = "not known"
 _State = dict[tuple[Any, ...], Any]

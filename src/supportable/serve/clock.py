@@ -25,6 +25,6 @@ def days_left(day: str) -> int:
     return (date.fromisoformat(day) - date.today()).days
 
 
-def days_on(day: str, days: int) -> str:
+def add_days(day: str, days: int) -> str:
     """Add a number of days to a date."""
     return (date.fromisoformat(day) + timedelta(days=days)).isoformat()

@@ -7,8 +7,8 @@ from typing import Any
 
 from supportable.case.casework import CaseFile
 from supportable.case.new_facts import listing, suspect_ids
-from supportable.evidence.newer import with_reading
 from supportable.evidence.read import Reading
+from supportable.evidence.updating import with_reading
 from supportable.facts.component import Component
 from supportable.facts.third_party import component_kinds, component_named
 from supportable.serve.refusals import Refusal

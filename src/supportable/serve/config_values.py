@@ -9,7 +9,7 @@ from pathlib import Path
 from supportable.errors import reason_of
 from supportable.files.addresses import address_problem
 from supportable.files.secret_files import secret_text
-from supportable.files.yaml_checks import Problems, known_keys, needed, place_of
+from supportable.files.yaml_checks import Problems, known_keys, place_of, required_scalar
 from supportable.files.yaml_nodes import Items, Node, Scalar, Table
 
 
@@ -31,7 +31,7 @@ def text(parent: Table, key: str, problems: Problems, default: str | None = None
     """Return the text of a key, which is required unless there is a default."""
     if default is not None and parent.get(key) is None:
         return default
-    found = needed(parent, key, problems)
+    found = required_scalar(parent, key, problems)
     return found.text.strip() if found else ""
 
 

@@ -14,11 +14,11 @@ from supportable.policy.load import whole_packs
 from supportable.policy.question import Question
 from supportable.serve import clock
 from supportable.serve.config import OpenId, Settings
-from supportable.serve.kept.folder import Folder
+from supportable.serve.lru_cache import LruCache
 from supportable.serve.notify.notifier import Notifier
 from supportable.serve.policies import Policies, policies_of
-from supportable.serve.recent import Recent
 from supportable.serve.renewal import Renewal
+from supportable.serve.storage.folder import Folder
 from supportable.serve.work.tasks import Report
 from supportable.serve.work.workers import Limits, Progress, Workers
 
@@ -31,7 +31,7 @@ WAIT_S = 5
 """How long a request waits for a report before it gets status 202."""
 DEPLOYMENTS_MAX = 20_000
 STATUSES_CACHED = 2_000
-REPORTS_KEPT = 24
+REPORTS_CACHED = 24
 _WAITERS = 10
 """How many of the server's 40 threads may wait for reports; the rest stay free for questions."""
 
@@ -46,9 +46,9 @@ class Console:
         self.readers, self._reporters = Workers(folder.scratch, READING), Workers(folder.scratch, REPORTING)
         self.renewal = Renewal(folder, self.advisor, self.question, notify=self.settings.notifications is not None)
         self.notifier = Notifier(folder, self.settings)
-        self.standings: Recent[Any] = Recent(STATUSES_CACHED)
-        self.loaded_cases: Recent[Any] = Recent(8)
-        self._reports: Recent[tuple[Future[Report], Progress]] = Recent(REPORTS_KEPT)
+        self.standings: LruCache[Any] = LruCache(STATUSES_CACHED)
+        self.loaded_cases: LruCache[Any] = LruCache(8)
+        self._reports: LruCache[tuple[Future[Report], Progress]] = LruCache(REPORTS_CACHED)
         self._waiters = BoundedSemaphore(_WAITERS)
 
     def question(self, as_of: str = "") -> Question:

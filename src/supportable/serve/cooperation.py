@@ -20,9 +20,9 @@ from typing import NamedTuple
 
 from supportable.errors import Problem
 from supportable.serve import clock
-from supportable.serve.kept.database import Database, open_database
-from supportable.serve.kept.folder import Folder
-from supportable.serve.kept.sources import Basis, Source
+from supportable.serve.storage.database import Database, open_database
+from supportable.serve.storage.folder import Folder
+from supportable.serve.storage.sources import Basis, Source
 
 HEARTBEAT_S, TAKE_OVER_S = 60.0, 600.0
 _AGREED, _FAILURES = "judging basis", "judging failures"
@@ -93,7 +93,7 @@ class Agreement:
         if heartbeat != self._heartbeat:
             self._heartbeat, self._heard_at = heartbeat, time.monotonic()
         quiet_s = time.monotonic() - self._heard_at
-        fits = agreed.policy == self._policy and agreed.day <= clock.days_on(today, 1)
+        fits = agreed.policy == self._policy and agreed.day <= clock.add_days(today, 1)
         wanted = Agreed(self._policy, max(today, agreed.day) if fits else today)
         if not (wanted != agreed or quiet_s >= HEARTBEAT_S if fits else quiet_s >= TAKE_OVER_S):
             return agreed, fits

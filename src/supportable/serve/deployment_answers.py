@@ -8,7 +8,7 @@ from functools import cached_property
 from typing import NamedTuple
 
 from supportable.advisor import Advice, Advisor
-from supportable.answer.endings import Ending, life_cycles_of
+from supportable.answer.life_cycles import Ending, life_cycles_of
 from supportable.errors import Problem, SupportableError
 from supportable.evidence.read import Reading
 from supportable.facts.deployment import Deployment
@@ -17,13 +17,13 @@ from supportable.policy.load import whole_packs
 from supportable.serve import clock
 from supportable.serve.due_dates import DueDates
 from supportable.serve.equal_facts import EqualFacts, names_a_node
-from supportable.serve.kept import sources
-from supportable.serve.kept.answers import Judged, Storing, new_run, store_answers, stored_summary
-from supportable.serve.kept.database import Database
-from supportable.serve.kept.known import knowledge_from
-from supportable.serve.kept.sources import Basis, Source
-from supportable.serve.kept.summaries import Summary, summary_of
 from supportable.serve.refusals import Refusal
+from supportable.serve.storage import sources
+from supportable.serve.storage.answers import JudgedSystem, StoreOptions, new_run, store_answers, stored_summary
+from supportable.serve.storage.database import Database
+from supportable.serve.storage.knowledge import knowledge_from_json
+from supportable.serve.storage.sources import Basis, Source
+from supportable.serve.storage.summaries import Summary, summary_of
 from supportable.verdict.judge import Judgement
 
 BATCH = 100
@@ -88,14 +88,14 @@ class DeploymentAnswers:
         """Store an answer in the caller's transaction; with a `digest`, only if the last reading still has it."""
         stored = sources.deployment(database, source.tenant, source.deployment)
         if digest in ("", stored.digest):
-            basis, system = Basis(stored.digest, "", result.day, self._policy), Judged("", stored.name, stored.owner, 0)
-            store_answers(database, source, basis, [result.summary], [system], sources.Notes(), Storing(result.due, self._notify, run))
+            basis, system = Basis(stored.digest, "", result.day, self._policy), JudgedSystem("", stored.name, stored.owner, 0)
+            store_answers(database, source, basis, [result.summary], [system], sources.Notes(), StoreOptions(result.due, self._notify, run))
 
     def postpone(self, database: Database, source: Source, basis: Basis) -> None:
         """Keep a deployment's stored answer under its current name and owner, and make it due; in the caller's transaction."""
         stored, summary = sources.deployment(database, source.tenant, source.deployment), stored_summary(database, source)
-        system = Judged("", stored.name, stored.owner, 0)
-        store_answers(database, source, basis, [summary], [system], sources.Notes(), Storing("", self._notify))
+        system = JudgedSystem("", stored.name, stored.owner, 0)
+        store_answers(database, source, basis, [summary], [system], sources.Notes(), StoreOptions("", self._notify))
 
     def renew(self, database: Database, due: Sequence[Source], day: str) -> Iterator[dict[Source, Problem]]:
         """Judge deployments for a date, `BATCH` of them per step and commit; yield why any of a batch could not be judged."""
@@ -123,7 +123,7 @@ class DeploymentAnswers:
             yield failures
 
     def _judge(self, text: str, day: str, shared: dict[Hashable, Result] | None) -> Result:
-        known = knowledge_from(text)
+        known = knowledge_from_json(text)
         key = None if shared is None else self._equal_facts.key(known)
         if shared is not None and (found := shared.get(key)):
             return found

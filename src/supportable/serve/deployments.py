@@ -13,24 +13,24 @@ from itertools import chain, count, takewhile
 from typing import NamedTuple
 
 from supportable.advisor import Advice
-from supportable.answer.endings import Ending
+from supportable.answer.life_cycles import Ending
 from supportable.answer.questions import is_known
 from supportable.evidence.read import Reading
 from supportable.pages.status import plain_status, shown_status
-from supportable.serve import clock, learning
+from supportable.serve import clock, intake
 from supportable.serve.access import audit, visibility
-from supportable.serve.asking import answers_of, typed_answer
 from supportable.serve.changes import changes_between, is_same
 from supportable.serve.console import DEPLOYMENTS_MAX
-from supportable.serve.correcting import corrected
+from supportable.serve.corrections import corrected
 from supportable.serve.deployment_answers import endings_of
 from supportable.serve.identity import name_for
-from supportable.serve.kept import keys, sources
-from supportable.serve.kept.answers import NO_OWNER, count_kept
-from supportable.serve.kept.database import Row
-from supportable.serve.kept.known import Knowledge, knowledge_from, text_of
-from supportable.serve.kept.summaries import with_end_of_answer
+from supportable.serve.questions import answers_of, typed_answer
 from supportable.serve.refusals import Refusal, changed_meanwhile, not_found
+from supportable.serve.storage import keys, sources
+from supportable.serve.storage.answers import NO_OWNER, count_saved_rows
+from supportable.serve.storage.database import Row
+from supportable.serve.storage.knowledge import Knowledge, knowledge_from_json, knowledge_to_json
+from supportable.serve.storage.summaries import with_end_of_answer
 from supportable.serve.web.calls import Call
 from supportable.serve.web.inputs import Input
 from supportable.serve.work import tasks
@@ -45,7 +45,7 @@ UNTIL = Input("until", "Supported until", "day", help="Leave it empty for three 
 ORDER = Input("order", "Include the rollout order, node by node", "flag")
 
 
-class Kept(NamedTuple):
+class SavedDeployment(NamedTuple):
     """A saved deployment with one of its readings."""
 
     id: str
@@ -55,7 +55,7 @@ class Kept(NamedTuple):
     known: Knowledge
 
 
-class Standing(NamedTuple):
+class DeploymentStatus(NamedTuple):
     """The current status of a deployment. `since` goes back at most to its first reading; it is `None` after a policy change."""
 
     id: str
@@ -68,7 +68,7 @@ class Standing(NamedTuple):
     endings: tuple[Ending, ...]
 
 
-def load(call: Call, deployment: str = "", *, number: int | None = None) -> Kept:
+def load(call: Call, deployment: str = "", *, number: int | None = None) -> SavedDeployment:
     """Return the requested or the given deployment, with its last reading or an earlier one."""
     query = "SELECT * FROM readings WHERE tenant = ? AND deployment = ? AND number = coalesce(?, number) ORDER BY number DESC LIMIT 1"
     if deployment:
@@ -77,7 +77,9 @@ def load(call: Call, deployment: str = "", *, number: int | None = None) -> Kept
     row = call.database.row(query, call.who.tenant, deployment or call.part("deployment"), number)
     if row is None:
         raise not_found("deployment" if number is None else "reading")
-    return Kept(id=row["deployment"], name=row["name"], number=row["number"], digest=row["digest"], known=knowledge_from(row["known"]))
+    return SavedDeployment(
+        id=row["deployment"], name=row["name"], number=row["number"], digest=row["digest"], known=knowledge_from_json(row["known"])
+    )
 
 
 def names(call: Call) -> dict[str, str]:
@@ -111,7 +113,7 @@ def advice_for(call: Call, known: Knowledge, *, as_of: str = "") -> Advice:
     return call.console.advisor.check(known.reading, answers=dict.fromkeys(known.nobody_knows), as_of=as_of or None)
 
 
-def facts_alone(call: Call, known: Knowledge) -> Reading:
+def reading_without_words(call: Call, known: Knowledge) -> Reading:
     """Return the reading for features that use only facts; reject it if its status depends on other words of its question."""
     reading = known.reading
     left = [f"“{word.words}”" for word in reading.deployment.words if not word.fields]
@@ -122,16 +124,16 @@ def facts_alone(call: Call, known: Knowledge) -> Reading:
     return reading
 
 
-def create(call: Call) -> Kept:
+def create(call: Call) -> SavedDeployment:
     """Save the facts of a request as a new deployment."""
-    how, known = learning.sent_knowledge(call) or ("", None)
-    known = known and learning.answered(known, answers_of(call))
-    if known is None or not learning.has_facts(known.reading.deployment):
+    how, known = intake.sent_knowledge(call) or ("", None)
+    known = known and intake.answered(known, answers_of(call))
+    if known is None or not intake.has_facts(known.reading.deployment):
         raise Refusal(422, "no facts were found for this deployment", "send files or text, or specify its product and operating system")
-    return keep_new(call, known, name=call["name"], how=how, owner=call.given.get("owner", ""))
+    return save_new(call, known, name=call["name"], how=how, owner=call.given.get("owner", ""))
 
 
-def keep_new(call: Call, known: Knowledge, *, name: str, how: str, owner: str = "", origin: str = "", by: str = "") -> Kept:
+def save_new(call: Call, known: Knowledge, *, name: str, how: str, owner: str = "", origin: str = "", by: str = "") -> SavedDeployment:
     """Save facts as a new deployment. `origin` is the id of the fleet row that they come from, `by` the node that reported them."""
     owner = _assignable(call, owner)
     call.database.begin()
@@ -142,13 +144,13 @@ def keep_new(call: Call, known: Knowledge, *, name: str, how: str, owner: str = 
         stem = _own_name(call, str(call.given.get("words") or name_for(known.reading.deployment)), owner)[: NAME.most - 5]
         name = next(free for free in chain([stem], (f"{stem} {number}" for number in count(2))) if not is_name_taken(call, free))
     name = _own_name(call, name, owner)
-    new = Kept(id=call.database.free_id("deployments", call.who.tenant, name=name), name=name, number=0, digest="", known=known)
+    new = SavedDeployment(id=call.database.free_id("deployments", call.who.tenant, name=name), name=name, number=0, digest="", known=known)
     _check_name(call, new)
     insert = """INSERT INTO deployments (tenant, id, name, number, owner, origin, ordinal)
         SELECT ?, ?, ?, 0, ?, ?, coalesce(max(ordinal), 0) + 1 FROM deployments"""
     call.database.write(insert, call.who.tenant, new.id, name, owner, origin)
     if origin:
-        count_kept(call.database, call.who.tenant)
+        count_saved_rows(call.database, call.who.tenant)
     return save(call, new, how=how, by=by)
 
 
@@ -163,10 +165,10 @@ def _own_name(call: Call, name: str, owner: str) -> str:
     return name if all(visibility.sees_owner(call.who, other) for (other,) in others) else f"{name[:70]} ({owner[:40] or 'no owner'})"
 
 
-def update(call: Call) -> Kept:
+def update(call: Call) -> SavedDeployment:
     """Add the facts of a request to the requested deployment."""
     load(call)
-    sent = learning.sent_knowledge(call)
+    sent = intake.sent_knowledge(call)
     # Read again under the lock: the nodes of a cluster may send their bundles at the same moment.
     call.database.begin()
     stored = load(call)
@@ -179,31 +181,31 @@ def update(call: Call) -> Kept:
         raise Refusal(422, "nothing new was sent", "send files, text or an answer")
     how, known = sent or ("answered" if answers or field else "renamed", stored.known)
     if sent is not None and not call["replace"]:
-        known = learning.added(stored.known, known, machine=call["machine"], fewer=call["fewer_nodes"])
-    known = learning.answered(known, answers)
+        known = intake.added(stored.known, known, machine=call["machine"], fewer=call["fewer_nodes"])
+    known = intake.answered(known, answers)
     if field:
         how = "corrected" if how == "answered" and is_known(field, stored.known.reading.deployment) else how
         known = corrected(known, field, typed, item=call["item"])
     return save_changed(call, stored, stored._replace(name=name or stored.name, known=known), how=how)
 
 
-def save_changed(call: Call, old: Kept, new: Kept, *, how: str, by: str = "") -> Kept:
+def save_changed(call: Call, old: SavedDeployment, new: SavedDeployment, *, how: str, by: str = "") -> SavedDeployment:
     """Write a reading unless nothing changed. For uploads, a new source for an existing fact also counts as a change."""
-    known = learning.renamed(new.known, new.name)
+    known = intake.renamed(new.known, new.name)
     same = is_same(old.known, known) if how in ("uploaded", "sent") else not changes_between(old.known, known)
     return old if same else save(call, new, how=how, by=by)
 
 
-def _check_name(call: Call, stored: Kept) -> None:
+def _check_name(call: Call, stored: SavedDeployment) -> None:
     if is_name_taken(call, stored.name, except_by=stored.id):
         raise Refusal(409, f"a deployment “{stored.name}” already exists", "add the evidence to that one, or give this one another name")
 
 
-def save(call: Call, stored: Kept, *, how: str, by: str = "") -> Kept:
+def save(call: Call, stored: SavedDeployment, *, how: str, by: str = "") -> SavedDeployment:
     """Write the reading after `kept.number`, in the name of the sender or of the node `by`."""
     reading, tenant, number = stored.known.reading, call.who.tenant, stored.number + 1
     known = stored.known._replace(reading=reading._replace(deployment=reading.deployment._replace(name=stored.name)))
-    text = text_of(known)
+    text = knowledge_to_json(known)
     advice, digest = advice_for(call, known), sha256(text.encode()).hexdigest()
     answer = advice.answer
     call.database.begin()
@@ -254,26 +256,30 @@ def delete(call: Call, deployment: str = "") -> None:
     call.database.write("UPDATE case_systems SET deployment = '' WHERE tenant = ? AND deployment = ?", call.who.tenant, stored.id)
     keys.revoke_for_deployment(call.database, call.who.tenant, stored.id)
     call.audit(audit.DELETION, f"Deleted the deployment “{stored.name}” with its history")
-    count_kept(call.database, call.who.tenant)
+    count_saved_rows(call.database, call.who.tenant)
 
 
-def standings(call: Call, deployments: Sequence[str]) -> list[Standing]:
+def current_statuses(call: Call, deployments: Sequence[str]) -> list[DeploymentStatus]:
     """Return the current status of deployments, skipping any that were deleted meanwhile."""
     found = []
     for deployment in deployments:
         if rows := history(call, deployment):
             key = (call.who.tenant, deployment, *rows[0], clock.today())
-            found.append(call.console.standings.get(key, partial(_standing, call, deployment, rows)))
+            found.append(call.console.standings.get(key, partial(_current_status, call, deployment, rows)))
     return found
 
 
-def _standing(call: Call, deployment: str, rows: Sequence[Row]) -> Standing:
+def _current_status(call: Call, deployment: str, rows: Sequence[Row]) -> DeploymentStatus:
     stored = load(call, deployment, number=rows[0]["number"])
     advice = advice_for(call, stored.known)
     answer = advice.answer
     alike = list(takewhile(lambda row: plain_status(row["status"]) == answer.status, rows))
-    since = clock.day_of(alike[-1]["at"]) if alike else _turned(call, stored.known, after=clock.day_of(rows[0]["at"]), to=answer.status)
-    return Standing(
+    since = (
+        clock.day_of(alike[-1]["at"])
+        if alike
+        else _status_change_date(call, stored.known, after=clock.day_of(rows[0]["at"]), to=answer.status)
+    )
+    return DeploymentStatus(
         id=stored.id,
         name=stored.name,
         reading=stored.number,
@@ -285,27 +291,27 @@ def _standing(call: Call, deployment: str, rows: Sequence[Row]) -> Standing:
     )
 
 
-def _turned(call: Call, known: Knowledge, *, after: str, to: str) -> str | None:
+def _status_change_date(call: Call, known: Knowledge, *, after: str, to: str) -> str | None:
     """Return the date on which the status changed because an end-of-support date passed."""
     day = after
     while (answer := advice_for(call, known, as_of=day).answer).status != to:
         if answer.until is None or not day <= answer.until < clock.today():
             return None
-        day = clock.days_on(answer.until, 1)
+        day = clock.add_days(answer.until, 1)
     return day if day != after else None
 
 
-def plan(call: Call, stored: Kept) -> tasks.Report | None:
+def plan(call: Call, stored: SavedDeployment) -> tasks.Report | None:
     """Return the plan, or `None` while it is being computed."""
     until, path = call["until"], call["order"]
     if until and until <= clock.today():
         raise Refusal(422, f"{until} is not after today", "specify a future date for the plan")
-    task = partial(tasks.plan, facts_alone(call, stored.known), call.console.question(), until=until, path=path)
+    task = partial(tasks.plan, reading_without_words(call, stored.known), call.console.question(), until=until, path=path)
     return call.console.report(("plan", stored.digest, until, path), task)
 
 
-def timeline(call: Call, stored: Kept) -> tasks.Report | None:
+def timeline(call: Call, stored: SavedDeployment) -> tasks.Report | None:
     """Return the timeline, or `None` while it is being computed."""
     return call.console.report(
-        ("timeline", stored.digest), partial(tasks.timeline, facts_alone(call, stored.known), call.console.question())
+        ("timeline", stored.digest), partial(tasks.timeline, reading_without_words(call, stored.known), call.console.question())
     )

@@ -14,7 +14,7 @@ from typing import NamedTuple
 from supportable.answer.headline import STALE_AFTER_DAYS
 from supportable.evidence.read import Reading
 from supportable.facts.conditions import Condition, InMatrix, conjuncts, walk
-from supportable.facts.dates import NO_DAY, day_from
+from supportable.facts.dates import NO_DATE, add_days
 from supportable.facts.truth import Truth
 from supportable.policy.clauses import Pack, calendar_of
 from supportable.policy.evaluate import evaluate
@@ -39,16 +39,16 @@ def _dates(pack: Pack) -> list[str]:
 
 def _first_after(dates: Sequence[str], day: str) -> str:
     index = bisect_right(dates, day)
-    return dates[index] if index < len(dates) else NO_DAY
+    return dates[index] if index < len(dates) else NO_DATE
 
 
 def _own_dates(reading: Reading) -> Iterator[str]:
     for waiver in reading.waivers:
-        yield from (waiver.granted, day_from(waiver.ending.last_day, 1))
-        yield from (day_from(waiver.ending.over_at[:10], days) for days in _AROUND_A_MOMENT)
+        yield from (waiver.granted, add_days(waiver.ending.last_day, 1))
+        yield from (add_days(waiver.ending.over_at[:10], days) for days in _AROUND_A_MOMENT)
     for contract in reading.deployment.listing("contracts").items:
         if isinstance(until := contract.values.get("contracts.until"), str):
-            yield day_from(until, 1)
+            yield add_days(until, 1)
 
 
 class DueDates:
@@ -61,7 +61,7 @@ class DueDates:
         for pack in packs:
             common.update(_dates(pack._replace(matrices=())))
             if pack.documents:
-                common.add(day_from(max(document.retrieved for document in pack.documents), STALE_AFTER_DAYS + 1))
+                common.add(add_days(max(document.retrieved for document in pack.documents), STALE_AFTER_DAYS + 1))
             if any(matrix.dated for matrix in pack.matrices):
                 undated = (
                     [part for part in conjuncts(clause.applies) if not any(isinstance(inner, InMatrix) for inner in walk(part))]

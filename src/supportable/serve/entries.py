@@ -9,8 +9,8 @@ from supportable.case.commands import PRIORITIES, Arrive, Ask, Close, Command, C
 from supportable.case.rules import ENDS
 from supportable.policy.clauses import PARTIES, VENDORS
 from supportable.serve.deployments import MACHINE
-from supportable.serve.learning import FILES, PASTED
-from supportable.serve.web.inputs import Input, worded
+from supportable.serve.intake import FILES, PASTED
+from supportable.serve.web.inputs import Input, labelled
 from supportable.trials.trial import OUTCOMES
 
 PROVIDER = "support-provider"
@@ -32,9 +32,9 @@ def _text(label: str, *, required: bool = True, name: str = "text") -> Input:
 
 
 RELATED = _one_of("related", "Is the issue related to the application?", {"yes": "yes", "no": "no", "unknown": "not known"})
-PRIORITY = _one_of("priority", "Priority", worded(PRIORITIES))
+PRIORITY = _one_of("priority", "Priority", labelled(PRIORITIES))
 _MORE, _WHY = _text("Details", required=False), _text("Reason")
-_PARTY, _ACT = _one_of("party", "Party", worded(PARTIES)), Input("act", "Action", required=True)
+_PARTY, _ACT = _one_of("party", "Party", labelled(PARTIES)), Input("act", "Action", required=True)
 _CAUSES = {
     "suspected": "{component} may be the cause",
     "shown": "{component} is believed to be the cause",
@@ -65,7 +65,7 @@ ENTRIES = {
         "Test without the component",
         (_one_of("outcome", "Without {component}, the issue", {"appeared": "still appeared", "not-appeared": "did not appear"}), _MORE),
     ),
-    "known-issue": Entry("Known issue", (_one_of("known", "Is it a known issue?", worded(("yes", "no"))), _MORE)),
+    "known-issue": Entry("Known issue", (_one_of("known", "Is it a known issue?", labelled(("yes", "no"))), _MORE)),
     "component": Entry("Add a third-party component", NEW_COMPONENT),
     "related": Entry("Relation to the application", (RELATED, _MORE)),
     "act": Entry("Action by a party", (_PARTY, _ACT, _MORE)),
@@ -82,7 +82,7 @@ ENTRIES = {
         (
             Input("deployment", "Environment", required=True, help="Save the lab as a deployment first."),
             _one_of("role", "Type of environment", _ROLES),
-            _one_of("outcome", "The issue", worded(OUTCOMES)),
+            _one_of("outcome", "The issue", labelled(OUTCOMES)),
             Input("count", "Number of attempts", "number", default=1),
             Input("every_time", "The customer sees it every time: two attempts without the issue are conclusive", "flag"),
             Input("vouched_by", "Who confirms that the lab is supported", help="Only needed if its facts do not show that."),
@@ -92,7 +92,7 @@ ENTRIES = {
     "reply": Entry(
         "Reply from the other vendor",
         (
-            _one_of("party", "Vendor", worded(VENDORS)),
+            _one_of("party", "Vendor", labelled(VENDORS)),
             _one_of("answer", "Reply", {"accepted": "accepted", "information": "requested more information", "rejected": "declined"}),
             Input("number", "Their case number"),
             Input("engineer", "Their engineer"),
@@ -107,7 +107,7 @@ ENTRIES = {
     "priority": Entry("Set the priority", (PRIORITY,)),
     "ticket": Entry("Set the ticket number", (Input("ticket", "Ticket number", required=True),)),
     "correct": Entry("Retract an entry", (Input("event", "Entry", "number", required=True), _WHY)),
-    "close": Entry("Close the case", (_one_of("end", "Outcome", worded(ENDS)), _MORE)),
+    "close": Entry("Close the case", (_one_of("end", "Outcome", labelled(ENDS)), _MORE)),
     "reopen": Entry("Reopen the case", (_WHY,)),
     "forget": Entry(
         "Remove names and free text",
@@ -116,9 +116,9 @@ ENTRIES = {
 }
 KINDS = {kind: tuple(field._replace(label=field.label.format(component="it")) for field in entry.takes) for kind, entry in ENTRIES.items()}
 KIND = _one_of("kind", "Kind of entry", {kind: entry.title for kind, entry in ENTRIES.items()})
-BESIDE = (
+COMMON_INPUTS = (
     Input("at", "When it happened", "moment", help="Such as `2026-01-31T14:30:00Z`, `14:30` or `yesterday`. Leave it empty for now."),
-    Input("by", "Reported by", choices=worded(PARTIES)),
+    Input("by", "Reported by", choices=labelled(PARTIES)),
     Input("attached", "Attachments", "files", help="Stored with the case, up to 10 MB each."),
 )
 """The inputs that every entry accepts."""

@@ -10,27 +10,27 @@ import re
 from collections.abc import Hashable, Mapping, Sequence
 
 from supportable.facts.deployment import Deployment, item_key
-from supportable.facts.fact import ASKED, QUESTION, Fact, Known, Source, Unknown
+from supportable.facts.fact import QUESTION, USER_INPUT, Fact, Known, Source, Unknown
 from supportable.facts.fields import FIELDS
-from supportable.fleet.engines.marks import Marking
+from supportable.fleet.engines.row_digests import RowDigester
 from supportable.policy.clauses import Pack
 from supportable.policy.topics import topics_of, with_all_topics
-from supportable.serve.kept.known import Knowledge
-from supportable.serve.kept.summaries import Summary
+from supportable.serve.storage.knowledge import Knowledge
+from supportable.serve.storage.summaries import Summary
 
 _HOST_NAME = re.compile(r"[\w.-]+")
 """Other names of nodes are placeholders, which answers treat differently."""
 
 
 def _asked(sources: Sequence[Source]) -> tuple[Source, ...]:
-    return tuple([source for source in sources if source.file == ASKED])
+    return tuple([source for source in sources if source.file == USER_INPUT])
 
 
 class EqualFacts:
     """Made from packs with all their dates."""
 
     def __init__(self, packs: Sequence[Pack]) -> None:
-        marking = Marking([with_all_topics(pack) for pack in packs])
+        marking = RowDigester([with_all_topics(pack) for pack in packs])
         self._compared = marking._compared
         self._unread = {name for name, field in FIELDS.items() if field.kind == "text" and name not in marking._columns}
 

@@ -6,18 +6,18 @@ from collections.abc import Iterator, Mapping, Sequence
 from posixpath import commonpath, dirname
 from typing import NamedTuple
 
-from supportable.answer.parts import Asked
+from supportable.answer.parts import OpenQuestion
 from supportable.answer.questions import is_known
-from supportable.answer.unnamed import with_unnamed
+from supportable.answer.unattributed import with_unattributed
 from supportable.ask.choices import has_options
 from supportable.ask.next_question import NextQuestion
 from supportable.evidence.names.keys import label
 from supportable.facts.deployment import Deployment, derive
-from supportable.facts.fact import ASKED, Absent, Fact, Known, Source, Unknown
+from supportable.facts.fact import USER_INPUT, Absent, Fact, Known, Source, Unknown
 from supportable.facts.fields import FIELDS, LISTINGS, in_order
-from supportable.serve.asking import question_about
 from supportable.serve.changes import fact_label, is_derived, listing_in_words, value_in_words
-from supportable.serve.correcting import EVERY_ITEM
+from supportable.serve.corrections import EVERY_ITEM
+from supportable.serve.questions import question_about
 
 READ, STATED, INFERRED = "read", "stated", "inferred"
 """Where a fact comes from: a file, a person, or other facts."""
@@ -52,7 +52,7 @@ def forms_for(deployment: Deployment, fields: Sequence[str]) -> list[Form]:
     return [Form(question_about(field, deployment)) for field in possible]
 
 
-def question_forms(questions: Sequence[Asked], deployment: Deployment, nobody_knows: Sequence[str]) -> list[Form]:
+def question_forms(questions: Sequence[OpenQuestion], deployment: Deployment, nobody_knows: Sequence[str]) -> list[Form]:
     """Return a form for each question, for the first of its fields that is still unknown."""
     forms = []
     for asked in questions:
@@ -68,7 +68,7 @@ def fact_groups(deployment: Deployment, *, is_saved: bool) -> dict[str, list[Fac
 
     Only a saved deployment allows clearing a fact, or setting it on a single item.
     """
-    deployment = derive(with_unnamed(deployment)[0], for_answer=True)._replace(words=deployment.words)
+    deployment = derive(with_unattributed(deployment)[0], for_answer=True)._replace(words=deployment.words)
     groups: dict[str, list[FactRow]] = {}
     for field in in_order(deployment.facts):
         group = "uses" if field.startswith("uses.") else label(field.partition(".")[0])
@@ -119,7 +119,7 @@ def _origin(sources: Sequence[Source]) -> str:
 
 
 def _files(sources: Sequence[Source]) -> tuple[Source, ...]:
-    return tuple(dict.fromkeys(source._replace(place=None) for source in sources if source.file != ASKED))
+    return tuple(dict.fromkeys(source._replace(place=None) for source in sources if source.file != USER_INPUT))
 
 
 def common_folder(files: Sequence[str]) -> str:

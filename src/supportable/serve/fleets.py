@@ -13,9 +13,9 @@ from supportable.files.strict_yaml import read_marked
 from supportable.files.yaml_nodes import Scalar, Table
 from supportable.serve import clock
 from supportable.serve.access import audit
-from supportable.serve.kept.database import Row
-from supportable.serve.kept.sources import KeptFleet, Source
 from supportable.serve.refusals import Refusal, not_found
+from supportable.serve.storage.database import Row
+from supportable.serve.storage.sources import Source, StoredFleet
 from supportable.serve.web.calls import MB, Call
 from supportable.serve.web.inputs import Input
 from supportable.serve.work import fleet_tasks
@@ -72,11 +72,11 @@ def load(call: Call, fleet: str = "") -> Fleet:
     return Fleet(id=row["id"], name=row["name"], at=row["at"], mapping=row["mapping"], looks=json.loads(row["looks"]), files=files)
 
 
-def _looks(call: Call, sheet: str | None) -> dict[str, Any]:
+def _inspect_uploads(call: Call, sheet: str | None) -> dict[str, Any]:
     """Inspect the uploaded files, and return their columns and the proposed mapping."""
     start, export, clusters = call.console.readers.start, call.given.get("export"), call.given.get("clusters")
-    found = start(partial(fleet_tasks.look_at, export.path, sheet)).result() if export else {}
-    return found | ({"clusters": list(start(partial(fleet_tasks.look_at, clusters.path)).result()["columns"])} if clusters else {})
+    found = start(partial(fleet_tasks.inspect_export, export.path, sheet)).result() if export else {}
+    return found | ({"clusters": list(start(partial(fleet_tasks.inspect_export, clusters.path)).result()["columns"])} if clusters else {})
 
 
 def _sheet(mapping: str) -> str | None:
@@ -87,7 +87,7 @@ def _sheet(mapping: str) -> str | None:
 
 def create(call: Call) -> Fleet:
     """Save a readable export with the mapping that was sent, or with a proposed one."""
-    inspection = _looks(call, call["sheet"] or _sheet(call.given.get("mapping", "")))
+    inspection = _inspect_uploads(call, call["sheet"] or _sheet(call.given.get("mapping", "")))
     name = call["name"] or PurePath(call["export"].path.name).stem
     new = call.database.free_id("fleets", call.who.tenant, name=name)
     values = (call.who.tenant, new, name, clock.now(), call.who.person, inspection["proposed"], json.dumps(inspection))
@@ -100,7 +100,7 @@ def update(call: Call, mapping: str) -> Fleet:
     fleet = load(call)
     if not (mapping or call.given.get("export") or call.given.get("clusters")):
         raise Refusal(422, "nothing new was sent", "send a file or a mapping")
-    inspection = _looks(call, _sheet(mapping or fleet.mapping))
+    inspection = _inspect_uploads(call, _sheet(mapping or fleet.mapping))
     call.database.begin()
     if inspection:
         values = (json.dumps({**load(call).looks, **inspection}), clock.now(), call.who.person, call.who.tenant, fleet.id)
@@ -125,7 +125,7 @@ def _changed(call: Call, fleet: str, *, mapping: str) -> Fleet:
         # Other servers cannot be told to forget a cached plan, so its key includes this value.
         found = found._replace(looks={**found.looks, "revision": token_hex(8)})
         call.database.write("UPDATE fleets SET looks = ? WHERE tenant = ? AND id = ?", json.dumps(found.looks), call.who.tenant, fleet)
-        _start_anew(call, fleet)
+        _recheck(call, fleet)
     sent = [part for part in ("export", "clusters") if call.given.get(part)] + ["mapping"] * bool(mapping)
     call.audit(audit.CHANGE, f"Fleet “{found.name}”: saved its {' and '.join(sent)}")
     return found._replace(mapping=mapping or found.mapping)
@@ -136,13 +136,13 @@ def delete(call: Call) -> None:
     if not call.database.write("DELETE FROM fleets WHERE tenant = ? AND id = ?", call.who.tenant, call.part("fleet")):
         raise not_found("fleet")
     call.audit(audit.DELETION, f"Deleted the fleet {call.part('fleet')} with its files")
-    _start_anew(call, call.part("fleet"))
+    _recheck(call, call.part("fleet"))
 
 
-def _start_anew(call: Call, fleet: str) -> None:
+def _recheck(call: Call, fleet: str) -> None:
     """Cancel the reports on the previous state of a fleet, and schedule a new check."""
     source = Source(call.who.tenant, fleet=fleet)
-    call.console.end_reports(lambda about: isinstance(about[1], KeptFleet) and about[1].source == source)
+    call.console.end_reports(lambda about: isinstance(about[1], StoredFleet) and about[1].source == source)
     call.console.renewal.wake()
 
 
@@ -157,10 +157,10 @@ def begin_report(call: Call, fleet: Fleet, *, kind: str) -> Progress:
 
 
 def _work(call: Call, fleet: Fleet, kind: str) -> tuple[Hashable, Callable[[], Report]]:
-    until = call.given.get("until") or clock.days_on(clock.today(), FORECAST_DAYS)
+    until = call.given.get("until") or clock.add_days(clock.today(), FORECAST_DAYS)
     if until <= clock.today():
         raise Refusal(422, f"{until} is not after today", "specify a future date for the forecast")
-    stored = KeptFleet(
+    stored = StoredFleet(
         database=call.console.folder.database,
         tenant=call.who.tenant,
         id=fleet.id,

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from supportable.evidence.names import name_of
 from supportable.facts.deployment import Deployment, item_key
-from supportable.serve.nodes import UNNAMED, stands_in
+from supportable.serve.nodes import UNNAMED, is_placeholder
 
 _NODES_NAMED = 2
 
@@ -12,7 +12,7 @@ _NODES_NAMED = 2
 def node_names(deployment: Deployment) -> list[str]:
     """Return the host names of the nodes that have one."""
     return sorted(
-        item_key("nodes", node.name) for node in deployment.listing("nodes").items if node.name != UNNAMED and not stands_in(node)
+        item_key("nodes", node.name) for node in deployment.listing("nodes").items if node.name != UNNAMED and not is_placeholder(node)
     )
 
 
@@ -31,7 +31,7 @@ def name_for(deployment: Deployment) -> str:
     return cluster_name(deployment) or " on ".join([*runs[:1], hosts] if hosts else runs) or "my cluster"
 
 
-def why_alike(new: Deployment, old: Deployment) -> str:
+def duplicate_reason(new: Deployment, old: Deployment) -> str:
     """Return why two deployments are probably the same cluster, or an empty string if they are not."""
     names = {cluster_name(side).casefold() for side in (new, old)}
     if len(names - {""}) > 1:

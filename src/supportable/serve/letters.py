@@ -12,14 +12,14 @@ from supportable.case.letter_parts import Letter, person_from
 from supportable.serve.entries import COMPONENT
 from supportable.serve.refusals import Refusal
 from supportable.serve.web.calls import Call, download
-from supportable.serve.web.inputs import Input, worded
+from supportable.serve.web.inputs import Input, labelled
 
 PEOPLE = (
     Input("to", "To", help="A name, an email address, or both: `Name <address>`."),
     Input("from", "From", help="The sender, in the same format."),
 )
 TAKES = (
-    Input("kind", "Letter", choices=worded(KINDS), help="Leave it empty for the latest letter that is due."),
+    Input("kind", "Letter", choices=labelled(KINDS), help="Leave it empty for the latest letter that is due."),
     COMPONENT,
     *PEOPLE,
     Input("format", "Download format", choices={key: form.name for key, form in FORMS.items()}),

@@ -9,13 +9,13 @@ from __future__ import annotations
 from functools import partial
 from typing import NamedTuple
 
-from supportable.serve import clock, deployments, learning
+from supportable.serve import clock, deployments, intake
 from supportable.serve.access import visibility
-from supportable.serve.deployments import Kept
+from supportable.serve.deployments import SavedDeployment
 from supportable.serve.identity import node_names
-from supportable.serve.kept import keys
-from supportable.serve.kept.known import ITEMS_MAX, Knowledge, knowledge_from
 from supportable.serve.refusals import Refusal
+from supportable.serve.storage import keys
+from supportable.serve.storage.knowledge import ITEMS_MAX, Knowledge, knowledge_from_json
 from supportable.serve.web.calls import MB, Call
 from supportable.serve.web.inputs import Input
 from supportable.serve.work.node_bundles import read_bundle
@@ -37,8 +37,8 @@ def receive(call: Call) -> Receipt:
     """Add the bundle of a request to the deployment of its token."""
     upload = call[BUNDLE.name]
     node, collected_at, text = call.console.readers.start(partial(read_bundle, upload.path)).result()
-    known = knowledge_from(text)
-    if not learning.has_facts(known.reading.deployment):
+    known = knowledge_from_json(text)
+    if not intake.has_facts(known.reading.deployment):
         raise Refusal(422, "no fact was read from the bundle", "run `supportable collect` as root, and read what it could not collect")
     call.database.begin()
     token = keys.token_with_id(call.database, call.who.tenant, call.who.token)
@@ -56,7 +56,7 @@ def receive(call: Call) -> Receipt:
         stored, number = _update(call, before, known, node), before.number
     else:
         stored, number = (
-            deployments.keep_new(call, known, name=token.scope.new_deployment, how=REPORTED, owner=token.scope.owner, by=node),
+            deployments.save_new(call, known, name=token.scope.new_deployment, how=REPORTED, owner=token.scope.owner, by=node),
             0,
         )
     if not token.scope.deployment:
@@ -71,17 +71,17 @@ def _existing(call: Call, scope: keys.Scope) -> str:
     return next((str(row[0]) for row in call.database.rows(query, call.who.tenant, scope.new_deployment, scope.owner)), "")
 
 
-def _update(call: Call, stored: Kept, sent: Knowledge, node: str) -> Kept:
+def _update(call: Call, stored: SavedDeployment, sent: Knowledge, node: str) -> SavedDeployment:
     old, new = stored.known.reading.deployment, sent.reading.deployment
     # While the list of nodes is partial, an unknown node may be one that has not reported yet.
     if (members := set(node_names(old))) and old.listing("nodes").complete and members.isdisjoint([node, *node_names(new)]):
         hint = "use the token of this node's own deployment; if the cluster was rebuilt, upload the bundle there and replace all facts"
         raise Refusal(409, "this bundle is from another cluster: it names none of the deployment's nodes", hint)
-    known = learning.added(stored.known, sent, machine=node, fewer=True)
+    known = intake.added(stored.known, sent, machine=node, fewer=True)
     return deployments.save_changed(call, stored, stored._replace(known=known), how=REPORTED, by=node)
 
 
-def _record(call: Call, stored: Kept, node: str, collected_at: str) -> None:
+def _record(call: Call, stored: SavedDeployment, node: str, collected_at: str) -> None:
     """Store that a node was heard from, and forget those that have left the cluster."""
     key, deployment = (call.who.tenant, stored.id), stored.known.reading.deployment
     others = {name for (name,) in call.database.rows("SELECT node FROM node_reports WHERE tenant = ? AND deployment = ?", *key)} - {node}
@@ -96,7 +96,7 @@ def _record(call: Call, stored: Kept, node: str, collected_at: str) -> None:
     )
 
 
-def last_heard(call: Call, stored: Kept) -> dict[str, str]:
+def last_heard(call: Call, stored: SavedDeployment) -> dict[str, str]:
     """Return when each node was last heard from, empty for never; no nodes at all if none of them reports."""
     query = "SELECT node, heard_at FROM node_reports WHERE tenant = ? AND deployment = ?"
     heard = {row["node"]: row["heard_at"] for row in call.database.rows(query, call.who.tenant, stored.id)}

@@ -25,7 +25,7 @@ def with_nodes(deployment: Deployment, nodes: Iterable[Item]) -> Deployment:
     return deployment._replace(listings={**deployment.listings, "nodes": deployment.listing("nodes")._replace(items=tuple(nodes))})
 
 
-def stands_in(node: Item) -> bool:
+def is_placeholder(node: Item) -> bool:
     """Whether a node is a placeholder, created for a question that names no nodes."""
     return re.fullmatch(r"node \d+", node.name) is not None
 
@@ -50,7 +50,7 @@ def matched(old: Deployment, new: Deployment, *, fewer: bool) -> Deployment:
     known, seen = set(map(_key, nodes)), set(map(_key, real.items))
     for node in (item for item in real.items if _key(item) not in known):
         # An unnamed machine must be in a complete list, but it may differ from a single new node.
-        free = [node for node in nodes if _key(node) not in seen and (stands_in(node) or (node.name == UNNAMED and real.complete))]
+        free = [node for node in nodes if _key(node) not in seen and (is_placeholder(node) or (node.name == UNNAMED and real.complete))]
         if free:
             best = min(free, key=lambda candidate: sum(node.values.get(name, value) != value for name, value in candidate.values.items()))
             nodes[nodes.index(best)] = best._replace(name=node.name)

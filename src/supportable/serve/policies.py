@@ -11,7 +11,7 @@ import re
 from collections.abc import Iterator, Sequence
 from typing import Any, NamedTuple
 
-from supportable.answer.coverage import is_life_cycle
+from supportable.answer.required_questions import is_life_cycle
 from supportable.authoring.pack_values import pack_values
 from supportable.evidence.names import full_name_of, issuer_name, name_of
 from supportable.evidence.names.keys import label
@@ -96,7 +96,7 @@ def _words(text: str) -> list[str]:
     return [word for word in re.findall(r"[^\W_]+", re.sub(r"(?<=\d)(?:\.\d+)+", "", text.lower())) if word not in FILLERS]
 
 
-def _sought(words: str) -> list[set[str]]:
+def _search_groups(words: str) -> list[set[str]]:
     groups: list[set[str]] = []
     for word in _words(words):
         if groups and word[0].isdigit():
@@ -112,7 +112,7 @@ def _fits(groups: Sequence[set[str]], phrases: Sequence[str]) -> bool:
 
 def rows_found(policies: Policies, words: str) -> list[dict[str, Any]]:
     """Return the tables, except life cycles, reduced to the rows that match a search. An empty search matches all."""
-    groups, tables = _sought(words), (table for table in policies.tables if not table["of_life_cycle"])
+    groups, tables = _search_groups(words), (table for table in policies.tables if not table["of_life_cycle"])
     return [{**table, "rows": rows} for table in tables if (rows := [row for row in table["rows"] if _fits(groups, row["phrases"])])]
 
 
@@ -128,7 +128,7 @@ def phrases_of(cycle: LifeCycle) -> dict[str, list[str]]:
 
 def releases_found(policies: Policies, words: str) -> list[tuple[LifeCycle, list[Release]]]:
     """Return the life cycles, each with the releases that match a search. An empty search matches all."""
-    groups, found = _sought(words), []
+    groups, found = _search_groups(words), []
     for cycle in policies.life_cycles:
         phrases = phrases_of(cycle)
         if releases := [release for release in cycle.releases if _fits(groups, phrases[release.name])]:

@@ -23,13 +23,13 @@ from supportable.files.cache import PACKAGE
 from supportable.policy.question import Question
 from supportable.serve.cooperation import Agreed, Agreement, BackgroundLock, is_agreed, share_failures, shared_failures
 from supportable.serve.deployment_answers import BATCH, DeploymentAnswers
-from supportable.serve.kept import due, sources
-from supportable.serve.kept.answers import Storing
-from supportable.serve.kept.database import Database, open_database
-from supportable.serve.kept.folder import Folder
-from supportable.serve.kept.sources import Basis, KeptFleet, Source
 from supportable.serve.notify.reminders import finish_pass
 from supportable.serve.refusals import refusal_of
+from supportable.serve.storage import due, sources
+from supportable.serve.storage.answers import StoreOptions
+from supportable.serve.storage.database import Database, open_database
+from supportable.serve.storage.folder import Folder
+from supportable.serve.storage.sources import Basis, Source, StoredFleet
 from supportable.serve.work.fleet_answers import renew_fleet
 from supportable.serve.work.workers import AT_ONCE, Limits, Progress, Workers
 
@@ -76,7 +76,7 @@ class Renewal:
         self._changed = Condition()
         self._woken, self._checking, self._stopped, self._woken_at = True, False, False, time.monotonic()
         self._checked_day, self._agreed, self._elsewhere, self._last_error = "", Agreed("", ""), False, ""
-        self._stale: dict[KeptFleet, Basis] = {}
+        self._stale: dict[StoredFleet, Basis] = {}
         self._jobs: dict[Source, _Job] = {}
         self._waiting_fleets: list[Source] = []
         self._waiting_deployments: Sequence[Source] = ()
@@ -146,7 +146,7 @@ class Renewal:
             if woken:
                 database.begin()
             if may_judge:
-                due.move_on(database, agreed.day, agreed.policy)
+                due.advance_unchanged(database, agreed.day, agreed.policy)
             stale, deployments = self._stale_fleets(database, agreed), due.deployments_due(database, agreed.day, agreed.policy)
             database.commit()
             if may_judge and (not (stale or deployments) or self._lock.acquire()):
@@ -182,11 +182,11 @@ class Renewal:
             _log.warning("the answers could not be updated: %s", expected or error, exc_info=not expected)
         self._last_error = repr(error)
 
-    def _stale_fleets(self, database: Database, agreed: Agreed) -> dict[KeptFleet, Basis]:
+    def _stale_fleets(self, database: Database, agreed: Agreed) -> dict[StoredFleet, Basis]:
         wanted = {fleet: fleet.basis(agreed.day, agreed.policy) for fleet in sources.fleets(database, self._folder.database)}
         return {fleet: basis for fleet, basis in wanted.items() if sources.basis_of(database, fleet.source) != basis}
 
-    def _leave_to_others(self, database: Database, agreed: Agreed, stale: dict[KeptFleet, Basis], deployments: Sequence[Source]) -> None:
+    def _leave_to_others(self, database: Database, agreed: Agreed, stale: dict[StoredFleet, Basis], deployments: Sequence[Source]) -> None:
         """Note for the pages what another server has to do, or could not do."""
         failed = shared_failures(database, {**dict.fromkeys(deployments), **{fleet.source: basis for fleet, basis in stale.items()}})
         with self._changed:
@@ -198,7 +198,7 @@ class Renewal:
             self._elsewhere = bool(self._waiting_fleets or self._waiting_deployments)
 
     def _judge(
-        self, database: Database, agreed: Agreed, stale: dict[KeptFleet, Basis], deployments: Sequence[Source], finished: set[Source]
+        self, database: Database, agreed: Agreed, stale: dict[StoredFleet, Basis], deployments: Sequence[Source], finished: set[Source]
     ) -> None:
         if database.is_shared and (stale or deployments):
             # The server that had the lock may have finished some of it since it was listed.
@@ -221,7 +221,7 @@ class Renewal:
         if self._notify and all(fleet.source in self._failed for fleet in stale):
             finish_pass(database, agreed.day)
 
-    def _start_fleets(self, stale: dict[KeptFleet, Basis], finished: set[Source]) -> None:
+    def _start_fleets(self, stale: dict[StoredFleet, Basis], finished: set[Source]) -> None:
         """Cancel work that is out of date, start what there is room for, and note the fleets that have to wait.
 
         `finished` are the jobs that had ended before `stale` was read.
@@ -243,7 +243,7 @@ class Renewal:
         new = [fleet for fleet in stale if fleet.source not in self._jobs]
         room = max(0, AT_ONCE - sum(not job.future.done() for job in self._jobs.values()))
         for fleet in new[:room]:
-            progress, how = Progress(), Storing(self._answers.due_dates.for_anything(question.as_of), self._notify)
+            progress, how = Progress(), StoreOptions(self._answers.due_dates.for_anything(question.as_of), self._notify)
             future = self._workers.start(partial(renew_fleet, fleet, question, self.policy, how), progress)
             self._jobs[fleet.source] = _Job(stale[fleet], progress, future, time.monotonic())
             future.add_done_callback(lambda _: self._job_finished())

@@ -14,10 +14,10 @@ from supportable.policy.question import Question
 from supportable.serve.application import application
 from supportable.serve.config import Settings
 from supportable.serve.console import Console
-from supportable.serve.kept.database import open_database
-from supportable.serve.kept.folder import Folder, held
-from supportable.serve.kept.serving import serving
 from supportable.serve.policy_watch import PolicyWatch, run_trial
+from supportable.serve.storage.database import open_database
+from supportable.serve.storage.folder import Folder, locked_folder
+from supportable.serve.storage.serving import serving
 
 CONNECTIONS_MAX = 500
 
@@ -35,7 +35,12 @@ def run_server(
     """Upgrade the data, listen, call `ready` with the port, and answer until SIGINT or SIGTERM. New policies restart the process."""
     if run_trial(question):
         return
-    with PolicyWatch(question.packs) as watch, held(folder), watch.inherited or _listening(host, port) as listener, serving(folder, say):
+    with (
+        PolicyWatch(question.packs) as watch,
+        locked_folder(folder),
+        watch.inherited or _listening(host, port) as listener,
+        serving(folder, say),
+    ):
         with open_database(folder.database) as database:
             local = f"http://{'[::1]' if host == '::1' else '127.0.0.1'}:{listener.getsockname()[1]}"
             database.set_setting("origin", settings.url or local)

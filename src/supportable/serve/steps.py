@@ -7,15 +7,15 @@ from functools import cache
 from itertools import islice
 from typing import NamedTuple
 
-from supportable.serve import deployments, learning
+from supportable.serve import deployments, intake
 from supportable.serve.access import visibility
 from supportable.serve.changes import Change, changes_between, is_same, reverted
-from supportable.serve.deployments import Kept
-from supportable.serve.identity import cluster_name, node_names, why_alike
-from supportable.serve.kept import sources
-from supportable.serve.kept.database import Row
-from supportable.serve.kept.known import Knowledge
+from supportable.serve.deployments import SavedDeployment
+from supportable.serve.identity import cluster_name, duplicate_reason, node_names
 from supportable.serve.refusals import Refusal
+from supportable.serve.storage import sources
+from supportable.serve.storage.database import Row
+from supportable.serve.storage.knowledge import Knowledge
 from supportable.serve.waivers import with_waiver
 from supportable.serve.web.calls import Call
 from supportable.serve.web.inputs import Input
@@ -41,7 +41,7 @@ class Match(NamedTuple):
     why: str
 
 
-def with_changes(call: Call, stored: Kept, rows: Sequence[Row]) -> list[Step]:
+def with_changes(call: Call, stored: SavedDeployment, rows: Sequence[Row]) -> list[Step]:
     """Return rows of the history, each with what it changed."""
     known = cache(lambda number: deployments.load(call, stored.id, number=number).known)
     found = []
@@ -53,19 +53,19 @@ def with_changes(call: Call, stored: Kept, rows: Sequence[Row]) -> list[Step]:
     return found
 
 
-def standing_answers(call: Call, stored: Kept, rows: Sequence[Row]) -> Iterator[Step]:
+def active_answers(call: Call, stored: SavedDeployment, rows: Sequence[Row]) -> Iterator[Step]:
     """Yield the latest answers and corrections that can still be undone, each with the changes that undo would revert."""
     for row in islice((row for row in rows if row["how"] in ("answered", "corrected")), _ANSWERS_SHOWN):
         if changes := changes_between(_without_step(call, stored, row["number"]), stored.known):
             yield Step(row, changes)
 
 
-def _without_step(call: Call, stored: Kept, number: int) -> Knowledge:
+def _without_step(call: Call, stored: SavedDeployment, number: int) -> Knowledge:
     before, after = (deployments.load(call, stored.id, number=step).known for step in (number - 1, number))
     return reverted(stored.known, before=before, after=after)
 
 
-def undo(call: Call) -> Kept:
+def undo(call: Call) -> SavedDeployment:
     """Revert the changes of a step, as a new step."""
     call.database.begin()
     stored, number = deployments.load(call), call["step"]
@@ -77,14 +77,14 @@ def undo(call: Call) -> Kept:
     return deployments.save(call, stored._replace(name=known.reading.deployment.name, known=known), how="undone")
 
 
-def add_waiver(call: Call) -> Kept:
+def add_waiver(call: Call) -> SavedDeployment:
     """Save the waiver that a request describes."""
     call.database.begin()
     stored = deployments.load(call)
     return deployments.save_changed(call, stored, stored._replace(known=with_waiver(call, stored.known)), how="waived")
 
 
-def matches(call: Call, stored: Kept) -> list[Match]:
+def matches(call: Call, stored: SavedDeployment) -> list[Match]:
     """Return the deployments that a new one probably duplicates; none after its second step."""
     deployment = stored.known.reading.deployment
     names = [name for name in (*node_names(deployment)[:_CANDIDATES], cluster_name(deployment)) if name]
@@ -99,10 +99,12 @@ def matches(call: Call, stored: Kept) -> list[Match]:
         ) AS earlier WHERE shared > 0 ORDER BY shared DESC, ordinal LIMIT ?"""  # noqa: S608 - only placeholders are joined
     rows = call.database.rows(query, *(f'%"{name}%' for name in names), call.who.tenant, stored.id, _CANDIDATES)
     others = (deployments.load(call, row["id"]) for row in rows if visibility.sees_deployment(call.database, call.who, row["id"]))
-    return [Match(other.id, other.name, why) for other in others if (why := why_alike(deployment, other.known.reading.deployment))][:3]
+    return [Match(other.id, other.name, why) for other in others if (why := duplicate_reason(deployment, other.known.reading.deployment))][
+        :3
+    ]
 
 
-def merge(call: Call) -> Kept:
+def merge(call: Call) -> SavedDeployment:
     """Add the facts of a new deployment to the requested one, and delete the new one."""
     call.database.begin()
     stored, new = deployments.load(call), deployments.load(call, call["other"])
@@ -110,9 +112,9 @@ def merge(call: Call) -> Kept:
         raise Refusal(422, "a deployment cannot be merged into itself", "specify the new upload as `other`")
     if new.number > 1:
         raise Refusal(409, f"“{new.name}” has its own history, which would be lost", f"add its files to “{stored.name}” instead")
-    known = learning.added(stored.known, new.known, machine=call["machine"], fewer=call["fewer_nodes"])
+    known = intake.added(stored.known, new.known, machine=call["machine"], fewer=call["fewer_nodes"])
     if (owner := deployments.owner_of(call, new.id)) and not deployments.owner_of(call, stored.id):
         deployments.set_owner(call, stored.id, owner)
-    sources.pass_origin(call.database, call.who.tenant, of=new.id, to=stored.id)
+    sources.transfer_origin(call.database, call.who.tenant, of=new.id, to=stored.id)
     deployments.delete(call, new.id)
     return deployments.save_changed(call, stored, stored._replace(known=known), how="uploaded")

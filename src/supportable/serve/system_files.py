@@ -11,10 +11,10 @@ from typing import IO
 from starlette.responses import Response, StreamingResponse
 
 from supportable.pages.spreadsheet import escape_formula
-from supportable.serve.kept import selection
-from supportable.serve.kept.answers import NO_OWNER
-from supportable.serve.kept.selection import Selection, System
-from supportable.serve.kept.summaries import STATUSES
+from supportable.serve.storage import selection
+from supportable.serve.storage.answers import NO_OWNER
+from supportable.serve.storage.selection import Selection, System
+from supportable.serve.storage.summaries import STATUSES
 from supportable.serve.web.calls import Call, download
 
 COLUMNS = (

@@ -17,13 +17,13 @@ from supportable.fleet.rows import doubted_deployment
 from supportable.serve import clock, deployments, fleets
 from supportable.serve.access.visibility import narrowed_owners, sees_deployment
 from supportable.serve.console import WAIT_S
-from supportable.serve.kept import selection, sources
-from supportable.serve.kept.answers import NO_OWNER
-from supportable.serve.kept.known import Knowledge, check_size
-from supportable.serve.kept.selection import Selection, System
-from supportable.serve.kept.summaries import KINDS_OF_OPEN, STATUSES
 from supportable.serve.refusals import Refusal, not_found
 from supportable.serve.renewal import Pending
+from supportable.serve.storage import selection, sources
+from supportable.serve.storage.answers import NO_OWNER
+from supportable.serve.storage.knowledge import Knowledge, check_size
+from supportable.serve.storage.selection import Selection, System
+from supportable.serve.storage.summaries import OPEN_STATUSES, STATUSES
 from supportable.serve.web.calls import Call, address
 from supportable.serve.web.inputs import Input
 from supportable.serve.work import tasks
@@ -70,7 +70,7 @@ def selected(call: Call, asked: Mapping[str, Any] | None = None) -> Selection:
 def selected_deployments(call: Call) -> Selection:
     """Return the requested saved deployments. `name` matches any part; `open` includes every status that the API reports as open."""
     chosen = selected(call, {"kept": True, "status": call["status"], "name": call.given.get("name") and f"*{call['name']}"})
-    return chosen._replace(statuses=KINDS_OF_OPEN) if call["status"] == OPEN else chosen
+    return chosen._replace(statuses=OPEN_STATUSES) if call["status"] == OPEN else chosen
 
 
 def filter_of(call: Call) -> dict[str, Any]:
@@ -85,7 +85,7 @@ def days_of(ends: str) -> tuple[str, str]:
     (('2027-02-01', '2027-02-31'), ('2027-01-01', '2027-12-31'))
     """
     if re.fullmatch(r"[0-9]{1,4}d", ends):
-        return clock.today(), clock.days_on(clock.today(), int(ends[:-1]))
+        return clock.today(), clock.add_days(clock.today(), int(ends[:-1]))
     if not re.fullmatch(r"[12][0-9]{3}(-(0[1-9]|1[0-2])(-(0[1-9]|[12][0-9]|3[01]))?)?", ends):
         raise Refusal(
             422, f"`{ends}` is not a date, month or year", "for `ends`, write 2027-01-12, 2027-01, 2027, or 90d for the next 90 days"
@@ -160,20 +160,20 @@ def plan(call: Call, system: System) -> tasks.Report | None:
 
 def kept_as(call: Call, system: System) -> str:
     """Return the id of the system's own deployment or of the one saved from it, or an empty string."""
-    found = system.deployment or sources.kept_from(call.database, call.who.tenant, system.id)
+    found = system.deployment or sources.deployment_of_system(call.database, call.who.tenant, system.id)
     return found if sees_deployment(call.database, call.who, found) else ""
 
 
-def keep(call: Call, system: System) -> str:
+def save_as_deployment(call: Call, system: System) -> str:
     """Save a fleet row as a deployment, unless it already was, and return the deployment's id."""
     known = knowledge_of(call, system)
     call.database.begin()
     if found := kept_as(call, system):
         return found
-    if sources.kept_from(call.database, call.who.tenant, system.id):
+    if sources.deployment_of_system(call.database, call.who.tenant, system.id):
         raise Refusal(409, "this system was already saved as a deployment, which now has another owner", "ask an administrator")
     name = " ".join(system.name.split())[: deployments.NAME.most]
     if deployments.is_name_taken(call, name):
         name = f"{name[:70]} ({system.fleet_name[:40]})"
     owner = "" if system.owner == NO_OWNER else system.owner
-    return deployments.keep_new(call, known, name=name, how="uploaded", owner=owner, origin=system.id).id
+    return deployments.save_new(call, known, name=name, how="uploaded", owner=owner, origin=system.id).id

@@ -6,9 +6,9 @@ from datetime import datetime
 
 from supportable.errors import Place, Problem
 from supportable.evidence.waiver import Waiver, ending
-from supportable.facts.fact import ASKED, Source
-from supportable.serve.kept.known import Knowledge
+from supportable.facts.fact import USER_INPUT, Source
 from supportable.serve.refusals import with_problems
+from supportable.serve.storage.knowledge import Knowledge
 from supportable.serve.web.calls import Call
 from supportable.serve.web.inputs import Input
 
@@ -41,7 +41,7 @@ def with_waiver(call: Call, known: Knowledge) -> Knowledge:
         clause_digest=clause["digest"],
         deployments=(),
         leaves="",
-        source=Source(ASKED),
+        source=Source(USER_INPUT),
     )
     others = (other for other in known.reading.waivers if other.clause != name)
     return known._replace(reading=known.reading._replace(waivers=(*others, waiver)))

@@ -12,12 +12,12 @@ from typing import NamedTuple
 from supportable.answer.make import answer_of
 from supportable.answer.parts import Answer
 from supportable.evidence.read import Reading
-from supportable.facts.contracts import with_lasting_contracts
-from supportable.facts.dates import NO_DAY, day_after, day_from
+from supportable.facts.contracts import with_active_contracts
+from supportable.facts.dates import NO_DATE, add_days, next_date
 from supportable.policy.question import Question
 from supportable.policy.required_questions import involved_issuers
 from supportable.verdict.judge import Judgement, judge
-from supportable.verdict.pack_days import PackDays
+from supportable.verdict.pack_history import PackDays
 from supportable.verdict.spans import DaysAsked, Timeline, timeline_by, waiver_days
 from supportable.verdict.waivers import status_of
 
@@ -75,12 +75,12 @@ class OverTime:
         if self.today.answer is None or not self.speaks:
             return ()
         until = self.asked.until
-        start = first or day_from(min(self._days | {until or NO_DAY}), -1)
+        start = first or add_days(min(self._days | {until or NO_DATE}), -1)
         periods = [Period(first, until, self._answer(start))]
-        for day in sorted(day for day in self._days if start < day <= (until or NO_DAY)):
+        for day in sorted(day for day in self._days if start < day <= (until or NO_DATE)):
             answer = self._answer(day)
-            if gist(periods[-1].answer) != gist(answer):
-                periods[-1:] = [periods[-1]._replace(last=day_from(day, -1)), Period(day, until, answer)]
+            if period_key(periods[-1].answer) != period_key(answer):
+                periods[-1:] = [periods[-1]._replace(last=add_days(day, -1)), Period(day, until, answer)]
             elif day == self.asked.as_of:
                 periods[-1] = periods[-1]._replace(answer=answer)
         return tuple(periods)
@@ -96,8 +96,8 @@ class OverTime:
     def _days(self) -> set[str]:
         """The days on which the answer may change, and today."""
         ends = (contract.values.get("contracts.until") for contract in self.reading.deployment.listing("contracts").items)
-        days = {self.asked.as_of, *waiver_days(self.reading.waivers), *(day_after(end) for end in ends if isinstance(end, str))}
-        return days.union(*(pack.days for pack in self._heard)) - {NO_DAY}
+        days = {self.asked.as_of, *waiver_days(self.reading.waivers), *(next_date(end) for end in ends if isinstance(end, str))}
+        return days.union(*(pack.days for pack in self._heard)) - {NO_DATE}
 
     def _answer(self, day: str) -> Answer:
         if day not in self._answers:
@@ -105,12 +105,12 @@ class OverTime:
             compiled = [pack.on(day) if pack in self._heard else pack.base for pack in self._packs]
             packs = [form.pack for form in compiled] if self.reading.waivers else []
             waivers = status_of(self.reading.waivers, packs, deployment.name, Question(as_of=day, known=known))
-            verdicts = judge(with_lasting_contracts(deployment, day), compiled, waivers)
+            verdicts = judge(with_active_contracts(deployment, day), compiled, waivers)
             self._answers[day] = answer_of(self.today._replace(verdicts=verdicts, as_of=day, known=known, waivers=waivers, answer=None))
         return self._answers[day]
 
 
-def gist(answer: Answer) -> object:
+def period_key(answer: Answer) -> object:
     """Return the parts of an answer that must be equal for two dates to share a period."""
     findings, waived = (
         {(finding.text, finding.unless) for finding in answer.findings},

@@ -9,16 +9,16 @@ from collections.abc import Callable, Mapping
 from typing import Any
 
 from supportable.answer.sentences import day_in_words
+from supportable.evidence.formatting import summarise_files_read
 from supportable.evidence.names import issuer_name
-from supportable.evidence.words import read_in_words
 from supportable.pages.html import page
 from supportable.pages.parts import FILTERS
 from supportable.pages.status import TONES, shown_status
 from supportable.timeline.answers import OverTime
+from supportable.timeline.period_text import FOOTNOTE, describe_dates, describe_periods
 from supportable.timeline.pictures import LANES, picture, picture_of_answers
-from supportable.timeline.said import FOOTING, asked_for, said_periods
-from supportable.timeline.text import judged
-from supportable.timeline.words import days, happenings, heading, last_known, now, remark, silent, state
+from supportable.timeline.text import describe_basis
+from supportable.timeline.words import days, describe_changes, heading, last_known, now, remark, silent, state
 from supportable.verdict.spans import Course
 from supportable.verdict.words import answer
 
@@ -34,10 +34,10 @@ _WORDS: Mapping[str, Callable[..., Any]] = {
     "answer": answer,
     "answer_tone": lambda answer: TONES[shown_status(answer)],
     "now": now,
-    "happenings": happenings,
+    "happenings": describe_changes,
     "day": day_in_words,
     "remark": remark,
-    "judged": judged,
+    "judged": describe_basis,
     "last_known": last_known,
     "tone": lambda verdict: _TONES.get(state(verdict), state(verdict)),
     "states": lambda course: _states(course),
@@ -54,18 +54,18 @@ def render(whole: OverTime, *, full: bool = False, past: bool = False) -> str:
         {**FILTERS, **_WORDS},
         found=found,
         full=full,
-        periods=said_periods(periods, today),
-        earlier=said_periods(earlier, today),
+        periods=describe_periods(periods, today),
+        earlier=describe_periods(earlier, today),
         today=whole.today.answer,
         answered_picture=picture_of_answers(periods, found),
-        asked=asked_for(whole),
-        footing=FOOTING,
+        asked=describe_dates(whole),
+        footing=FOOTNOTE,
         title=heading(found),
         silent=silent(found),
         picture=picture,
         lanes=[(word, f"{(100 * number + 50) / len(LANES):.3f}%") for number, word in enumerate(LANES)],
         edges=[f"{100 * number / len(LANES):.3f}%" for number in range(1, len(LANES))],
-        read=read_in_words(found.read),
+        read=summarise_files_read(found.read),
         few=CLAUSES_SHOWN,
         reports=(),
         styles=("timeline/style.css.jinja",),

@@ -16,8 +16,8 @@ from supportable.evidence.names import issuer_name
 from supportable.files.installation import install_command
 from supportable.pages.words import printable
 from supportable.timeline.answers import OverTime
-from supportable.timeline.said import said_periods
-from supportable.timeline.words import NOT_SO, happenings, heading, last_known, level
+from supportable.timeline.period_text import describe_periods
+from supportable.timeline.words import MAY_CHANGE, describe_changes, heading, last_known, level
 from supportable.verdict.spans import Course, Timeline
 from supportable.verdict.words import answer
 
@@ -46,7 +46,7 @@ def render(whole: OverTime, *, full: bool = False) -> str:
         calendar.add_component(event)
     if not days:
         note = Journal()
-        text = f"The support status does not change in the requested period; {NOT_SO}."
+        text = f"The support status does not change in the requested period; {MAY_CHANGE}."
         _fill(note, whole, whole.asked.as_of, f"{name} - no known changes", text)
         calendar.add_component(note)
     made: bytes = calendar.to_ical()
@@ -54,7 +54,7 @@ def render(whole: OverTime, *, full: bool = False) -> str:
 
 
 def _of_answers(found: OverTime) -> Iterator[tuple[str, str, list[str]]]:
-    for period in said_periods(found.periods, found.asked.as_of)[1:]:
+    for period in describe_periods(found.periods, found.asked.as_of)[1:]:
         assert period.first is not None
         news = [text for text, _ in period.news]
         yield period.first, ": ".join([period.status, *news[:1]]), [f"{period.days}: {period.status}", *news]
@@ -80,7 +80,7 @@ def _fill(component: Component, found: OverTime, day: str, summary: str, descrip
 def _description(course: Course, at: int) -> Iterator[str]:
     yield f"{issuer_name(course.issuer)}: {level(course.spans[at].verdict)}"
     yield f"  then: {level(course.spans[at + 1].verdict)}"
-    for happening in happenings(course.turns[at]):
+    for happening in describe_changes(course.turns[at]):
         yield from (f"  {event}" for event in happening.happened)
         yield from (f"    {clause}" for clause in happening.clauses)
     yield f"  {last_known(course)}"

@@ -11,8 +11,8 @@ from typing import Any
 from supportable.policy.clauses import Document
 from supportable.timeline.answers import OverTime, Period
 from supportable.verdict.judge import Verdict
+from supportable.verdict.level_changes import Cause, Event
 from supportable.verdict.spans import Course, Span, Turn
-from supportable.verdict.turning_points import Cause, Event
 
 SCHEMA = "supportable/timeline/1"
 

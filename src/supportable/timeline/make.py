@@ -13,7 +13,7 @@ from supportable.policy.load import compiled_packs, whole_packs
 from supportable.policy.question import Question
 from supportable.policy.topics import topics_of, with_topics
 from supportable.timeline.answers import OverTime
-from supportable.verdict.pack_days import EACH_DAY, PackDays
+from supportable.verdict.pack_history import EACH_DAY, PackDays
 from supportable.verdict.spans import DaysAsked
 
 FORMATS = ("text", "json", "html", "ics")

@@ -11,7 +11,7 @@ from datetime import date
 from typing import NamedTuple
 
 from supportable.answer.parts import LIMITED, NOT_COVERED, NOT_SUPPORTED, OPEN, SUPPORTED
-from supportable.facts.dates import day_after, day_from
+from supportable.facts.dates import add_days, next_date
 from supportable.pages.pictures import Label, axis, percent, written
 from supportable.pages.status import FILLS, shown_status
 from supportable.timeline.answers import Period
@@ -102,7 +102,7 @@ def _drawn(stretches: Sequence[_Stretch], found: Timeline, last_known: str | Non
 
     known = last_known if last_known is not None and last_known < last else None
     bands = [
-        _band(span, across(max(begin, first)), across(min(day_after(end), day_after(last))), beyond)
+        _band(span, across(max(begin, first)), across(min(next_date(end), next_date(last))), beyond)
         for span in stretches
         for begin, end, beyond in _cut(span, known, first, last)
         if begin <= last and end >= first
@@ -130,8 +130,8 @@ def _room(found: Timeline) -> tuple[str, str]:
     assert found.first is not None and found.last is not None
     known = (date.fromisoformat(found.last) - date.fromisoformat(found.first)).days
     margin = max(60, known // 12)
-    first = found.asked.since or day_from(found.first, -margin)
-    return first, found.asked.until or day_from(found.last, margin)
+    first = found.asked.since or add_days(found.first, -margin)
+    return first, found.asked.until or add_days(found.last, margin)
 
 
 def _cut(span: _Stretch, known: str | None, first: str, last: str) -> list[tuple[str, str, bool]]:
@@ -139,7 +139,7 @@ def _cut(span: _Stretch, known: str | None, first: str, last: str) -> list[tuple
     begin, end = span.first or first, span.last or last
     if known is None or end <= known:
         return [(begin, end, False)]
-    return [(begin, end, True)] if begin > known else [(begin, known, False), (day_after(known), end, True)]
+    return [(begin, end, True)] if begin > known else [(begin, known, False), (next_date(known), end, True)]
 
 
 def _band(span: _Stretch, at: int, until: int, beyond: bool) -> Band:

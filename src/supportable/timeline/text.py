@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from supportable.answer.sentences import day_in_words
+from supportable.evidence.formatting import summarise_files_read
 from supportable.evidence.names import issuer_name
-from supportable.evidence.words import read_in_words
 from supportable.facts.fact import Unread
-from supportable.pages.words import counted, filled, printable
+from supportable.pages.words import counted, printable, wrap_lines
 from supportable.timeline.answers import OverTime
-from supportable.timeline.said import FOOTING, asked_for, said_periods
-from supportable.timeline.words import days, happenings, heading, last_known, level, now, remark, silent
+from supportable.timeline.period_text import FOOTNOTE, describe_dates, describe_periods
+from supportable.timeline.words import days, describe_changes, heading, last_known, level, now, remark, silent
 from supportable.verdict.spans import Course, Timeline, Turn
 
 CLAUSES_SHOWN = 6
@@ -22,41 +22,41 @@ def render(found: OverTime, width: int = 80, *, full: bool = False, past: bool =
     periods, answer = found.periods if past else found.coming, found.today.answer
     if not periods or answer is None:
         return _strict(found.strict, width)
-    lines = filled(f"{printable(found.reading.deployment.name)}, {asked_for(found)}", width, 0, 2)
-    lines += filled(printable(answer.headline), width, 0, 2)
-    for period in said_periods(periods, found.asked.as_of):
-        lines += ["", *filled(f"{period.days}{' (now)' if period.now else ''}: {period.status}", width, 0, 4)]
-        lines += [line for text, _ in period.news for line in filled(f"- {text}", width, 2, 4)]
+    lines = wrap_lines(f"{printable(found.reading.deployment.name)}, {describe_dates(found)}", width, 0, 2)
+    lines += wrap_lines(printable(answer.headline), width, 0, 2)
+    for period in describe_periods(periods, found.asked.as_of):
+        lines += ["", *wrap_lines(f"{period.days}{' (now)' if period.now else ''}: {period.status}", width, 0, 4)]
+        lines += [line for text, _ in period.news for line in wrap_lines(f"- {text}", width, 2, 4)]
     if full:
-        return "\n".join([*lines, "", *filled(FOOTING, width), "", _strict(found.strict, width)])
+        return "\n".join([*lines, "", *wrap_lines(FOOTNOTE, width), "", _strict(found.strict, width)])
     past_hint = "`--past` for earlier periods, " * (periods[0].first != found.asked.since)
     more = f"Use {past_hint}`--full` for the rules, or `plan` for what to change."
-    return "\n".join([*lines, *_unread(found.reading.unread, width), "", *filled(f"{FOOTING} {more}", width)]) + "\n"
+    return "\n".join([*lines, *_unread(found.reading.unread, width), "", *wrap_lines(f"{FOOTNOTE} {more}", width)]) + "\n"
 
 
 def _unread(files: Sequence[Unread], width: int) -> list[str]:
-    lines = [line for file in files for line in filled(f"{printable(file.file)}: {file.reason}", width, 2, 4)]
+    lines = [line for file in files for line in wrap_lines(f"{printable(file.file)}: {file.reason}", width, 2, 4)]
     return ["", "Not read", *lines] if lines else []
 
 
 def _strict(found: Timeline, width: int) -> str:
-    lines = filled(heading(found), width, 0, 2)
+    lines = wrap_lines(heading(found), width, 0, 2)
     speaking = [course for course in found.courses if course.speaks]
     lines += [""]
     for course in speaking:
         answer = now(course, found.asked.as_of)
-        lines += filled(f"{issuer_name(course.issuer)}: {answer}", width, 0, 2) if answer else []
-    lines += filled(silent(found), width, 0, 2)
+        lines += wrap_lines(f"{issuer_name(course.issuer)}: {answer}", width, 0, 2) if answer else []
+    lines += wrap_lines(silent(found), width, 0, 2)
     for course in speaking:
         lines += ["", f"Timeline for {issuer_name(course.issuer)}", *_course(course, width)]
     lines += [*_unread(found.unread, width), ""]
     for course in speaking:
-        lines += filled(judged(course), width, 0, 2)
-    lines += filled(f"read: {read_in_words(found.read)}", width, 0, 2)
+        lines += wrap_lines(describe_basis(course), width, 0, 2)
+    lines += wrap_lines(f"read: {summarise_files_read(found.read)}", width, 0, 2)
     return "\n".join(lines) + "\n"
 
 
-def judged(course: Course) -> str:
+def describe_basis(course: Course) -> str:
     """Summarise the rules behind a vendor's timeline and its number of changes."""
     by = f"based on {counted(course.clauses, 'rule')} in {counted(course.documents, 'document')} from {issuer_name(course.issuer)}"
     changes = f"changes on {counted(len(course.turns), 'date')}" if course.turns else "does not change"
@@ -65,22 +65,22 @@ def judged(course: Course) -> str:
 
 def _course(course: Course, width: int) -> Iterator[str]:
     for number, span in enumerate(course.spans):
-        yield from filled(f"{days(span)}: {level(span.verdict)}", width, 2, 4)
+        yield from wrap_lines(f"{days(span)}: {level(span.verdict)}", width, 2, 4)
         if number < len(course.turns):
             yield from _turn(course.turns[number], remark(course, number), width)
-    yield from filled(last_known(course), width, 2, 4)
+    yield from wrap_lines(last_known(course), width, 2, 4)
 
 
 def _turn(turn: Turn, remarked: str, width: int) -> Iterator[str]:
     yield f"    on {day_in_words(turn.day)}{': ' + remarked if remarked else ''}"
-    for happening in happenings(turn):
+    for happening in describe_changes(turn):
         for event in happening.happened:
-            yield from filled(event, width, 6, 8)
+            yield from wrap_lines(event, width, 6, 8)
         if happening.quote:
-            yield from filled(f'"{happening.quote}"', width, 8, 9)
+            yield from wrap_lines(f'"{happening.quote}"', width, 8, 9)
         if happening.place:
-            yield from filled(happening.place, width, 8, 8)
+            yield from wrap_lines(happening.place, width, 8, 8)
         for clause in happening.clauses[:CLAUSES_SHOWN]:
-            yield from filled(clause, width, 8, 10)
+            yield from wrap_lines(clause, width, 8, 10)
         if len(happening.clauses) > CLAUSES_SHOWN:
             yield f"        and {counted(len(happening.clauses) - CLAUSES_SHOWN, 'more rule')}; other formats list them all"

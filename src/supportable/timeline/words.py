@@ -10,18 +10,18 @@ from typing import NamedTuple
 
 from supportable.answer.sentences import day_in_words
 from supportable.evidence.names import issuer_name
-from supportable.facts.dates import day_from
+from supportable.facts.dates import add_days
 from supportable.pages.words import printable
 from supportable.policy.clauses import Citation, Document
 from supportable.verdict.judge import Verdict
+from supportable.verdict.level_changes import Cause, Event
 from supportable.verdict.spans import EACH_DAY, Course, Span, Timeline, Turn
-from supportable.verdict.turning_points import Cause, Event
 from supportable.verdict.words import CONFIDENCE_WORDS, Cited, answer, answer_for_programs, cited, dated
 
-NOT_SO = "the status may still change"
+MAY_CHANGE = "the status may still change"
 
 
-class HappeningLines(NamedTuple):
+class ChangeText(NamedTuple):
     """The events behind a change, their quotation (if the exact words are known) and location, and the affected clauses."""
 
     happened: tuple[str, ...]
@@ -41,7 +41,7 @@ def heading(found: Timeline) -> str:
 def days(span: Span) -> str:
     """Describe the dates of a span."""
     if span.first is None:
-        return "on all dates" if span.last is None else f"before {day_in_words(day_from(span.last, 1))}"
+        return "on all dates" if span.last is None else f"before {day_in_words(add_days(span.last, 1))}"
     first = day_in_words(span.first)
     return f"from {first}" if span.last is None else f"from {first} to {day_in_words(span.last)}"
 
@@ -72,7 +72,7 @@ def now(course: Course, day: str) -> str:
     span = course.on(day)
     if span is None:
         return ""
-    later = "" if span.last is None or span is course.spans[-1] else f"; it changes on {day_in_words(day_from(span.last, 1))}"
+    later = "" if span.last is None or span is course.spans[-1] else f"; it changes on {day_in_words(add_days(span.last, 1))}"
     return f"on {day_in_words(day)}, {level(span.verdict)}{later}"
 
 
@@ -87,11 +87,11 @@ def silent(found: Timeline) -> str:
 def last_known(course: Course) -> str:
     """Describe the last date on which a vendor's relevant rules are known to change."""
     if course.last is None:
-        return f"no relevant rule starts or ends in the requested period; {NOT_SO}"
-    return f"no changes are known after {day_in_words(course.last)}; {NOT_SO}"
+        return f"no relevant rule starts or ends in the requested period; {MAY_CHANGE}"
+    return f"no changes are known after {day_in_words(course.last)}; {MAY_CHANGE}"
 
 
-def happenings(turn: Turn) -> tuple[HappeningLines, ...]:
+def describe_changes(turn: Turn) -> tuple[ChangeText, ...]:
     """Group the causes of a change by their events."""
     grouped: dict[tuple[Event, ...], list[Cause]] = {}
     for cause in turn.causes:
@@ -99,7 +99,7 @@ def happenings(turn: Turn) -> tuple[HappeningLines, ...]:
     return tuple(_happening(events, causes, turn.day) for events, causes in grouped.items())
 
 
-def _happening(events: Sequence[Event], causes: Sequence[Cause], day: str) -> HappeningLines:
+def _happening(events: Sequence[Event], causes: Sequence[Cause], day: str) -> ChangeText:
     first = causes[0]
     row = next(
         (_cited(event.citation, event.document) for event in events if event.citation is not None and event.document is not None), None
@@ -110,8 +110,11 @@ def _happening(events: Sequence[Event], causes: Sequence[Cause], day: str) -> Ha
     named = {event.name for event in events if event.what == "document"}
     place = f"{first.clause.citation.document}, {first.clause.citation.section}" if named else where.place
     words = tuple(happened(event, day) for event in events)
-    return HappeningLines(
-        happened=words, quote=where.quote if alone else "", place=place if alone else "", clauses=tuple(moved(cause) for cause in causes)
+    return ChangeText(
+        happened=words,
+        quote=where.quote if alone else "",
+        place=place if alone else "",
+        clauses=tuple(describe_outcome_change(cause) for cause in causes),
     )
 
 
@@ -123,7 +126,7 @@ def _cited(citation: Citation, document: Document) -> Cited:
 
 def happened(event: Event, day: str) -> str:
     """Describe an event. `day` is the first date on which it has an effect."""
-    since, before = day_in_words(day), day_in_words(day_from(day, -1))
+    since, before = day_in_words(day), day_in_words(add_days(day, -1))
     name = printable(event.name)
     through = f"; {event.through} takes precedence where it applies" if event.through else ""
     if event.what == "document" and event.document is not None:
@@ -141,7 +144,7 @@ def happened(event: Event, day: str) -> str:
     return f"{'rule' if event.what == 'clause' else event.what} {name} {kind}{through}"
 
 
-def moved(cause: Cause) -> str:
+def describe_outcome_change(cause: Cause) -> str:
     """Describe the outcome of a clause before and after a change."""
     left, leaves = (cause.pack.tier(tier_id).level.word for tier_id in (cause.left, cause.leaves))
     return f"{cause.clause.id}: {_outcome(cause.before, left)} before, {_outcome(cause.after, leaves)} now"

@@ -14,7 +14,7 @@ from itertools import combinations
 from typing import NamedTuple
 
 from supportable.errors import UsageError, nearest
-from supportable.facts.fact import of_its_kind
+from supportable.facts.fact import equal_by_type
 from supportable.trials.decision import REPRODUCED, UNDECIDED, Decision, Goal, decide
 
 Configuration = frozenset[str]
@@ -28,7 +28,7 @@ ABSENT = "absent"
 TOGETHER_MAX = 3
 
 
-@of_its_kind
+@equal_by_type
 class Difference(NamedTuple):
     """One component that is not the same in both environments: `cluster.service`, `veritas-cluster-server`, `mscs`."""
 
@@ -37,8 +37,8 @@ class Difference(NamedTuple):
     reference: str
 
 
-@of_its_kind
-class Attributed(NamedTuple):
+@equal_by_type
+class SearchStep(NamedTuple):
     """The causes, or the configuration to try next.
 
     `tried` has the configurations in search order, with their results. `skipped` has those that cannot be built, with the reason. A
@@ -98,7 +98,7 @@ def attribute(
     trials: Iterable[tuple[Configuration, str]],
     goal: Goal,
     impossible: Impossible = (),
-) -> Attributed:
+) -> SearchStep:
     """Return the components that cause the issue, or the configuration to try next.
 
     Causes are found one at a time. With the known causes retained, a binary search finds the shortest prefix of the other components that
@@ -125,7 +125,7 @@ def attribute(
         return search.run()
     except _Undecided as open_:
         tried = tuple(search.tried.items())
-        return Attributed(
+        return SearchStep(
             causes=None,
             next=open_.configuration,
             more_at_least=tried[-1][1].more_at_least,
@@ -171,17 +171,17 @@ class _Search:
         self.tried: dict[Configuration, Decision] = {}
         self.skipped: dict[Configuration, str] = {}
 
-    def run(self) -> Attributed:
+    def run(self) -> SearchStep:
         contradiction = self.contradiction()
         if contradiction is not None:
             return self.step(None, contradiction)
         causes = self.smallest(list(self.names))
         return self.step(causes, None)
 
-    def step(self, causes: Collection[str] | None, contradiction: str | None) -> Attributed:
+    def step(self, causes: Collection[str] | None, contradiction: str | None) -> SearchStep:
         shown = None if causes is None else tuple(name for name in self.names if name in causes)
         why = contradiction or f"the issue appears with {_listed(shown or ())} as in the subject, and each listed component is needed"
-        return Attributed(
+        return SearchStep(
             causes=shown,
             next=None,
             more_at_least=0,

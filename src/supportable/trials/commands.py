@@ -22,7 +22,7 @@ OUTPUT_MAX = 1_000_000
 _MARGIN = 4096
 
 
-class Where(NamedTuple):
+class CommandTarget(NamedTuple):
     """Where a command runs: locally in `folder`, or on `host` in `remote_folder` (the login folder if empty)."""
 
     folder: Path
@@ -31,7 +31,7 @@ class Where(NamedTuple):
     variables: tuple[tuple[str, str], ...] = ()
 
 
-class Ended(NamedTuple):
+class CommandResult(NamedTuple):
     """The result of a command, with redacted output. If it did not exit normally, `exit_code` is `None` and `why` explains."""
 
     exit_code: int | None
@@ -49,7 +49,7 @@ class Ended(NamedTuple):
         return f"ended with exit code {self.exit_code}{by_signal}"
 
 
-def run_command(line: str, where: Where, limit_s: float, is_given_up: Callable[[], bool]) -> Ended:
+def run_command(line: str, where: CommandTarget, limit_s: float, is_given_up: Callable[[], bool]) -> CommandResult:
     """Run a command until it exits, times out or `is_given_up`. In the last two cases, kill its process group."""
     environment = {**os.environ, **dict(where.variables)} if not where.host else dict(os.environ)
     outputs = _Output(), _Output()
@@ -58,7 +58,7 @@ def run_command(line: str, where: Where, limit_s: float, is_given_up: Callable[[
     why = ran.why
     if where.host and ran.exit_code == 255:
         why = f"could not be reached: `ssh {where.host}` ended with exit code 255"
-    return Ended(
+    return CommandResult(
         exit_code=None if why else ran.exit_code,
         why=why,
         stdout=outputs[0].text(secrets),
@@ -67,7 +67,7 @@ def run_command(line: str, where: Where, limit_s: float, is_given_up: Callable[[
     )
 
 
-def _arguments(line: str, where: Where) -> list[str]:
+def _arguments(line: str, where: CommandTarget) -> list[str]:
     if not where.host:
         return guarded(line)
     head = f"cd {shlex.quote(where.remote_folder)} || exit 125\n" if where.remote_folder else ""
@@ -118,7 +118,7 @@ def _without(data: bytes, secrets: list[str]) -> str:
     return redacted(text)
 
 
-def shown_command(line: str, where: Where) -> str:
+def shown_command(line: str, where: CommandTarget) -> str:
     """Return the command line for the record: redacted, and prefixed with its host."""
     shown = _without(line.encode(), [value for name, value in where.variables if _is_secret(name)])
     return f"ssh {where.host}: {shown}" if where.host else shown

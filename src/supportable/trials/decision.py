@@ -15,7 +15,7 @@ from math import ceil, exp, expm1, inf, isclose, lgamma, log, log1p, pi
 from typing import NamedTuple
 
 from supportable.errors import UsageError, nearest
-from supportable.facts.fact import of_its_kind
+from supportable.facts.fact import equal_by_type
 from supportable.trials.trial import OUTCOMES
 
 REPRODUCED, NOT_REPRODUCED, UNDECIDED = "reproduced", "not-reproduced", "undecided"
@@ -29,7 +29,7 @@ _TIE = 1e-9
 _CELLS = 300_000
 
 
-@of_its_kind
+@equal_by_type
 class Goal(NamedTuple):
     """The rates to distinguish, and the acceptable risks.
 
@@ -47,7 +47,7 @@ class Goal(NamedTuple):
     """Rate at which the symptom occurs for other reasons. With 0, one appearance is conclusive."""
 
 
-@of_its_kind
+@equal_by_type
 class Count(NamedTuple):
     """The number of trials with each outcome."""
 
@@ -56,7 +56,7 @@ class Count(NamedTuple):
     no_outcome: int = 0
 
 
-@of_its_kind
+@equal_by_type
 class Decision(NamedTuple):
     """The result of the trials in one environment.
 
@@ -86,7 +86,7 @@ class Decision(NamedTuple):
     """Whether later trials alone would give the opposite result."""
 
 
-@of_its_kind
+@equal_by_type
 class Plan(NamedTuple):
     """The number of trials that a goal needs.
 
@@ -249,7 +249,7 @@ def decide(outcomes: Iterable[str], goal: Goal) -> Decision:
         more_expected=more_expected,
         upper=upper,
         lower=lower,
-        holds_whatever=_holds_whatever(made, walk, ran),
+        holds_whatever=_is_robust(made, walk, ran),
         more_with=more_with,
         more_without=more_without,
         decided_after=ran.after,
@@ -257,7 +257,7 @@ def decide(outcomes: Iterable[str], goal: Goal) -> Decision:
     )
 
 
-def _holds_whatever(made: tuple[str, ...], walk: _Walk, ran: _Ran) -> bool:
+def _is_robust(made: tuple[str, ...], walk: _Walk, ran: _Ran) -> bool:
     # Turning a non-appearance into an appearance raises the rest of the walk, so the two extremes bound all other cases.
     if not ran.counts.no_outcome:
         return True

@@ -23,7 +23,7 @@ FORMAT = 1
 _KINDS = ("began", "trial", "interrupted", "up", "down", "step")
 
 
-class Kept(NamedTuple):
+class JournalContents(NamedTuple):
     """The contents of a journal. `open_trials` started but did not finish; `up` lists environments that are still running."""
 
     lab: str
@@ -39,7 +39,7 @@ class Kept(NamedTuple):
 class Journal:
     """The journal of a run, open for one writer."""
 
-    def __init__(self, folder: Path, stream: IO[bytes], kept: Kept) -> None:
+    def __init__(self, folder: Path, stream: IO[bytes], kept: JournalContents) -> None:
         self.folder = folder
         self.kept = kept
         self._stream = stream
@@ -86,7 +86,7 @@ def read_trials(folder: Path) -> tuple[Trial, ...]:
     path = folder / JOURNAL
     with _explain_errors(path, reading=True):
         data = path.read_bytes()
-    return tuple(trial for _, trial in _kept(data[: data.rfind(b"\n") + 1], path).trials)
+    return tuple(trial for _, trial in _parse_journal(data[: data.rfind(b"\n") + 1], path).trials)
 
 
 def changed_evidence(folder: Path, trials: tuple[Trial, ...]) -> tuple[str, ...]:
@@ -131,19 +131,21 @@ def open_journal(lab: Lab, folder: Path, started: str) -> Iterator[Journal]:
                 stream.truncate(len(whole))
                 os.fsync(stream.fileno())
         if whole:
-            yield Journal(folder, stream, _matching(_kept(whole, path), lab, path))
+            yield Journal(folder, stream, _matching(_parse_journal(whole, path), lab, path))
             return
         if lab.seed is None:
             raise TrialsError("a new run needs a seed", Place(lab.file), "add `seed: 1` to the lab file")
         journal = Journal(
-            folder, stream, Kept(lab=lab.name, sha256=lab.sha256, seed=lab.seed, started=started, trials=(), open_trials=(), up=(), lines=0)
+            folder,
+            stream,
+            JournalContents(lab=lab.name, sha256=lab.sha256, seed=lab.seed, started=started, trials=(), open_trials=(), up=(), lines=0),
         )
         journal.write("lab", format=FORMAT, lab=lab.name, sha256=lab.sha256, seed=lab.seed, started=started)
         _sync_folder(folder)
         yield journal
 
 
-def _matching(kept: Kept, lab: Lab, path: Path) -> Kept:
+def _matching(kept: JournalContents, lab: Lab, path: Path) -> JournalContents:
     if kept.sha256 != lab.sha256:
         message = f"`{lab.file}` is not the lab file that these trials were started with on {kept.started}"
         raise TrialsError(message, Place(str(path), 1), "restore that lab file to resume, or start again in another folder")
@@ -153,7 +155,7 @@ def _matching(kept: Kept, lab: Lab, path: Path) -> Kept:
     return kept
 
 
-def _kept(data: bytes, path: Path) -> Kept:
+def _parse_journal(data: bytes, path: Path) -> JournalContents:
     """Parse the complete lines of a journal."""
     head: Mapping[str, object] | None = None
     trials: dict[int, Trial] = {}
@@ -187,7 +189,7 @@ def _kept(data: bytes, path: Path) -> Kept:
             raise TrialsError(f"invalid journal entry: {what}", Place(str(path), number), hint) from None
     if head is None:
         raise TrialsError("the journal is empty", Place(str(path)), "start again in another folder")
-    return Kept(
+    return JournalContents(
         lab=str(head["lab"]),
         sha256=str(head["sha256"]),
         seed=int(str(head["seed"])),

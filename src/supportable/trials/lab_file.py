@@ -12,7 +12,7 @@ from typing import NamedTuple
 
 from supportable.errors import LabError, Place, Problem, reason_of
 from supportable.files.strict_yaml import read_marked
-from supportable.files.yaml_checks import Problems, known_keys, near, needed, place_of
+from supportable.files.yaml_checks import Problems, known_keys, near, place_of, required_scalar
 from supportable.files.yaml_nodes import Scalar, Table
 from supportable.trials.decision import Goal
 
@@ -94,8 +94,8 @@ def _lab(tree: Table, path: Path, sha256: str, problems: Problems) -> Lab:
         sha256=sha256,
         goal=_goal(tree, problems),
         environments=_environments(tree, folder, problems),
-        seed=_whole(tree, "seed", None, 0, problems),
-        trials_at_most=_whole(tree, "trials_at_most", TRIALS_AT_MOST, 1, problems) or TRIALS_AT_MOST,
+        seed=_integer(tree, "seed", None, 0, problems),
+        trials_at_most=_integer(tree, "trials_at_most", TRIALS_AT_MOST, 1, problems) or TRIALS_AT_MOST,
         limits_s=tuple(_limits(tree, problems).items()),
     )
 
@@ -224,17 +224,17 @@ def _pairs(table: Table, key: str, problems: Problems) -> tuple[tuple[str, str],
     if not isinstance(node, Table) or not all(isinstance(value, Scalar) for _, value in node.pairs):
         problems.say(f"`{key}` must map names to plain values", node.place, f"write `{key}: {{NAME: value}}`")
         return ()
-    return tuple((name.text, _sound(value, key, problems)) for name, value in node.pairs if isinstance(value, Scalar))
+    return tuple((name.text, _safe_text(value, key, problems)) for name, value in node.pairs if isinstance(value, Scalar))
 
 
 def _text(table: Table, key: str, problems: Problems, optional: bool = False) -> str:
     if optional and table.get(key) is None:
         return ""
-    node = needed(table, key, problems, f"write `{key}: ...`, or omit it" if optional else None)
-    return _sound(node, key, problems).strip() if node is not None else ""
+    node = required_scalar(table, key, problems, f"write `{key}: ...`, or omit it" if optional else None)
+    return _safe_text(node, key, problems).strip() if node is not None else ""
 
 
-def _sound(node: Scalar, key: str, problems: Problems) -> str:
+def _safe_text(node: Scalar, key: str, problems: Problems) -> str:
     """Return the text if it can be passed to a command, or report a problem."""
     if "\0" in node.text or any("\ud800" <= character <= "\udfff" for character in node.text):
         problems.say(
@@ -252,7 +252,7 @@ def _number(table: Table, key: str, problems: Problems) -> float | None:
     return float(text) if text else None
 
 
-def _whole(table: Table, key: str, otherwise: int | None, least: int, problems: Problems) -> int | None:
+def _integer(table: Table, key: str, otherwise: int | None, least: int, problems: Problems) -> int | None:
     if table.get(key) is None:
         return otherwise
     text = _text(table, key, problems)

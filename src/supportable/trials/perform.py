@@ -14,7 +14,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from supportable.errors import TrialsError
-from supportable.trials.commands import Ended, Where, run_command, shown_command
+from supportable.trials.commands import CommandResult, CommandTarget, run_command, shown_command
 from supportable.trials.interrupts import Interrupts
 from supportable.trials.journal import Journal, open_journal
 from supportable.trials.lab_file import Environment, Lab
@@ -76,7 +76,7 @@ class _Steps(NamedTuple):
 
     environment: Environment
     number: int
-    ran: list[tuple[str, str, Ended]]
+    ran: list[tuple[str, str, CommandResult]]
 
 
 class _Performer:
@@ -205,7 +205,7 @@ class _Performer:
             return ""
         self._tell(steps, step)
         variables = (("SUPPORTABLE_ENVIRONMENT", environment.name), ("SUPPORTABLE_TRIAL", str(steps.number)), *environment.variables)
-        where = Where(folder=self.lab.folder, host=environment.host, remote_folder=environment.folder, variables=variables)
+        where = CommandTarget(folder=self.lab.folder, host=environment.host, remote_folder=environment.folder, variables=variables)
         counted = len(self.interrupts.names)
         tears_down = step.startswith("tear_down")
         ended = run_command(

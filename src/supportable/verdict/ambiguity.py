@@ -18,7 +18,7 @@ from supportable.facts.truth import Truth
 from supportable.policy.clauses import Clause, conditions_read
 
 
-class Odd(NamedTuple):
+class AmbiguousFacts(NamedTuple):
     """Known facts that still leave a condition undecided: values that their field cannot order, and listings known to be empty."""
 
     unordered: Mapping[str, tuple[Value, ...]]
@@ -34,9 +34,9 @@ class Readings(NamedTuple):
     matrices: tuple[Matrix, ...]
 
 
-def odd_facts(
+def ambiguous_facts(
     clauses: Iterable[Clause], matrices: tuple[Matrix, ...], values: Callable[[str], Iterable[Value]], is_empty: Callable[[str], bool]
-) -> Odd:
+) -> AmbiguousFacts:
     """Return the known facts that leave a condition of these clauses undecided.
 
     `values` returns the known values of a field, and `is_empty` whether a listing is known to be empty.
@@ -47,10 +47,10 @@ def odd_facts(
     }
     asked = {condition.listing for condition in conditions if isinstance(condition, Every) and condition.if_empty is Truth.UNKNOWN}
     unordered = ((field, [value for value in values(field) if FIELDS[field].order_key(value) is None]) for field in sorted(ordered))
-    return Odd({field: tuple(dict.fromkeys(found)) for field, found in unordered if found}, frozenset(filter(is_empty, asked)))
+    return AmbiguousFacts({field: tuple(dict.fromkeys(found)) for field, found in unordered if found}, frozenset(filter(is_empty, asked)))
 
 
-def odd_facts_of(deployment: Deployment, clauses: Iterable[Clause], matrices: tuple[Matrix, ...]) -> Odd:
+def ambiguous_facts_of(deployment: Deployment, clauses: Iterable[Clause], matrices: tuple[Matrix, ...]) -> AmbiguousFacts:
     """Return the known facts of one deployment that leave a condition undecided."""
 
     def values(field: str) -> Iterator[Value]:
@@ -62,10 +62,10 @@ def odd_facts_of(deployment: Deployment, clauses: Iterable[Clause], matrices: tu
         listing = deployment.listing(name)
         return listing.complete and not listing.items
 
-    return odd_facts(clauses, matrices, values, is_empty)
+    return ambiguous_facts(clauses, matrices, values, is_empty)
 
 
-def read_both_ways(clauses: Iterable[Clause], matrices: tuple[Matrix, ...], odd: Odd) -> Readings:
+def read_both_ways(clauses: Iterable[Clause], matrices: tuple[Matrix, ...], odd: AmbiguousFacts) -> Readings:
     """Return the readings of requirements."""
     tables = {matrix.id: matrix for matrix in matrices}
     lenient, strict = _Reading(tables, odd, True), _Reading(tables, odd, False)
@@ -86,7 +86,7 @@ def read_both_ways(clauses: Iterable[Clause], matrices: tuple[Matrix, ...], odd:
 class _Reading:
     """Rewrites conditions in one reading; `made` are the tables that differ in it."""
 
-    def __init__(self, tables: Mapping[str, Matrix], odd: Odd, lenient: bool) -> None:
+    def __init__(self, tables: Mapping[str, Matrix], odd: AmbiguousFacts, lenient: bool) -> None:
         self.tables, self.odd, self.lenient = tables, odd, lenient
         self.made: dict[str, Matrix] = {}
 

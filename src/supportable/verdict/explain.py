@@ -11,7 +11,7 @@ from collections.abc import Callable, Mapping
 
 from supportable.facts.conditions import All, Always, Any, Condition, Every, InMatrix, Is, Matrix, Not, Order, Present, Row, Some, holds
 from supportable.facts.deployment import Deployment, Item, reads_of
-from supportable.facts.fact import ABSENT, NOT_LOOKED_AT, Known, Unknown, Value, _Absent
+from supportable.facts.fact import ABSENT, NO_EVIDENCE, Known, Unknown, Value, _Absent
 from supportable.facts.fields import FIELDS
 from supportable.facts.truth import FALSE, TRUE, UNKNOWN, Truth
 from supportable.facts.tuples import NamedTuple
@@ -283,7 +283,7 @@ class _ExplainWriter(Writer):
             self._group(applies, numbers)
         loads, unlisted = [], []
         for name, local in self.fields.items():
-            constant, unread = self.constant(name), self.constant(Read(name, None, NOT_LOOKED_AT))
+            constant, unread = self.constant(name), self.constant(Read(name, None, NO_EVIDENCE))
             loads += [f"    {local} = get({constant})", f"    r{local} = read({constant}, {unread})"]
             if FIELDS[name].ordered:
                 unlisted.append(f"{local} not in {self.constant(frozenset([*FIELDS[name].values, ABSENT, None]))}")

@@ -29,8 +29,8 @@ from supportable.policy.compile import (
 )
 from supportable.policy.evaluate import Evaluation, Read, evaluate
 from supportable.policy.topics import for_topics
+from supportable.verdict.bounds import Ends, is_decided, merged_ends
 from supportable.verdict.deciding import DecidingFacts
-from supportable.verdict.ends import Ends, is_decided, merged_ends
 from supportable.verdict.explain import Explainer, explanation_of
 from supportable.verdict.waivers import WaiverStatus, waive
 

@@ -12,16 +12,16 @@ from itertools import pairwise
 from typing import NamedTuple
 
 from supportable.evidence.waiver import Waiver
-from supportable.facts.dates import NO_DAY, day_after, day_from
+from supportable.facts.dates import NO_DATE, add_days, next_date
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Unread
 from supportable.policy.clauses import Pack, select
 from supportable.policy.compile import NOT_APPLICABLE, Compiled, Outcomes, compile_pack, listings_of
 from supportable.policy.question import Question
 from supportable.verdict.judge import Verdict, judge_by_reference
-from supportable.verdict.pack_days import EACH_DAY as EACH_DAY
-from supportable.verdict.pack_days import PackDays
-from supportable.verdict.turning_points import Cause, Moment, Part, causes
+from supportable.verdict.level_changes import Cause, Moment, Part, causes
+from supportable.verdict.pack_history import EACH_DAY as EACH_DAY
+from supportable.verdict.pack_history import PackDays
 from supportable.verdict.waivers import status_of, waive
 
 
@@ -122,7 +122,7 @@ def _course(issuer: str, packs: Sequence[PackDays], deployment: Deployment, aske
     first = moments[0].as_of if asked.since is not None else None
     for before, after in pairwise(moments):
         if state_of(before.verdict) != state_of(after.verdict):
-            eve = day_from(after.as_of, -1)
+            eve = add_days(after.as_of, -1)
             spans.append(Span(first, eve, before.verdict))
             turns.append(Turn(after.as_of, causes(before._replace(as_of=eve, known=asked.known_on(eve)), after, deployment)))
             first = after.as_of
@@ -161,9 +161,9 @@ class _Judging:
 
     def days(self) -> list[str]:
         """Return the days to judge: the first one asked about, or the day before anything is known, and each on which anything changes."""
-        # `NO_DAY` means "no date" and is handled separately.
-        found = {*(day for pack in self.packs for day in pack.days), *waiver_days(self.waivers)} - {NO_DAY}
-        start = self.asked.since or day_from(min(found, default=self.asked.as_of), -1)
+        # `NO_DATE` means "no date" and is handled separately.
+        found = {*(day for pack in self.packs for day in pack.days), *waiver_days(self.waivers)} - {NO_DATE}
+        start = self.asked.since or add_days(min(found, default=self.asked.as_of), -1)
         return [start, *sorted(day for day in found if day > start and self.asked.has(day))]
 
     def on(self, day: str) -> Moment:
@@ -199,4 +199,4 @@ class _Judging:
 def waiver_days(waivers: Sequence[Waiver]) -> Iterator[str]:
     """Yield the days on which a waiver begins, or is over."""
     for waiver in waivers:
-        yield from (waiver.granted, day_after(waiver.ending.last_day))
+        yield from (waiver.granted, next_date(waiver.ending.last_day))

@@ -13,9 +13,9 @@ from supportable.facts.fact import Value, _Absent
 from supportable.facts.fields import LISTINGS
 from supportable.policy.clauses import Clause, Pack, fields_read
 from supportable.policy.compile import UNKNOWN, UNKNOWN_BUT_HARMLESS, Compiled, Listings, Outcomes, compile_pack, listings_of
-from supportable.verdict.ambiguity import odd_facts_of, read_both_ways
+from supportable.verdict.ambiguity import ambiguous_facts_of, read_both_ways
+from supportable.verdict.bounds import Ends, is_decided, merged_ends
 from supportable.verdict.deciding import Assignment, DecidingFacts, Probe, Search, assigned, domains
-from supportable.verdict.ends import Ends, is_decided, merged_ends
 from supportable.verdict.explain import Explainer
 
 ITEMS_FREE = 4
@@ -65,7 +65,7 @@ def _remainder(compiled: Compiled, deployment: Deployment, known: Remainders) ->
     settled = compiled.run(deployment.values, listings_of(deployment))
     clauses = zip(pack.clauses, settled.outcomes, strict=True)
     unknown = tuple(clause for clause, code in clauses if code in (UNKNOWN, UNKNOWN_BUT_HARMLESS) and clause.kind == "requirement")
-    odd = odd_facts_of(deployment, unknown, pack.matrices)
+    odd = ambiguous_facts_of(deployment, unknown, pack.matrices)
     name = (pack.id, *(clause.id for clause in unknown), *odd.unordered.items(), odd.empty)
     if name not in known:
         read = read_both_ways(unknown, pack.matrices, odd)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
-from supportable.evidence.words import shown
+from supportable.evidence.formatting import shown
 from supportable.facts.component import CLUSTER_SERVICE
 from supportable.facts.fact import Known
 from supportable.facts.fields import LISTINGS
@@ -96,7 +96,7 @@ class Duty(NamedTuple):
     finding: Finding
 
 
-def about_what_is_there(verdict: Verdict) -> Iterator[Finding]:
+def relevant_findings(verdict: Verdict) -> Iterator[Finding]:
     """Yield the findings, except those about kinds of third-party component that the deployment is not known to have."""
     kinds = {kind for component in components_of(verdict.deployment, verdict.issuer) for kind in component.kinds}
     if "cluster.service" not in verdict.deployment.values:
@@ -106,7 +106,7 @@ def about_what_is_there(verdict: Verdict) -> Iterator[Finding]:
 
 def duties(verdict: Verdict) -> Iterator[Duty]:
     """Yield the duties and responsibilities that apply, in the order of the packs."""
-    for finding in about_what_is_there(verdict):
+    for finding in relevant_findings(verdict):
         clause = finding.clause
         if finding.outcome != "true" and not (finding.outcome == "unknown" and clause.kind == "duty"):
             continue
@@ -119,7 +119,7 @@ def duties(verdict: Verdict) -> Iterator[Duty]:
 
 def answer(verdict: Verdict) -> str:
     """Return the strict level in capitals, or why there is none."""
-    return answer_for_programs(verdict) if verdict.applies and verdict.level is not None else standing_in_words(verdict)
+    return answer_for_programs(verdict) if verdict.applies and verdict.level is not None else describe_status(verdict)
 
 
 def answer_for_programs(verdict: Verdict) -> str:
@@ -141,7 +141,7 @@ def _answer(verdict: Verdict) -> str:
 LEVELS_IN_WORDS = {"full": "supported", "limited": "limited support", "unsupported": "not supported"}
 
 
-def standing_in_words(verdict: Verdict) -> str:
+def describe_status(verdict: Verdict) -> str:
     """Return a verdict's status in plain words: supported, limited support, not supported, or undecided."""
     if not verdict.applies:
         return "not involved"
@@ -158,7 +158,7 @@ def without_waivers(verdict: Verdict) -> str:
     plain = verdict.without_waivers
     if plain is None:
         return ""
-    return f"without waivers {standing_in_words(plain)} ({plain.label})"
+    return f"without waivers {describe_status(plain)} ({plain.label})"
 
 
 def waiver_needed(standing: WaiverStatus, verdicts: Iterable[Verdict]) -> str:

@@ -20,22 +20,22 @@ from supportable.policy.condition_words import condition_lines
 from supportable.report.content import fact_lines
 from supportable.report.markdown import code, prose
 from supportable.verdict.words import cited, rows_beside
-from supportable.waivers.readings import InTheWay
+from supportable.waivers.readings import BlockingRule
 from supportable.waivers.words import reading_words
 
 _SOURCES_MAX = 6
 
 
-def blank(text: str) -> str:
+def placeholder(text: str) -> str:
     """Return a marked placeholder.
 
-    >>> blank("your name")
+    >>> placeholder("your name")
     '**[to fill in: your name]**'
     """
     return f"**[to fill in: {text}]**"
 
 
-def render(blocker: InTheWay, deployment: Deployment, level: Level, as_of: str, known: str) -> str:
+def render(blocker: BlockingRule, deployment: Deployment, level: Level, as_of: str, known: str) -> str:
     """Return the letter."""
     finding = blocker.finding
     clause, pack = finding.clause, finding.pack
@@ -43,11 +43,11 @@ def render(blocker: InTheWay, deployment: Deployment, level: Level, as_of: str, 
     lines = [
         f"# Request for a written exception to {code(clause.id)}",
         "",
-        f"To: {prose(issuer_name(pack.issuer))}, {blank('the person who approves exceptions')}  ",
-        f"From: {blank('name, company, support contract')}  ",
-        f"Date: {blank('date')}",
+        f"To: {prose(issuer_name(pack.issuer))}, {placeholder('the person who approves exceptions')}  ",
+        f"From: {placeholder('name, company, support contract')}  ",
+        f"Date: {placeholder('date')}",
         "",
-        f"We request a written exception to one rule of your policy for the deployment {name}, until {blank('date')}.",
+        f"We request a written exception to one rule of your policy for the deployment {name}, until {placeholder('date')}.",
         f"According to your documents as of {day_in_words(known)}, this rule limits its support on {day_in_words(as_of)} to "
         f'"{prose(blocker.tier.label)}" ({blocker.tier.level.word}). We request {prose(_asked_for(pack, level))}.',
         "",
@@ -76,7 +76,7 @@ def render(blocker: InTheWay, deployment: Deployment, level: Level, as_of: str, 
         "",
         "## Mitigation",
         "",
-        blank("how you limit the risk that the rule addresses, who monitors it, and when the exception will no longer be needed"),
+        placeholder("how you limit the risk that the rule addresses, who monitors it, and when the exception will no longer be needed"),
         "",
         "## If you grant the exception",
         "",
@@ -90,7 +90,7 @@ def render(blocker: InTheWay, deployment: Deployment, level: Level, as_of: str, 
     return "\n".join(lines) + "\n"
 
 
-def _clause(blocker: InTheWay) -> Iterator[str]:
+def _clause(blocker: BlockingRule) -> Iterator[str]:
     clause, pack = blocker.finding.clause, blocker.finding.pack
     document = pack.document(clause.citation.document)
     quote, place = cited(clause, pack)
@@ -104,7 +104,7 @@ def _clause(blocker: InTheWay) -> Iterator[str]:
         yield f"- our summary: {prose(printable(clause.says))}"
 
 
-def _facts(blocker: InTheWay) -> Iterator[str]:
+def _facts(blocker: BlockingRule) -> Iterator[str]:
     for fact in fact_lines(blocker.finding.facts):
         items = [place.item for place in fact.places if place.item]
         of = f" of {', '.join(map(code, items))}" if items else ""
@@ -120,7 +120,7 @@ def _asked_for(pack: Pack, level: Level) -> str:
     return f'"{tier.label}" ({tier.level.word})'
 
 
-def _readings(blocker: InTheWay) -> Iterator[str]:
+def _readings(blocker: BlockingRule) -> Iterator[str]:
     # An option that depends on unknown facts is not known to be sufficient.
     sure = [reading for reading in blocker.readings if not reading.missing]
     if all(reading.waives for reading in sure):
@@ -137,7 +137,7 @@ def _enough(pack: Pack, level: Level) -> Tier:
     return [tier for tier in pack.tiers if tier.level >= level][-1]
 
 
-def skeleton(blocker: InTheWay, deployment: Deployment, level: Level) -> Iterator[str]:
+def skeleton(blocker: BlockingRule, deployment: Deployment, level: Level) -> Iterator[str]:
     """Yield the lines of the waiver file, with placeholders for the details of the vendor's reply."""
     clause, pack = blocker.finding.clause, blocker.finding.pack
     yield "waivers:"

@@ -29,7 +29,7 @@ Changing the requirement is the smallest concession for a vendor, followed by it
 """
 
 
-class Reading(NamedTuple):
+class RuleChange(NamedTuple):
     """A modified clause with its modified tables and the edits that produce them.
 
     `part` is one of `PARTS`. `also` lists other blocking clauses that this resolves, and `missing` the facts needed to confirm that the
@@ -49,15 +49,15 @@ class Reading(NamedTuple):
         return self.part == "waived"
 
 
-class InTheWay(NamedTuple):
+class BlockingRule(NamedTuple):
     """An unmet requirement that blocks the level, the tier that it results in, and the readings that would resolve it."""
 
     finding: Finding
     tier: Tier
-    readings: tuple[Reading, ...]
+    readings: tuple[RuleChange, ...]
 
 
-class Standpoint(NamedTuple):
+class VendorBlockers(NamedTuple):
     """One vendor that is, or may be, below the requested `level`.
 
     `together` is a smallest set of readings that resolves all blocking clauses. `look_first` has the unknown requirements that may block
@@ -66,8 +66,8 @@ class Standpoint(NamedTuple):
 
     verdict: Verdict
     level: Level
-    in_the_way: tuple[InTheWay, ...]
-    together: tuple[Reading, ...]
+    in_the_way: tuple[BlockingRule, ...]
+    together: tuple[RuleChange, ...]
     look_first: tuple[Finding, ...]
     others: tuple[str, ...] = ()
 
@@ -79,18 +79,18 @@ def other_readings(
     waivers: Sequence[WaiverStatus] = (),
     clause: str | None = None,
     limit: int = FOUND_MAX,
-) -> tuple[Standpoint, ...]:
+) -> tuple[VendorBlockers, ...]:
     """Return the applicable vendors that may be below the level, in pack order. With `clause`, find readings for that one only."""
     found = []
     for verdict in judge(deployment, packs, waivers):
         if not verdict.applies or (verdict.surely_applies and verdict.worst is not None and verdict.worst >= level):
             continue
         own = [waive(compiled, waivers).pack for compiled in packs if compiled.pack.issuer == verdict.issuer]
-        found.append(_Issuer(verdict, own, level, limit).standpoint(clause))
+        found.append(_VendorSearch(verdict, own, level, limit).standpoint(clause))
     return tuple(found)
 
 
-def edited(packs: Iterable[Pack], readings: Iterable[Reading]) -> list[Pack]:
+def edited(packs: Iterable[Pack], readings: Iterable[RuleChange]) -> list[Pack]:
     """Apply readings to packs and recompute precedence."""
     made = list(packs)
     for reading in readings:
@@ -107,7 +107,7 @@ def _reached(judged: Sequence[tuple[Pack, Outcomes]], level: Level) -> bool:
     return any(outcomes.applies for _, outcomes in judged) and all(pack.tiers[outcomes.best].level >= level for pack, outcomes in judged)
 
 
-class _Issuer:
+class _VendorSearch:
     """The packs of one vendor, and their blocking clauses."""
 
     def __init__(self, verdict: Verdict, packs: Sequence[Pack], level: Level, limit: int) -> None:
@@ -121,15 +121,15 @@ class _Issuer:
         self.leaves = {clause.id: pack.tier(clause.caps) for pack in packs for clause in pack.clauses if clause.caps is not None}
         self.failed = [finding for finding in verdict.failed if self._below(finding)]
 
-    def standpoint(self, only: str | None) -> Standpoint:
+    def standpoint(self, only: str | None) -> VendorBlockers:
         in_the_way = tuple(
-            InTheWay(finding, self.leaves[finding.clause.id], self._readings(finding))
+            BlockingRule(finding, self.leaves[finding.clause.id], self._readings(finding))
             for finding in self.failed
             if only in (None, finding.clause.id)
         )
         look_first = tuple(finding for finding in self.verdict.open if self._below(finding))
         others = tuple(finding.clause.id for finding in self.failed if only not in (None, finding.clause.id))
-        return Standpoint(
+        return VendorBlockers(
             verdict=self.verdict,
             level=self.level,
             in_the_way=in_the_way,
@@ -141,7 +141,7 @@ class _Issuer:
     def _below(self, finding: Finding) -> bool:
         return self.leaves[finding.clause.id].level < self.level
 
-    def _readings(self, finding: Finding) -> tuple[Reading, ...]:
+    def _readings(self, finding: Finding) -> tuple[RuleChange, ...]:
         pack = next(pack for pack in self.packs if any(clause.id == finding.clause.id for clause in pack.clauses))
         clause = next(clause for clause in pack.clauses if clause.id == finding.clause.id)
         tables = {matrix.id: matrix for matrix in pack.matrices}
@@ -155,14 +155,14 @@ class _Issuer:
             ]
         found += [_reading("applies", asked, rewording) for rewording in rewordings(own, False, tables, self.deployment, self.limit)]
         found += _caps(asked, pack, self.level)
-        waived = Reading("waived", (Edit("waived", 1),), asked._replace(caps=pack.tiers[0].id))
+        waived = RuleChange("waived", (Edit("waived", 1),), asked._replace(caps=pack.tiers[0].id))
         found.sort(key=lambda reading: (len(reading.edits), PARTS.index(reading.part), cost_of(reading.edits)))
-        kept: dict[object, Reading] = {}
+        kept: dict[object, RuleChange] = {}
         for reading in filter(None, map(self._judged, found)):
             kept.setdefault(_asked_for(reading), reading)
         return (*list(kept.values())[: self.limit], waived)
 
-    def _judged(self, reading: Reading) -> Reading | None:
+    def _judged(self, reading: RuleChange) -> RuleChange | None:
         """Verify a reading with the other blocking clauses waived. Return it with its effects, or `None` if it is insufficient."""
         others = [finding.clause.id for finding in self.failed if finding.clause.id != reading.clause.id]
         judged = self._judge([reading], others)
@@ -177,7 +177,7 @@ class _Issuer:
         evaluations = evaluate_clause(clause, self.deployment, {matrix.id: matrix for matrix in pack.matrices})
         return reading._replace(also=also, missing=tuple(dict.fromkeys(read for evaluation in evaluations for read in evaluation.missing)))
 
-    def _judge(self, readings: Sequence[Reading], waived: Sequence[str]) -> list[tuple[Pack, Outcomes]]:
+    def _judge(self, readings: Sequence[RuleChange], waived: Sequence[str]) -> list[tuple[Pack, Outcomes]]:
         """Evaluate the packs with readings applied and clauses waived. Results for unmodified packs are cached."""
         judged = []
         for number, (pack, made) in enumerate(zip(self.packs, edited(self.packs, readings), strict=True)):
@@ -189,9 +189,9 @@ class _Issuer:
             judged.append((asked, ends_of(asked, outcomes.outcomes, outcomes.applies)))
         return judged
 
-    def _together(self, in_the_way: Sequence[InTheWay], others: Sequence[str]) -> tuple[Reading, ...]:
+    def _together(self, in_the_way: Sequence[BlockingRule], others: Sequence[str]) -> tuple[RuleChange, ...]:
         """Choose for each clause the smallest reading compatible with earlier choices, skipping clauses that those already resolve."""
-        chosen: list[Reading] = []
+        chosen: list[RuleChange] = []
         for number, blocker in enumerate(in_the_way):
             if any(blocker.finding.clause.id in reading.also for reading in chosen):
                 continue
@@ -211,30 +211,30 @@ def _own(clause: Clause, ids: Iterable[str]) -> Condition:
     return clause.applies
 
 
-def _reading(part: str, clause: Clause, rewording: Rewording) -> Reading:
+def _reading(part: str, clause: Clause, rewording: Rewording) -> RuleChange:
     made = rewording.condition
     changed = clause._replace(requires=made) if part == "requires" else clause._replace(applies=made)
-    return Reading(part=part, edits=rewording.edits, clause=changed, tables=tuple(rewording.tables.values()))
+    return RuleChange(part=part, edits=rewording.edits, clause=changed, tables=tuple(rewording.tables.values()))
 
 
-def _asked_for(reading: Reading) -> object:
+def _asked_for(reading: RuleChange) -> object:
     """Return a key that identifies equivalent readings, such as the same value allowed by different tests."""
     values = [changed_value(edit) for edit in reading.edits if not edit.table]
     return reading.part, tuple(values) if values and None not in values and len(values) == len(reading.edits) else reading.edits
 
 
-def _caps(clause: Clause, pack: Pack, level: Level) -> list[Reading]:
+def _caps(clause: Clause, pack: Pack, level: Level) -> list[RuleChange]:
     """Return the reading that raises the cap to the next sufficient tier. The best tier is excluded, because that is a waiver."""
     assert clause.caps is not None
     rank = pack.tier_rank(clause.caps)
     for steps in range(1, rank):
         tier = pack.tiers[rank - steps]
         if tier.level >= level:
-            return [Reading("caps", (Edit("cap", steps),), clause._replace(caps=tier.id))]
+            return [RuleChange("caps", (Edit("cap", steps),), clause._replace(caps=tier.id))]
     return []
 
 
-def _with(pack: Pack, reading: Reading) -> Pack:
+def _with(pack: Pack, reading: RuleChange) -> Pack:
     ids = {clause.id for clause in pack.clauses}
     own = {clause.id: _own(clause, ids) for clause in pack.clauses}
     own[reading.clause.id] = reading.clause.applies

@@ -11,15 +11,15 @@ from collections.abc import Iterator, Sequence
 from typing import Any
 
 from supportable.answer.sentences import days_in_words
+from supportable.evidence.formatting import shown, slot_name
 from supportable.evidence.names import issuer_name
-from supportable.evidence.words import shown, slot_name
-from supportable.pages.words import counted, filled, printable
+from supportable.pages.words import counted, printable, wrap_lines
 from supportable.policy.clauses import Level
 from supportable.policy.evaluate import Read
 from supportable.report.content import fact_lines, gaps
 from supportable.verdict.judge import Finding, Judgement, Verdict
 from supportable.verdict.words import answer, answer_for_programs, cited
-from supportable.waivers.readings import InTheWay, Reading, Standpoint
+from supportable.waivers.readings import BlockingRule, RuleChange, VendorBlockers
 from supportable.waivers.words import edit_words, reading_words
 
 SCHEMA = "supportable/other-readings/1"
@@ -27,71 +27,73 @@ _LOOK_MAX = 6
 _ITEMS_MAX = _SOURCES_MAX = 3
 
 
-def render(judgement: Judgement, level: Level, standpoints: Sequence[Standpoint], width: int = 80) -> str:
+def render(judgement: Judgement, level: Level, standpoints: Sequence[VendorBlockers], width: int = 80) -> str:
     """Return the report as text."""
     head = f"{printable(judgement.deployment.name)}: why not {level.word} support, {days_in_words(judgement.as_of, judgement.known)}"
-    lines = [*filled(head, width, 0, 2), ""]
+    lines = [*wrap_lines(head, width, 0, 2), ""]
     if not any(verdict.applies for verdict in judgement.verdicts):
-        lines += filled("no document covers this deployment, so no rule blocks it", width, 0, 2)
+        lines += wrap_lines("no document covers this deployment, so no rule blocks it", width, 0, 2)
     elif not standpoints:
-        lines += filled(f"every applicable vendor already gives {level.word} support: no rule blocks it", width, 0, 2)
+        lines += wrap_lines(f"every applicable vendor already gives {level.word} support: no rule blocks it", width, 0, 2)
     for point in standpoints:
         lines += [*_standpoint(point, width), ""]
     at_it = [issuer_name(verdict.issuer) for verdict in _at_the_level(judgement, standpoints)]
     if at_it and standpoints:
-        lines += [*filled(f"{', '.join(at_it)}: already {level.word} support", width, 0, 2), ""]
+        lines += [*wrap_lines(f"{', '.join(at_it)}: already {level.word} support", width, 0, 2), ""]
     if any(standpoint.in_the_way for standpoint in standpoints):
-        lines += filled("to request an exception: `supportable waiver request CLAUSE PATH`", width, 0, 2)
+        lines += wrap_lines("to request an exception: `supportable waiver request CLAUSE PATH`", width, 0, 2)
     for file in judgement.unread:
-        lines += filled(f"not read: {printable(file.file)}: {printable(file.reason)}", width, 0, 2)
+        lines += wrap_lines(f"not read: {printable(file.file)}: {printable(file.reason)}", width, 0, 2)
     return "\n".join(lines).rstrip("\n") + "\n"
 
 
-def _at_the_level(judgement: Judgement, standpoints: Sequence[Standpoint]) -> list[Verdict]:
+def _at_the_level(judgement: Judgement, standpoints: Sequence[VendorBlockers]) -> list[Verdict]:
     below = {standpoint.verdict.issuer for standpoint in standpoints}
     return [verdict for verdict in judgement.verdicts if verdict.applies and verdict.issuer not in below]
 
 
-def _standpoint(point: Standpoint, width: int) -> Iterator[str]:
+def _standpoint(point: VendorBlockers, width: int) -> Iterator[str]:
     number = len(point.in_the_way)
     all_of = "" if number < 2 else ", all of which would have to change"
     why = f"{counted(number, 'blocking rule')}{all_of}" if number else "no blocking rule found so far"
-    yield from filled(f"{issuer_name(point.verdict.issuer)}: {answer(point.verdict)} - {why}", width, 0, 2)
+    yield from wrap_lines(f"{issuer_name(point.verdict.issuer)}: {answer(point.verdict)} - {why}", width, 0, 2)
     for blocker in point.in_the_way:
         yield from _in_the_way(blocker, width)
     if len(point.together) > 1 or number > len(point.together):
         names = "; ".join(f"{reading.clause.id} (option {_number(point, reading)})" for reading in point.together)
-        yield from filled(f"smallest set of changes: {names}", width, 2, 4)
+        yield from wrap_lines(f"smallest set of changes: {names}", width, 2, 4)
     if point.look_first:
         yield from _look_first(point, width)
     elif not point.verdict.surely_applies:
-        yield from filled("more information needed: it is not known whether its documents apply", width, 2, 4)
+        yield from wrap_lines("more information needed: it is not known whether its documents apply", width, 2, 4)
 
 
-def _number(point: Standpoint, reading: Reading) -> int:
+def _number(point: VendorBlockers, reading: RuleChange) -> int:
     readings = next(blocker.readings for blocker in point.in_the_way if blocker.finding.clause.id == reading.clause.id)
     return readings.index(reading) + 1
 
 
-def _in_the_way(blocker: InTheWay, width: int) -> Iterator[str]:
+def _in_the_way(blocker: BlockingRule, width: int) -> Iterator[str]:
     finding = blocker.finding
-    yield from filled(f"{finding.clause.id} limits the level to {blocker.tier.level.word} ({printable(blocker.tier.label)})", width, 2, 4)
+    yield from wrap_lines(
+        f"{finding.clause.id} limits the level to {blocker.tier.level.word} ({printable(blocker.tier.label)})", width, 2, 4
+    )
     quote, place = cited(finding.clause, finding.pack)
-    yield from filled(f'"{quote}"' if quote else printable(finding.clause.says), width, 4, 5)
-    yield from filled(place, width, 4, 4)
+    yield from wrap_lines(f'"{quote}"' if quote else printable(finding.clause.says), width, 4, 5)
+    yield from wrap_lines(place, width, 4, 4)
     for fact in fact_lines(finding.facts):
-        yield from filled(f"{fact.name}{_of([where.item for where in fact.places if where.item])} = {fact.value}", width, 4, 6)
+        yield from wrap_lines(f"{fact.name}{_of([where.item for where in fact.places if where.item])} = {fact.value}", width, 4, 6)
         sources = list(dict.fromkeys(source for where in fact.places for source in where.sources))
         yield from (f"      {source}" for source in sources[:_SOURCES_MAX])
         if len(sources) > _SOURCES_MAX:
             yield f"      and {len(sources) - _SOURCES_MAX} more sources"
-    yield from filled("the rule would no longer block this level", width, 4, 4)
+    yield from wrap_lines("the rule would no longer block this level", width, 4, 4)
     for number, reading in enumerate(blocker.readings, 1):
-        yield from filled(f"{number}. {reading_words(reading, finding.pack)}", width, 4, 7)
+        yield from wrap_lines(f"{number}. {reading_words(reading, finding.pack)}", width, 4, 7)
         if reading.missing:
-            yield from filled(f"to confirm this, check {_missing(reading.missing)}", width, 7, 9)
+            yield from wrap_lines(f"to confirm this, check {_missing(reading.missing)}", width, 7, 9)
         if reading.also:
-            yield from filled(f"this would also resolve {', '.join(reading.also)}", width, 7, 9)
+            yield from wrap_lines(f"this would also resolve {', '.join(reading.also)}", width, 7, 9)
 
 
 def _of(items: Sequence[str]) -> str:
@@ -105,22 +107,22 @@ def _missing(reads: Sequence[Read]) -> str:
     return ", ".join(f"{gap.name}{_of(gap.items)}" for gap in gaps(reads))
 
 
-def _look_first(point: Standpoint, width: int) -> Iterator[str]:
+def _look_first(point: VendorBlockers, width: int) -> Iterator[str]:
     number = len(point.look_first)
     unchecked = f"{counted(number, 'requirement')} could not be checked and may limit the level to less than {point.level.word}"
-    yield from filled(f"more information needed: {unchecked}", width, 2, 4)
+    yield from wrap_lines(f"more information needed: {unchecked}", width, 2, 4)
     waiting = Counter(field for finding in point.look_first for field in {read.field for read in finding.missing})
     missing = gaps(list(dict.fromkeys(read for finding in point.look_first for read in finding.missing)))
     by_name = {slot_name(field, None): times for field, times in waiting.items()}
     ranked = sorted(missing, key=lambda gap: -by_name[gap.name])
     for gap in ranked[:_LOOK_MAX]:
-        yield from filled(f"{gap.name}{_of(gap.items)} ({counted(by_name[gap.name], 'requirement')})", width, 4, 6)
-        yield from filled(f"to collect it: {gap.collect}", width, 6, 6)
+        yield from wrap_lines(f"{gap.name}{_of(gap.items)} ({counted(by_name[gap.name], 'requirement')})", width, 4, 6)
+        yield from wrap_lines(f"to collect it: {gap.collect}", width, 6, 6)
     if len(ranked) > _LOOK_MAX:
-        yield from filled(f"also: {', '.join(gap.name for gap in ranked[_LOOK_MAX:])}", width, 4, 6)
+        yield from wrap_lines(f"also: {', '.join(gap.name for gap in ranked[_LOOK_MAX:])}", width, 4, 6)
 
 
-def render_json(judgement: Judgement, level: Level, standpoints: Sequence[Standpoint]) -> str:
+def render_json(judgement: Judgement, level: Level, standpoints: Sequence[VendorBlockers]) -> str:
     """Return the same as JSON, with every fact and every clause."""
     tree = {
         "schema": SCHEMA,
@@ -136,7 +138,7 @@ def render_json(judgement: Judgement, level: Level, standpoints: Sequence[Standp
     return json.dumps(tree, indent=2, ensure_ascii=False) + "\n"
 
 
-def _standpoint_json(point: Standpoint) -> dict[str, Any]:
+def _standpoint_json(point: VendorBlockers) -> dict[str, Any]:
     verdict = point.verdict
     return {
         "issuer": verdict.issuer,
@@ -165,7 +167,7 @@ def _clause(finding: Finding) -> dict[str, Any]:
     return {"clause": finding.clause.id, "says": printable(finding.clause.says), "quote": quote or None, "place": place}
 
 
-def _reading(reading: Reading, finding: Finding) -> dict[str, Any]:
+def _reading(reading: RuleChange, finding: Finding) -> dict[str, Any]:
     in_text = reading.part in ("requires", "applies")
     return {
         "part": reading.part,

@@ -17,17 +17,17 @@ from supportable.policy.load import compiled_packs
 from supportable.policy.question import Question
 from supportable.verdict.judge import Finding, Judgement, Verdict, judge
 from supportable.verdict.waivers import WaiverStatus
-from supportable.waivers.readings import Standpoint, other_readings
+from supportable.waivers.readings import VendorBlockers, other_readings
 
 FORMATS = ("text", "json")
 
 
-class Asked(NamedTuple):
+class WhyNotResult(NamedTuple):
     """The result of a why-not query: all verdicts, the requested level, and the vendors below it."""
 
     judgement: Judgement
     level: Level
-    standpoints: tuple[Standpoint, ...]
+    standpoints: tuple[VendorBlockers, ...]
 
     @property
     def speaks(self) -> bool:
@@ -35,7 +35,7 @@ class Asked(NamedTuple):
         return any(verdict.applies for verdict in self.judgement.verdicts)
 
 
-def why_not(paths: Sequence[Path | str], level: Level, question: Question) -> Asked:
+def why_not(paths: Sequence[Path | str], level: Level, question: Question) -> WhyNotResult:
     """Read evidence and find the rule changes that would reach the level."""
     ground = checking.prepared(paths, question)
     verdicts = judge(ground.deployment, ground.compiled, ground.standings)
@@ -48,10 +48,10 @@ def why_not(paths: Sequence[Path | str], level: Level, question: Question) -> As
         unread=ground.unread,
         waivers=ground.standings,
     )
-    return Asked(judgement, level, other_readings(ground.deployment, ground.compiled, level, ground.standings))
+    return WhyNotResult(judgement, level, other_readings(ground.deployment, ground.compiled, level, ground.standings))
 
 
-def render(asked: Asked, form: str, width: int = 80) -> str:
+def render(asked: WhyNotResult, form: str, width: int = 80) -> str:
     """Return what was found in one of `FORMATS`."""
     module = import_module("supportable.waivers.report")
     return str(module.render(asked.judgement, asked.level, asked.standpoints, width) if form == "text" else module.render_json(*asked))

@@ -9,13 +9,13 @@ from supportable.facts.fact import ABSENT, Value, _Absent
 from supportable.pages.words import printable
 from supportable.policy.clauses import Pack
 from supportable.policy.condition_words import condition_lines
-from supportable.waivers.readings import Reading
+from supportable.waivers.readings import RuleChange
 from supportable.waivers.rewording import Edit, changed_value
 
 _VALUES_MAX = 6
 
 
-def reading_words(reading: Reading, pack: Pack) -> str:
+def reading_words(reading: RuleChange, pack: Pack) -> str:
     """Describe a reading as an "if" phrase. `pack` is the pack of its clause."""
     if reading.waives:
         return "if the whole rule were waived for this deployment"

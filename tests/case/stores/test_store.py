@@ -239,9 +239,7 @@ def test_an_event_put_in_below_the_store_is_found(place, store):
     """An event that has a correct hash but never appended is found by the head."""
     log = log_of("c", 2)
     store.append(log[:1])
-    values = ", ".join(
-        f"'{part}'" for part in ("c", 2, AT, "tried", '{"number":2,"rate":0.05,"said":""}', log[1].previous, log[1].digest)
-    )
+    values = ", ".join(f"'{part}'" for part in ("c", 2, AT, "tried", '{"number":2,"rate":0.05,"said":""}', log[1].previous, log[1].digest))
     tamper(place, f"INSERT INTO {{schema}}events VALUES ({values})")
 
     assert store.events("c") == log

@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from supportable.evidence.collectors.fetching import Fetched, around, fetch
+from supportable.evidence.collectors.fetching import Fetched, collection_context, fetch
 from supportable.evidence.collectors.items import Copy, Item, Run
 from supportable.evidence.collectors.linux import ITEMS
 from supportable.evidence.readers.hypervisors import AZURE_CHASSIS
@@ -61,7 +61,7 @@ SECRET_FILES = ("authkey", "shadow", "id_rsa", "/etc/pki", "/var/lib/pcsd", "key
 
 def asked(items: list[Item], root: Path = Path("/"), limit_s: float | None = None, path: str = "") -> list[Fetched]:
     """What these items bring here."""
-    where = around({"PATH": path or os.environ["PATH"]}, limit_s, root)
+    where = collection_context({"PATH": path or os.environ["PATH"]}, limit_s, root)
     return list(fetch(items, where, lambda: False, lambda _: None))
 
 
@@ -194,7 +194,7 @@ def test_a_pattern_takes_each_file_and_a_pipe_never_blocks(tmp_path):
 
 def test_commands_run_in_a_plain_environment(monkeypatch):
     """Neither the user's language nor the user's settings change an answer, and nothing can be typed."""
-    where = around({"PATH": os.environ["PATH"], "LANG": "de_DE.UTF-8", "CIB_file": "/tmp/other.xml", "HOME": "/home/ann"})
+    where = collection_context({"PATH": os.environ["PATH"], "LANG": "de_DE.UTF-8", "CIB_file": "/tmp/other.xml", "HOME": "/home/ann"})
     (found,) = fetch([item(sh("env; cat"))], where, lambda: False, lambda _: None)
     names = {line.partition("=")[0] for line in (found.data or b"").decode().splitlines()}
 

@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from supportable.evidence.hints import settled
+from supportable.evidence.hints import resolve_hints
 from supportable.evidence.readers.crm_mon import READER
 from supportable.evidence.readers.reader import Evidence
 from supportable.facts.fact import Listed, Observation
@@ -26,7 +26,7 @@ def output(dc: str = DC, number: int = 3, nodes: str = NODES, more: str = OPTION
 def read(data: bytes) -> list[Observation | Listed]:
     evidence = Evidence("crm_mon.xml", data)
     assert READER.recognises(evidence)
-    return settled(list(READER.read(evidence)))
+    return resolve_hints(list(READER.read(evidence)))
 
 
 def facts(data: bytes) -> dict[str, object]:

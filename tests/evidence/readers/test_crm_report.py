@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 
 from supportable.errors import UnreadableEvidence
-from supportable.evidence.hints import settled
+from supportable.evidence.hints import resolve_hints
 from supportable.evidence.read import read_evidence
 from supportable.evidence.readers.crm_report import READER
 from supportable.evidence.readers.reader import Evidence
@@ -45,7 +45,7 @@ Node List:
 def read(text: str | bytes) -> list[Observation | Listed]:
     evidence = Evidence("sysinfo.txt", text if isinstance(text, bytes) else text.encode())
     assert READER.recognises(evidence)
-    return settled(list(READER.read(evidence)))
+    return resolve_hints(list(READER.read(evidence)))
 
 
 def facts(text: str | bytes) -> dict[str, object]:

@@ -210,11 +210,14 @@ def test_a_workgroup_is_no_domain():
 
 def test_the_windows_export_reader_classifies_machines_the_same_way():
     """Manufacturer and model in a CLIXML export go through the same table."""
-    from supportable.evidence.readers.hypervisors import Told, machine_kind
+    from supportable.evidence.readers.hypervisors import SourcedText, machine_kind
     from supportable.facts.fact import Source
 
     source = Source("a", 1)
-    kinds = [table(machine_kind(Told(vendor, source), Told(model, source), "n")) for vendor, model in (("QEMU", "KVM"), ("HP", "DL380"))]
+    kinds = [
+        table(machine_kind(SourcedText(vendor, source), SourcedText(model, source), "n"))
+        for vendor, model in (("QEMU", "KVM"), ("HP", "DL380"))
+    ]
 
     assert kinds == [
         {"nodes.virtual of n": True, "nodes.hypervisor of n": "kvm"},

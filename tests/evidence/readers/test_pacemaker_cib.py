@@ -5,9 +5,9 @@ from pathlib import Path
 import pytest
 
 from supportable.errors import UnreadableEvidence
-from supportable.evidence.hints import settled
+from supportable.evidence.hints import resolve_hints
 from supportable.evidence.readers.pacemaker_cib import READER
-from supportable.evidence.readers.pacemaker_words import version
+from supportable.evidence.readers.pacemaker_values import version
 from supportable.evidence.readers.reader import Evidence
 from supportable.facts.fact import ABSENT, Listed, Observation
 
@@ -29,7 +29,7 @@ def options(*pairs: tuple[str, str], name: str = "cib-bootstrap-options", more: 
 def read(data: bytes) -> list[Observation | Listed]:
     evidence = Evidence("cib.xml", data)
     assert READER.recognises(evidence)
-    return settled(list(READER.read(evidence)))
+    return resolve_hints(list(READER.read(evidence)))
 
 
 def values(data: bytes, field: str) -> list[object]:

@@ -5,7 +5,7 @@ import pytest
 from evidence_samples import CRM_CONFIGURE, PCS_CONFIG, PCS_STATUS
 from reading import EVIDENCE, read_real, real, said, table
 from supportable.errors import UnreadableEvidence
-from supportable.evidence.looking import look_into
+from supportable.evidence.dispatch import read_file
 from supportable.evidence.read import gather
 from supportable.evidence.readers.reader import Evidence
 from supportable.facts.fact import ABSENT
@@ -153,6 +153,6 @@ def test_a_truncated_configuration_is_rejected():
 )
 def test_one_option_is_enough_to_know_that_fencing_is_off(line: str):
     """People cut out what matters with `grep`; nothing else is concluded from it."""
-    seen = look_into(Evidence("terminal.txt", f"[root@n1 ~]# pcs property config | grep stonith\n{line}\n".encode()))
+    seen = read_file(Evidence("terminal.txt", f"[root@n1 ~]# pcs property config | grep stonith\n{line}\n".encode()))
 
     assert table(seen.found) == {"cluster.fencing_enabled": False}

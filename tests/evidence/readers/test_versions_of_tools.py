@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from reading import table
-from supportable.evidence.looking import look_into
+from supportable.evidence.dispatch import read_file
 from supportable.evidence.readers.reader import Evidence
 from supportable.evidence.unwrapping import unwrapped
 
@@ -156,7 +156,7 @@ Full list of resources:
 
 
 def said(name: str, text: str) -> dict[str, object]:
-    seen = look_into(unwrapped(Evidence(name, text.encode())))
+    seen = read_file(unwrapped(Evidence(name, text.encode())))
     assert seen.reason is None
     return table(seen.found)
 

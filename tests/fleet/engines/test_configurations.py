@@ -8,7 +8,7 @@ from supportable.facts.deployment import Deployment
 from supportable.fleet.configurations import FactCodes
 from supportable.fleet.engines.arrow import schema_of, table_of
 from supportable.fleet.engines.configurations import Configurations
-from supportable.fleet.engines.levels import Standing
+from supportable.fleet.engines.levels import TargetLevelJudge
 from supportable.plan.make import load_model
 from supportable.plan.search import Planner
 from supportable.plan.search_space import Requirements, SearchSpace
@@ -41,7 +41,7 @@ def judged(pack, fleet, level, named):
     compiled = [compile_pack(pack)]
     ground = Requirements(compiled, level, named, MODEL.rules)
     known = Configurations(FactCodes([pack, ground.rules.pack], MODEL))
-    standing = Standing({pack.issuer: compiled}, level, named)
+    standing = TargetLevelJudge({pack.issuer: compiled}, level, named)
     table = table_of(fleet, GENERATED).combine_chunks()
     rows = [row for batch in table.to_batches(max_chunksize=4) for row in standing.rows(batch, known, observed=batch).to_pylist()]
     return known, ground, rows
@@ -61,7 +61,7 @@ def test_rows_of_one_configuration_have_plans_of_the_same_cost(pack, found, leve
     assert sum(known.counts) == len([row for row in rows if row["configuration"] is not None])
     for deployment, row in zip(fleet, rows, strict=True):
         if row["standing"] != "silent":
-            assert (row["standing"] == "at the level") == (not Planner(SearchSpace(ground, deployment, MODEL)).in_the_way_of({}))
+            assert (row["standing"] == "at the level") == (not Planner(SearchSpace(ground, deployment, MODEL)).unmet_after({}))
         if row["configuration"] is not None:
             plan, own = plans[row["configuration"]], cheapest(ground, deployment)
             if plan.proven and own.proven:

@@ -18,7 +18,7 @@ import pytest
 from supportable.errors import EngineError, InventoryError, SupportableError
 from supportable.fleet import judging, on_spark
 from supportable.fleet.engines.issuers import ROWS
-from supportable.fleet.judging import NORMAL, Asked, check_fleet, normalise, render
+from supportable.fleet.judging import NORMAL, FleetQuestion, check_fleet, normalise, render
 
 MAPPING = """\
 mapping: sample
@@ -56,8 +56,8 @@ def inventory(tmp_path_factory) -> tuple[Path, Path]:
 
 
 @pytest.fixture(scope="module")
-def asked(inventory) -> Asked:
-    return Asked(str(inventory[0]), inventory[1], ("KB810986",), (), AS_OF, AS_OF)
+def asked(inventory) -> FleetQuestion:
+    return FleetQuestion(str(inventory[0]), inventory[1], ("KB810986",), (), AS_OF, AS_OF)
 
 
 @pytest.fixture(scope="module")
@@ -222,7 +222,7 @@ BROKEN = [
 @pytest.mark.parametrize(("name", "part"), BROKEN)
 def test_what_cannot_be_judged_is_one_sentence_and_leaves_nothing(name, part, broken, spark, tmp_path):
     """On every engine: no key, another type, no Parquet file, an executor that fails; no stack of Java or Python, and no output."""
-    given = Asked(str(broken / f"{name}.parquet"), NORMAL, ("KB810986",), (), AS_OF, AS_OF)
+    given = FleetQuestion(str(broken / f"{name}.parquet"), NORMAL, ("KB810986",), (), AS_OF, AS_OF)
 
     for engine in ("tables", "duckdb"):
         with pytest.raises((EngineError, InventoryError), match=part):
@@ -324,6 +324,6 @@ def test_the_normal_form_is_written_whole_or_not_at_all(inventory, command, tmp_
 def test_an_inventory_without_a_mapping_must_be_in_the_normal_form(inventory):
     """The hint names `--mapping`."""
     with pytest.raises(SupportableError, match="needs a mapping") as raised:
-        check_fleet(Asked(str(inventory[0]), judging.NORMAL), None, lambda _: None, None)
+        check_fleet(FleetQuestion(str(inventory[0]), judging.NORMAL), None, lambda _: None, None)
 
     assert "--mapping" in str(raised.value)

@@ -9,7 +9,7 @@ import numpy as np
 from fleet_samples import a_fleet, a_pack, for_samples
 from supportable.fleet.engines.arrow import schema_of, table_of
 from supportable.fleet.engines.issuers import IssuerJudge
-from supportable.fleet.engines.patterns import item_names, said
+from supportable.fleet.engines.patterns import describe_slots, item_names
 from supportable.policy.compile import compile_pack
 from supportable.verdict.judge import judge
 from supportable.verdict.undecided import search_for
@@ -55,7 +55,7 @@ def test_rows_of_one_pattern_are_decided_by_the_same_facts(pack, fleet):
             called = item_names(row, judging.undecided.listings)
             own = [field if item is None else f"{field} of {item}" for field, item in verdict.deciding.slots]
             # What takes too long to search for a fleet is left out.
-            assert number not in found or said(found[number], called) == own
+            assert number not in found or describe_slots(found[number], called) == own
     assert set(found) <= set(numbers.tolist())
 
 

@@ -11,10 +11,10 @@ from hypothesis import strategies as st
 
 from fleet_samples import a_dated_pack, a_fleet, for_samples
 from strategies import DAYS
-from supportable.facts.dates import day_from
+from supportable.facts.dates import add_days
 from supportable.fleet.changes import kind_of
 from supportable.fleet.engines.arrow import schema_of, table_of
-from supportable.fleet.engines.changes import Behind, side_of
+from supportable.fleet.engines.changes import ResponsibleClauses, side_of
 from supportable.fleet.engines.snapshots import (
     SILENT,
     STATES,
@@ -25,13 +25,13 @@ from supportable.fleet.engines.snapshots import (
     named_clauses,
     states_of,
 )
-from supportable.fleet.engines.tables import Judging
+from supportable.fleet.engines.tables import TableRunner
 from supportable.fleet.snapshots import join
 from supportable.policy.clauses import select
 from supportable.policy.compile import compile_pack
 from supportable.verdict.judge import judge
 
-NEAR = [day_from(day, days) for day in DAYS for days in (0, 1)]
+NEAR = [add_days(day, days) for day in DAYS for days in (0, 1)]
 
 
 def some_days(number):
@@ -53,7 +53,7 @@ def test_every_moment_is_judged_as_its_own_packs_judge_it(packs, days, fleet):
     packs = [pack._replace(id=f"p{at}") for at, pack in enumerate(packs)]
     moments = [[select(pack, (), day, "2026-01-01") for pack in packs] for day in days]
     made = compile_moments(join("issuer", moments))
-    masks = Judging(made.tables).masks(batch_of(fleet, made))
+    masks = TableRunner(made.tables).masks(batch_of(fleet, made))
     for number, chosen in enumerate(moments):
         side = side_of(made, number, masks)
         failed = named_clauses(made, made.moments[number], masks.failed).to_pylist()
@@ -78,8 +78,8 @@ def test_a_change_has_a_clause_behind_it_and_what_did_not_change_has_none(pack, 
     lowered = [clause._replace(caps="worst") if clause.caps else clause for clause in moments[-1][0].clauses]
     moments.append([moments[-1][0]._replace(clauses=tuple(lowered))])
     made = compile_moments(join("issuer", moments))
-    masks = Judging(made.tables).masks(batch_of(fleet, made))
-    behind = Behind(made)
+    masks = TableRunner(made.tables).masks(batch_of(fleet, made))
+    behind = ResponsibleClauses(made)
     sides = [side_of(made, number, masks) for number in range(len(moments))]
     for before, after in pairwise(sides):
         found = behind.find(before, after)
@@ -125,7 +125,7 @@ def test_masks_come_back_from_their_columns(pack, fleet):
     import pyarrow as pa
 
     made = compile_moments(join("issuer", [[select(pack, (), "2021-01-01", "2026-01-01")]]))
-    masks = Judging(made.tables).masks(batch_of(fleet, made))
+    masks = TableRunner(made.tables).masks(batch_of(fleet, made))
     again = masks_from(pa.table(mask_columns(masks)), made.tables.words)
     assert all(np.array_equal(left, other) for left, other in zip(masks, again, strict=True))
     assert states_of(side_of(made, 0, again).ends).max(initial=0) <= SILENT

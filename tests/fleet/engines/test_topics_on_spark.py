@@ -1,7 +1,7 @@
 """Topics on Spark, by a pack whose vocabulary the executors do not have."""
 
 from supportable.fleet import on_spark
-from supportable.fleet.judging import Asked
+from supportable.fleet.judging import FleetQuestion
 from topic_clusters import DAY, LEVELS, MAPPING, POWERHA, STATUSES, column, export
 
 
@@ -9,7 +9,9 @@ def test_spark_agrees_with_check(spark, tmp_path):
     """An empty cell is a topic that is not used, and rows that disagree leave it open."""
     (tmp_path / "aix.csv").write_text(export())
     (tmp_path / "mapping.yaml").write_text(MAPPING)
-    asked = Asked(str(tmp_path / "aix.csv"), tmp_path / "mapping.yaml", packs=(POWERHA,), as_of=DAY, known=DAY, searches=0, alone=False)
+    asked = FleetQuestion(
+        str(tmp_path / "aix.csv"), tmp_path / "mapping.yaml", packs=(POWERHA,), as_of=DAY, known=DAY, searches=0, alone=False
+    )
 
     on_spark.check_fleet(
         asked, str(tmp_path / "rows.csv"), lambda _: None, None, on_spark.Cluster(session=spark), str(tmp_path / "answers.csv")

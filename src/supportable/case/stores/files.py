@@ -79,7 +79,7 @@ def import_case(
         raise CaseFileError(read.problems)
     events = tuple(read.events)
     case = events[0].case
-    if (kept := _kept(store, case)) is not None:
+    if (kept := _stored_events(store, case)) is not None:
         if [event.digest for event in kept] == [event.digest for event in events[: len(kept)]]:
             if len(kept) == len(events):
                 return Imported(case, len(events), was_there=True)
@@ -108,7 +108,7 @@ def _removal(kept: Sequence[Event], events: Sequence[Event]) -> Removal:
     return Removal(texts=texts, bodies=bodies, contents=files_only_of((*kept, *new), texts))
 
 
-def _kept(store: CaseStore, case: str) -> tuple[Event, ...] | None:
+def _stored_events(store: CaseStore, case: str) -> tuple[Event, ...] | None:
     try:
         return store.events(case)
     except UnknownCase:
@@ -139,7 +139,7 @@ def _read(lines: Iterable[str], place: Place) -> _Lines:
     if count == 0:
         read.report(1, "the file is empty, not an exported case")
     elif not read.problems:
-        _check_whole(read)
+        _check_complete(read)
     return read
 
 
@@ -171,7 +171,7 @@ def _take_content(read: _Lines, written: dict[str, Any]) -> None:
     read.contents[digest] = data
 
 
-def _check_whole(read: _Lines) -> None:
+def _check_complete(read: _Lines) -> None:
     """Compare events and contents with the header, and check the hash chain."""
     header = read.header
     if not read.events:

@@ -29,7 +29,7 @@ from supportable.case.stores.store import (
 )
 from supportable.errors import CaseConflict, StoreError
 from supportable.files.installation import install_command
-from supportable.files.postgresql import URL_FORM, configure_session, connection_arguments, parameters_of_url, reason_told, server_shown
+from supportable.files.postgresql import URL_FORM, configure_session, connection_arguments, parameters_of_url, safe_reason, server_shown
 
 if TYPE_CHECKING:
     from psycopg import Connection
@@ -61,7 +61,7 @@ CREATE TRIGGER cases_only_grow BEFORE UPDATE ON supportable.cases FOR EACH ROW
 WHEN (NEW.id <> OLD.id OR NEW.first_at <> OLD.first_at OR NEW.number <= OLD.number) EXECUTE FUNCTION supportable.only_added();
 CREATE TRIGGER cases_never_go BEFORE DELETE OR TRUNCATE ON supportable.cases EXECUTE FUNCTION supportable.only_added();
 """
-_ONLY_ADDED = """
+_APPEND_ONLY = """
 CREATE TRIGGER {table}_never_change BEFORE UPDATE OR DELETE OR TRUNCATE ON supportable.{table} EXECUTE FUNCTION supportable.only_added();
 """
 _TEXTS = """
@@ -85,7 +85,7 @@ DROP TRIGGER events_never_change ON supportable.events;
 CREATE TRIGGER events_never_change BEFORE DELETE OR TRUNCATE ON supportable.events EXECUTE FUNCTION supportable.only_added();
 CREATE TRIGGER events_only_emptied BEFORE UPDATE ON supportable.events FOR EACH ROW EXECUTE FUNCTION supportable.only_emptied();
 """
-_GO_AFTER_REMOVAL = """
+_DELETE_AFTER_REMOVAL = """
 DROP TRIGGER {table}_never_change ON supportable.{table};
 CREATE TRIGGER {table}_never_change BEFORE UPDATE OR TRUNCATE ON supportable.{table} EXECUTE FUNCTION supportable.only_added();
 CREATE TRIGGER {table}_go_after_removal BEFORE DELETE ON supportable.{table}
@@ -93,8 +93,8 @@ FOR EACH ROW EXECUTE FUNCTION supportable.only_after_removal();
 """
 """Names and free text are stored apart from the events, so that they can be erased, but only after an event records it."""
 MIGRATIONS = (
-    _TABLES + "".join(_ONLY_ADDED.format(table=table) for table in ("events", "contents", "case_contents")),
-    _TEXTS + "".join(_GO_AFTER_REMOVAL.format(table=table) for table in ("contents", "case_contents")),
+    _TABLES + "".join(_APPEND_ONLY.format(table=table) for table in ("events", "contents", "case_contents")),
+    _TEXTS + "".join(_DELETE_AFTER_REMOVAL.format(table=table) for table in ("contents", "case_contents")),
 )
 """Step n migrates schema n to schema n + 1; a released step never changes. Bodies are text, not `jsonb`, because their bytes are hashed."""
 
@@ -189,7 +189,7 @@ class PostgresqlStore:
         """Store bytes once, and return their digest."""
         digest = sha256(data).hexdigest()
         with self._writing() as connection:
-            _keep(connection, digest, zlib.compress(data))
+            _save_content(connection, digest, zlib.compress(data))
         return digest
 
     def content(self, digest: str) -> bytes:
@@ -312,7 +312,7 @@ class PostgresqlStore:
             self._open = self._pool.take() if self._pool else self._psycopg.connect(**connection_arguments(self._parameters, self._busy_s))
         except self._psycopg.Error as error:
             self._open = None
-            reason = reason_told(str(error), self._parameters)
+            reason = safe_reason(str(error), self._parameters)
             raise StoreError(
                 f"{self._where}: cannot be reached{reason}",
                 hint=f"check that the server is running and the URL is correct: `{URL_FORM}`, with the password in PGPASSWORD",
@@ -366,7 +366,7 @@ def _write(connection: Connection[Any], added: Addition, new: bool) -> None:
         if added.texts:
             cursor.executemany("INSERT INTO supportable.texts VALUES (%s, %s, %s, %s)", added.texts)
     for digest, compressed in added.contents:
-        _keep(connection, digest, compressed)
+        _save_content(connection, digest, compressed)
     if added.named:
         connection.execute(
             "INSERT INTO supportable.case_contents"
@@ -392,5 +392,5 @@ def _remove(connection: Connection[Any], case: str, removal: Removal) -> None:
         )
 
 
-def _keep(connection: Connection[Any], digest: str, compressed: bytes) -> None:
+def _save_content(connection: Connection[Any], digest: str, compressed: bytes) -> None:
     connection.execute("INSERT INTO supportable.contents VALUES (%s, %s) ON CONFLICT DO NOTHING", (digest, compressed))

@@ -37,7 +37,7 @@ from supportable.errors import StoreError, reason_of
 
 VERSION_TABLE = "supportable_store"
 
-_ONLY_ADDED = """
+_APPEND_ONLY = """
 CREATE TRIGGER {table}_never_change BEFORE UPDATE ON {table} BEGIN SELECT RAISE(ABORT, '{table} are only added'); END;
 CREATE TRIGGER {table}_never_go BEFORE DELETE ON {table} BEGIN SELECT RAISE(ABORT, '{table} are only added'); END;
 CREATE TRIGGER {table}_never_replaced BEFORE INSERT ON {table}
@@ -97,9 +97,9 @@ BEGIN SELECT RAISE(ABORT, 'case_contents are only added'); END;
 
 MIGRATIONS = (
     _TABLES
-    + _ONLY_ADDED.format(table="events", same="case_id = NEW.case_id AND number = NEW.number")
-    + _ONLY_ADDED.format(table="contents", same="digest = NEW.digest")
-    + _ONLY_ADDED.format(table="case_contents", same="case_id = NEW.case_id AND digest = NEW.digest"),
+    + _APPEND_ONLY.format(table="events", same="case_id = NEW.case_id AND number = NEW.number")
+    + _APPEND_ONLY.format(table="contents", same="digest = NEW.digest")
+    + _APPEND_ONLY.format(table="case_contents", same="case_id = NEW.case_id AND digest = NEW.digest"),
     _TEXTS,
 )
 """Step n migrates schema n to schema n + 1; a released step never changes."""
@@ -198,7 +198,7 @@ class SqliteStore:
         """Store bytes once, and return their digest."""
         digest = sha256(data).hexdigest()
         with self._writing() as connection:
-            _keep(connection, digest, zlib.compress(data))
+            _save_content(connection, digest, zlib.compress(data))
         return digest
 
     def content(self, digest: str) -> bytes:
@@ -401,7 +401,7 @@ def _write(connection: sqlite3.Connection, added: Addition, new: bool) -> None:
     connection.executemany("INSERT INTO events VALUES (?, ?, ?, ?, ?, ?, ?)", added.rows)
     connection.executemany("INSERT INTO texts VALUES (?, ?, ?, ?)", added.texts)
     for digest, compressed in added.contents:
-        _keep(connection, digest, compressed)
+        _save_content(connection, digest, compressed)
     for digest in added.named:
         connection.execute(
             "INSERT INTO case_contents SELECT ?1, digest FROM contents WHERE digest = ?2"
@@ -421,6 +421,6 @@ def _remove(connection: sqlite3.Connection, case: str, removal: Removal) -> None
         )
 
 
-def _keep(connection: sqlite3.Connection, digest: str, compressed: bytes) -> None:
+def _save_content(connection: sqlite3.Connection, digest: str, compressed: bytes) -> None:
     if connection.execute("SELECT 1 FROM contents WHERE digest = ?", (digest,)).fetchone() is None:
         connection.execute("INSERT INTO contents VALUES (?, ?)", (digest, compressed))

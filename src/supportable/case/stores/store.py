@@ -12,7 +12,7 @@ from collections.abc import Collection, Mapping, Sequence
 from hashlib import sha256
 from typing import Any, NamedTuple, Protocol
 
-from supportable.case.events import Event, canonical, check_log, event_of, is_sealed, parse, sealed_body, texts_of
+from supportable.case.events import Event, canonical, check_log, event_of, has_valid_hashes, hashed_body, parse, texts_of
 from supportable.errors import CaseConflict, EventError, Problem, StoreError, UnknownCase, nearest
 
 BUSY_S = 10.0
@@ -124,11 +124,11 @@ def addition(events: Sequence[Event], summary: Mapping[str, Any] | None, content
         raise StoreError("there are no events to append")
     for before, event in zip((None, *events), events, strict=False):
         follows = before is None or (event.case, event.number, event.previous) == (before.case, before.number + 1, before.digest)
-        if not is_sealed(event) or not follows:
+        if not has_valid_hashes(event) or not follows:
             raise StoreError(
                 f"event {event.number} of case `{event.case}` cannot be saved: its hash is wrong, or it does not follow the previous event"
             )
-    bodies = [canonical(sealed_body(event)) for event in events]
+    bodies = [canonical(hashed_body(event)) for event in events]
     given = dict(sorted((contents or {}).items()))
     for digest, data in given.items():
         if sha256(data).hexdigest() != digest:

@@ -18,7 +18,7 @@ from typing import NamedTuple
 
 from supportable.errors import reason_of
 from supportable.evidence.collectors.items import FILE, Copy, Item, Run, Settings
-from supportable.evidence.collectors.places import as_its_owner, below, programs
+from supportable.evidence.collectors.locations import command_as_owner, glob_under, programs
 from supportable.evidence.collectors.products import CREDENTIALS
 from supportable.evidence.collectors.redacting import redact
 from supportable.evidence.manifest import CollectedItem
@@ -57,7 +57,7 @@ class Fetched(NamedTuple):
     item: str = ""
 
 
-class Around(NamedTuple):
+class CollectionContext(NamedTuple):
     """The environment of a collection: the file system root, the commands' variables, and the time limit per command.
 
     `login` enables the items that log in to a database. Their clients receive some of the `users_variables`.
@@ -70,15 +70,19 @@ class Around(NamedTuple):
     users_variables: Mapping[str, str] = {}
 
 
-def around(environment: Mapping[str, str], limit_s: float | None = None, root: Path = Path("/"), *, login: bool = False) -> Around:
+def collection_context(
+    environment: Mapping[str, str], limit_s: float | None = None, root: Path = Path("/"), *, login: bool = False
+) -> CollectionContext:
     """Return the command environment: system folders first in PATH, the C locale, wide lines, and no user settings."""
     system = [str(root / folder.lstrip("/")) for folder in (*_SYSTEM_PATH, *_PRODUCT_PATH)]
     path = os.pathsep.join(dict.fromkeys((*system, *environment.get("PATH", "").split(os.pathsep))))
     kept = {name: environment[name] for name in ("HOME", "TMPDIR") if name in environment}
-    return Around(root, {**kept, "PATH": path, "LC_ALL": "C", "COLUMNS": "400"}, limit_s, login, environment)
+    return CollectionContext(root, {**kept, "PATH": path, "LC_ALL": "C", "COLUMNS": "400"}, limit_s, login, environment)
 
 
-def fetch(items: Sequence[Item], where: Around, is_given_up: Callable[[], bool], told: Callable[[str], None]) -> Iterator[Fetched]:
+def fetch(
+    items: Sequence[Item], where: CollectionContext, is_given_up: Callable[[], bool], told: Callable[[str], None]
+) -> Iterator[Fetched]:
     """Yield the results of each item in order. `told` is called with each command or file before it is tried."""
     brought: dict[str, CollectedItem] = {}
     for item in items:
@@ -100,7 +104,7 @@ def fetch(items: Sequence[Item], where: Around, is_given_up: Callable[[], bool],
             tried += found
             if all(result.data is not None for result in found):
                 break
-        for result in _worth_telling(tried, item):
+        for result in _results_to_record(tried, item):
             if result.entry.outcome in ("collected", "not-asked"):
                 brought.setdefault(item.name, result.entry)
             yield result._replace(item=item.name)
@@ -110,7 +114,7 @@ def _ends_the_item(entry: CollectedItem, item: Item) -> bool:
     return entry.outcome == "timed-out" or (item.login and entry.outcome != "not-here")
 
 
-def _worth_telling(tried: Sequence[Fetched], item: Item) -> list[Fetched]:
+def _results_to_record(tried: Sequence[Fetched], item: Item) -> list[Fetched]:
     """Select the results to record: those collected, plus any failed command that a file replaced.
 
     If nothing was collected, return the last failure, or a single "not found" entry.
@@ -131,7 +135,7 @@ def _worth_telling(tried: Sequence[Fetched], item: Item) -> list[Fetched]:
     return [result for result in here if result.data is not None or result.entry.how.startswith("/")]
 
 
-def _runs(way: Run, item: Item, where: Around, is_given_up: Callable[[], bool], file: str) -> Iterator[Fetched]:
+def _runs(way: Run, item: Item, where: CollectionContext, is_given_up: Callable[[], bool], file: str) -> Iterator[Fetched]:
     """Run a command from each of its homes, or else from PATH. `file` is the path of the file that the item depends on."""
     program, *arguments = (str(where.root / file.lstrip("/")) if word == FILE else word for word in way.command)
     home = way.home and (way.home._replace(named_in=file) if way.home.named_in == FILE else way.home)
@@ -147,11 +151,11 @@ def _runs(way: Run, item: Item, where: Around, is_given_up: Callable[[], bool], 
     for number, path in enumerate(homes, 1):
         stem, _, ending = way.file.rpartition(".")
         there = way._replace(file=way.file if number == 1 else f"{stem}-{number}.{ending}", command=(str(path), *arguments))
-        owner = as_its_owner(there.how, path)
+        owner = command_as_owner(there.how, path)
         yield _run(there, shlex.join(owner) if owner else there.how, item, where, is_given_up)
 
 
-def _run(way: Run, line: str, item: Item, where: Around, is_given_up: Callable[[], bool]) -> Fetched:
+def _run(way: Run, line: str, item: Item, where: CollectionContext, is_given_up: Callable[[], bool]) -> Fetched:
     entry = CollectedItem(way.name, way.how, "not-here")
     limit_s = min(item.limit_s, where.limit_s or item.limit_s)
     stdout, stderr = _Output(BYTES_MAX), _Output(64 * 1024)
@@ -162,41 +166,41 @@ def _run(way: Run, line: str, item: Item, where: Around, is_given_up: Callable[[
     if ran.exit_code not in way.answers:
         # Some database clients write errors to standard output.
         words = stderr.text or (stdout.text if item.login else "")
-        return Fetched(entry._replace(outcome=_outcome(words), reason=_why(way.how, ran.exit_code, ran.why, words)))
+        return Fetched(entry._replace(outcome=_outcome(words), reason=_failure_reason(way.how, ran.exit_code, ran.why, words)))
     if stdout.is_too_large:
         return Fetched(entry._replace(outcome="too-large", reason=f"`{way.how}` produced more than {BYTES_MAX >> 20} MiB"))
     if not stdout.kept.strip():
-        return Fetched(entry._replace(outcome="failed", reason=f"`{way.how}` produced no output{_said(stderr.text)}"))
-    return _kept(entry, bytes(stdout.kept), item)
+        return Fetched(entry._replace(outcome="failed", reason=f"`{way.how}` produced no output{_error_suffix(stderr.text)}"))
+    return _redacted_result(entry, bytes(stdout.kept), item)
 
 
 def _outcome(words: str) -> str:
     return "not-permitted" if "permission denied" in words.lower() or "insufficient privileges" in words.lower() else "failed"
 
 
-def _why(how: str, code: int | None, why: str, words: str) -> str:
-    return f"`{how}` {why or f'failed with exit code {code}'}{_said(words)}"
+def _failure_reason(how: str, code: int | None, why: str, words: str) -> str:
+    return f"`{how}` {why or f'failed with exit code {code}'}{_error_suffix(words)}"
 
 
-def _said(words: str) -> str:
+def _error_suffix(words: str) -> str:
     """Return the first line of a command's error output, formatted as the suffix of a reason."""
     line = next((text.strip() for text in words.splitlines() if text.strip()), "")
     shown = "".join(char if char.isprintable() else "?" for char in line[:200])
     return f": {shown}" if shown else ""
 
 
-def _kept(entry: CollectedItem, data: bytes, item: Item) -> Fetched:
+def _redacted_result(entry: CollectedItem, data: bytes, item: Item) -> Fetched:
     clean, count = redact(data)
     digest = hashlib.sha256(clean).hexdigest()
     return Fetched(entry._replace(outcome="collected", size=len(clean), sha256=digest, redacted=count), clean, item.cluster)
 
 
-def _copies(way: Copy, item: Item, where: Around) -> Iterator[Fetched]:
+def _copies(way: Copy, item: Item, where: CollectionContext) -> Iterator[Fetched]:
     path = where.root / way.path.removeprefix("/")
     if "*" not in path.name:
         yield _copy(way, path, item)
         return
-    found = below(where.root, way.path)
+    found = glob_under(where.root, way.path)
     if not found:
         yield Fetched(CollectedItem(name=way.name, how=way.how, outcome="not-here", reason=f"`{way.path}` not found"))
     for match in found[:FILES_MAX]:
@@ -209,8 +213,8 @@ def _copies(way: Copy, item: Item, where: Around) -> Iterator[Fetched]:
         )
 
 
-def _settings(way: Settings, item: Item, where: Around) -> Iterator[Fetched]:
-    paths = [path for pattern in way.paths for path in below(where.root, pattern)]
+def _settings(way: Settings, item: Item, where: CollectionContext) -> Iterator[Fetched]:
+    paths = [path for pattern in way.paths for path in glob_under(where.root, pattern)]
     once = {os.path.realpath(path): path for path in reversed(paths)}
     files = [path for path in dict.fromkeys(paths) if path in once.values()][:FILES_MAX]
     found = [_copy(Copy(f"/{path.relative_to(where.root)}"), path, item, way.keep) for path in files]
@@ -239,12 +243,12 @@ def _copy(way: Copy, path: Path, item: Item, keep: Callable[[str], str] | None =
         return Fetched(entry._replace(outcome="too-large", reason=f"`{way.path}` is larger than {BYTES_MAX >> 20} MiB"))
     if keep is not None:
         kept = keep(data.decode("utf-8", "replace")).encode()
-        return _kept(entry, kept, item) if kept else Fetched(entry)
+        return _redacted_result(entry, kept, item) if kept else Fetched(entry)
     if not data.strip():
         return Fetched(entry._replace(outcome="failed", reason=f"`{way.path}` is empty"))
     if way.only and data.strip() != way.only.encode():
         return Fetched(entry._replace(reason=f"`{way.path}` has a different value, which is not collected"))
-    return _kept(entry, data, item)
+    return _redacted_result(entry, data, item)
 
 
 class _Output:

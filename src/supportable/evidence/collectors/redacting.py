@@ -29,7 +29,7 @@ _NAMED = re.compile(
     r"""|(?P<option>--?[\w.-]++)[ \t]{1,20}(?!-))"""
 )
 # An unquoted value ends at a space or an end tag. After an unclosed quote, the value is the rest of the line.
-_BEHIND = re.compile(r"\"(?:[^\"\\\n]|\\.)*\"|'[^'\n]*'|[\"'][^\n]*|(?<==)\{[^{}\n]{1,200}\}(?=;)|(?:(?!</)\S)+")
+_VALUE = re.compile(r"\"(?:[^\"\\\n]|\\.)*\"|'[^'\n]*'|[\"'][^\n]*|(?<==)\{[^{}\n]{1,200}\}(?=;)|(?:(?!</)\S)+")
 _BLOCK = re.compile(r"(?P<name>\b(?:UserNames|Users))(?P<mark>\s*=\s*\{)(?P<value>[^{}]*)(?=\})")
 _PEM = re.compile(r"-----BEGIN [^-\n]*(?:KEY|CERTIFICATE)[^-\n]*-----.*?(?:-----END [^-\n]*-----|\Z)", re.DOTALL)
 _KNOWN = re.compile(r"(?i:\bbearer\s+)[\w.~+/=-]{8,}|\beyJ[\w-]{8,}\.[\w-]+(?:\.[\w-]*)?|\bAKIA[0-9A-Z]{12,}\b")
@@ -49,7 +49,7 @@ def redact(data: bytes) -> tuple[bytes, int]:
     >>> redact(b"  token: 3000")
     (b'  token: 3000', 0)
     """
-    taker = _Taker()
+    taker = _Redactor()
     text = data.decode("utf-8", "surrogateescape")
     for pattern, take in (
         (_PEM, taker.whole),
@@ -60,37 +60,37 @@ def redact(data: bytes) -> tuple[bytes, int]:
         (_ELEMENT, taker.element),
     ):
         text = pattern.sub(take, text)
-    text = _outside(text, taker)
+    text = _redact_outside_tags(text, taker)
     text = _MAIL.sub(taker.mail, text)
     return text.encode("utf-8", "surrogateescape"), taker.count
 
 
-def _outside(text: str, taker: _Taker) -> str:
+def _redact_outside_tags(text: str, taker: _Redactor) -> str:
     """Redact the values of pairs and options, skipping corosync timeouts and XML tags, whose attributes are already handled."""
     kept = sorted([*_TIME_OUT.finditer(text), *_TAG.finditer(text)], key=re.Match.start)
     parts: list[str] = []
     at = 0
     for found in kept:
         if found.start() >= at:
-            parts += [_pairs(text[at : found.start()], taker), found[0]]
+            parts += [_redact_pairs(text[at : found.start()], taker), found[0]]
             at = found.end()
-    return "".join([*parts, _pairs(text[at:], taker)])
+    return "".join([*parts, _redact_pairs(text[at:], taker)])
 
 
-def _pairs(text: str, taker: _Taker) -> str:
+def _redact_pairs(text: str, taker: _Redactor) -> str:
     """Redact the values that follow secret setting names and command options."""
     parts: list[str] = []
     at, found = 0, _NAMED.search(text)
     while found is not None:
         after = found.end()
-        if _NAMES_SECRET.search(found["name"] or found["option"]) and (value := _BEHIND.match(text, after)):
+        if _NAMES_SECRET.search(found["name"] or found["option"]) and (value := _VALUE.match(text, after)):
             parts += [text[at:after], taker.taken(value[0])]
             at = after = value.end()
         found = _NAMED.search(text, after)
     return "".join([*parts, text[at:]])
 
 
-class _Taker:
+class _Redactor:
     """Replaces matches and counts the replacements."""
 
     def __init__(self) -> None:
@@ -137,6 +137,6 @@ class _Taker:
             if secret:
                 return f"{name}{mark}{self.taken(text)}"
             # Values such as mount options and command lines can contain further pairs.
-            return str(attribute[0]) if name in ("id", "name") else f"{name}{mark}{text[0]}{_pairs(text[1:-1], self)}{text[0]}"
+            return str(attribute[0]) if name in ("id", "name") else f"{name}{mark}{text[0]}{_redact_pairs(text[1:-1], self)}{text[0]}"
 
         return _ATTRIBUTE.sub(one, tag)

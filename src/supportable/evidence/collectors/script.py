@@ -13,7 +13,7 @@ from typing import NamedTuple
 from supportable.errors import UsageError
 from supportable.evidence.collectors.items import FILE, Run
 from supportable.evidence.collectors.linux import ITEMS
-from supportable.pages.words import filled
+from supportable.pages.words import wrap_lines
 
 
 class Script(NamedTuple):
@@ -86,7 +86,7 @@ def script(product: str, *, windows: bool, width: int) -> str:
     name = _OTHER_NAMES.get(name, name)
     listed = {"Linux": ", ".join(LINUX), "Windows (`--windows`)": ", ".join(sorted(products(windows=True)))}
     if name == "list":
-        return "".join(f"{line}\n" for system, names in listed.items() for line in filled(f"{system}: {names}", width, 0, 2))
+        return "".join(f"{line}\n" for system, names in listed.items() for line in wrap_lines(f"{system}: {names}", width, 0, 2))
     windows = windows or name not in LINUX
     chosen = products(windows=windows).get(name)
     if chosen is None:
@@ -96,7 +96,7 @@ def script(product: str, *, windows: bool, width: int) -> str:
         f"{chosen.title}. On each node, as {'an administrator in PowerShell' if windows else 'root'}, run these commands one at a time;"
         f" they change nothing. {chosen.note} Copy the terminal output, including the prompts, into one file per node, then run:"
     )
-    lines = [*(f"# {line}" for line in filled(" ".join(about.split()), width - 2)), "#   supportable check NODE1.txt NODE2.txt"]
+    lines = [*(f"# {line}" for line in wrap_lines(" ".join(about.split()), width - 2)), "#   supportable check NODE1.txt NODE2.txt"]
     commands = _windows_commands(name, chosen) if windows else _linux_commands((*chosen.parts, "linux"))
     return "\n".join([*lines, "", *commands]) + "\n"
 

@@ -12,7 +12,7 @@ from supportable.facts.fact import ABSENT, Value, _Absent
 from supportable.facts.fields import TOPICS
 
 if TYPE_CHECKING:
-    from supportable.evidence.names.understanding import Understood
+    from supportable.evidence.names.parsing import ParsedText
 
 _NUMBERED = {
     "workload.service_pack": ("SP", "Service Pack "),
@@ -90,7 +90,7 @@ def _named(field: str, value: Value | _Absent, *, full: bool) -> str:
     return names.full if full else names.short
 
 
-def understand(text: str, *, field: str | None = None, known: Mapping[str, Value] | None = None) -> Understood:
+def understand(text: str, *, field: str | None = None, known: Mapping[str, Value] | None = None) -> ParsedText:
     """Parse a text into field values, ambiguous parts and unrecognised words, each with its offsets.
 
     `field` is the field that the text was written for. `known` holds related facts: `2019` is a SQL Server release if that is the product.
@@ -99,6 +99,6 @@ def understand(text: str, *, field: str | None = None, known: Mapping[str, Value
     4
     """
     # Imported lazily for fast startup: a file of identifiers needs none of it.
-    from supportable.evidence.names.understanding import read_text
+    from supportable.evidence.names.parsing import read_text
 
     return read_text(text, field, known or {})

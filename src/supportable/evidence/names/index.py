@@ -13,7 +13,7 @@ from supportable.evidence.names.table import SERIES, lines_joined, names_in, tab
 from supportable.facts.fields import FIELDS
 from supportable.facts.tuples import NamedTuple
 from supportable.facts.vocabulary import ADDED, ON_ADDITION, SHIPPED
-from supportable.files.cache import kept
+from supportable.files.cache import cached
 
 Sense = tuple[str, str]
 """A field, and one of its values or a series of them."""
@@ -40,7 +40,7 @@ def index() -> Index:
     """Return the index of all names."""
     if ADDED:
         return _made()
-    return kept("names", ("policy", "facts", "evidence/names", "names"), [vocabulary.digest for vocabulary in SHIPPED], _made)
+    return cached("names", ("policy", "facts", "evidence/names", "names"), [vocabulary.digest for vocabulary in SHIPPED], _made)
 
 
 def _made() -> Index:

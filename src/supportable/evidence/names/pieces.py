@@ -10,13 +10,13 @@ from itertools import accumulate
 
 from supportable.evidence.names.atoms import Atom
 from supportable.evidence.names.index import Index, Sense
-from supportable.evidence.names.own_words import table_value
+from supportable.evidence.names.single_values import table_value
 from supportable.evidence.names.table import SERIES
 from supportable.facts.fact import Value, _Absent
 from supportable.facts.fields import FIELDS
 from supportable.facts.tuples import NamedTuple
 
-SPEAKING = frozenset({
+STANDALONE = frozenset({
     "workload.product", "workload.release", "workload.topology", "cluster.service", "nodes.os.release", "nodes.hypervisor", "nodes.cloud",
     "nodes.domain_role", "nodes.virtual", "cluster.fencing_enabled", "cluster.quorum",
 })  # fmt: skip
@@ -29,7 +29,7 @@ _COUNTED = frozenset({
     "node", "nodes", "knoten", "server", "servers", "member", "members", "mitglieder", "machines", "hosts", "vms", "way", "core", "cores",
     "cpu", "cpus", "gb", "tb", "ms", "sites", "copies", "databases", "replicas", "disks", "stueck", "bit",
 })  # fmt: skip
-_ELECTRIC = ("fenc", "switch", "suppl", "outage", "fail", "loss", "off", "down", "cycl", "manag", "based", "cut", "plan", "sav")
+_NOT_IBM_POWER = ("fenc", "switch", "suppl", "outage", "fail", "loss", "off", "down", "cycl", "manag", "based", "cut", "plan", "sav")
 """Before these prefixes, `power` does not mean IBM Power."""
 _BETWEEN = frozenset({"and", "or", "und", "oder", "to", "bis", "resp", "bzw"})
 
@@ -56,7 +56,7 @@ class Piece(NamedTuple):
     number: int = 0
 
 
-class Cutter:
+class Segmenter:
     """Splits a text into pieces. `field` is the field it was written for, and `series` the series of a release without a product.
 
     With `prose`, each release in a list is a separate piece.
@@ -225,14 +225,14 @@ class Cutter:
     def _name(self, at: int) -> Piece | None:
         for last in self._ends(at):
             text = self._text(at, last)
-            if text == "power" and self._text(last, last + 1).startswith(_ELECTRIC):
+            if text == "power" and self._text(last, last + 1).startswith(_NOT_IBM_POWER):
                 return None
             senses = self.index.values.get(text, ())
             mine = [sense for sense in senses if sense[0] == self.field]
             weak = text in self.index.words["weak"] or text in self.index.words["silent"]
             # `SQL 2019 AG`, written as the product; elsewhere it may be a company.
             weak = weak and not (text in ("ag", "alwayson") and self.field == "workload.product" and "sql" in self._text(0, at))
-            wanted = mine or [sense for sense in senses if sense[0] in ATTACHED or (sense[0] in SPEAKING and not weak)]
+            wanted = mine or [sense for sense in senses if sense[0] in ATTACHED or (sense[0] in STANDALONE and not weak)]
             if mine or (wanted and not text.replace(".", "").isdigit()):
                 version, end = self._version(wanted[0], text, last)
                 return Piece(kind="name", first=at, last=end, meanings=tuple(self._meaning(sense, version) for sense in wanted))

@@ -11,7 +11,7 @@ import re
 from collections.abc import Iterator
 
 from supportable.errors import Place, UnreadableEvidence
-from supportable.evidence.readers.hypervisors import Told, cloud_of_chassis, machine_kind
+from supportable.evidence.readers.hypervisors import SourcedText, cloud_of_chassis, machine_kind
 from supportable.evidence.readers.json_files import at, line_of, opens_object, read_json, scalar
 from supportable.evidence.readers.linux_releases import ARCHITECTURES, DISTRIBUTIONS, release_of
 from supportable.evidence.readers.machines import machine_name, plain_words
@@ -26,7 +26,7 @@ from supportable.files.yaml_nodes import Node, Scalar, Table
 _PREFIX = re.compile(rb"\A\s{0,80}[^\n{}\"]{1,300}(?:\|[^\n{}\"]{1,40})=>[ \t]*(?=\{)")
 _FACT = re.compile(rb'"ansible_(?:os_family|distribution|hostname|system|system_vendor|architecture|facts|os_name)"\s{0,4}:')
 # `{{ ansible_facts | to_nice_json }}` drops the prefix. Other programs may use one of these names, so two are required.
-_BARE = re.compile(
+_UNPREFIXED = re.compile(
     rb'"(all_ipv[46]_addresses|os_family|distribution_version|distribution_major_version|virtualization_role|gather_subset)"\s{0,4}:'
 )
 _TEXT_FACT = re.compile(r'"(ansible_\w{1,60})": "([^"\\\n]{0,300})"')
@@ -41,7 +41,7 @@ def recognises(evidence: Evidence) -> bool:
     head = plain(evidence.head)
     if not opens_object(head) and _PREFIX.match(head) is None:
         return head.lstrip().startswith(b'"') and _FACT.search(head) is not None
-    return _FACT.search(head) is not None or len(set(_BARE.findall(head))) > 1
+    return _FACT.search(head) is not None or len(set(_UNPREFIXED.findall(head))) > 1
 
 
 def read(evidence: Evidence) -> Iterator[Observation | Unrecognised]:
@@ -51,13 +51,15 @@ def read(evidence: Evidence) -> Iterator[Observation | Unrecognised]:
         tree = read_json(document, _AGAIN)
     except UnreadableEvidence:
         yield from (
-            entry for entry in _of_host(_left_of(document), evidence.name) if isinstance(entry, Unrecognised) or entry.value is not ABSENT
+            entry
+            for entry in _of_host(_intact_facts(document), evidence.name)
+            if isinstance(entry, Unrecognised) or entry.value is not ABSENT
         )
         raise
     yield from _of_host(at(tree, "ansible_facts") or tree, evidence.name)
 
 
-def _left_of(cut: Evidence) -> Table:
+def _intact_facts(cut: Evidence) -> Table:
     """Recover the intact facts from truncated JSON. Return none if they may come from several hosts."""
     pairs: list[tuple[Scalar, Node]] = [
         (Scalar(name, Place(cut.name, number)), Scalar(text, Place(cut.name, number), quoted=True))
@@ -150,12 +152,14 @@ def _hardware(facts: Node, file: str, machine: str) -> Iterator[Observation]:
     if role is not None and role.text == "guest" and kind is not None:
         yield from observed_by_name("evidence/virtualisation", kind.text, _source(file, kind, "ansible_virtualization_type"), machine)
     firmware = [
-        Told(fact.text, _source(file, fact, name)) if (fact := _fact(facts, name)) is not None else None
+        SourcedText(fact.text, _source(file, fact, name)) if (fact := _fact(facts, name)) is not None else None
         for name in ("ansible_system_vendor", "ansible_product_name")
     ]
     yield from machine_kind(firmware[0], firmware[1], machine)
     tag = _fact(facts, "ansible_chassis_asset_tag")
-    yield from cloud_of_chassis(Told(tag.text, _source(file, tag, "ansible_chassis_asset_tag")) if tag is not None else None, machine)
+    yield from cloud_of_chassis(
+        SourcedText(tag.text, _source(file, tag, "ansible_chassis_asset_tag")) if tag is not None else None, machine
+    )
 
 
 def _fact(facts: Node, name: str) -> Scalar | None:

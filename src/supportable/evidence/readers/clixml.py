@@ -8,7 +8,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator
 
-from supportable.evidence.readers.clixml_objects import Thing, observed, read_clixml
+from supportable.evidence.readers.clixml_objects import PowerShellObject, observed, read_clixml
 from supportable.evidence.readers.powershell_facts import observed_objects
 from supportable.evidence.readers.powershell_kinds import kind_of_properties, kind_of_type
 from supportable.evidence.readers.reader import Evidence, Found, Reader
@@ -37,7 +37,7 @@ def read(evidence: Evidence) -> Iterator[Found]:
     yield from observed_objects((kind, thing) for thing in _members(top) if (kind := _kind(thing)) is not None)
 
 
-def _members(top: Iterable[Thing]) -> Iterator[Thing]:
+def _members(top: Iterable[PowerShellObject]) -> Iterator[PowerShellObject]:
     """Yield each exported object once, flattening lists that were exported as one object."""
     seen: set[int] = set()
     waiting = list(reversed(list(top)))
@@ -53,7 +53,7 @@ def _members(top: Iterable[Thing]) -> Iterator[Thing]:
             yield thing
 
 
-def _kind(thing: Thing) -> str | None:
+def _kind(thing: PowerShellObject) -> str | None:
     """Return an object's kind. An object of an unknown type has none, regardless of its properties."""
     types = thing.types
     kind = next(filter(None, map(kind_of_type, types)), None)
@@ -62,7 +62,7 @@ def _kind(thing: Thing) -> str | None:
     return kind
 
 
-def _registry_value(value: Thing) -> Iterator[Observation]:
+def _registry_value(value: PowerShellObject) -> Iterator[Observation]:
     """Yield the facts from an exported string that exactly matches a Windows registry value."""
     text = value.text or ""
     if text in _INSTALLATION_TYPES:

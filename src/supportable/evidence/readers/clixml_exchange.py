@@ -9,7 +9,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Sequence
 
-from supportable.evidence.readers.clixml_objects import Thing, observed
+from supportable.evidence.readers.clixml_objects import PowerShellObject, observed
 from supportable.evidence.readers.exchange_builds import ExchangeBuild, exchange_build
 from supportable.evidence.readers.machines import machine_name, plain_words
 from supportable.facts.fact import ABSENT, Listed, Observation, Source
@@ -27,7 +27,7 @@ _EDITIONS = {
 _ACTIVATION_MODES = {"Off": False, "DagOnly": True}
 
 
-def exchange_server(server: Thing, command: str, machine: str | None) -> Iterator[Observation]:
+def exchange_server(server: PowerShellObject, command: str, machine: str | None) -> Iterator[Observation]:
     """Yield the facts of a `Get-ExchangeServer` object. `machine` is `None` unless the server is known to be a cluster node.
 
     Domain is ignored: it is only the DNS suffix, which an Edge server outside any domain also has.
@@ -57,7 +57,7 @@ def exchange_server(server: Thing, command: str, machine: str | None) -> Iterato
         yield observed("nodes.ad_site", words, name, f"{command}.Site.Name", machine)
 
 
-def mailbox_server(server: Thing, command: str) -> Iterator[Observation]:
+def mailbox_server(server: PowerShellObject, command: str) -> Iterator[Observation]:
     """Yield the facts from one `Get-MailboxServer` object."""
     yield from _version(server, f"{command}.AdminDisplayVersion")
     group = server.get("DatabaseAvailabilityGroup")
@@ -70,7 +70,7 @@ def mailbox_server(server: Thing, command: str) -> Iterator[Observation]:
         yield observed("workload.topology", "database-availability-group", group, place)
 
 
-def availability_groups(groups: Sequence[Thing]) -> Iterator[Observation | Listed]:
+def availability_groups(groups: Sequence[PowerShellObject]) -> Iterator[Observation | Listed]:
     """Yield the facts of `Get-DatabaseAvailabilityGroup`. With several groups, the cluster is ambiguous, so yield only the topology."""
     for group in groups[:1]:
         command = "Get-DatabaseAvailabilityGroup"
@@ -94,14 +94,14 @@ def availability_groups(groups: Sequence[Thing]) -> Iterator[Observation | Liste
             yield observed("cluster.witness.is_member", is_member, witness, f"{command}.WitnessServer")
 
 
-def _members(servers: Thing) -> tuple[list[str], bool]:
+def _members(servers: PowerShellObject) -> tuple[list[str], bool]:
     """Return the server names in a list, and whether the list is complete."""
     texts, whole = servers.members()
     names = [machine_name(re.split(r"[/\\]", text)[-1]) for text in texts]
     return [name for name in names if name], whole and all(names)
 
 
-def setup_file(file: Thing, command: str, machine: str) -> Iterator[Observation]:
+def setup_file(file: PowerShellObject, command: str, machine: str) -> Iterator[Observation]:
     """Yield the facts from the version of `ExSetup.exe`."""
     version = file.get("FileVersion")
     build = exchange_build(version.text or "") if version is not None else None
@@ -115,18 +115,18 @@ def setup_file(file: Thing, command: str, machine: str) -> Iterator[Observation]
         yield observed("nodes.workload_release", build.release, version, place, machine)
 
 
-def is_setup_file(file: Thing) -> bool:
+def is_setup_file(file: PowerShellObject) -> bool:
     """Return whether an object describes `ExSetup.exe`."""
     names = (file.get("OriginalFilename"), file.get("InternalName"), file.get("FileName"))
     return any(re.split(r"[\\/]", name.text or "")[-1].casefold() == "exsetup.exe" for name in names if name is not None)
 
 
-def server_name(server: Thing) -> str:
+def server_name(server: PowerShellObject) -> str:
     """Return the server name of a `Get-ExchangeServer` or `Get-MailboxServer` object."""
     return machine_name(*(found.text for found in (server.get("Name"), server.get("Fqdn")) if found is not None))
 
 
-def _version(server: Thing, place: str) -> Iterator[Observation]:
+def _version(server: PowerShellObject, place: str) -> Iterator[Observation]:
     version = server.get("AdminDisplayVersion")
     build = _build_of(version) if version is not None else None
     if version is None or build is None:
@@ -136,7 +136,7 @@ def _version(server: Thing, place: str) -> Iterator[Observation]:
     yield from _updates(build, version, place)
 
 
-def _build_of(version: Thing) -> ExchangeBuild | None:
+def _build_of(version: PowerShellObject) -> ExchangeBuild | None:
     """Parse the version from its text, or else from its numeric properties."""
     found = exchange_build(version.text or "")
     if found is not None:
@@ -145,13 +145,13 @@ def _build_of(version: Thing) -> ExchangeBuild | None:
     return exchange_build(".".join(str(part.number) if part is not None else "" for part in parts))
 
 
-def _product(build: ExchangeBuild, seen: Thing, place: str) -> Iterator[Observation]:
+def _product(build: ExchangeBuild, seen: PowerShellObject, place: str) -> Iterator[Observation]:
     yield observed("workload.product", "exchange-server", seen, place)
     if build.release is not None:
         yield observed("workload.release", build.release, seen, place)
 
 
-def _updates(build: ExchangeBuild, seen: Thing, place: str) -> Iterator[Observation]:
+def _updates(build: ExchangeBuild, seen: PowerShellObject, place: str) -> Iterator[Observation]:
     """Yield the update levels of a build, if the build is in the tables."""
     for field, number in (
         ("workload.cumulative_update", build.cumulative_update),

@@ -31,7 +31,7 @@ class _Document:
 
 
 @dataclass(frozen=True, slots=True)
-class Thing:
+class PowerShellObject:
     """One value of the export: an object, a string, a number or `Nil`."""
 
     element: Element
@@ -89,7 +89,7 @@ class Thing:
         """The boolean this value is, `None` for anything else."""
         return {"true": True, "false": False}.get(self.element.text) if self.element.tag == "B" else None
 
-    def get(self, name: str) -> Thing | None:
+    def get(self, name: str) -> PowerShellObject | None:
         """Return the property (`Props`, then `MS`) or dictionary entry of this name, `None` if there is none; case does not matter."""
         folded = name.casefold()
         for box in self.element.children:
@@ -122,14 +122,14 @@ class Thing:
         whole = ["" if text.strip().endswith(("...", "…")) else text.strip() for text in texts]
         return [text for text in whole if text], bool(whole) and all(whole)
 
-    def at(self, *path: str) -> Thing | None:
+    def at(self, *path: str) -> PowerShellObject | None:
         """Return the value at this property path, or `None` if a property is missing."""
-        here: Thing | None = self
+        here: PowerShellObject | None = self
         for name in path:
             here = here.get(name) if here is not None else None
         return here
 
-    def items(self) -> Iterator[Thing]:
+    def items(self) -> Iterator[PowerShellObject]:
         """Yield the members of a list, nothing for any other value."""
         for box in self.element.children:
             if box.tag in _LISTS:
@@ -138,14 +138,14 @@ class Thing:
                     if found is not None:
                         yield found
 
-    def _resolved(self, element: Element) -> Thing | None:
+    def _resolved(self, element: Element) -> PowerShellObject | None:
         if element.tag == "Ref":
             target = self.document.objects.get(element.get("RefId") or "")
-            return None if target is None else Thing(target, self.document)
-        return Thing(element, self.document)
+            return None if target is None else PowerShellObject(target, self.document)
+        return PowerShellObject(element, self.document)
 
 
-def read_clixml(evidence: Evidence) -> tuple[Thing, ...]:
+def read_clixml(evidence: Evidence) -> tuple[PowerShellObject, ...]:
     """Return the top-level values of an export; raise `UnreadableEvidence` for anything that is not one."""
     root = read_xml(evidence)
     if root.tag != "Objs":
@@ -171,7 +171,7 @@ def read_clixml(evidence: Evidence) -> tuple[Thing, ...]:
         elif identity is not None and element.tag == "TN":
             document.types[identity] = _type_names(element)
         waiting.extend(reversed(element.children))
-    return tuple(Thing(child, document) for child in root.children)
+    return tuple(PowerShellObject(child, document) for child in root.children)
 
 
 def unescaped(text: str) -> str:
@@ -197,12 +197,12 @@ def plain_type(name: str) -> str:
     return _PREFIX.sub("", name, count=1)
 
 
-def observed(field: str, value: Value | _Absent, seen: Thing, place: str, item: str | None = None) -> Observation:
+def observed(field: str, value: Value | _Absent, seen: PowerShellObject, place: str, item: str | None = None) -> Observation:
     """Return an observation that cites the line of `seen`."""
     return Observation(field=field, value=value, source=Source(seen.file, seen.line, place), item=item)
 
 
-def printed_object(file: str, properties: Mapping[str, tuple[str, int]], line: int = 1) -> Thing:
+def printed_object(file: str, properties: Mapping[str, tuple[str, int]], line: int = 1) -> PowerShellObject:
     """Build an object from printed properties and their line numbers. Empty text becomes `Nil`."""
     line = min((line for _, line in properties.values()), default=line)
     whole, box = Element("Obj", {}, line), Element("Props", {}, line)
@@ -212,12 +212,12 @@ def printed_object(file: str, properties: Mapping[str, tuple[str, int]], line: i
         value = Element("Nil" if not text else "B" if truth else "S", {"N": name}, at)
         value.text = text.lower() if truth else text
         box.children.append(value)
-    return Thing(whole, _Document(file, {}, {}))
+    return PowerShellObject(whole, _Document(file, {}, {}))
 
 
-def json_object(file: str, node: Node) -> Thing:
+def json_object(file: str, node: Node) -> PowerShellObject:
     """Return an object that `ConvertTo-Json` wrote."""
-    return Thing(_of_json(node, ""), _Document(file, {}, {}))
+    return PowerShellObject(_of_json(node, ""), _Document(file, {}, {}))
 
 
 def _of_json(node: Node, name: str) -> Element:

@@ -9,8 +9,8 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator
 
-from supportable.evidence.readers.clixml_objects import Thing, observed
-from supportable.evidence.readers.hypervisors import Told, cloud_of_chassis, machine_kind
+from supportable.evidence.readers.clixml_objects import PowerShellObject, observed
+from supportable.evidence.readers.hypervisors import SourcedText, cloud_of_chassis, machine_kind
 from supportable.evidence.readers.machines import machine_name, plain_words
 from supportable.evidence.readers.signatures import cluster_product
 from supportable.evidence.readers.windows_releases import (
@@ -33,12 +33,12 @@ _EXCHANGE_STORE = "msexchangeis"
 _ON_EVERY_WINDOWS = {"eventlog", "rpcss"}
 
 
-def named_machine(thing: Thing, *names: str) -> str:
+def named_machine(thing: PowerShellObject, *names: str) -> str:
     """Return the host name from the first of these WMI properties that has one."""
     return machine_name(*(found.text for found in map(thing.get, (*names, "PSComputerName", "__SERVER")) if found is not None))
 
 
-def operating_system(system: Thing, command: str, machine: str) -> Iterator[Observation]:
+def operating_system(system: PowerShellObject, command: str, machine: str) -> Iterator[Observation]:
     """Yield the facts from one Win32_OperatingSystem object."""
     yield from _release(system, command, machine)
     kind = system.get("ProductType")
@@ -57,7 +57,7 @@ def operating_system(system: Thing, command: str, machine: str) -> Iterator[Obse
         yield observed("nodes.os.architecture", architecture, written, f"{command}.OSArchitecture", machine)
 
 
-def _release(system: Thing, command: str, machine: str) -> Iterator[Observation]:
+def _release(system: PowerShellObject, command: str, machine: str) -> Iterator[Observation]:
     """Yield the release and edition. If the caption and the number disagree, yield both so that the conflict is reported."""
     kind, caption, build, sku = (system.get(name) for name in ("ProductType", "Caption", "BuildNumber", "OperatingSystemSKU"))
     if kind is not None and kind.number == WORKSTATION:
@@ -79,7 +79,7 @@ def _release(system: Thing, command: str, machine: str) -> Iterator[Observation]
         yield observed("nodes.os.edition", by_caption, caption, f"{command}.Caption", machine)
 
 
-def _release_of_2003(system: Thing) -> str | None:
+def _release_of_2003(system: PowerShellObject) -> str | None:
     """Distinguish Windows Server 2003 from 2003 R2, which differ only in OtherTypeDescription."""
     other = system.get("OtherTypeDescription")
     if other is None:
@@ -87,7 +87,7 @@ def _release_of_2003(system: Thing) -> str | None:
     return "windows-server-2003-r2" if (other.text or "").strip().casefold() == "r2" else "windows-server-2003"
 
 
-def computer_system(system: Thing, command: str, machine: str) -> Iterator[Observation]:
+def computer_system(system: PowerShellObject, command: str, machine: str) -> Iterator[Observation]:
     """Yield the facts from one Win32_ComputerSystem object."""
     role = system.get("DomainRole")
     if role is not None and role.number in DOMAIN_ROLES:
@@ -105,13 +105,13 @@ def computer_system(system: Thing, command: str, machine: str) -> Iterator[Obser
     vendor, model = system.get("Manufacturer"), system.get("Model")
     if vendor is not None and model is not None:
         firmware = [
-            Told(value.text or "", Source(value.file, value.line, f"{command}.{name}"))
+            SourcedText(value.text or "", Source(value.file, value.line, f"{command}.{name}"))
             for value, name in ((vendor, "Manufacturer"), (model, "Model"))
         ]
         yield from _machine(system, list(machine_kind(firmware[0], firmware[1], machine)), command, machine)
 
 
-def _machine(system: Thing, kind: list[Observation], command: str, machine: str) -> Iterator[Observation]:
+def _machine(system: PowerShellObject, kind: list[Observation], command: str, machine: str) -> Iterator[Observation]:
     """Yield the firmware facts and, for a virtual machine, its number of processors."""
     yield from kind
     count = system.get("NumberOfLogicalProcessors")
@@ -120,15 +120,15 @@ def _machine(system: Thing, kind: list[Observation], command: str, machine: str)
         yield observed("nodes.virtual_processors", count.number, count, f"{command}.NumberOfLogicalProcessors", machine)
 
 
-def enclosure(chassis: Thing) -> Iterator[Observation]:
+def enclosure(chassis: PowerShellObject) -> Iterator[Observation]:
     """Yield the cloud that the asset tag of Win32_SystemEnclosure names."""
     source = Source(chassis.file, (chassis.get("SMBIOSAssetTag") or chassis).line, "Win32_SystemEnclosure.SMBIOSAssetTag")
-    return cloud_of_chassis(Told(chassis.word("SMBIOSAssetTag"), source), named_machine(chassis))
+    return cloud_of_chassis(SourcedText(chassis.word("SMBIOSAssetTag"), source), named_machine(chassis))
 
 
-def services(listed: Iterable[Thing]) -> Iterator[Observation]:
+def services(listed: Iterable[PowerShellObject]) -> Iterator[Observation]:
     """Yield the facts from a service list: Exchange, a running cluster service, or its absence from a complete list."""
-    by_machine: dict[str, list[Thing]] = {}
+    by_machine: dict[str, list[PowerShellObject]] = {}
     for service in listed:
         name = service.get("MachineName")
         by_machine.setdefault(machine_name(name.text if name is not None else None), []).append(service)
@@ -157,7 +157,7 @@ def services(listed: Iterable[Thing]) -> Iterator[Observation]:
             yield observed("cluster.service", ABSENT, found[0], place)
 
 
-def _cluster_product(service: Thing) -> str | None:
+def _cluster_product(service: PowerShellObject) -> str | None:
     """Return the cluster product of a service, matching its name or display name."""
     for name in ("Name", "ServiceName", "DisplayName"):
         found = service.get(name)
@@ -167,7 +167,7 @@ def _cluster_product(service: Thing) -> str | None:
     return None
 
 
-def windows_feature(feature: Thing) -> Iterator[Observation]:
+def windows_feature(feature: PowerShellObject) -> Iterator[Observation]:
     """Yield whether Windows' own cluster feature is installed; its tools (RSAT-Clustering) are another feature."""
     name, state = feature.get("Name"), feature.get("InstallState")
     if name is None or state is None or (name.text or "").casefold() != "failover-clustering":
@@ -175,10 +175,10 @@ def windows_feature(feature: Thing) -> Iterator[Observation]:
     installed = {"Installed": True, "Available": False}.get(state.text or "")
     if installed is not None:
         place = "Get-WindowsFeature Failover-Clustering.InstallState"
-        yield observed("nodes.failover_clustering_installed", installed, state, place, _asked_server(feature))
+        yield observed("nodes.failover_clustering_installed", installed, state, place, _queried_server(feature))
 
 
-def device_guard(guard: Thing) -> Iterator[Observation]:
+def device_guard(guard: PowerShellObject) -> Iterator[Observation]:
     """Yield whether Credential Guard runs: 1 among the running services (learn.microsoft.com, Win32_DeviceGuard)."""
     running = guard.get("SecurityServicesRunning")
     if running is None or running.is_nil:
@@ -190,7 +190,7 @@ def device_guard(guard: Thing) -> Iterator[Observation]:
         yield observed("nodes.credential_guard", "1" in numbers, running, "Win32_DeviceGuard.SecurityServicesRunning", machine)
 
 
-def forest(settings: Thing) -> Iterator[Observation]:
+def forest(settings: PowerShellObject) -> Iterator[Observation]:
     """Yield the functional level of a forest, which is called `Windows2016Forest` (Get-ADForest, ForestMode)."""
     mode = settings.get("ForestMode")
     found = re.fullmatch(r"Windows(20[0-9]{2})(R2)?Forest", (mode.text if mode is not None else None) or "")
@@ -199,7 +199,7 @@ def forest(settings: Thing) -> Iterator[Observation]:
         yield observed("directory.forest_functional_level", release, mode, "Get-ADForest.ForestMode")
 
 
-def _asked_server(feature: Thing) -> str:
+def _queried_server(feature: PowerShellObject) -> str:
     """Return the queried machine, which appears only in each feature's class metadata."""
     metadata = feature.at("ServerComponentDescriptor", "__ClassMetadata")
     names = [found.text for entry in metadata.items() if (found := entry.get("ServerName")) is not None] if metadata is not None else []

@@ -9,10 +9,10 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
+from supportable.evidence.readers.completeness import Line, LineChecker, nodes_named
 from supportable.evidence.readers.machines import machine_name, plain_words
 from supportable.evidence.readers.reader import Evidence, Found, Reader
 from supportable.evidence.readers.texts import lines_of, plain
-from supportable.evidence.readers.understood import Line, Understanding, nodes_named
 from supportable.facts.fact import Observation, Source
 
 _AGAIN = "run `clpstat --long` again and save its output"
@@ -29,7 +29,7 @@ def recognises(evidence: Evidence) -> bool:
 
 def read(evidence: Evidence) -> Iterator[Found]:
     """Yield the facts from the first status in the text."""
-    understanding = Understanding(evidence.name, _AGAIN)
+    understanding = LineChecker(evidence.name, _AGAIN)
     servers: list[Line] = []
     opened, closed = 0, False
     for number, line in enumerate((line.strip() for line in lines_of(evidence, _AGAIN)), 1):

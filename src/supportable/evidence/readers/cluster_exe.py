@@ -10,10 +10,10 @@ import re
 from collections.abc import Iterator
 
 from supportable.errors import Place, UnreadableEvidence
+from supportable.evidence.readers.completeness import numbered
 from supportable.evidence.readers.machines import machine_name
 from supportable.evidence.readers.reader import Evidence, Reader
 from supportable.evidence.readers.texts import lines_of, plain
-from supportable.evidence.readers.understood import numbered
 from supportable.facts.fact import Observation, Source
 
 _OPENS = re.compile(rb"(?:^|\n)Listing status (?:for all available (?:nodes|resources|resource groups):|for node ')")

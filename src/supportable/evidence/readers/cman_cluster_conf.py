@@ -9,10 +9,10 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
+from supportable.evidence.readers.completeness import nodes_named
 from supportable.evidence.readers.fencing_agents import counted
 from supportable.evidence.readers.machines import machine_name, plain_words
 from supportable.evidence.readers.reader import Evidence, Found, Reader
-from supportable.evidence.readers.understood import nodes_named
 from supportable.evidence.readers.xml import Element, read_beginning, root_tag
 from supportable.facts.fact import Observation, Source
 

@@ -10,7 +10,7 @@ import re
 from collections.abc import Callable, Iterator
 
 from supportable.evidence.readers.failover_cluster import FUNCTIONAL_LEVELS, WORKGROUP
-from supportable.evidence.readers.hypervisors import Told, machine_kind
+from supportable.evidence.readers.hypervisors import SourcedText, machine_kind
 from supportable.evidence.readers.linux_releases import ARCHITECTURES
 from supportable.evidence.readers.package_list import FIELDS as PACKAGES
 from supportable.evidence.readers.reader import Evidence, Reader
@@ -23,7 +23,7 @@ _LONGEST = 4000
 _ENABLED = {"enabled": True, "enabled-runtime": True, "disabled": False, "masked": False}
 
 
-def _one(field: str, values: dict[str, Value]) -> Callable[[str, Source], Iterator[Observation]]:
+def _word_parser(field: str, values: dict[str, Value]) -> Callable[[str, Source], Iterator[Observation]]:
     """Return a parser that maps a word to a value of `field`."""
 
     def said(text: str, source: Source) -> Iterator[Observation]:
@@ -39,7 +39,7 @@ def _firmware(part: str) -> Callable[[str, Source], Iterator[Observation]]:
     def said(text: str, source: Source) -> Iterator[Observation]:
         if "\n" in text:
             return
-        value = Told(text, source)
+        value = SourcedText(text, source)
         yield from machine_kind(value if part == "manufacturer" else None, value if part == "product-name" else None, THIS_MACHINE)
 
     return said
@@ -63,14 +63,14 @@ def _hana_systems(text: str, source: Source) -> Iterator[Observation]:
 
 _COMMANDS = (
     ("sapservices", _hana_systems),
-    ("uname_-[mpi]", _one("nodes.os.architecture", dict(ARCHITECTURES))),
-    ("systemctl_is-enabled_sbd(?:[.]service)?", _one("cluster.sbd", dict(_ENABLED))),
-    (r"\(Get-Cluster\)\.ClusterFunctionalLevel", _one("cluster.functional_level", dict(FUNCTIONAL_LEVELS))),
-    (r"\(Get-Cluster\)\.AdministrativeAccessPoint", _one("cluster.workgroup", dict(WORKGROUP))),
+    ("uname_-[mpi]", _word_parser("nodes.os.architecture", dict(ARCHITECTURES))),
+    ("systemctl_is-enabled_sbd(?:[.]service)?", _word_parser("cluster.sbd", dict(_ENABLED))),
+    (r"\(Get-Cluster\)\.ClusterFunctionalLevel", _word_parser("cluster.functional_level", dict(FUNCTIONAL_LEVELS))),
+    (r"\(Get-Cluster\)\.AdministrativeAccessPoint", _word_parser("cluster.workgroup", dict(WORKGROUP))),
     ("dmidecode_-s_system-manufacturer", _firmware("manufacturer")),
     ("dmidecode_-s_system-product-name", _firmware("product-name")),
     # `collect` takes the machine's name in its cluster from these, and writes it into the manifest.
-    ("crm_node|hostname_addresses", _one("nodes", {})),
+    ("crm_node|hostname_addresses", _word_parser("nodes", {})),
     ("(?:rpm_-q|dpkg_-s|dpkg_--status)_.*", _package),
 )
 """Pairs of a pattern for the file or command name and the parser for its output."""

@@ -5,7 +5,7 @@ The format follows published examples. Empty properties are ones that the comman
 
 from __future__ import annotations
 
-from supportable.evidence.readers.clixml_objects import Thing, printed_object
+from supportable.evidence.readers.clixml_objects import PowerShellObject, printed_object
 
 # If two properties map to the same name, the later one wins.
 _OF_SYSTEM = {
@@ -20,7 +20,7 @@ _OF_SYSTEM = {
 _ROLES = {"StandaloneServer": "2", "MemberServer": "3", "BackupDomainController": "4", "PrimaryDomainController": "5"}
 
 
-def objects_of(info: Thing) -> list[tuple[str, Thing]]:
+def objects_of(info: PowerShellObject) -> list[tuple[str, PowerShellObject]]:
     """Return the operating system and the computer, each with its kind."""
     cells = {name: cell for name in info.names if (cell := info.get(name)) is not None and cell.text}
     given = {name: (str(cell.truth) if cell.truth is not None else cell.text or "", cell.line) for name, cell in cells.items()}

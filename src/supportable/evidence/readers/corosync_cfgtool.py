@@ -9,9 +9,9 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
+from supportable.evidence.readers.completeness import LineChecker, numbered
 from supportable.evidence.readers.reader import Evidence, Reader
 from supportable.evidence.readers.texts import lines_of, plain
-from supportable.evidence.readers.understood import Understanding, numbered
 from supportable.facts.fact import Observation, Source
 from supportable.facts.fields import FIELDS
 
@@ -44,7 +44,7 @@ def read(evidence: Evidence) -> Iterator[Observation]:
             below.append(0)
         elif below and line.strip():
             below[-1] += 1
-    understanding = Understanding(evidence.name, _AGAIN)
+    understanding = LineChecker(evidence.name, _AGAIN)
     # All links have the same number of lines. If the last has fewer, the text is truncated and links may be missing.
     if links and len(set(below)) == 1 and understanding.of(lines, _LINK, _OTHERS):
         yield Observation("cluster.links", len(links), Source(evidence.name, min(links.values()), "links"))

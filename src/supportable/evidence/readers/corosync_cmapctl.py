@@ -10,10 +10,10 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
+from supportable.evidence.readers.completeness import LineChecker, numbered
 from supportable.evidence.readers.machines import machine_name, plain_words
 from supportable.evidence.readers.reader import Evidence, Reader
 from supportable.evidence.readers.texts import lines_of, plain
-from supportable.evidence.readers.understood import Understanding, numbered
 from supportable.facts.fact import ABSENT, Listed, Observation, Source
 from supportable.facts.fields import FIELDS
 
@@ -49,7 +49,7 @@ def read(evidence: Evidence) -> Iterator[Observation | Listed]:
         text = plain_words(keys[key][0]) if key in keys else None
         if text is not None and (FIELDS[field].kind == "text" or text in FIELDS[field].values):
             yield Observation(field, text, Source(evidence.name, keys[key][1], key))
-    understanding = Understanding(evidence.name, _AGAIN)
+    understanding = LineChecker(evidence.name, _AGAIN)
     whole = _from_nodes_to_totem(keys) and understanding.of(lines, _KEY)
     yield from _numbers(keys, evidence.name, whole=whole)
     yield from _links(keys, evidence.name, whole=whole)

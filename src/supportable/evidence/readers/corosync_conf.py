@@ -12,14 +12,14 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 
 from supportable.errors import Place, UnreadableEvidence
+from supportable.evidence.readers.completeness import nodes_named
 from supportable.evidence.readers.machines import machine_name, plain_words
 from supportable.evidence.readers.reader import Evidence, Reader
-from supportable.evidence.readers.understood import nodes_named
 from supportable.facts.fact import ABSENT, Listed, Observation, Source
 from supportable.facts.fields import FIELDS
 
 _OPENS = re.compile(rb"(?:^|\n)[ \t]*(?:(?:totem|nodelist)[ \t]*\{|provider: corosync_votequorum)")
-_STANDS_IN = {
+_PARENT_SECTION = {
     **dict.fromkeys(("cluster_name", "transport", "token", "interface"), "totem"),
     **dict.fromkeys(("provider", "two_node", "expected_votes", "device"), "quorum"),
     "node": "nodelist",
@@ -149,12 +149,12 @@ def _sections(evidence: Evidence) -> _Sections:
             raise _unreadable("it contains binary data", evidence, number)
         if not line or line.startswith("#"):
             continue
-        if not config.opened and (around := _STANDS_IN.get(re.split(r"[ \t]*[:{]", line)[0])):
+        if not config.opened and (around := _PARENT_SECTION.get(re.split(r"[ \t]*[:{]", line)[0])):
             config.doubt(f"it begins in the middle of the section `{around}`", number, [around])
             config.opened[around], open_sections, begun_inside = number, [(around, number)], True
         if "{" in line:
             section = line.partition("{")[0].strip(_BLANK)
-            if begun_inside and section in _STANDS_IN.values():
+            if begun_inside and section in _PARENT_SECTION.values():
                 open_sections, inner, begun_inside = [], [], False
             open_sections.append((section, number))
             if len(open_sections) == 1:

@@ -10,7 +10,7 @@ import re
 from collections.abc import Iterator
 
 from supportable.errors import Place, UnreadableEvidence
-from supportable.evidence.readers.pacemaker_words import value
+from supportable.evidence.readers.pacemaker_values import value
 from supportable.evidence.readers.reader import Evidence, Reader
 from supportable.evidence.readers.texts import lines_of, plain
 from supportable.facts.fact import THIS_MACHINE, Observation, Source
@@ -39,12 +39,12 @@ def read(evidence: Evidence) -> Iterator[Observation]:
             strange = strange or (number if section not in _SECTIONS else 0)
         pair = _PAIR.fullmatch(line.strip())
         if pair is not None and section in _SECTIONS:
-            yield from _said(section, pair[1], pair[2].strip(), Source(evidence.name, number, pair[1]))
+            yield from _line_facts(section, pair[1], pair[2].strip(), Source(evidence.name, number, pair[1]))
     if strange:
         raise UnreadableEvidence("it has an unrecognised section, which was not read", Place(evidence.name, strange), _AGAIN)
 
 
-def _said(section: str, title: str, text: str, source: Source) -> Iterator[Observation]:
+def _line_facts(section: str, title: str, text: str, source: Source) -> Iterator[Observation]:
     # `pvecm` of Proxmox VE puts this section above those of corosync (pve-docs, pvecm.adoc).
     if section == "Cluster information" and title == "Config Version":
         yield Observation("nodes.hypervisor", "proxmox-ve", source._replace(place="pvecm status"), THIS_MACHINE)

@@ -12,13 +12,13 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from supportable.errors import Place, UnreadableEvidence
+from supportable.evidence.readers.completeness import LineChecker, nodes_named
 from supportable.evidence.readers.fencing_agents import counted
 from supportable.evidence.readers.machines import machine_name
 from supportable.evidence.readers.pacemaker_options import configured
 from supportable.evidence.readers.reader import Evidence, Found, Reader
 from supportable.evidence.readers.signs import agent_name, shown_by
 from supportable.evidence.readers.texts import lines_of, plain
-from supportable.evidence.readers.understood import Understanding, nodes_named
 from supportable.facts.fact import Observation, Source
 
 _PROPERTY = re.compile(rb"(?:\A|\n)property (?:\$id=\"?)?[\w.-]{1,120}\"?:? ?\\?\r?\n")
@@ -62,7 +62,7 @@ def recognises(evidence: Evidence) -> bool:
 def read(evidence: Evidence) -> Iterator[Found]:
     """Yield the configuration. Raise `UnreadableEvidence` if the text ends in the middle of a definition."""
     definitions = list(_definitions(evidence))
-    file, understanding = evidence.name, Understanding(evidence.name, _AGAIN)
+    file, understanding = evidence.name, LineChecker(evidence.name, _AGAIN)
     above = _above_the_nodes(definitions)
     all_nodes = not above or definitions[above].text.startswith("node 1: ")
     if not all_nodes:

@@ -12,7 +12,7 @@ from collections.abc import Iterator
 
 from supportable.evidence.readers.fencing_agents import counted
 from supportable.evidence.readers.machines import machine_name
-from supportable.evidence.readers.pacemaker_words import boolean, value
+from supportable.evidence.readers.pacemaker_values import boolean, value
 from supportable.evidence.readers.reader import Evidence, Found, Reader
 from supportable.evidence.readers.signs import agent_name, shown_by
 from supportable.evidence.readers.xml import Element, read_beginning, root_tag

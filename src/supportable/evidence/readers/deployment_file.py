@@ -11,10 +11,10 @@ from collections.abc import Iterator
 from functools import lru_cache
 
 from supportable.errors import DeploymentFileError, Place, Problem, nearest
+from supportable.evidence.readers.deployment_facts import Line, WrittenFacts
 from supportable.evidence.readers.reader import Evidence, Reader
 from supportable.evidence.readers.top_keys import top_key_test
-from supportable.evidence.readers.written_facts import Line, WrittenFacts
-from supportable.facts.fact import ABSENT, Listed, Observation, Source, Value, Words
+from supportable.facts.fact import ABSENT, Interpretation, Listed, Observation, Source, Value
 from supportable.facts.fields import FIELDS, LISTINGS, THIRD_PARTY, TOPICS, USES, Field, topic_called
 from supportable.files.strict_yaml import read_marked
 from supportable.files.yaml_nodes import Items, Node, Scalar, Table
@@ -39,11 +39,11 @@ def recognises(evidence: Evidence) -> bool:
     return not is_kubernetes and _has_top_key(head)
 
 
-def read(evidence: Evidence) -> list[Observation | Listed | Words]:
+def read(evidence: Evidence) -> list[Observation | Listed | Interpretation]:
     """Return the observations of one deployment file; raise `DeploymentFileError` with all problems."""
     tree, found = _parsed(evidence)
     problems = list(found)
-    observations: list[Observation | Listed | Words] = []
+    observations: list[Observation | Listed | Interpretation] = []
     if tree is not None and not isinstance(tree, Table):
         problems.append(Problem("a deployment file must be a mapping", tree.place, "start with `deployment: NAME`"))
     elif tree is not None:
@@ -67,7 +67,7 @@ def _parsed(evidence: Evidence) -> tuple[Node | None, tuple[Problem, ...]]:
     return tree, tuple(problems)
 
 
-def observe(tree: Table, problems: list[Problem]) -> Iterator[Observation | Listed | Words]:
+def observe(tree: Table, problems: list[Problem]) -> Iterator[Observation | Listed | Interpretation]:
     """Yield the observations in a parsed deployment file, and append any problems to `problems`."""
     return _File(problems).read(tree)
 
@@ -82,7 +82,7 @@ class _File:
     def say(self, message: str, place: Place, hint: str) -> None:
         self.problems.append(Problem(message, place, hint))
 
-    def read(self, tree: Table) -> Iterator[Observation | Listed | Words]:
+    def read(self, tree: Table) -> Iterator[Observation | Listed | Interpretation]:
         """Return all observations in the file."""
         for key, node in tree.pairs:
             if key.text == "deployment":
@@ -146,7 +146,9 @@ class _File:
             candidates = sorted({*near, *(() if prefix else (*LISTINGS, "deployment", "uses"))})
             self.say(f"unknown field `{full}`", key.place, _nearest_field(key.text, candidates, prefix))
         elif not _is_null(node):
-            self.facts.add(Words(words=full, text=f"unknown key; did you mean {right}", fields=(), source=_source(key.place, full)))
+            self.facts.add(
+                Interpretation(words=full, text=f"unknown key; did you mean {right}", fields=(), source=_source(key.place, full))
+            )
 
     def _field(self, field: Field, node: Node, item: str | None, beside: Node) -> None:
         name = field.name
@@ -167,11 +169,11 @@ class _File:
             value = ABSENT if node.text == "none" and node.quoted is False and field.none_is is None else FIELDS[name].parse(node.text)
         except ValueError as error:
             # Imported lazily for fast startup: a file of identifiers needs no names.
-            from supportable.evidence.readers.written_components import say_products
-            from supportable.evidence.readers.written_words import say_words
+            from supportable.evidence.readers.deployment_components import record_products
+            from supportable.evidence.readers.deployment_text import record_text
 
-            text = say_products(node.text, name, line, self.facts)
-            if text is not None and (not text.strip() or not say_words(text, name, line, item=item, known=known, facts=self.facts)):
+            text = record_products(node.text, name, line, self.facts)
+            if text is not None and (not text.strip() or not record_text(text, name, line, item=item, known=known, facts=self.facts)):
                 values = FIELDS[name].values
                 self.say(str(error), node.place, _nearest(node.text, values, f"values of `{name}`: {', '.join(values) or field.kind}"))
             return
@@ -211,9 +213,9 @@ class _File:
             self.facts.add(Listed(listing, (), _source(items.place, listing)))
             return
         if listing == THIRD_PARTY:
-            from supportable.evidence.readers.written_components import say_components
+            from supportable.evidence.readers.deployment_components import record_components
 
-            every = say_components(items.items if isinstance(items, Items) else [items], self.facts)
+            every = record_components(items.items if isinstance(items, Items) else [items], self.facts)
             if complete:
                 self.facts.add(Listed(listing, every, _source(items.place, listing)))
             return

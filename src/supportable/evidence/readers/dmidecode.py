@@ -10,10 +10,10 @@ import re
 from collections.abc import Iterator
 
 from supportable.errors import Place, UnreadableEvidence
-from supportable.evidence.readers.hypervisors import Told, cloud_of_chassis, machine_kind
+from supportable.evidence.readers.completeness import unbroken
+from supportable.evidence.readers.hypervisors import SourcedText, cloud_of_chassis, machine_kind
 from supportable.evidence.readers.reader import Evidence, Reader
 from supportable.evidence.readers.texts import lines_of, plain
-from supportable.evidence.readers.understood import unbroken
 from supportable.facts.fact import THIS_MACHINE, Observation, Source
 
 _OPENS = re.compile(rb"(?:\A|\n)Handle 0x[0-9A-Fa-f]{4,8}, DMI type [0-9]{1,3}, |(?:\A|\n)System Information\r?\n[ \t]{0,8}Manufacturer: ")
@@ -31,14 +31,14 @@ def recognises(evidence: Evidence) -> bool:
 def read(evidence: Evidence) -> Iterator[Observation]:
     """Yield the facts from the structures; raise `UnreadableEvidence` when there is no System Information."""
     section = ""
-    values: dict[tuple[str, str], Told] = {}
+    values: dict[tuple[str, str], SourcedText] = {}
     lines = lines_of(evidence, _AGAIN)
     for number, line in unbroken(lines, _BEGINS):
         if line and not line[0].isspace() and ":" not in line:
             section = line.strip()
         found = _PAIR.fullmatch(line)
         if found is not None:
-            values.setdefault((section, found[1]), Told(found[2].strip(), Source(evidence.name, number, f"{section}, {found[1]}")))
+            values.setdefault((section, found[1]), SourcedText(found[2].strip(), Source(evidence.name, number, f"{section}, {found[1]}")))
     vendor, model, version = (values.get(("System Information", title)) for title in ("Manufacturer", "Product Name", "Version"))
     if vendor is None and model is None:
         raise UnreadableEvidence("it has no System Information", Place(evidence.name, len(lines)), _AGAIN)

@@ -10,7 +10,7 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from supportable.evidence.readers.clixml_objects import Thing, observed
+from supportable.evidence.readers.clixml_objects import PowerShellObject, observed
 from supportable.evidence.readers.machines import machine_name
 from supportable.facts.fact import Observation
 
@@ -27,10 +27,10 @@ class _Copy(NamedTuple):
     database: str
     server: str
     status: str
-    seen: Thing
+    seen: PowerShellObject
 
 
-def database_copies(things: Sequence[Thing]) -> Iterator[Observation]:
+def database_copies(things: Sequence[PowerShellObject]) -> Iterator[Observation]:
     """Yield the facts from the copies of one output."""
     named = [_copy(thing) for thing in things]
     copies = list({(copy.database, copy.server.casefold()): copy for copy in named if copy is not None}.values())
@@ -59,7 +59,7 @@ def database_copies(things: Sequence[Thing]) -> Iterator[Observation]:
             yield observed("nodes.mounted_databases", sum(copy.status in _MOUNTED for copy in own), own[0].seen, _COMMAND, own[0].server)
 
 
-def _copy(thing: Thing) -> _Copy | None:
+def _copy(thing: PowerShellObject) -> _Copy | None:
     database, _, server = (thing.word("Name") or thing.word("Identity")).rpartition("\\")
     return _Copy(database.casefold(), server, thing.word("Status"), thing) if database and machine_name(server) else None
 

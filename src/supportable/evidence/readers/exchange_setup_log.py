@@ -87,10 +87,10 @@ def read(evidence: Evidence) -> Iterator[Observation | Listed]:
         # Assume that a run which stopped before logging the server name was on the log's only machine.
         only = next(iter(names)) if len(names) == 1 else THIS_MACHINE
         state = states.setdefault(run.server.partition(".")[0].casefold() or only, {})
-        for name in _overtaken(run):
+        for name in _invalidated(run):
             state.pop(name, None)
         reported: dict[str, list[_Setting]] = {}
-        for name, setting in _sayings(run):
+        for name, setting in _run_settings(run):
             reported.setdefault(name, []).append(setting)
         state.update(reported)
     lines = {run.server.partition(".")[0].casefold(): run.server_line for run in runs}
@@ -157,7 +157,7 @@ def _runs(lines: list[str]) -> list[_Run]:
     return runs
 
 
-def _sayings(run: _Run) -> Iterator[tuple[str, _Setting]]:
+def _run_settings(run: _Run) -> Iterator[tuple[str, _Setting]]:
     """Yield the field values of one run. A field is yielded twice if two settings report it."""
     yield from _product(run)
     if run.mode == "" and run.prepares and run.installed is None:
@@ -224,7 +224,7 @@ def _product(run: _Run) -> Iterator[tuple[str, _Setting]]:
             yield "workload.cumulative_update", _Setting(build.cumulative_update, line, place)
 
 
-def _overtaken(run: _Run) -> tuple[str, ...]:
+def _invalidated(run: _Run) -> tuple[str, ...]:
     """Return the fields whose values from earlier runs this run invalidates."""
     if _removed(run):
         return ("workload.product", "workload.release", *_OF_FILES)

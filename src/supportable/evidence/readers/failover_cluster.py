@@ -12,11 +12,11 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Mapping, Sequence
 
-from supportable.evidence.readers.clixml_objects import Thing, observed
+from supportable.evidence.readers.clixml_objects import PowerShellObject, observed
+from supportable.evidence.readers.completeness import nodes_named
 from supportable.evidence.readers.machines import machine_name, plain_words
 from supportable.evidence.readers.reader import Found
 from supportable.evidence.readers.signs import shown_by
-from supportable.evidence.readers.understood import nodes_named
 from supportable.facts.fact import ABSENT, Observation, Source, Value, _Absent
 
 _KINDS = ("cluster", "node", "quorum", "resource", "group", "shared-volume")
@@ -62,7 +62,7 @@ _WITNESSES: Mapping[str, str | _Absent] = {
 """The kind of witness, by resource type or else by quorum model."""
 
 
-def failover_cluster(objects: Mapping[str, Sequence[Thing]]) -> Iterator[Found]:
+def failover_cluster(objects: Mapping[str, Sequence[PowerShellObject]]) -> Iterator[Found]:
     """Yield the facts from the objects of one output, by kind."""
     first = min((thing for kind in _KINDS for thing in objects[kind]), key=lambda thing: thing.line, default=None)
     if first is not None:
@@ -89,12 +89,12 @@ def failover_cluster(objects: Mapping[str, Sequence[Thing]]) -> Iterator[Found]:
             yield observed("cluster.shared_volumes", False, nothing, "no volume in Get-ClusterSharedVolume")._replace(from_absence=True)
 
 
-def _translated(field: str, value: Value, thing: Thing, command: str, name: str) -> Observation:
+def _translated(field: str, value: Value, thing: PowerShellObject, command: str, name: str) -> Observation:
     """Return the observation for one property, with its original text."""
     return observed(field, value, thing.get(name) or thing, f"{command} {name}")._replace(written=thing.word(name))
 
 
-def _cluster(cluster: Thing) -> Iterator[Observation]:
+def _cluster(cluster: PowerShellObject) -> Iterator[Observation]:
     name = plain_words(cluster.word("Name"))
     if name is not None:
         yield observed("cluster.name", name, cluster.get("Name") or cluster, "Get-Cluster Name")
@@ -103,7 +103,7 @@ def _cluster(cluster: Thing) -> Iterator[Observation]:
             yield _translated(field, values[cluster.word(shown)], cluster, "Get-Cluster", shown)
 
 
-def _quorum(quorum: Thing) -> Iterator[Observation]:
+def _quorum(quorum: PowerShellObject) -> Iterator[Observation]:
     kind, witness, witness_type = quorum.word("QuorumType"), quorum.get("QuorumResource"), _witness_type(quorum)
     seen = quorum.get("QuorumType") or witness
     if seen is None:
@@ -125,14 +125,14 @@ def _quorum(quorum: Thing) -> Iterator[Observation]:
         yield observed("cluster.witness.kind", votes, seen, "Get-ClusterQuorum QuorumResource")
 
 
-def _witness_type(quorum: Thing) -> str:
+def _witness_type(quorum: PowerShellObject) -> str:
     """Return the witness's resource type, inferring it from the name if only that was printed."""
     witness, name = quorum.get("QuorumResource"), quorum.word("QuorumResource")
     own = witness.word("ResourceType") if witness is not None else ""
     return own or next((kind for form, kind in _DEFAULT_NAMES if form.fullmatch(name)), "")
 
 
-def _resource(resource: Thing) -> Iterator[Observation]:
+def _resource(resource: PowerShellObject) -> Iterator[Observation]:
     kind, group = resource.word("ResourceType"), resource.word("OwnerGroup")
     if kind == "Storage Pool":
         yield _translated("cluster.storage_spaces", True, resource, "Get-ClusterResource", "ResourceType")
@@ -145,7 +145,7 @@ def _resource(resource: Thing) -> Iterator[Observation]:
         yield observed("cluster.witness.kind", _WITNESSES[kind], resource, "Get-ClusterResource ResourceType")
 
 
-def _failback(groups: Sequence[Thing]) -> Iterator[Observation]:
+def _failback(groups: Sequence[PowerShellObject]) -> Iterator[Observation]:
     """Yield whether any group fails back automatically. "No" requires an unfiltered list, indicated by the core cluster group."""
     given = [found for group in groups if (found := group.get("AutoFailbackType")) is not None]
     returning = [setting for setting in given if setting.text == "1"]

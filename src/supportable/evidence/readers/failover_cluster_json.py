@@ -9,8 +9,8 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from supportable.evidence.readers.clixml_objects import Thing, json_object
-from supportable.evidence.readers.json_files import opens_object, said_by
+from supportable.evidence.readers.clixml_objects import PowerShellObject, json_object
+from supportable.evidence.readers.json_files import opens_object, read_document
 from supportable.evidence.readers.powershell_kinds import kind_of_properties
 from supportable.evidence.readers.reader import Evidence, Found, Reader
 from supportable.evidence.readers.texts import plain
@@ -31,7 +31,7 @@ def recognises(evidence: Evidence) -> bool:
 
 def read(evidence: Evidence) -> Iterator[Found]:
     """Yield the facts from the objects; raise `UnreadableEvidence` for invalid JSON."""
-    return said_by(evidence, _document, again="export it again, as in `Get-ClusterNode | ConvertTo-Json -Depth 2`")
+    return read_document(evidence, _document, again="export it again, as in `Get-ClusterNode | ConvertTo-Json -Depth 2`")
 
 
 def _document(tree: Node, file: str) -> Iterator[Found]:
@@ -41,7 +41,7 @@ def _document(tree: Node, file: str) -> Iterator[Found]:
     return observed_objects(_objects(tree, file))
 
 
-def _objects(tree: Node, file: str) -> Iterator[tuple[str, Thing]]:
+def _objects(tree: Node, file: str) -> Iterator[tuple[str, PowerShellObject]]:
     """Yield the objects in a document: the root, list items, and values under its keys."""
     waiting: list[Node] = [tree]
     for depth in range(3):

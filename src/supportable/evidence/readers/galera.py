@@ -9,11 +9,11 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Sequence
 
+from supportable.evidence.readers.completeness import nodes_named
 from supportable.evidence.readers.machines import machine_name, plain_words
 from supportable.evidence.readers.reader import Evidence, Reader
 from supportable.evidence.readers.result_tables import Cell, Result, Row, title_of
 from supportable.evidence.readers.texts import lines_of, plain
-from supportable.evidence.readers.understood import nodes_named
 from supportable.facts.fact import Listed, Observation, Source
 
 COLUMNS = {

@@ -8,12 +8,12 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
+from supportable.evidence.readers.completeness import LineChecker, nodes_named
 from supportable.evidence.readers.database_servers import product_facts, server_facts, server_of
 from supportable.evidence.readers.machines import machine_name
 from supportable.evidence.readers.reader import Evidence, Reader
 from supportable.evidence.readers.result_tables import filled_lines
 from supportable.evidence.readers.texts import lines_of, plain
-from supportable.evidence.readers.understood import Understanding, nodes_named
 from supportable.facts.fact import Listed, Observation, Source
 
 _TITLES = re.compile(r"^[ \t]{0,40}Hosts?[ \t]{1,255}clone_state\b", re.MULTILINE)
@@ -38,7 +38,7 @@ def read(evidence: Evidence) -> Iterator[Observation | Listed]:
     source = Source(evidence.name, first, "SAPHanaSR-showAttr")
     yield Observation("workload.product", "sap-hana", source)
     yield Observation("cluster.service", "pacemaker", source)
-    understanding, whole = Understanding(evidence.name, _AGAIN), True
+    understanding, whole = LineChecker(evidence.name, _AGAIN), True
     hosts: dict[str, str] = {}
     servers = []
     for number, line in filled_lines(lines):

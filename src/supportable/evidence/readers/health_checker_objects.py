@@ -6,13 +6,13 @@ import re
 from collections.abc import Iterator
 
 from supportable.evidence.readers.clixml_exchange import exchange_server, mailbox_server, server_name, setup_file
-from supportable.evidence.readers.clixml_objects import Thing, observed
+from supportable.evidence.readers.clixml_objects import PowerShellObject, observed
 from supportable.evidence.readers.clixml_windows import computer_system, operating_system
 from supportable.evidence.readers.machines import machine_name
 from supportable.facts.fact import Observation
 
 
-def health_checker(result: Thing) -> Iterator[Observation]:
+def health_checker(result: PowerShellObject) -> Iterator[Observation]:
     """Yield the facts of one Health Checker result."""
     named = result.get("ServerName")
     server = result.at("ExchangeInformation", "GetExchangeServer")

@@ -11,7 +11,7 @@ from collections.abc import Iterator
 
 from supportable.evidence.readers.clixml_exchange import setup_file
 from supportable.evidence.readers.clixml_objects import printed_object
-from supportable.evidence.readers.hypervisors import Told, machine_kind
+from supportable.evidence.readers.hypervisors import SourcedText, machine_kind
 from supportable.evidence.readers.machines import machine_name
 from supportable.evidence.readers.reader import Evidence, Reader
 from supportable.evidence.readers.texts import lines_of, plain
@@ -39,7 +39,7 @@ def recognises(evidence: Evidence) -> bool:
 
 def read(evidence: Evidence) -> Iterator[Observation]:
     """Yield the facts about the server."""
-    values: dict[tuple[str, str], Told] = {}
+    values: dict[tuple[str, str], SourcedText] = {}
     lines = lines_of(evidence, _AGAIN)
     # Assume that lines before the first heading belong to the first section. There, `Name` counts only if `Generation Time` follows it.
     section = _EXCHANGE
@@ -49,7 +49,7 @@ def read(evidence: Evidence) -> Iterator[Observation]:
             section, headed = line.strip(), True
         found = _PAIR.fullmatch(line)
         if found is not None and (headed or found[1] != "Name" or "Generation Time:" in "".join(lines[number : number + 1])):
-            values.setdefault((section, found[1]), Told(found[2].strip(), Source(evidence.name, number, f"{section}, {found[1]}")))
+            values.setdefault((section, found[1]), SourcedText(found[2].strip(), Source(evidence.name, number, f"{section}, {found[1]}")))
     name = values.get((_EXCHANGE, "Name"))
     machine = machine_name(name.text) if name is not None else THIS_MACHINE
     if name is not None and machine:
@@ -73,7 +73,7 @@ def read(evidence: Evidence) -> Iterator[Observation]:
         yield from machine_kind(vendor, model, machine)
 
 
-def _system(values: dict[tuple[str, str], Told], machine: str) -> Iterator[Observation]:
+def _system(values: dict[tuple[str, str], SourcedText], machine: str) -> Iterator[Observation]:
     # `Version` named the system before `Product Name` did.
     for title in ("Product Name", "Version"):
         system = values.get((_SYSTEM, title))

@@ -9,14 +9,14 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from supportable.evidence.readers.hypervisors import Told, machine_kind
+from supportable.evidence.readers.completeness import unbroken
+from supportable.evidence.readers.hypervisors import SourcedText, machine_kind
 from supportable.evidence.readers.linux_releases import ARCHITECTURES, release_in_words
 from supportable.evidence.readers.machines import machine_name
 from supportable.evidence.readers.names import observed_by_name
 from supportable.evidence.readers.other_systems import or_other_system
 from supportable.evidence.readers.reader import Evidence, Reader
 from supportable.evidence.readers.texts import lines_of, plain
-from supportable.evidence.readers.understood import unbroken
 from supportable.facts.fact import THIS_MACHINE, Observation, Source, Unrecognised
 
 _OPENS = re.compile(rb"(?:\A|\n)[ \t]{0,20}(?:Static hostname: |Icon name: computer|CPE OS Name: cpe:|Boot ID: [0-9a-f]{32})")
@@ -31,11 +31,11 @@ def recognises(evidence: Evidence) -> bool:
 
 def read(evidence: Evidence) -> Iterator[Observation | Unrecognised]:
     """Yield the facts about the machine."""
-    values: dict[str, Told] = {}
+    values: dict[str, SourcedText] = {}
     for number, line in unbroken(lines_of(evidence, "run `hostnamectl` again and save its output"), _BEGINS):
         found = _PAIR.fullmatch(line)
         if found is not None:
-            values.setdefault(found[1], Told(found[2].strip(), Source(evidence.name, number, found[1])))
+            values.setdefault(found[1], SourcedText(found[2].strip(), Source(evidence.name, number, found[1])))
     name = values.get("Static hostname")
     machine = machine_name(name.text) if name is not None else THIS_MACHINE
     if name is not None and machine:

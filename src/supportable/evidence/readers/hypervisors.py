@@ -75,14 +75,14 @@ _NOT_VIRTUAL = ".metal"
 _OF_MICROSOFT = "virtual machine"
 
 
-class Told(NamedTuple):
+class SourcedText(NamedTuple):
     """A text value from the evidence, with its source."""
 
     text: str
     source: Source
 
 
-def machine_kind(vendor: Told | None, model: Told | None, item: str) -> Iterator[Observation]:
+def machine_kind(vendor: SourcedText | None, model: SourcedText | None, item: str) -> Iterator[Observation]:
     """Yield whether the machine `item` is virtual, its hypervisor and cloud, or else its manufacturer and model."""
     words = (_words(vendor), _words(model))
     hypervisor, by = virtual_machine(*(text.casefold() for text in words)), model if words[1] else vendor
@@ -103,7 +103,7 @@ def machine_kind(vendor: Told | None, model: Told | None, item: str) -> Iterator
             yield Observation(field, text, value.source)
 
 
-def cloud_of_chassis(tag: Told | None, item: str) -> Iterator[Observation]:
+def cloud_of_chassis(tag: SourcedText | None, item: str) -> Iterator[Observation]:
     """Yield the cloud that the chassis asset tag identifies. Other tags are owner-assigned and are ignored."""
     if tag is not None and tag.text == AZURE_CHASSIS:
         named = "cloud-init, sources/azure/identity.py"
@@ -139,5 +139,5 @@ def virtual_machine(vendor: str, model: str) -> str | None:
     return None
 
 
-def _words(value: Told | None) -> str:
+def _words(value: SourcedText | None) -> str:
     return (plain_words(value.text) if value is not None and not _NUMBERED.match(value.text) else None) or ""

@@ -6,9 +6,9 @@ import re
 from collections.abc import Callable, Iterable, Iterator
 
 from supportable.errors import Place, UnreadableEvidence
+from supportable.evidence.readers.completeness import valid_for_partial_text
 from supportable.evidence.readers.reader import Evidence, Found
 from supportable.evidence.readers.texts import plain
-from supportable.evidence.readers.understood import of_a_part
 from supportable.files.strict_yaml import DEPTH_MAX, read_marked
 from supportable.files.yaml_nodes import Items, Node, Scalar, Table
 
@@ -34,14 +34,14 @@ def read_json(evidence: Evidence, again: str) -> Node:
     return tree
 
 
-def said_by(evidence: Evidence, says: Callable[[Node, str], Iterable[Found]], *, again: str) -> Iterator[Found]:
+def read_document(evidence: Evidence, says: Callable[[Node, str], Iterable[Found]], *, again: str) -> Iterator[Found]:
     """Yield the findings of `says` for a document. If it is truncated, yield what its start proves, then raise like `read_json`."""
     try:
         tree = read_json(evidence, again)
     except UnreadableEvidence:
         beginning, problems = read_marked(_closed(_BREAKS.sub(b" ", plain(evidence.data))), evidence.name)
         if beginning is not None and not problems:
-            yield from of_a_part(says(beginning, evidence.name))
+            yield from valid_for_partial_text(says(beginning, evidence.name))
         raise
     yield from says(tree, evidence.name)
 

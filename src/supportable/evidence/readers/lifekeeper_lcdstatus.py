@@ -9,10 +9,10 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
+from supportable.evidence.readers.completeness import LineChecker, nodes_named
 from supportable.evidence.readers.machines import machine_name
 from supportable.evidence.readers.reader import Evidence, Reader
 from supportable.evidence.readers.texts import lines_of, plain
-from supportable.evidence.readers.understood import Understanding, nodes_named
 from supportable.facts.fact import Listed, Observation, Source
 
 _SHORT = re.compile(rb"(?:\A|\n)(?:LOCAL|BACKUP)[ \t]{1,80}TAG[ \t]{1,80}ID[ \t]{1,80}STATE[ \t]{1,80}PRIO[ \t]{1,80}PRIMARY")
@@ -46,7 +46,7 @@ def read(evidence: Evidence) -> Iterator[Observation | Listed]:
     if _KNOWN not in lines:
         return
     opened = lines.index(_KNOWN) + 1
-    understanding = Understanding(evidence.name, _AGAIN)
+    understanding = LineChecker(evidence.name, _AGAIN)
     names: list[str] = []
     whole = False
     for number, line in enumerate(lines[opened:], opened + 1):

@@ -12,7 +12,7 @@ import re
 from collections.abc import Iterator
 
 from supportable.evidence.machine_conflicts import REDHAT_RELEASE
-from supportable.evidence.readers.hypervisors import Told, cloud_of_chassis, machine_kind, virtual_machine
+from supportable.evidence.readers.hypervisors import SourcedText, cloud_of_chassis, machine_kind, virtual_machine
 from supportable.evidence.readers.linux_releases import ARCHITECTURES, release_in_words
 from supportable.evidence.readers.machines import machine_name
 from supportable.evidence.readers.names import observed_by_name
@@ -66,7 +66,7 @@ def read(evidence: Evidence) -> Iterator[Found]:
         source = Source(evidence.name, number, REDHAT_RELEASE if text.startswith("Red Hat") else "release")
         yield from or_other_system(release_in_words(text, source, THIS_MACHINE, with_pack=True), text, source=source, machine=THIS_MACHINE)
     elif part is not None:
-        yield from _firmware(part[1], Told(text, Source(evidence.name, number, part[1])))
+        yield from _firmware(part[1], SourcedText(text, Source(evidence.name, number, part[1])))
     elif command is not None and command[1] == "hostname":
         yield from _name(machine_name(text), Source(evidence.name, number, "hostname"))
     elif command is not None:
@@ -79,7 +79,7 @@ def _wrapped_uname(lines: list[str]) -> re.Match[str] | None:
     return _UNAME.fullmatch(" ".join(line.strip() for line in lines)) if len(lines) == 2 and lines[1].endswith("GNU/Linux") else None
 
 
-def _firmware(part: str, value: Told) -> Iterator[Observation]:
+def _firmware(part: str, value: SourcedText) -> Iterator[Observation]:
     """Yield the facts from one DMI value. Versions are used only if they identify a hypervisor."""
     if part == "sys_vendor":
         yield from machine_kind(value, None, THIS_MACHINE)

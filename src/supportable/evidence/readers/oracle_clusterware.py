@@ -8,12 +8,12 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
+from supportable.evidence.readers.completeness import LineChecker, nodes_named, numbered
 from supportable.evidence.readers.database_servers import server_facts
 from supportable.evidence.readers.database_versions import servers_in
 from supportable.evidence.readers.machines import machine_name, plain_words
 from supportable.evidence.readers.reader import Evidence, Reader
 from supportable.evidence.readers.texts import lines_of, plain
-from supportable.evidence.readers.understood import Understanding, nodes_named, numbered
 from supportable.facts.fact import Listed, Observation, Source
 
 _VERSION = re.compile(
@@ -23,7 +23,7 @@ _NODE = (
     r"(?!(?:Active|Inactive|Hub|Leaf|Unpinned|Pinned)\b)([A-Za-z][\w.-]{0,254})(?: [0-9]{1,3})?"
     r"(?: (?:<none>|(?=\S{0,254}[.-])[\w.,-]{1,255})){0,2}(?: Active| Inactive)?(?: Hub| Leaf)?"
 )
-_TELLING_NODE = re.compile(rf"{_NODE} (?:Unpinned|Pinned)")
+_PINNED_NODE = re.compile(rf"{_NODE} (?:Unpinned|Pinned)")
 _ANY_NODE = re.compile(rf"{_NODE}(?: Unpinned| Pinned)?")
 _COMMAND = re.compile(r"olsnodes((?:[_ -]{1,2}[a-z])*)(?:\.txt|\.out)?")
 _AGAIN = "run `olsnodes -s -t` again and save its output"
@@ -42,14 +42,14 @@ def _words(line: str) -> str:
 def recognises(evidence: Evidence) -> bool:
     """Match a Clusterware version, or a node marked Pinned or Unpinned. Other node lists need the name `olsnodes`."""
     lines = [_words(line) for line in plain(evidence.head).decode("utf-8", "replace").split("\n")]
-    node = _TELLING_NODE if _options(evidence) is None else _ANY_NODE
+    node = _PINNED_NODE if _options(evidence) is None else _ANY_NODE
     return any(_VERSION.match(line) or node.fullmatch(line) for line in lines)
 
 
 def read(evidence: Evidence) -> Iterator[Observation | Listed]:
     """Yield the version and the nodes; `olsnodes -l` shows only its own node, and `-c` the cluster's name."""
     lines, options = lines_of(evidence, _AGAIN), _options(evidence)
-    form = _TELLING_NODE if options is None else _ANY_NODE
+    form = _PINNED_NODE if options is None else _ANY_NODE
     nodes = []
     for number, line in numbered(map(_words, lines)):
         if version := _VERSION.match(line):
@@ -67,7 +67,7 @@ def read(evidence: Evidence) -> Iterator[Observation | Listed]:
     if "c" in (options or ""):
         yield Observation("cluster.name", plain_words(nodes[0][1]) or "", source)
         return
-    understanding = Understanding(evidence.name, _AGAIN)
+    understanding = LineChecker(evidence.name, _AGAIN)
     whole = understanding.of(numbered(map(_words, lines)), form, _VERSION.match) and "l" not in (options or "")
     yield from nodes_named([machine_name(name) for _, name in nodes], source, whole=whole and len(nodes) > 1)
     understanding.settle()

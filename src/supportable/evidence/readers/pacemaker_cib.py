@@ -13,14 +13,14 @@ import re
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 
+from supportable.evidence.readers.completeness import Line, LineChecker, nodes_named
 from supportable.evidence.readers.fenced_nodes import nodes_fenced
 from supportable.evidence.readers.fencing_agents import counted
 from supportable.evidence.readers.machines import machine_name
-from supportable.evidence.readers.pacemaker_options import OLDER_NAMES, OPTIONS, WATCHDOG_TIMEOUTS, passed_over, watchdog
-from supportable.evidence.readers.pacemaker_words import boolean, value
+from supportable.evidence.readers.pacemaker_options import OLDER_NAMES, OPTIONS, WATCHDOG_TIMEOUTS, ignored_options, watchdog
+from supportable.evidence.readers.pacemaker_values import boolean, value
 from supportable.evidence.readers.reader import Evidence, Found, Reader
 from supportable.evidence.readers.signs import agent_name, shown_by
-from supportable.evidence.readers.understood import Line, Understanding, nodes_named
 from supportable.evidence.readers.xml import Element, read_beginning, root_tag
 from supportable.facts.fact import ABSENT, Listed, Observation, Source
 
@@ -59,7 +59,7 @@ def read(evidence: Evidence) -> Iterator[Found]:
     if fault is not None and not any(next(cib.all(tag), None) for tag in ("nvpair", "node", "primitive")):
         # The file ends before its first entry, so only the damage is reported.
         raise fault
-    understanding = Understanding(evidence.name, "run `cibadmin --query` again and save its complete output")
+    understanding = LineChecker(evidence.name, "run `cibadmin --query` again and save its complete output")
 
     def whole(section: Element) -> bool:
         return section not in unclosed and understanding.of(_words_in(section))
@@ -104,7 +104,7 @@ def _words_in(section: Element) -> Iterator[Line]:
 
 def _options(config: Element, file: str, *, older: bool, whole: bool) -> Iterator[Observation]:
     settings = _settings(config, whole=whole)
-    for ignored in passed_over(settings.deciding, (settings.deciding.get("dc-version") or ("",))[0]):
+    for ignored in ignored_options(settings.deciding, (settings.deciding.get("dc-version") or ("",))[0]):
         settings.deciding.pop(ignored, None)
     for name, option in _WRITTEN_BY_THE_CLUSTER.items():
         yield from _observed(name, option, settings, file)

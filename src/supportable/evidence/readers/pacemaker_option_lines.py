@@ -9,7 +9,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from supportable.evidence.readers.pacemaker_options import configured, passed_over
+from supportable.evidence.readers.pacemaker_options import configured, ignored_options
 from supportable.evidence.readers.reader import Evidence, Reader
 from supportable.evidence.readers.texts import lines_of, plain
 from supportable.facts.fact import Observation, Source
@@ -38,7 +38,7 @@ def read(evidence: Evidence) -> Iterator[Observation]:
     lines = enumerate(lines_of(evidence, _AGAIN), 1)
     options = [(found[1], found[2], number) for number, line in lines for form in _FORMS if (found := form.fullmatch(line.strip()))]
     given = {name: text for name, text, _ in options}
-    ignored = passed_over(given, given.get("dc-version", ""))
+    ignored = ignored_options(given, given.get("dc-version", ""))
     for name, text, number in (option for option in options if option[0] not in ignored):
         source = Source(evidence.name, number, name)
         yield from configured({name: (text, source)}, source, whole=False)

@@ -8,7 +8,7 @@ from __future__ import annotations
 import re
 from collections.abc import Container, Iterator, Mapping
 
-from supportable.evidence.readers.pacemaker_words import boolean, value
+from supportable.evidence.readers.pacemaker_values import boolean, value
 from supportable.facts.fact import ABSENT, Observation, Source
 
 # Both spellings since ClusterLabs/pacemaker a4f6331d6b (2025-09-05).
@@ -37,12 +37,12 @@ Given = Mapping[str, tuple[str, Source]]
 """The value and source of each option that is set."""
 
 
-def passed_over(options: Container[str], dc_version: str) -> set[str]:
+def ignored_options(options: Container[str], dc_version: str) -> set[str]:
     """Return the options that this version ignores: the names with `fencing` are known from 3.0.2 on, and there outrank the older ones.
 
     See cluster_option_value() in lib/common/options.c. Without a version both count, and may disagree.
 
-    >>> passed_over({"stonith-enabled", "fencing-enabled"}, "3.0.2-1")
+    >>> ignored_options({"stonith-enabled", "fencing-enabled"}, "3.0.2-1")
     {'stonith-enabled'}
     """
     numbers = re.match(r"([0-9]{1,3})\.([0-9]{1,3})\.([0-9]{1,3})", dc_version)
@@ -54,7 +54,9 @@ def passed_over(options: Container[str], dc_version: str) -> set[str]:
 
 def configured(given: Given, listed: Source, *, whole: bool) -> Iterator[Observation]:
     """Yield the facts for these options. `listed` is the source to cite for unset options."""
-    given = {option: setting for option, setting in given.items() if option not in passed_over(given, given.get("dc-version", ("",))[0])}
+    given = {
+        option: setting for option, setting in given.items() if option not in ignored_options(given, given.get("dc-version", ("",))[0])
+    }
     of_one = given.get("dc-version", ("", None))[0].startswith("1.")
     for field, options in {**OPTIONS, **_WRITTEN_BY_THE_CLUSTER}.items():
         older = OLDER_NAMES.get(field, "")

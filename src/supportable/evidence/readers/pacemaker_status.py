@@ -8,11 +8,11 @@ from __future__ import annotations
 from collections.abc import Iterator
 from itertools import accumulate
 
+from supportable.evidence.readers.completeness import Line, nodes_named
 from supportable.evidence.readers.machines import machine_name
-from supportable.evidence.readers.pacemaker_words import value
+from supportable.evidence.readers.pacemaker_values import value
 from supportable.evidence.readers.reader import Found
 from supportable.evidence.readers.signs import agent_name, shown_by
-from supportable.evidence.readers.understood import Line, nodes_named
 from supportable.facts.fact import Listed, Observation, Source
 from supportable.facts.patterns import lazy_pattern
 
@@ -42,14 +42,14 @@ def cluster_status(lines: list[str], file: str) -> Iterator[Found]:
         if title == "Stack" and configured is None:
             stacked = True
             yield Observation("cluster.service", "pacemaker", Source(file, number, title))
-            yield from _told("cluster.stack", text.removesuffix(" (Pacemaker is running)"), Source(file, number, title))
+            yield from _observe("cluster.stack", text.removesuffix(" (Pacemaker is running)"), Source(file, number, title))
         elif title in _TITLES and configured is None:
-            yield from _told(_TITLES[title], text, Source(file, number, title))
+            yield from _observe(_TITLES[title], text, Source(file, number, title))
         elif found := _CONTROLLER.fullmatch(words):
             if not stacked and found["version"]:
                 yield Observation("cluster.service", "pacemaker", Source(file, number, "Current DC"))
             yield Observation("cluster.have_quorum", found["quorum"] == "with", Source(file, number, "Current DC"))
-            yield from _told("cluster.version", found["version"], Source(file, number, "Current DC"))
+            yield from _observe("cluster.version", found["version"], Source(file, number, "Current DC"))
             controller, named = machine_name(found["node"]), number
         elif found := _CONFIGURED.fullmatch(words):
             configured = (int(found[1]), number)
@@ -84,7 +84,7 @@ def _statements(lines: list[str]) -> Iterator[Line]:
         yield from ((number, part) for part in _GLUED.split(words))
 
 
-def _told(name: str, words: str | None, source: Source) -> Iterator[Observation]:
+def _observe(name: str, words: str | None, source: Source) -> Iterator[Observation]:
     found = value(name, words)
     if found is not None:
         yield Observation(name, found, source)

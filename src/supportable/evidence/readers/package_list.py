@@ -10,10 +10,10 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
+from supportable.evidence.readers.completeness import Line, LineChecker
 from supportable.evidence.readers.reader import Evidence, Found, Reader
 from supportable.evidence.readers.signs import shown_by_package
 from supportable.evidence.readers.texts import lines_of, plain
-from supportable.evidence.readers.understood import Line, Understanding
 from supportable.facts.fact import ABSENT, THIS_MACHINE, Observation, Source
 from supportable.facts.versions import version_key
 
@@ -75,7 +75,7 @@ def read(evidence: Evidence) -> Iterator[Found]:
             yield Observation(field=FIELDS[name], value=version.partition(":")[2] or version, source=source, item=THIS_MACHINE)
     # Most lists are in alphabetic order, and one that ends before the last of these packages may have lost it.
     whole = len(names) > _WHOLE_OVER and names.issuperset(_ON_EVERY_LINUX) and max(names) > max(FIELDS)
-    understanding = Understanding(evidence.name, _AGAIN)
+    understanding = LineChecker(evidence.name, _AGAIN)
     if whole and not names.isdisjoint(_LIBRARIES) and understanding.of(others, _OTHERS, _DPKG):
         for name, field in FIELDS.items():
             if name not in found and name not in names:

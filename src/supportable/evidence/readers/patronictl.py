@@ -11,11 +11,11 @@ import re
 from collections.abc import Iterator
 
 from supportable.errors import Place, UnreadableEvidence
+from supportable.evidence.readers.completeness import LineChecker, nodes_named
 from supportable.evidence.readers.machines import machine_name, plain_words
 from supportable.evidence.readers.reader import Evidence, Found, Reader
 from supportable.evidence.readers.signs import release_numbered, shown_by_package
 from supportable.evidence.readers.texts import lines_of, plain
-from supportable.evidence.readers.understood import Understanding, nodes_named
 from supportable.facts.fact import Observation, Source
 
 _AGAIN = "run `patronictl list` again and save its output"
@@ -56,7 +56,7 @@ def read(evidence: Evidence) -> Iterator[Found]:
                 yield Observation("nodes.workload_release", release, source, name)
         elif (title := _TITLE.fullmatch(line)) and (name := plain_words(title[1]) or ""):
             yield Observation("cluster.name", name, Source(file, number, "Cluster"))
-    understanding = Understanding(file, _AGAIN)
+    understanding = LineChecker(file, _AGAIN)
     starts = [at for at, line in enumerate(lines) if _COLUMNS.issubset(_cells(line))]
     for start, end in zip(starts, [*starts[1:], None], strict=False):
         yield from _table(lines[start:end], Source(file, start + 1, "patronictl list"), understanding)
@@ -73,7 +73,7 @@ def _cells(line: str) -> list[str]:
     return [cell.strip() for cell in (line[1:-1].split("|") if line.startswith("|") and line.endswith("|") else line.split("\t"))]
 
 
-def _table(lines: list[str], source: Source, understanding: Understanding) -> Iterator[Found]:
+def _table(lines: list[str], source: Source, understanding: LineChecker) -> Iterator[Found]:
     """Read the rows under the header in the first line. Tags span several lines, in which case borders separate all members."""
     columns, boxed = _cells(lines[0]), lines[0].startswith("|")
     members: list[_Member] = []

@@ -11,15 +11,15 @@ import re
 from collections.abc import Iterator
 from typing import NamedTuple
 
+from supportable.evidence.readers.completeness import Line, LineChecker, nodes_named
 from supportable.evidence.readers.fencing_agents import counted
 from supportable.evidence.readers.machines import machine_name
 from supportable.evidence.readers.pacemaker_options import configured
-from supportable.evidence.readers.pacemaker_words import value
+from supportable.evidence.readers.pacemaker_values import value
 from supportable.evidence.readers.pcs_quorum_config import quorum_device
 from supportable.evidence.readers.reader import Evidence, Found, Reader
 from supportable.evidence.readers.signs import agent_name, shown_by
 from supportable.evidence.readers.texts import lines_of, plain
-from supportable.evidence.readers.understood import Line, Understanding, nodes_named
 from supportable.facts.fact import Observation, Source
 
 _AGAIN = "run `pcs config` again and save its output"
@@ -59,7 +59,7 @@ def read(evidence: Evidence) -> Iterator[Found]:
     listed = _sections(lines_of(evidence, _AGAIN))
     sections = {section.title: section for section in reversed(listed)}
     last = listed[-1].title if listed else ""
-    file, understanding = evidence.name, Understanding(evidence.name, _AGAIN)
+    file, understanding = evidence.name, LineChecker(evidence.name, _AGAIN)
     yield Observation("cluster.service", "pacemaker", Source(file, listed[0].line if listed else 1, "pcs config"))
     name = sections.get("Cluster Name")
     if name is not None and (found := value("cluster.name", name.inline_text)) is not None:
@@ -102,7 +102,7 @@ def _may_end_with(properties: _Section, listed: list[_Section]) -> bool:
     )
 
 
-def _fencing(listed: list[_Section], file: str, understanding: Understanding) -> Iterator[Observation]:
+def _fencing(listed: list[_Section], file: str, understanding: LineChecker) -> Iterator[Observation]:
     """Yield the number of fencing devices. Without their section it is 0, if the surrounding sections are intact."""
     titles = [section.title for section in listed]
     if "Stonith Devices" in titles:

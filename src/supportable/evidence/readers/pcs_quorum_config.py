@@ -9,9 +9,9 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Sequence
 
+from supportable.evidence.readers.completeness import Line, LineChecker, numbered
 from supportable.evidence.readers.reader import Evidence, Reader
 from supportable.evidence.readers.texts import lines_of, plain
-from supportable.evidence.readers.understood import Line, Understanding, numbered
 from supportable.facts.fact import ABSENT, Observation, Source
 
 _AGAIN = "run `pcs quorum config` again and save its output"
@@ -34,12 +34,12 @@ def recognises(evidence: Evidence) -> bool:
 
 def read(evidence: Evidence) -> Iterator[Observation]:
     """Yield the facts about the quorum device. Raise `UnreadableEvidence` if an unrecognised line prevented a conclusion."""
-    understanding = Understanding(evidence.name, _AGAIN)
+    understanding = LineChecker(evidence.name, _AGAIN)
     yield from quorum_device(numbered(lines_of(evidence, _AGAIN)), evidence.name, understanding)
     understanding.settle()
 
 
-def quorum_device(lines: Sequence[Line], file: str, understanding: Understanding | None = None) -> Iterator[Observation]:
+def quorum_device(lines: Sequence[Line], file: str, understanding: LineChecker | None = None) -> Iterator[Observation]:
     """Yield the facts about a quorum device, if the lines have one. Absences are reported only with an `understanding`."""
     line_of = {text.strip(): number for number, text in lines}
     opened = line_of.get("Device:")

@@ -10,12 +10,12 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
+from supportable.evidence.readers.completeness import Line, LineChecker, nodes_named, numbered
 from supportable.evidence.readers.fencing_agents import counted
 from supportable.evidence.readers.machines import machine_name
 from supportable.evidence.readers.pacemaker_status import cluster_status
 from supportable.evidence.readers.reader import Evidence, Found, Reader
 from supportable.evidence.readers.texts import lines_of, plain
-from supportable.evidence.readers.understood import Line, Understanding, nodes_named, numbered
 from supportable.facts.fact import Listed, Observation, Source
 from supportable.facts.patterns import lazy_pattern
 
@@ -50,7 +50,7 @@ def recognises(evidence: Evidence) -> bool:
 def read(evidence: Evidence) -> Iterator[Found]:
     """Yield the facts from the output; raise `UnreadableEvidence` for binary data."""
     lines = lines_of(evidence, _AGAIN)
-    understanding = Understanding(evidence.name, _AGAIN)
+    understanding = LineChecker(evidence.name, _AGAIN)
     found = list(cluster_status(lines, evidence.name))
     fields = {entry.field for entry in found if isinstance(entry, Observation)}
     if "cluster.service" not in fields:
@@ -65,7 +65,7 @@ def read(evidence: Evidence) -> Iterator[Found]:
     understanding.settle()
 
 
-def _fencing(lines: list[str], file: str, understanding: Understanding) -> Iterator[Observation]:
+def _fencing(lines: list[str], file: str, understanding: LineChecker) -> Iterator[Observation]:
     """Yield the number of fencing devices: 0 if `pcs` warns that there are none, or else the count in a complete resource list."""
     # `pcs` has overlooked devices inside groups, and warned all the same (ClusterLabs/pcs, pull request 370).
     shown = any("(stonith:" in line for line in lines)
@@ -97,7 +97,7 @@ def _shows_its_agent(resource: str, below: list[str]) -> bool:
     return any(re.match(rf"\s*(?:\* )?{re.escape(resource)}(?::[0-9]+)?\s+\(", line) for line in below)
 
 
-def _daemons(lines: list[str], file: str, understanding: Understanding, *, above: list[Found]) -> Iterator[Observation | Listed]:
+def _daemons(lines: list[str], file: str, understanding: LineChecker, *, above: list[Found]) -> Iterator[Observation | Listed]:
     section, opened = "", 0
     names: list[str] = []
     asked: list[Line] = []

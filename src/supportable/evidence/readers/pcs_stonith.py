@@ -9,11 +9,11 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
+from supportable.evidence.readers.completeness import LineChecker, numbered
 from supportable.evidence.readers.fencing_agents import counted
 from supportable.evidence.readers.pcs_config import FENCING_DEVICE, VALUES
 from supportable.evidence.readers.reader import Evidence, Reader
 from supportable.evidence.readers.texts import lines_of, plain
-from supportable.evidence.readers.understood import Understanding, numbered
 from supportable.facts.fact import Observation, Source
 
 _AGAIN = "run `pcs stonith config` again and save its output"
@@ -33,7 +33,7 @@ def read(evidence: Evidence) -> Iterator[Observation]:
     lines = [(number, line.strip()) for number, line in numbered(lines_of(evidence, _AGAIN)) if line.strip()]
     if not lines:
         return
-    source, understanding = Source(evidence.name, lines[0][0], "pcs stonith"), Understanding(evidence.name, _AGAIN)
+    source, understanding = Source(evidence.name, lines[0][0], "pcs stonith"), LineChecker(evidence.name, _AGAIN)
     yield Observation("cluster.service", "pacemaker", source)
     form, others = (FENCING_DEVICE, (VALUES, _LEVEL)) if FENCING_DEVICE.fullmatch(lines[0][1]) else (_STATUS, (_NONE, _LEVEL))
     agents: list[str | None] = [device[1] for _, line in lines if (device := form.fullmatch(line))]

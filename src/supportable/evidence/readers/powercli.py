@@ -8,12 +8,12 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Sequence
 
-from supportable.evidence.readers.clixml_objects import Thing, observed
+from supportable.evidence.readers.clixml_objects import PowerShellObject, observed
 from supportable.evidence.readers.hypervisors import vsphere_version
 from supportable.facts.fact import THIS_MACHINE, Observation
 
 
-def vsphere_hosts(hosts: Sequence[Thing]) -> Iterator[Observation]:
+def vsphere_hosts(hosts: Sequence[PowerShellObject]) -> Iterator[Observation]:
     """Yield the guests' hypervisor facts from a list of hosts."""
     if not hosts:
         return

@@ -11,11 +11,11 @@ import re
 from collections.abc import Iterator
 from itertools import pairwise
 
-from supportable.evidence.readers.clixml_objects import Thing, plain_type, printed_object
+from supportable.evidence.readers.clixml_objects import PowerShellObject, plain_type, printed_object
+from supportable.evidence.readers.completeness import LineChecker
 from supportable.evidence.readers.powershell_kinds import kind_of_output, kind_of_properties, kind_of_type
 from supportable.evidence.readers.reader import Evidence, Found, Reader
 from supportable.evidence.readers.texts import lines_of, plain
-from supportable.evidence.readers.understood import Understanding
 
 # `-UseCulture` and spreadsheets separate by semicolons or tabs, and put lines above the titles.
 _TYPE = re.compile(r'"?#TYPE ([^\s,;"]{1,300})')
@@ -61,9 +61,9 @@ def read(evidence: Evidence) -> Iterator[Found]:
     if head is None:
         return
     kind, separator, above = head
-    understanding = Understanding(evidence.name, _AGAIN)
+    understanding = LineChecker(evidence.name, _AGAIN)
     table = csv.reader((f"{line}\n" for line in lines[above:]), delimiter=separator, skipinitialspace=True, strict=True)
-    things: list[tuple[str, Thing]] = []
+    things: list[tuple[str, PowerShellObject]] = []
     whole, number = True, above + 1
     try:
         titles = next(table)

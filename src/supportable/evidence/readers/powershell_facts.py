@@ -10,7 +10,8 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from supportable.evidence.readers import clixml_exchange as exchange
 from supportable.evidence.readers import clixml_windows as windows
-from supportable.evidence.readers.clixml_objects import Thing, observed
+from supportable.evidence.readers.clixml_objects import PowerShellObject, observed
+from supportable.evidence.readers.completeness import valid_for_partial_text
 from supportable.evidence.readers.computer_info import objects_of
 from supportable.evidence.readers.exchange_copies import database_copies
 from supportable.evidence.readers.failover_cluster import failover_cluster
@@ -18,17 +19,16 @@ from supportable.evidence.readers.health_checker_objects import health_checker
 from supportable.evidence.readers.powercli import vsphere_hosts
 from supportable.evidence.readers.reader import Found
 from supportable.evidence.readers.sql_server_objects import sql_server
-from supportable.evidence.readers.understood import of_a_part
 from supportable.evidence.readers.windows_storage import storage
 from supportable.facts.fact import THIS_MACHINE, Observation
 
-Objects = Mapping[str, Sequence[Thing]]
+Objects = Mapping[str, Sequence[PowerShellObject]]
 """The objects of one output by kind (`powershell_kinds`); a kind that is not there gives an empty list."""
 
 
-def observed_objects(things: Iterable[tuple[str, Thing]]) -> Iterator[Found]:
+def observed_objects(things: Iterable[tuple[str, PowerShellObject]]) -> Iterator[Found]:
     """Yield the facts from the objects of one output, each given with its kind."""
-    objects: defaultdict[str, list[Thing]] = defaultdict(list)
+    objects: defaultdict[str, list[PowerShellObject]] = defaultdict(list)
     for kind, thing in things:
         for own_kind, own in objects_of(thing) if kind == "computer-info" else [(kind, thing)]:
             objects[own_kind].append(own)
@@ -40,7 +40,7 @@ def observed_objects(things: Iterable[tuple[str, Thing]]) -> Iterator[Found]:
     yield from vsphere_hosts(objects["vsphere-host"])
 
 
-def observed_rows(things: Sequence[tuple[str, Thing]], *, whole: bool) -> Iterator[Found]:
+def observed_rows(things: Sequence[tuple[str, PowerShellObject]], *, whole: bool) -> Iterator[Found]:
     """Yield the facts of printed or CSV objects. Unless the text is `whole`, there are no complete lists, counts or absences.
 
     Other Exchange servers may have been cut off, so a single server is not assumed to be a cluster node.
@@ -50,7 +50,9 @@ def observed_rows(things: Sequence[tuple[str, Thing]], *, whole: bool) -> Iterat
     if whole:
         return found
     # A host whose line was not recognised may have another version.
-    return of_a_part(entry for entry in found if not (isinstance(entry, Observation) and entry.field == "nodes.hypervisor_version"))
+    return valid_for_partial_text(
+        entry for entry in found if not (isinstance(entry, Observation) and entry.field == "nodes.hypervisor_version")
+    )
 
 
 def _exchange(objects: Objects) -> Iterator[Found]:

@@ -130,8 +130,8 @@ KINDS = (
 
 _BY_TYPE = {kind.type_name: kind.name for kind in KINDS}
 _BY_COMMAND = {command: kind.name for kind in KINDS for command in kind.command.split()}
-_TELLING = [(kind.name, [set(names.split("|")) for names in entry.split()]) for kind in KINDS for entry in kind.telling]
-_HANDS_ON = re.compile(r"f[lt]|(?:format|out|convertto|export)-\w+|(?:select|sort|where)(?:-object)?|\?|more|findstr|select-string")
+_IDENTIFYING = [(kind.name, [set(names.split("|")) for names in entry.split()]) for kind in KINDS for entry in kind.telling]
+_PASS_THROUGH = re.compile(r"f[lt]|(?:format|out|convertto|export)-\w+|(?:select|sort|where)(?:-object)?|\?|more|findstr|select-string")
 
 
 def kind_of_type(name: str) -> str | None:
@@ -146,7 +146,7 @@ def kind_of_properties(names: Collection[str]) -> str | None:
     ('vsphere-cluster', 'cluster', None)
     """
     shown = set(names)
-    return next((kind for kind, needed in _TELLING if not any(map(shown.isdisjoint, needed))), None)
+    return next((kind for kind, needed in _IDENTIFYING if not any(map(shown.isdisjoint, needed))), None)
 
 
 def kind_of_output(file: str, names: Collection[str]) -> str | None:
@@ -177,4 +177,4 @@ def command_of(file: str) -> str:
     """
     words = file.rpartition("/")[2].casefold()
     stages = [stage.strip("_").partition("_")[0] for stage in words.split("|")]
-    return words if words.startswith("win32_") else next((stage for stage in reversed(stages) if not _HANDS_ON.fullmatch(stage)), "")
+    return words if words.startswith("win32_") else next((stage for stage in reversed(stages) if not _PASS_THROUGH.fullmatch(stage)), "")

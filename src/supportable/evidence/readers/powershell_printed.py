@@ -10,11 +10,11 @@ import re
 from collections.abc import Iterator
 
 from supportable.evidence.readers.clixml_objects import printed_object
+from supportable.evidence.readers.completeness import LineChecker
 from supportable.evidence.readers.powershell_kinds import is_known_command, kind_of_output, kind_of_properties
 from supportable.evidence.readers.printed_tables import NODE_STATES, Row, table_in
 from supportable.evidence.readers.reader import Evidence, Found, Reader
 from supportable.evidence.readers.texts import lines_of, plain
-from supportable.evidence.readers.understood import Understanding
 
 _PAIR = re.compile(r"([A-Za-z_]\w{1,60}) {0,60}: ?(.{0,2000})")
 _LEFT_OUT = re.compile(r"\s{0,60}[\[(<]?(?:\.{2,10}|…|snip|truncated)[\])>]?\s{0,60}")
@@ -24,7 +24,7 @@ _AGAIN = "export the objects with `Export-Clixml FILE`, or print them again with
 def recognises(evidence: Evidence) -> bool:
     """Match text whose first object is of a kind that is known."""
     lines = plain(evidence.head).decode("utf-8", "replace").split("\n")
-    rows, _ = _objects([line.removesuffix("\r") for line in lines[:200]], evidence.name, Understanding(evidence.name, _AGAIN))
+    rows, _ = _objects([line.removesuffix("\r") for line in lines[:200]], evidence.name, LineChecker(evidence.name, _AGAIN))
     return bool(rows) and _kind(evidence.name, rows[0]) is not None
 
 
@@ -33,7 +33,7 @@ def read(evidence: Evidence) -> Iterator[Found]:
     # Imported lazily: most candidate files have another format.
     from supportable.evidence.readers.powershell_facts import observed_rows
 
-    understanding = Understanding(evidence.name, _AGAIN)
+    understanding = LineChecker(evidence.name, _AGAIN)
     rows, whole = _objects(lines_of(evidence, _AGAIN), evidence.name, understanding)
     kinds = [_kind(evidence.name, row) for row in rows]
     # An object without identifying properties is assumed to be of the preceding kind.
@@ -59,7 +59,7 @@ def _kind_of_table(row: Row) -> str | None:
     return None
 
 
-def _objects(lines: list[str], name: str, understanding: Understanding) -> tuple[list[Row], bool]:
+def _objects(lines: list[str], name: str, understanding: LineChecker) -> tuple[list[Row], bool]:
     """Return the objects of a table or of lists, and whether every line was recognised."""
     # Accept a one-column table only after a known command, or any underlined title would match.
     table = table_in(lines, understanding, one_column=is_known_command(name))
@@ -67,11 +67,11 @@ def _objects(lines: list[str], name: str, understanding: Understanding) -> tuple
         return _lists(lines, understanding)
     rows, whole = table
     above = lines[: min((number for row in rows[:1] for _, number in row.values()), default=0)]
-    listed = [row for row in _lists(above, Understanding(name, _AGAIN))[0] if kind_of_properties(row) is not None]
+    listed = [row for row in _lists(above, LineChecker(name, _AGAIN))[0] if kind_of_properties(row) is not None]
     return (listed + rows, whole) if rows and _kind(name, rows[0]) is not None else table
 
 
-def _lists(lines: list[str], understanding: Understanding) -> tuple[list[Row], bool]:
+def _lists(lines: list[str], understanding: LineChecker) -> tuple[list[Row], bool]:
     rows: list[Row] = [{}]
     last, whole = "", True
     for number, line in enumerate(lines, 1):

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import re
 
-from supportable.evidence.readers.understood import Understanding
+from supportable.evidence.readers.completeness import LineChecker
 
 Row = dict[str, tuple[str, int]]
 """The text and line number of each property."""
@@ -33,7 +33,7 @@ _SECOND_TITLES = re.compile(r" *Length +Length(?: +State)? *")
 _ONE_COLUMN = re.compile(r" *-{2,200}(?: +-{2,200})* *")
 _DASHES = re.compile(r" *-{2,200}(?: +-{2,200})+ *")
 NODE_STATES = ("Up", "Down", "Paused", "Joining")
-_TELLING = {
+_DISTINCTIVE = {
     "State": "|".join(NODE_STATES),
     "AdminDisplayVersion": r"Version [0-9.]{3,5} \(Build [0-9.]{3,12}\)",
     "FileVersion": r"[0-9]{1,2}(?:\.[0-9]{1,5}){3}",
@@ -44,7 +44,7 @@ _TELLING = {
     "ConnectionState": "Connected|Disconnected|Maintenance|NotResponding",
 }
 _FORMS = {
-    **_TELLING,
+    **_DISTINCTIVE,
     **dict.fromkeys(("Name", "Cluster", "Site", "Type", "QuorumType", "ProductVersion"), r"\S{1,255}"),
     **dict.fromkeys(("Id", "ID", "NodeWeight", "DynamicWeight"), "[0-9]{1,3}"),
     "Edition": r"(?:Standard|Enterprise|Coexistence)\S{0,12}",
@@ -64,10 +64,10 @@ _FORMS_BESIDE = {
 """Overrides for the value patterns in tables that have the given column."""
 _OPTIONAL = ("ServerRole", "OperationalServers", "LastInspectedLogTime")
 # `Get-ClusterNode` output without its header line. No other table looks like this.
-_WITHOUT_TITLES = re.compile(rf"\s*---- +----- +---- *\n\S{{1,255}} +(?:{_TELLING['State']}) +Node\b")
+_WITHOUT_TITLES = re.compile(rf"\s*---- +----- +---- *\n\S{{1,255}} +(?:{_DISTINCTIVE['State']}) +Node\b")
 
 
-def table_in(lines: list[str], understanding: Understanding, *, one_column: bool) -> tuple[list[Row], bool] | None:
+def table_in(lines: list[str], understanding: LineChecker, *, one_column: bool) -> tuple[list[Row], bool] | None:
     """Return the rows and whether every line was recognised; `None` for text that is not a table."""
     head = _head(lines[:20], _ONE_COLUMN if one_column else _DASHES)
     if head is None:
@@ -86,7 +86,7 @@ def table_in(lines: list[str], understanding: Understanding, *, one_column: bool
         if cells:
             named = ((name, _completed(name, cell)) for name, cell in zip(names, cells, strict=True))
             rows.append({name: (cell, number) for name, cell in named if not cell.endswith(_DOTS)})
-        elif rows and _goes_on(rows[-1].get("ResourceType", ("", 0))[0], line):
+        elif rows and _continues_type(rows[-1].get("ResourceType", ("", 0))[0], line):
             del rows[-1]["ResourceType"]
         if not cells or cells[0].endswith(_DOTS):
             understanding.doubt(number)
@@ -116,7 +116,7 @@ def _completed(name: str, cell: str) -> str:
     return fitting[0] if len(fitting) == 1 and len(cell) > 12 and fitting[0] != cell.rstrip(".…") else cell
 
 
-def _goes_on(kind: str, line: str) -> bool:
+def _continues_type(kind: str, line: str) -> bool:
     """Whether a non-row line may continue the type above it, as wrapped by `-Wrap` or by email."""
     longer = (name.removeprefix(kind).split()[0] for name in _RESOURCE_TYPES if name.startswith(f"{kind} "))
     return bool(kind) and any(word in line for word in longer)
@@ -142,7 +142,7 @@ def _titles(line: str) -> list[str]:
 
 def _form(names: list[str]) -> re.Pattern[str] | None:
     """Return the pattern of a row with one space before each cell, if the columns are distinctive enough."""
-    if not 1 < len(names) == len(_FORMS.keys() & names) or _TELLING.keys().isdisjoint(names):
+    if not 1 < len(names) == len(_FORMS.keys() & names) or _DISTINCTIVE.keys().isdisjoint(names):
         return None
     forms = _FORMS | {name: form for beside in names for name, form in _FORMS_BESIDE.get(beside, {}).items()}
     return re.compile("".join(f"(?: ({forms[name]})){'?' * (name in _OPTIONAL)}" for name in names))

@@ -9,8 +9,8 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from supportable.evidence.readers.hypervisors import Told, machine_kind
-from supportable.evidence.readers.json_files import at, line_of, opens_object, said_by, scalar
+from supportable.evidence.readers.hypervisors import SourcedText, machine_kind
+from supportable.evidence.readers.json_files import at, line_of, opens_object, read_document, scalar
 from supportable.evidence.readers.linux_releases import ARCHITECTURES, DISTRIBUTIONS, release_of
 from supportable.evidence.readers.machines import machine_name
 from supportable.evidence.readers.names import observed_by_name
@@ -41,7 +41,7 @@ def recognises(evidence: Evidence) -> bool:
 
 def read(evidence: Evidence) -> Iterator[Found]:
     """Yield the observations; raise `UnreadableEvidence` for invalid JSON."""
-    return said_by(evidence, _document, again="run `facter --json` again and save its output")
+    return read_document(evidence, _document, again="run `facter --json` again and save its output")
 
 
 def _document(tree: Node, file: str) -> Iterator[Observation | Unrecognised]:
@@ -125,7 +125,7 @@ def _kind(facts: Node, file: str, machine: str) -> Iterator[Observation]:
         return
     vendor, model = scalar(facts, "dmi", "manufacturer"), scalar(facts, "dmi", "product", "name")
     firmware = [
-        Told(fact.text, _source(file, fact, name)) if fact is not None else None
+        SourcedText(fact.text, _source(file, fact, name)) if fact is not None else None
         for fact, name in ((vendor, "dmi.manufacturer"), (model, "dmi.product.name"))
     ]
     yield from machine_kind(firmware[0], firmware[1], machine)

@@ -9,12 +9,12 @@ import re
 from collections.abc import Iterator, Sequence
 
 from supportable.evidence.readers import database_versions, galera, sql_server_results, sql_server_version
+from supportable.evidence.readers.completeness import LineChecker
 from supportable.evidence.readers.database_servers import Server, product_facts, server_facts, server_of
 from supportable.evidence.readers.names import observed_by_name
 from supportable.evidence.readers.reader import Evidence, Reader
 from supportable.evidence.readers.result_tables import Columns, Result, Row, results_in
 from supportable.evidence.readers.texts import lines_of, plain
-from supportable.evidence.readers.understood import Understanding
 from supportable.facts.fact import Listed, Observation, Source
 
 _FORMS = {
@@ -103,7 +103,7 @@ def read(evidence: Evidence) -> Iterator[Observation | Listed]:
     servers += database_versions.servers_in(lines, evidence.name)
     yield from server_facts(servers, nodes_listed=any(isinstance(fact, Listed) or fact.field == "nodes" for fact in facts))
     yield from facts
-    understanding = Understanding(evidence.name, _AGAIN)
+    understanding = LineChecker(evidence.name, _AGAIN)
     for result in results:
         if result.stray and _LISTING.intersection(result.titles):
             understanding.doubt(result.stray)

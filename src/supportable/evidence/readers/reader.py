@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable
 
 from supportable.evidence.waiver import Waiver
-from supportable.facts.fact import Collected, Listed, Observation, Source, Unrecognised, Value, Words, _Absent
+from supportable.facts.fact import Collected, Interpretation, Listed, Observation, Source, Unrecognised, Value, _Absent
 from supportable.facts.tuples import NamedTuple
 
 RUNS, SECONDARY, INSTALLED = range(3)
@@ -34,7 +34,7 @@ class Hint(NamedTuple):
     from_absence: bool = False
 
 
-Found = Observation | Listed | Waiver | Collected | Words | Unrecognised | Hint
+Found = Observation | Listed | Waiver | Collected | Interpretation | Unrecognised | Hint
 """Anything that a reader can yield."""
 
 

@@ -9,10 +9,10 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
+from supportable.evidence.readers.completeness import LineChecker, nodes_named, numbered
 from supportable.evidence.readers.machines import machine_name, plain_words
 from supportable.evidence.readers.reader import Evidence, Reader
 from supportable.evidence.readers.texts import lines_of, plain
-from supportable.evidence.readers.understood import Understanding, nodes_named, numbered
 from supportable.facts.fact import Listed, Observation, Source
 
 _LINES = re.compile(rb"(?:\A|\n)node:[\w.-]{1,255}\|(?:name|status|state|id)=")
@@ -43,7 +43,7 @@ def read(evidence: Evidence) -> Iterator[Observation | Listed]:
     words = plain_words(name[0])
     if words is not None:
         yield Observation("cluster.name", words, Source(evidence.name, name[1], "cluster"))
-    understanding = Understanding(evidence.name, _LATEST)
+    understanding = LineChecker(evidence.name, _LATEST)
     # Cluster attributes precede the nodes, so without them the start is missing.
     begins = bool(name[1]) or (in_lines and any(line.startswith(("id=", "status=", "state=")) for line in lines[: first - 1]))
     # If a package can run on an unlisted node, the end is missing.

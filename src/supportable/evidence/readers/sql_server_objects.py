@@ -10,7 +10,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Mapping, Sequence
 
-from supportable.evidence.readers.clixml_objects import Thing, observed
+from supportable.evidence.readers.clixml_objects import PowerShellObject, observed
 from supportable.evidence.readers.clixml_windows import named_machine
 from supportable.evidence.readers.database_servers import product_facts
 from supportable.evidence.readers.machines import plain_words
@@ -22,7 +22,7 @@ _CLUSTER_TYPES = {"wsfc": "mscs"}
 """`External` is mostly Pacemaker, but not always."""
 
 
-def sql_server(objects: Mapping[str, Sequence[Thing]]) -> Iterator[Observation]:
+def sql_server(objects: Mapping[str, Sequence[PowerShellObject]]) -> Iterator[Observation]:
     """Yield the facts from the objects of one output."""
     instances = objects["sql-instance"]
     clustered = [instance for instance in instances if instance.word("ClusterName") or instance.word("HADR_Enabled") == "1"]
@@ -33,7 +33,7 @@ def sql_server(objects: Mapping[str, Sequence[Thing]]) -> Iterator[Observation]:
     yield from _replicas(objects["sql-replica"])
 
 
-def _instance(instance: Thing) -> Iterator[Observation]:
+def _instance(instance: PowerShellObject) -> Iterator[Observation]:
     level = _LEVEL.fullmatch(instance.word("PatchLevel"))
     seen, name = instance.get("PatchLevel") or instance, plain_words(instance.word("InstanceName")) or "Setup"
     source = Source(seen.file, seen.line, f"registry, {name}")
@@ -50,12 +50,12 @@ def _instance(instance: Thing) -> Iterator[Observation]:
     yield from edition
 
 
-def _in_a_group(seen: Thing, command: str) -> Iterator[Observation]:
+def _in_a_group(seen: PowerShellObject, command: str) -> Iterator[Observation]:
     yield observed("workload.product", "sql-server", seen, command)
     yield observed("workload.topology", "availability-group", seen, command)
 
 
-def _group(group: Thing) -> Iterator[Observation]:
+def _group(group: PowerShellObject) -> Iterator[Observation]:
     command = "Get-DbaAvailabilityGroup"
     yield from _in_a_group(group, command)
     service = _CLUSTER_TYPES.get(group.word("ClusterType").casefold())
@@ -74,10 +74,10 @@ def _group(group: Thing) -> Iterator[Observation]:
         yield observed("workload.replicas", len(names), replicas, f"{command} AvailabilityReplicas")
 
 
-def _replicas(replicas: Sequence[Thing]) -> Iterator[Observation]:
+def _replicas(replicas: Sequence[PowerShellObject]) -> Iterator[Observation]:
     """Yield each group's number of replicas, if its primary is listed. Each queried instance repeats the replicas."""
     command = "Get-DbaAgReplica"
-    groups: dict[str, dict[str, Thing]] = {}
+    groups: dict[str, dict[str, PowerShellObject]] = {}
     for replica in replicas:
         groups.setdefault(replica.word("AvailabilityGroup"), {}).setdefault(replica.word("Name").casefold(), replica)
     if replicas:

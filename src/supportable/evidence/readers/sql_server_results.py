@@ -6,11 +6,11 @@ import re
 from collections import Counter
 from collections.abc import Iterator, Sequence
 
+from supportable.evidence.readers.completeness import nodes_named
 from supportable.evidence.readers.database_servers import Server, product_facts, server_of
 from supportable.evidence.readers.names import observed_by_name
 from supportable.evidence.readers.result_tables import Cell, Columns, Result, Row, filled_lines, separator_of, split
 from supportable.evidence.readers.sql_server_version import EDITION, edition_of, machine_of, update_facts
-from supportable.evidence.readers.understood import nodes_named
 from supportable.facts.fact import ABSENT, THIS_MACHINE, Listed, Observation, Source
 
 _INSTANCE = r"[\w.-]{1,255}(?:\\[\w$#]{1,16})?(?:,[0-9]{1,5})?"
@@ -49,7 +49,7 @@ PHRASES = rf"{_EDITION}|File Share Witness|Cloud Witness|Cluster Disk [0-9]{{1,3
 
 _MODES = {"0": "ASYNCHRONOUS_COMMIT", "1": "SYNCHRONOUS_COMMIT", "4": "CONFIGURATION_ONLY"}
 _KEYWORD = re.compile(r"PRIMARY|SECONDARY|RESOLVING|AUTOMATIC|MANUAL|EXTERNAL|(?:DIS)?CONNECTED|NULL|[0-9]+")
-_TELLING_VALUE = re.compile(r"RTM|SP[1-4]| Edition|_COMMIT|_ONLY|_NODE|_WITNESS")
+_DISTINCTIVE_VALUE = re.compile(r"RTM|SP[1-4]| Edition|_COMMIT|_ONLY|_NODE|_WITNESS")
 
 
 def by_values(lines: Sequence[str], columns: Columns, results: Sequence[Result]) -> list[Result]:
@@ -58,7 +58,7 @@ def by_values(lines: Sequence[str], columns: Columns, results: Sequence[Result])
     loose = Result([], whole=False)
     before_mode: dict[int, str] = {}
     for number, line in filled_lines(lines):
-        if not _TELLING_VALUE.search(line):
+        if not _DISTINCTIVE_VALUE.search(line):
             continue
         separator = separator_of(line)
         texts = split(line, separator) if separator else columns.words(line)

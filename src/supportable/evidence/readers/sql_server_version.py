@@ -10,7 +10,7 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 
 from supportable.evidence.readers.database_servers import Server, server_facts, server_of
-from supportable.evidence.readers.hypervisors import Told, machine_kind
+from supportable.evidence.readers.hypervisors import SourcedText, machine_kind
 from supportable.evidence.readers.linux_releases import release_in_words
 from supportable.evidence.readers.machines import machine_name
 from supportable.evidence.readers.reader import Evidence, Reader
@@ -144,7 +144,7 @@ def _log(text: str, start: Source) -> Iterator[Observation]:
     if " on Linux " in text[:1000]:
         return
     if firmware := _FIRMWARE.search(text):
-        yield from machine_kind(Told(firmware[1], source(firmware)), Told(firmware[2], source(firmware)), THIS_MACHINE)
+        yield from machine_kind(SourcedText(firmware[1], source(firmware)), SourcedText(firmware[2], source(firmware)), THIS_MACHINE)
     if node := _CLUSTER_NODE.search(text):
         yield Observation("cluster.service", "mscs", source(node))
 

@@ -9,11 +9,11 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from supportable.evidence.readers.hypervisors import Told, machine_kind
+from supportable.evidence.readers.completeness import unbroken
+from supportable.evidence.readers.hypervisors import SourcedText, machine_kind
 from supportable.evidence.readers.names import observed_by_name
 from supportable.evidence.readers.reader import Evidence, Reader
 from supportable.evidence.readers.texts import lines_of, plain
-from supportable.evidence.readers.understood import unbroken
 from supportable.facts.fact import THIS_MACHINE, Observation, Source
 
 _OPENS = re.compile(rb"(?m)^Hypervisor: {1,20}\S[^\n]{0,200}\nIdentity: ")
@@ -28,7 +28,9 @@ def recognises(evidence: Evidence) -> bool:
 def read(evidence: Evidence) -> Iterator[Observation]:
     """Yield the facts from the section."""
     lines = unbroken(lines_of(evidence, "run supportconfig again"), _PAIR)
-    values = {pair[1]: Told(pair[2], Source(evidence.name, number, pair[1])) for number, line in lines if (pair := _PAIR.fullmatch(line))}
+    values = {
+        pair[1]: SourcedText(pair[2], Source(evidence.name, number, pair[1])) for number, line in lines if (pair := _PAIR.fullmatch(line))
+    }
     found = list(machine_kind(values["Manufacturer"], values.get("Hardware"), THIS_MACHINE)) if "Manufacturer" in values else []
     identity, hypervisor = values.get("Identity"), values.get("Hypervisor")
     if identity is not None and identity.text.startswith("Virtual Machine"):

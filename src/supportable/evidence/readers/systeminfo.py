@@ -11,12 +11,12 @@ import re
 from collections.abc import Iterator
 from itertools import pairwise
 
-from supportable.evidence.readers.hypervisors import Told, machine_kind
+from supportable.evidence.readers.completeness import unbroken
+from supportable.evidence.readers.hypervisors import SourcedText, machine_kind
 from supportable.evidence.readers.machines import machine_name, plain_words
 from supportable.evidence.readers.other_systems import other_system
 from supportable.evidence.readers.reader import Evidence, Reader
 from supportable.evidence.readers.texts import lines_of, plain
-from supportable.evidence.readers.understood import unbroken
 from supportable.evidence.readers.windows_releases import DOMAIN_ROLE_WORDS, edition_in, release_in
 from supportable.facts.fact import ABSENT, THIS_MACHINE, Observation, Source, Unrecognised
 
@@ -75,19 +75,19 @@ def _rejoined(lines: list[str]) -> list[str]:
     return made
 
 
-def _titled(lines: list[str], file: str) -> dict[str, Told]:
-    values: dict[str, Told] = {}
+def _titled(lines: list[str], file: str) -> dict[str, SourcedText]:
+    values: dict[str, SourcedText] = {}
     for number, line in unbroken(lines, _BEGINS):
         found = _PAIR.fullmatch(line.rstrip())
         if found is not None:
-            values.setdefault(found[1], Told(found[2].strip(), Source(file, number, found[1])))
+            values.setdefault(found[1], SourcedText(found[2].strip(), Source(file, number, found[1])))
     return values
 
 
-def _translated(lines: list[str], file: str) -> dict[str, Told]:
+def _translated(lines: list[str], file: str) -> dict[str, SourcedText]:
     """Return the values under their English labels: the first three lines, the architecture, and the two lines above it."""
     pairs = [
-        Told(found[2].strip(), Source(file, number, found[1]))
+        SourcedText(found[2].strip(), Source(file, number, found[1]))
         for number, line in unbroken(lines, _LINE_BEGINS)
         if (found := _LINE.fullmatch(line.rstrip())) is not None
     ]
@@ -103,7 +103,7 @@ def _translated(lines: list[str], file: str) -> dict[str, Told]:
     return values
 
 
-def _system(values: dict[str, Told], machine: str) -> Iterator[Observation | Unrecognised]:
+def _system(values: dict[str, SourcedText], machine: str) -> Iterator[Observation | Unrecognised]:
     caption, version, kind = values.get("OS Name"), values.get("OS Version"), values.get("System Type")
     release = release_in(caption.text) if caption is not None else None
     # 2003 R2 has the same name as 2003, and only another property distinguishes them.
@@ -129,7 +129,7 @@ def _system(values: dict[str, Told], machine: str) -> Iterator[Observation | Unr
         )
 
 
-def _domain(domain: Told | None, role: str, machine: str) -> Iterator[Observation]:
+def _domain(domain: SourcedText | None, role: str, machine: str) -> Iterator[Observation]:
     words = plain_words(domain.text) if domain is not None else None
     if domain is None or words is None:
         return

@@ -11,7 +11,7 @@ import re
 from collections.abc import Iterator
 
 from supportable.evidence.readers.fencing_agents import counted
-from supportable.evidence.readers.json_files import at, line_of, opens_object, rows, said_by, scalar
+from supportable.evidence.readers.json_files import at, line_of, opens_object, read_document, rows, scalar
 from supportable.evidence.readers.linux_releases import ARCHITECTURES
 from supportable.evidence.readers.machines import machine_name
 from supportable.evidence.readers.pacemaker_options import configured
@@ -31,7 +31,7 @@ def recognises(evidence: Evidence) -> bool:
 
 def read(evidence: Evidence) -> Iterator[Found]:
     """Yield the facts from the discovery; raise `UnreadableEvidence` for invalid JSON."""
-    return said_by(evidence, _document, again="export the discovery from the agent again")
+    return read_document(evidence, _document, again="export the discovery from the agent again")
 
 
 def _document(tree: Node, file: str) -> Iterator[Observation | Listed]:

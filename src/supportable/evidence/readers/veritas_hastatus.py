@@ -10,10 +10,10 @@ import re
 from collections.abc import Iterator
 
 from supportable.errors import Place, UnreadableEvidence
+from supportable.evidence.readers.completeness import Line, LineChecker, nodes_named
 from supportable.evidence.readers.machines import machine_name
 from supportable.evidence.readers.reader import Evidence, Reader
 from supportable.evidence.readers.texts import lines_of, plain
-from supportable.evidence.readers.understood import Line, Understanding, nodes_named
 from supportable.facts.fact import Listed, Observation, Source
 
 _OPENS = re.compile(rb"(?:\A|\n)-- ?System[ \t]{1,80}State[ \t]{1,80}Frozen")
@@ -47,7 +47,7 @@ def read(evidence: Evidence) -> Iterator[Observation | Listed]:
     else:
         yield from nodes_named(names, source, whole=False)
         raise UnreadableEvidence("it ends in the middle of the system states", Place(evidence.name, len(lines)), _AGAIN)
-    understanding = Understanding(evidence.name, _AGAIN)
+    understanding = LineChecker(evidence.name, _AGAIN)
     yield from nodes_named(names, source, whole=understanding.of(listed, _SYSTEM, _TITLES))
     understanding.settle()
 

@@ -14,9 +14,9 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from supportable.errors import Place, UnreadableEvidence
+from supportable.evidence.readers.completeness import LineChecker, nodes_named
 from supportable.evidence.readers.machines import machine_name, plain_words
 from supportable.evidence.readers.reader import Evidence, Reader
-from supportable.evidence.readers.understood import Understanding, nodes_named
 from supportable.facts.fact import Listed, Observation, Source
 
 _INCLUDES = re.compile(rb'(?:^|\n)[ \t]*include[ \t]+"[^"\n]{1,250}\.cf"')
@@ -86,7 +86,7 @@ def _defined(everything: list[_Clause], evidence: Evidence) -> Iterator[Observat
         yield Observation("cluster.configuration_includes", joined, Source(evidence.name, includes[0].line, "include"))
     systems = [clause for clause in clauses if clause.keyword == "system"]
     names = [machine_name(system.name) for system in systems]
-    understanding = Understanding(evidence.name, _HINT)
+    understanding = LineChecker(evidence.name, _HINT)
     if names:
         only_types = all(file is not None and file.casefold().endswith("types.cf") for file in files)
         between = bool(clusters) and any(clause.keyword == "group" and clause.line > systems[-1].line for clause in clauses)

@@ -10,13 +10,13 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Mapping
 
+from supportable.evidence.readers.completeness import LineChecker
 from supportable.evidence.readers.reader import Evidence, Reader
 from supportable.evidence.readers.texts import lines_of, plain
-from supportable.evidence.readers.understood import Understanding
 from supportable.facts.fact import ABSENT, THIS_MACHINE, Observation, Source
 
 _SETTING = re.compile(r'[ \t]{0,12}([\w.:-]{1,200})[ \t]{0,40}=[ \t]{0,40}"([^"]{0,4000})"[ \t]{0,40}')
-_TELLING = re.compile(
+_SIGNATURE = re.compile(
     rb'^[ \t]{0,12}(?:virtualHW\.version|scsi[0-9](?::[0-9]{1,2}\.sharing|\.sharedBus|\.virtualDev)) {0,40}= {0,40}"',
     re.IGNORECASE | re.MULTILINE,
 )
@@ -32,12 +32,12 @@ _Device = Mapping[str, tuple[str, Source]]
 
 def recognises(evidence: Evidence) -> bool:
     """Match text with the version of the virtual hardware, or a setting of a SCSI controller."""
-    return _TELLING.search(plain(evidence.head)) is not None
+    return _SIGNATURE.search(plain(evidence.head)) is not None
 
 
 def read(evidence: Evidence) -> Iterator[Observation]:
     """Yield the hypervisor, and what the shared disks and their controllers are."""
-    understanding = Understanding(evidence.name, _AGAIN)
+    understanding = LineChecker(evidence.name, _AGAIN)
     devices: dict[str, dict[str, tuple[str, Source]]] = {}
     first, whole = None, True
     for number, line in enumerate(lines_of(evidence, _AGAIN), 1):

@@ -10,10 +10,10 @@ from supportable.errors import WaiverFileError
 from supportable.evidence.readers.reader import Evidence, Reader
 from supportable.evidence.readers.top_keys import top_key_test
 from supportable.evidence.waiver import Ending, Waiver, ending
-from supportable.facts.dates import is_day
+from supportable.facts.dates import is_date
 from supportable.facts.fact import Source
 from supportable.files.strict_yaml import read_marked
-from supportable.files.yaml_checks import Problems, known_keys, needed
+from supportable.files.yaml_checks import Problems, known_keys, required_scalar
 from supportable.files.yaml_nodes import Items, Scalar, Table
 
 _has_top_key = top_key_test(["waivers"])
@@ -57,7 +57,7 @@ def read(evidence: Evidence) -> list[Waiver]:
 
 def _waiver(table: Table, problems: Problems) -> Waiver:
     known_keys(table, _KEYS, problems)
-    nodes = {key: needed(table, key, problems, _HINTS.get(key)) for key in _TEXTS}
+    nodes = {key: required_scalar(table, key, problems, _HINTS.get(key)) for key in _TEXTS}
     texts = {key: node.text.strip() if node is not None else "" for key, node in nodes.items()}
     if texts["issuer"] != texts["issuer"].lower():
         # Imported lazily for fast startup: an identifier needs no names.
@@ -65,7 +65,7 @@ def _waiver(table: Table, problems: Problems) -> Waiver:
 
         texts["issuer"] = issuer_called(texts["issuer"])
     granted, until = nodes["granted"], nodes["until"]
-    if granted is not None and not is_day(texts["granted"]):
+    if granted is not None and not is_date(texts["granted"]):
         problems.say(f"`{texts['granted']}` is not a date", granted.place, _HINTS["granted"])
     end = Ending("", "")
     if until is not None:

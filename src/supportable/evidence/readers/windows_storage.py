@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 
-from supportable.evidence.readers.clixml_objects import Thing, observed
+from supportable.evidence.readers.clixml_objects import PowerShellObject, observed
 from supportable.facts.fact import Observation
 
 _BUSES = {"6": "fibre channel", "9": "iscsi", "10": "sas", "11": "sata", "17": "nvme", "18": "scm"}
@@ -18,7 +18,7 @@ _DIRECT_POOL = "S2D on "
 """The prefix of the pool name that `Enable-ClusterStorageSpacesDirect` creates."""
 
 
-def storage(objects: Mapping[str, Sequence[Thing]]) -> Iterator[Observation]:
+def storage(objects: Mapping[str, Sequence[PowerShellObject]]) -> Iterator[Observation]:
     """Yield the facts from the objects of one output."""
     for settings in objects["spaces-direct"]:
         state = settings.get("State")
@@ -34,7 +34,7 @@ def storage(objects: Mapping[str, Sequence[Thing]]) -> Iterator[Observation]:
     yield from _of_a_guest(objects["disk"])
 
 
-def _pooled(disks: Sequence[Thing]) -> Iterator[Observation]:
+def _pooled(disks: Sequence[PowerShellObject]) -> Iterator[Observation]:
     of_a_san = [disk for disk in disks if _bus(disk) in _OF_A_SAN]
     if of_a_san:
         yield observed("cluster.san_in_pool", True, of_a_san[0], "Get-PhysicalDisk BusType")
@@ -43,7 +43,7 @@ def _pooled(disks: Sequence[Thing]) -> Iterator[Observation]:
         yield observed("cluster.san_in_pool", False, disks[0], place)._replace(from_absence=True)
 
 
-def _of_a_guest(disks: Sequence[Thing]) -> Iterator[Observation]:
+def _of_a_guest(disks: Sequence[PowerShellObject]) -> Iterator[Observation]:
     """Yield in-guest iSCSI storage for a machine that boots from a virtual disk.
 
     Other shared disks cannot be classified: both a physical-mode raw device mapping and a passed-through adapter show the array's name.
@@ -56,10 +56,10 @@ def _of_a_guest(disks: Sequence[Thing]) -> Iterator[Observation]:
             yield observed("cluster.shared_storage", "in-guest-iscsi", disk, "Get-Disk BusType")
 
 
-def _name(disk: Thing) -> str:
+def _name(disk: PowerShellObject) -> str:
     return disk.word("FriendlyName").casefold()
 
 
-def _bus(disk: Thing) -> str:
+def _bus(disk: PowerShellObject) -> str:
     bus = disk.word("BusType").casefold()
     return _BUSES.get(bus, bus)

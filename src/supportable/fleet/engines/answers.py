@@ -11,13 +11,13 @@ from collections.abc import Callable, Iterator, Sequence
 from functools import partial
 from typing import Any
 
-from supportable.answer.looks import Memory
+from supportable.answer.evaluator import SharedCache
 from supportable.answer.make import brief_answer
 from supportable.answer.parts import Answer
 from supportable.facts.deployment import Deployment, derive
-from supportable.fleet.answered import DIFFERENT_MAX, KEYS_MAX, STATUSES, Answered, FleetAnswers, shown_standing
-from supportable.fleet.answers_counted import Alike, counted
-from supportable.fleet.engines.marks import Marking
+from supportable.fleet.answered import CONFIGURATIONS_ANSWERED_MAX, KEYS_MAX, STATUSES, DeploymentAnswer, FleetAnswers, displayed_status
+from supportable.fleet.answers_counted import DeploymentGroup, count_answers
+from supportable.fleet.engines.row_digests import RowDigester
 from supportable.fleet.rows import KEY, doubted_deployment, topics_among
 from supportable.pages.numbers import number
 from supportable.policy.compile import Compiled, listings_of
@@ -43,16 +43,18 @@ def answer_schema() -> Any:
     return pyarrow.schema([(name, pyarrow.list_(pyarrow.string()) if many else pyarrow.string()) for name, many in ANSWER_ROWS])
 
 
-class Answering:
+class AnswerCollector:
     """Collects the batches of a fleet, and computes one answer for all rows with the same facts."""
 
-    def __init__(self, packs: Sequence[Compiled], as_of: str, *, keys_max: int = LISTED_MAX, different_max: int = DIFFERENT_MAX) -> None:
+    def __init__(
+        self, packs: Sequence[Compiled], as_of: str, *, keys_max: int = LISTED_MAX, different_max: int = CONFIGURATIONS_ANSWERED_MAX
+    ) -> None:
         """Keys are stored for up to `keys_max` rows. Nothing is answered above `different_max` distinct configurations."""
         self._packs, self._as_of, self._keys_max, self._different_max = packs, as_of, keys_max, different_max
-        self._marking: Marking | None = None
+        self._marking: RowDigester | None = None
         self._heads = heads_of([pack.pack for pack in packs])
         self._closed = [self._heads.skipped(at, partial(packs.__getitem__, at)) for at in range(len(packs))]
-        self._memory = Memory()
+        self._memory = SharedCache()
         self._opened: dict[bytes, list[Compiled]] = {}
         self.too_many = False
         self._label = ""
@@ -60,7 +62,7 @@ class Answering:
 
     def _forget(self) -> None:
         self._kinds: dict[int, int] = {}
-        self._alike: list[Alike] = []
+        self._alike: list[DeploymentGroup] = []
         self._examples: list[Any] = []
         self._each: list[Any] = []
         self._answers: list[Answer] = []
@@ -77,7 +79,7 @@ class Answering:
 
         if self.too_many:
             return None
-        self._marking = self._marking or Marking([pack.pack for pack in self._packs], topics_among(batch.schema.names))
+        self._marking = self._marking or RowDigester([pack.pack for pack in self._packs], topics_among(batch.schema.names))
         marks, firsts, codes = numpy.unique(self._marking.marks(batch), return_index=True, return_inverse=True)
         kinds = numpy.asarray([self._kinds.setdefault(mark, len(self._kinds)) for mark in marks.tolist()], numpy.int64)
         if len(self._kinds) > self._different_max:
@@ -86,7 +88,7 @@ class Answering:
             return None
         new = firsts[kinds >= len(self._alike)]
         self._examples.append(batch.take(new))
-        self._alike += [Alike([], Counter()) for _ in new]
+        self._alike += [DeploymentGroup([], Counter()) for _ in new]
         self._label = next((name for name in batch.schema.names if name.endswith(_LABEL)), "")
         label = batch.column(self._label) if self._label else pyarrow.nulls(batch.num_rows)
         rows = pyarrow.table({KEY: batch.column(KEY).cast("string"), "whose": label.cast("string"), "kind": kinds[codes]})
@@ -107,7 +109,7 @@ class Answering:
             silent = zip(self._packs, self._closed, self._heads.silent(deployment.values, listings), strict=True)
             self._opened[outcomes] = [closed if quiet else pack for pack, closed, quiet in silent]
         if self._memory.full:
-            self._memory, self._opened = Memory(), {outcomes: self._opened[outcomes]}
+            self._memory, self._opened = SharedCache(), {outcomes: self._opened[outcomes]}
         return brief_answer(deployment, self._opened[outcomes], as_of=self._as_of, memory=self._memory)
 
     def answers(self, on_progress: Callable[[str], None] = lambda _: None) -> list[Answer]:
@@ -123,7 +125,7 @@ class Answering:
                 self._answers.append(Answer._make(once.setdefault(part, part) for part in answer))
         return self._answers
 
-    def kinds(self) -> list[tuple[Answer, Alike]]:
+    def kinds(self) -> list[tuple[Answer, DeploymentGroup]]:
         """Return each answer with the deployments that have it."""
         return list(zip(self.answers(), self._alike, strict=True))
 
@@ -162,14 +164,14 @@ class Answering:
         if not self._alike:
             return None
         life_cycles = {clause.id for pack in self._packs if pack.pack.life_cycle for clause in pack.pack.clauses}
-        made = counted(zip(self.answers(on_progress), self._alike, strict=True), life_cycles)
+        made = count_answers(zip(self.answers(on_progress), self._alike, strict=True), life_cycles)
         listed = sorted(
             self._listed() if self._taken <= LISTED_MAX else (),
             key=lambda entry: (STATUSES.index(entry[2].status), entry[1] or "", entry[0]),
         )
         return made._replace(
-            each=tuple(Answered(key, owner, answer.status, answer.headline, answer.conditions) for key, owner, answer in listed),
-            standings_of_each=tuple(shown_standing(answer) for _, _, answer in listed),
+            each=tuple(DeploymentAnswer(key, owner, answer.status, answer.headline, answer.conditions) for key, owner, answer in listed),
+            standings_of_each=tuple(displayed_status(answer) for _, _, answer in listed),
             label=self._label.removesuffix(_LABEL),
         )
 

@@ -13,7 +13,7 @@ from numpy.typing import NDArray
 
 from supportable.fleet.changes import kind_of
 from supportable.fleet.engines.run_tables import Words
-from supportable.fleet.engines.snapshots import STATES, Ends, MomentTables, ends_at, states_of
+from supportable.fleet.engines.snapshots import STATES, LevelRange, MomentTables, level_range_at, states_of
 from supportable.fleet.engines.tables import Masks
 from supportable.fleet.results import KINDS, NOT_THERE
 
@@ -44,7 +44,7 @@ class SideRows(NamedTuple):
 
     masks: Masks
     clauses: Words
-    ends: Ends
+    ends: LevelRange
     there: NDArray[np.bool_]
     states: NDArray[np.uint8]
 
@@ -52,23 +52,25 @@ class SideRows(NamedTuple):
 def side_of(made: MomentTables, moment: int, masks: Masks, there: NDArray[np.bool_] | None = None) -> SideRows:
     """Return one side of a comparison."""
     chosen = made.moments[moment]
-    ends = ends_at(chosen, masks)
+    ends = level_range_at(chosen, masks)
     here = np.ones(len(ends.best), bool) if there is None else there
     return SideRows(masks=masks, clauses=chosen.clauses, ends=ends, there=here, states=np.where(here, states_of(ends), np.uint8(ABSENT)))
 
 
-def kept(side: SideRows, rows: NDArray[np.intp]) -> SideRows:
+def select_rows(side: SideRows, rows: NDArray[np.intp]) -> SideRows:
     """Return some rows of a side."""
     return SideRows(
         masks=Masks(*(words[:, rows] for words in side.masks)),
         clauses=side.clauses,
-        ends=Ends(applies=side.ends.applies[rows], covered=side.ends.covered[rows], worst=side.ends.worst[rows], best=side.ends.best[rows]),
+        ends=LevelRange(
+            applies=side.ends.applies[rows], covered=side.ends.covered[rows], worst=side.ends.worst[rows], best=side.ends.best[rows]
+        ),
         there=side.there[rows],
         states=side.states[rows],
     )
 
 
-class Behind:
+class ResponsibleClauses:
     """Finds the clauses responsible for changes."""
 
     def __init__(self, made: MomentTables) -> None:

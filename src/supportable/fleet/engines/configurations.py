@@ -19,7 +19,7 @@ from supportable.facts.fact import ABSENT, Source, Value
 from supportable.facts.fields import FIELDS
 from supportable.fleet.configurations import FactCodes
 from supportable.fleet.engines.codes import Identities, flags_of
-from supportable.fleet.engines.patterns import first_met
+from supportable.fleet.engines.patterns import renumber_within_rows
 from supportable.fleet.engines.run_tables import items_of
 from supportable.fleet.plan_schedule import KEYS_MAX
 from supportable.fleet.rows import DOUBTS, KEY, absent_column, doubted_deployment
@@ -142,7 +142,7 @@ class Configurations:
         for field in self.renamed[listing]:
             array = items.columns.get(field, pa.nulls(total))
             same = Identities(field).numbers(array, items.columns.get(absent_column(field)))
-            signatures.append(first_met(same[order], items.counts))
+            signatures.append(renumber_within_rows(same[order], items.counts))
         stacked = np.ascontiguousarray(np.stack(signatures, axis=1).astype(np.uint32))
         starts = np.concatenate(([0], np.cumsum(items.counts))).astype(np.int64)
         heads = zip(items.counts.tolist(), items.complete.tolist(), strict=True)

@@ -1,6 +1,6 @@
 """Serialise the counts of an `IssuerJudge` as a table, so that the counts of many partitions can be combined.
 
-Rows that are equal in the `ALIKE` columns can be merged in any order, by summing `count` and keeping the example with the least key.
+Rows that are equal in the `MERGE_KEY` columns can be merged in any order, by summing `count` and keeping the example with the least key.
 `take_counts` loads the result into a judge as if it had evaluated the whole fleet.
 """
 
@@ -14,7 +14,7 @@ from typing import Any
 import pyarrow as pa
 import pyarrow.compute as pc
 
-from supportable.fleet.engines.issuers import Counted, IssuerJudge
+from supportable.fleet.engines.issuers import IssuerCounts, IssuerJudge
 from supportable.fleet.engines.patterns import Pattern
 from supportable.fleet.rows import KEY
 
@@ -26,7 +26,7 @@ COUNTS = pa.schema(
 )  # fmt: skip
 """`what` is `state`, `failed` or `unknown` (clause `name`), `group` (column `name`: value and state), `pattern` (undecided rows alike)."""
 
-ALIKE = ("issuer", "what", "name", "value", "state", "pattern", "open")
+MERGE_KEY = ("issuer", "what", "name", "value", "state", "pattern", "open")
 
 
 def counts_of(judge: IssuerJudge) -> Any:
@@ -43,20 +43,20 @@ def _rows(judge: IssuerJudge) -> Iterator[dict[str, Any]]:
         for value, states in values.items():
             yield from ({"what": "group", "name": name, "value": value, "state": state, "count": states[state]} for state in states)
     for noted in judge.undecided.noted():
-        example, key = json.dumps(_told(noted.example)), noted.example[KEY]
+        example, key = json.dumps(_without_unknowns(noted.example)), noted.example[KEY]
         yield {"what": "pattern", "pattern": noted.pattern, "open": noted.open, "count": noted.rows, "example": example, "key": key}
 
 
-def _told(row: Mapping[str, Any]) -> dict[str, Any]:
+def _without_unknowns(row: Mapping[str, Any]) -> dict[str, Any]:
     """Drop the unknown values of a row, which are most of them."""
     return {
-        name: [_told(item) if item is not None else None for item in value] if isinstance(value, list) else value
+        name: [_without_unknowns(item) if item is not None else None for item in value] if isinstance(value, list) else value
         for name, value in row.items()
         if value is not None
     }
 
 
-def take_counts(judge: IssuerJudge, counts: Any, schema: Any, search: bool = True) -> Counted:
+def take_counts(judge: IssuerJudge, counts: Any, schema: Any, search: bool = True) -> IssuerCounts:
     """Return the counts for a judge's issuer, and load the undecided patterns into the judge, which must be unused.
 
     `schema` is the fleet's schema. `search` selects whether to look for single deciding facts.
@@ -75,7 +75,7 @@ def take_counts(judge: IssuerJudge, counts: Any, schema: Any, search: bool = Tru
                 by_name[what][row["state"] if what == "state" else row["name"]] += row["count"]
     judge.undecided.add(sorted(noted, key=lambda pattern: (-pattern.rows, pattern.pattern)), schema)
     alone = judge.undecided.alone() if search else None
-    return Counted(
+    return IssuerCounts(
         states=by_name["state"],
         failed=by_name["failed"],
         unknown=by_name["unknown"],

@@ -13,22 +13,22 @@ import numpy as np
 import pyarrow as pa
 from numpy.typing import NDArray
 
-from supportable.fleet.engines.patterns import Slots, Undecided, item_names, said
+from supportable.fleet.engines.patterns import Slots, UndecidedPatterns, describe_slots, item_names
 from supportable.fleet.engines.snapshots import (
     SILENT,
     STATES,
     MomentTables,
     Patterns,
     compile_moments,
-    ends_at,
+    level_range_at,
     mask_columns,
     masks_from,
     named_clauses,
     states_of,
 )
-from supportable.fleet.engines.tables import Judging, Masks
+from supportable.fleet.engines.tables import Masks, TableRunner
 from supportable.fleet.rows import KEY
-from supportable.fleet.snapshots import Joined, join
+from supportable.fleet.snapshots import MergedPack, join
 from supportable.policy.compile import Compiled
 
 _TEXT, _TEXTS = pa.string(), pa.list_(pa.string())
@@ -46,10 +46,10 @@ EngineMaker = Callable[[MomentTables], Engine]
 
 def by_tables(made: MomentTables) -> Engine:
     """Return the engine of class codes and lookup tables."""
-    return Judging(made.tables).masks
+    return TableRunner(made.tables).masks
 
 
-class Counted(NamedTuple):
+class IssuerCounts(NamedTuple):
     """One issuer's counts for a fleet: by state, by failed and unknown clause, by deciding fact, and by group."""
 
     states: Mapping[int, int]
@@ -77,9 +77,9 @@ class IssuerJudge:
         self.searching = searching
         self.issuer = issuer
         self.made = made or compile_moments(join(issuer, [[pack.pack for pack in packs]]))
-        self.joined: Joined = self.made.joined
+        self.joined: MergedPack = self.made.joined
         self.engine = engine(self.made)
-        self.undecided = Undecided(packs, self.made, engine)
+        self.undecided = UndecidedPatterns(packs, self.made, engine)
         self.groups = tuple(groups)
         self.masks = Patterns([f"{name}|{word}" for name in Masks._fields[:4] for word in range(self.made.tables.words)])
         self.levels = {name: Patterns(["group", "state"]) for name in groups}
@@ -88,7 +88,7 @@ class IssuerJudge:
         """Judge one batch; return its rows for `finished`, or `None` where only the counts are wanted."""
         masks = self.engine(batch)
         moment = self.made.moments[0]
-        ends = ends_at(moment, masks)
+        ends = level_range_at(moment, masks)
         states = states_of(ends)
         keys = batch.column(KEY).cast(_TEXT)
         if counts_wanted:
@@ -135,16 +135,16 @@ class IssuerJudge:
         for at in np.flatnonzero(np.isin(numbers, list(decided_by))).tolist():
             called = {name: rows.column(f"names|{name}")[at].as_py() or [] for name in self.undecided.listings}
             places[at] = len(deciding)
-            deciding.append(said(decided_by[int(numbers[at])], called))
+            deciding.append(describe_slots(decided_by[int(numbers[at])], called))
         kept = rows.select([name for name in ROWS.names if name != "deciding"])
         return kept.append_column(ROWS.field("deciding"), pa.array(deciding, _TEXTS).take(places)).cast(ROWS)
 
-    def counted(self) -> Counted:
+    def counted(self) -> IssuerCounts:
         """Return what was counted so far."""
         alone = self.undecided.alone()
         return self.added_up()._replace(alone=alone.fields, searched=alone.rows)
 
-    def added_up(self) -> Counted:
+    def added_up(self) -> IssuerCounts:
         """Return the counts so far without the deciding facts. These counts can be summed over partitions."""
         failed: Counter[str] = Counter()
         unknown: Counter[str] = Counter()
@@ -153,12 +153,12 @@ class IssuerJudge:
         if table is not None:
             masks = masks_from(table, self.made.tables.words)
             counts = table.column("count").to_numpy()
-            found = states_of(ends_at(self.made.moments[0], masks))
+            found = states_of(level_range_at(self.made.moments[0], masks))
             states.update({state: int(counts[found == state].sum()) for state in range(SILENT + 1)})
             for counter, words in ((failed, masks.failed), (unknown, masks.unknown)):
                 counter.update(clause_counts(self.made, words, counts))
         groups = {name: _by_group(level.table()) for name, level in self.levels.items()}
-        return Counted(states=states, failed=failed, unknown=unknown, alone=Counter(), searched=0, groups=groups)
+        return IssuerCounts(states=states, failed=failed, unknown=unknown, alone=Counter(), searched=0, groups=groups)
 
 
 def clause_counts(made: MomentTables, mask: NDArray[np.uint64], counts: NDArray[np.int64]) -> dict[str, int]:

@@ -14,7 +14,7 @@ import pyarrow as pa
 
 from supportable.fleet.engines.configurations import Configurations
 from supportable.fleet.engines.issuers import by_tables
-from supportable.fleet.engines.snapshots import compile_moments, ends_at
+from supportable.fleet.engines.snapshots import compile_moments, level_range_at
 from supportable.fleet.plan_results import STANDINGS
 from supportable.fleet.rows import KEY
 from supportable.fleet.snapshots import join
@@ -32,7 +32,7 @@ ROWS = pa.schema(
 """The columns of the `fleet plan` table; see `docs/fleet-plans.md`."""
 
 
-class Standing:
+class TargetLevelJudge:
     """Evaluates batches against several issuers' packs. If issuers are `named`, each of them must apply."""
 
     def __init__(self, issuers: Mapping[str, Sequence[Compiled]], level: Level, named: Sequence[str]) -> None:
@@ -49,7 +49,7 @@ class Standing:
         worst, best = np.full(count, int(Level.FULL), np.int8), np.full(count, int(Level.FULL), np.int8)
         surely, covered, every = np.zeros(count, bool), np.zeros(count, bool), np.ones(count, bool)
         for issuer, made in self.made.items():
-            ends = ends_at(made.moments[0], self.engines[issuer](batch))
+            ends = level_range_at(made.moments[0], self.engines[issuer](batch))
             worst, best = np.minimum(worst, ends.worst), np.minimum(best, ends.best)
             surely, covered, every = surely | ends.applies, covered | ends.covered, every & ends.applies
         reached = (worst >= self.level) & (every if self.named else surely)

@@ -22,13 +22,13 @@ from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.fleet.engines.codes import Coder, Identities
 from supportable.fleet.engines.filling import Rows
 from supportable.fleet.engines.run_tables import items_of
-from supportable.fleet.engines.snapshots import Ends, MomentTables, compile_moments, ends_at
+from supportable.fleet.engines.snapshots import LevelRange, MomentTables, compile_moments, level_range_at
 from supportable.fleet.engines.tables import Masks
 from supportable.fleet.rows import absent_column, columns_read, deployment_of_row
 from supportable.fleet.snapshots import join
 from supportable.policy.clauses import Pack, conditions_read, fields_read
 from supportable.policy.compile import Compiled
-from supportable.verdict.ambiguity import odd_facts, read_both_ways
+from supportable.verdict.ambiguity import ambiguous_facts, read_both_ways
 from supportable.verdict.deciding import domains
 from supportable.verdict.undecided import Remainders, search_for
 
@@ -42,7 +42,7 @@ Slots = tuple[tuple[str, int | str | None], ...]
 """Facts that decide a pattern: each a field and its item's index in the row, or the item's name if it is not in the row."""
 
 
-class Alone(NamedTuple):
+class SingleDecidingFields(NamedTuple):
     """The number of undecided rows that each field decides by itself, whatever its value, and the number of rows examined."""
 
     fields: Counter[str]
@@ -67,7 +67,7 @@ class _Read(NamedTuple):
     listings: tuple[str, ...]
 
 
-class Undecided:
+class UndecidedPatterns:
     """Collects the undecided rows of a fleet by pattern."""
 
     def __init__(self, packs: Sequence[Compiled], made: MomentTables, engine: Callable[[MomentTables], Callable[[Any], Masks]]) -> None:
@@ -92,7 +92,7 @@ class Undecided:
         self._kept: list[Any] = []
         self._read: dict[bytes, _Read] = {}
 
-    def note(self, batch: Any, masks: Masks, ends: Ends) -> NDArray[np.int32]:
+    def note(self, batch: Any, masks: Masks, ends: LevelRange) -> NDArray[np.int32]:
         """Return each row's pattern number: -1 if the row is decided, -2 if its pattern is beyond the storage limit."""
         found = np.full(batch.num_rows, -1, np.int32)
         rows = np.flatnonzero(ends.covered & ~ends.decided)
@@ -116,7 +116,7 @@ class Undecided:
             self._kept.append(chosen.take(pa.array(new)))
         return found
 
-    def _open(self, masks: Masks, ends: Ends, rows: NDArray[np.intp]) -> NDArray[np.uint8]:
+    def _open(self, masks: Masks, ends: LevelRange, rows: NDArray[np.intp]) -> NDArray[np.uint8]:
         """Return a flag per row and clause: the clause is open and could lower the level, or could be the first that applies."""
         applies = ends.applies[rows, None]
         words = np.where(ends.applies, masks.unknown, masks.unknown | masks.harmless)[:, rows]
@@ -161,7 +161,7 @@ class Undecided:
         codes = _codes(items.columns, self.items[listing], total)
         for field in self._same_of(listing):
             array = items.columns.get(field, pa.nulls(total))
-            codes.append(first_met(Identities(field).numbers(array, items.columns.get(absent_column(field))), items.counts))
+            codes.append(renumber_within_rows(Identities(field).numbers(array, items.columns.get(absent_column(field))), items.counts))
         heads = [f"{number},{complete}".encode() for number, complete in zip(items.counts.tolist(), items.complete.tolist(), strict=True)]
         return _stacked(codes, total), [0, *np.cumsum(items.counts).tolist()], heads
 
@@ -185,14 +185,14 @@ class Undecided:
         if noted:
             self._kept.append(pa.RecordBatch.from_pylist([dict(pattern.example) for pattern in noted], schema))
 
-    def alone(self) -> Alone:
+    def alone(self) -> SingleDecidingFields:
         """Count the rows that each field would decide by itself if it were known for every item, whatever its value.
 
         For a listing, the fact is that it is complete. Each value that clauses can distinguish is tried on all patterns at once.
         """
         found: Counter[str] = Counter()
         if not self.counts:
-            return Alone(found, 0)
+            return SingleDecidingFields(found, 0)
         rows, counts = Rows(self.rows(), self.listings, self.fields), np.array(self.counts)
         remainders: Remainders = {}
         is_settled = self._settling(rows)
@@ -209,14 +209,14 @@ class Undecided:
                 left = np.array([number for number in left.tolist() if self._decides(number, field, remainders)], np.intp)
             if len(left):
                 found[field] += int(counts[left].sum())
-        return Alone(found, int(counts.sum()))
+        return SingleDecidingFields(found, int(counts.sum()))
 
     def _settling(self, rows: Rows) -> Callable[[Any], NDArray[np.bool_]]:
         """Return a test for the rows that are decided under both readings of the documents, as in `verdict/deciding.py`."""
         ways: tuple[list[Pack], list[Pack]] = ([], [])
         for pack in (pack.pack for pack in self.packs):
             requirements = [clause for clause in pack.clauses if clause.kind == "requirement"]
-            read = read_both_ways(requirements, pack.matrices, odd_facts(requirements, pack.matrices, rows.values, rows.any_empty))
+            read = read_both_ways(requirements, pack.matrices, ambiguous_facts(requirements, pack.matrices, rows.values, rows.any_empty))
             for way, others in zip(ways, (read.lenient, read.strict), strict=True):
                 way.append(pack._replace(clauses=(*read.alike, *others), matrices=read.matrices))
         made = compile_moments(join(self.made.joined.pack.issuer, ways)) if ways[0] != ways[1] else self.made
@@ -224,7 +224,7 @@ class Undecided:
 
         def is_settled(batch: Any) -> NDArray[np.bool_]:
             masks = judge(batch)
-            readings = [ends_at(moment, masks) for moment in made.moments]
+            readings = [level_range_at(moment, masks) for moment in made.moments]
             found: NDArray[np.bool_] = np.logical_and.reduce([ends.decided | ~ends.covered for ends in readings])
             return found
 
@@ -273,7 +273,7 @@ def item_names(row: Mapping[str, Any], listings: Sequence[str]) -> dict[str, lis
     return {name: [str(item.get("name") or f"({at + 1})") for at, item in enumerate(row.get(name) or ())] for name in listings}
 
 
-def said(slots: Slots, called: Mapping[str, Sequence[str]]) -> list[str]:
+def describe_slots(slots: Slots, called: Mapping[str, Sequence[str]]) -> list[str]:
     """Format deciding facts for display, using a row's item names."""
     return [
         field if item is None else f"{field} of {called[FIELDS[field].listing or ''][item] if isinstance(item, int) else item}"
@@ -292,7 +292,7 @@ def _stacked(codes: Sequence[NDArray[Any]], count: int) -> NDArray[np.uint32]:
     return np.stack(codes, axis=1).astype(np.uint32) if codes else np.zeros((count, 0), np.uint32)
 
 
-def first_met(numbers: NDArray[np.uint32], counts: NDArray[np.int64]) -> NDArray[np.uint32]:
+def renumber_within_rows(numbers: NDArray[np.uint32], counts: NDArray[np.int64]) -> NDArray[np.uint32]:
     """Renumber values by first appearance within each row; 0 (unknown) and 1 (absent) are unchanged."""
     made = np.empty_like(numbers)
     at = 0

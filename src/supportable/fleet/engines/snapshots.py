@@ -12,10 +12,10 @@ import numpy as np
 import pyarrow as pa
 from numpy.typing import NDArray
 
-from supportable.fleet.engines.alike import alike
+from supportable.fleet.engines.row_codes import distinct_rows
 from supportable.fleet.engines.run_tables import Words
 from supportable.fleet.engines.tables import Masks, Tables, compile_tables, highest, mask_of
-from supportable.fleet.snapshots import Joined
+from supportable.fleet.snapshots import MergedPack
 from supportable.policy.clauses import Level
 
 SILENT, UNDECIDED = 6, (3, 4, 5)
@@ -47,12 +47,12 @@ class Moment(NamedTuple):
 class MomentTables(NamedTuple):
     """A compiled merged pack; it can be pickled."""
 
-    joined: Joined
+    joined: MergedPack
     tables: Tables
     moments: tuple[Moment, ...]
 
 
-class Ends(NamedTuple):
+class LevelRange(NamedTuple):
     """For each row: whether a requirement definitely applies, whether any may apply, and the worst and best level as numbers."""
 
     applies: NDArray[np.bool_]
@@ -67,7 +67,7 @@ class Ends(NamedTuple):
         return found
 
 
-def compile_moments(joined: Joined) -> MomentTables:
+def compile_moments(joined: MergedPack) -> MomentTables:
     """Return the tables of a joined pack, and the masks of its moments."""
     tables = compile_tables(joined.pack)
     bit_of = {place: bit for bit, place in enumerate(tables.order)}
@@ -79,15 +79,15 @@ def compile_moments(joined: Joined) -> MomentTables:
     return MomentTables(joined, tables, tuple(moments))
 
 
-def ends_at(moment: Moment, masks: Masks) -> Ends:
+def level_range_at(moment: Moment, masks: Masks) -> LevelRange:
     """Return the range of levels of every row at one moment."""
     worst = masks.failed | masks.unknown
     failed, open_, literal = (2 - highest(moment.ranks, mask).astype(np.int8) for mask in (masks.failed, worst, worst | masks.harmless))
     applies = np.logical_or.reduce(masks.surely & moment.clauses[:, None], axis=0)
-    return Ends(applies=applies, covered=applies | (literal < Level.FULL), worst=np.where(applies, open_, literal), best=failed)
+    return LevelRange(applies=applies, covered=applies | (literal < Level.FULL), worst=np.where(applies, open_, literal), best=failed)
 
 
-def states_of(ends: Ends) -> NDArray[np.uint8]:
+def states_of(ends: LevelRange) -> NDArray[np.uint8]:
     """Return the index of each row's state in `STATES`."""
     return np.where(ends.covered, _STATE_OF[ends.worst, ends.best], np.uint8(SILENT))
 
@@ -96,7 +96,7 @@ def named_clauses(made: MomentTables, moment: Moment, mask: Words) -> Any:
     """Return an Arrow array with each row's list of the clause ids in a mask at one moment, in pack order."""
     words = mask & moment.clauses[:, None]
     # Build each distinct list only once.
-    codes, firsts = alike([pa.array(np.ascontiguousarray(word)) for word in words], words.shape[1])
+    codes, firsts = distinct_rows([pa.array(np.ascontiguousarray(word)) for word in words], words.shape[1])
     kept = np.ascontiguousarray(words[:, firsts].T)
     bits = np.unpackbits(kept.view(np.uint8), axis=1, bitorder="little")[:, : len(made.tables.order)]
     in_order = np.empty_like(bits)

@@ -17,9 +17,9 @@ from supportable.errors import EngineError, Place, UsageError
 from supportable.facts import vocabulary
 from supportable.fleet.engines import not_installed
 from supportable.fleet.engines.arrow import columns_of, schema_of
-from supportable.fleet.engines.counts import ALIKE, COUNTS, counts_of, take_counts
+from supportable.fleet.engines.counts import COUNTS, MERGE_KEY, counts_of, take_counts
 from supportable.fleet.engines.derived import derived_schema, input_columns, with_derived
-from supportable.fleet.engines.issuers import ROWS, Counted, IssuerJudge
+from supportable.fleet.engines.issuers import ROWS, IssuerCounts, IssuerJudge
 from supportable.fleet.engines.patterns import PATTERNS_AT_MOST, Slots
 from supportable.fleet.engines.spark_session import explain_errors
 from supportable.fleet.rows import DOUBTS, KEY, topics_among
@@ -83,12 +83,12 @@ def _numbered(frame: DataFrame, names: Sequence[str]) -> DataFrame:
 
 def count_frame(
     session: SparkSession, frame: DataFrame, judges: Sequence[IssuerJudge], place: str = "the inventory", search: bool = True
-) -> list[Counted]:
+) -> list[IssuerCounts]:
     """Evaluate every row of a frame, return each judge's counts, and load the undecided patterns into the judges."""
     counted = _mapped(session, frame, judges, place, COUNTS, _counting)
     with explain_errors(place):
         sums = f.sum("count").alias("count"), f.min_by("example", "key").alias("example"), f.min("key").alias("key")
-        summed = counted.groupBy(*ALIKE).agg(*sums)
+        summed = counted.groupBy(*MERGE_KEY).agg(*sums)
         place_of = f.row_number().over(Window.partitionBy("issuer", "what").orderBy(f.desc("count"), "pattern"))
         # Limit the patterns to as many as a judge stores; more might not fit in this machine's memory.
         bounded = summed.withColumn("place", place_of).where((f.col("what") != "pattern") | (f.col("place") <= PATTERNS_AT_MOST))

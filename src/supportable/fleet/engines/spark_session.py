@@ -28,7 +28,9 @@ except ImportError:
 
 SECONDS_TO_ANSWER = 10.0
 _MASTER = re.compile(r"local(\[.*\])?|spark://.+|yarn|k8s://.+")
-_IS_IT_THERE = "check the address and that Spark is running; Spark's `sbin/start-connect-server.sh` starts a Connect server on port 15002"
+_UNREACHABLE_HINT = (
+    "check the address and that Spark is running; Spark's `sbin/start-connect-server.sh` starts a Connect server on port 15002"
+)
 _NO_JAVA = "install Java 17 or later (Debian: `default-jre-headless`), or use `--remote`"
 
 
@@ -47,12 +49,12 @@ def session_of(
     if here and shutil.which("java") is None and "JAVA_HOME" not in os.environ:
         raise EngineError("Spark needs Java, which was not found", None, _NO_JAVA)
     where = remote or master or "local[*]"
-    with explain_errors(where), _calm(quiet):
-        _answering(where)
-        if is_here(where):
+    with explain_errors(where), _silence_stderr(quiet):
+        _check_reachable(where)
+        if is_local(where):
             # Otherwise Spark starts the first `python3` on the path, which may lack the required libraries.
             os.environ.setdefault("PYSPARK_PYTHON", sys.executable)
-        builder = SparkSession.builder.appName("supportable").config("spark.sql.shuffle.partitions", "8" if is_here(where) else "200")
+        builder = SparkSession.builder.appName("supportable").config("spark.sql.shuffle.partitions", "8" if is_local(where) else "200")
         # `builder` is a property that makes a new builder each time in some versions and not in others.
         builder = builder.remote(remote) if remote is not None else builder.master(where).config("spark.ui.enabled", "false")
         for name, value in (settings or {}).items():
@@ -60,21 +62,21 @@ def session_of(
         return builder.getOrCreate()
 
 
-def is_here(where: str) -> bool:
+def is_local(where: str) -> bool:
     """Whether a master runs only on this machine and uses its file system."""
     return where.startswith("local")
 
 
-def _answering(where: str) -> None:
+def _check_reachable(where: str) -> None:
     """Raise `EngineError` if nothing responds at an address with a host and port."""
     scheme, _, rest = where.partition("://")
     addresses = [rest.partition("/")[0] if ":" in rest else f"{rest.partition('/')[0]}:15002"] if scheme == "sc" else rest.split(",")
     if scheme in ("sc", "spark"):
         failed = [why for why in map(_refusal, addresses) if why is not None]
         if len(failed) == len(addresses):
-            raise EngineError(f"cannot connect: {failed[0]}", Place(where), _IS_IT_THERE)
+            raise EngineError(f"cannot connect: {failed[0]}", Place(where), _UNREACHABLE_HINT)
     if scheme == "sc":
-        _answering_connect(where)
+        _check_connect_server(where)
 
 
 def _refusal(address: str) -> str | None:
@@ -88,7 +90,7 @@ def _refusal(address: str) -> str | None:
     return None
 
 
-def _answering_connect(where: str) -> None:
+def _check_connect_server(where: str) -> None:
     import grpc  # type: ignore[import-untyped, unused-ignore]
     from pyspark.sql.connect.client import DefaultChannelBuilder
 
@@ -97,13 +99,13 @@ def _answering_connect(where: str) -> None:
         grpc.channel_ready_future(channel).result(timeout=SECONDS_TO_ANSWER)
     except grpc.FutureTimeoutError:
         message = f"the service at this address did not respond as a Spark Connect server within {SECONDS_TO_ANSWER:.0f} seconds"
-        raise EngineError(message, Place(where), _IS_IT_THERE) from None
+        raise EngineError(message, Place(where), _UNREACHABLE_HINT) from None
     finally:
         channel.close()
 
 
 @contextmanager
-def _calm(quiet: bool) -> Iterator[None]:
+def _silence_stderr(quiet: bool) -> Iterator[None]:
     """Discard standard error while Spark starts; its JVM keeps the standard error that it starts with."""
     if not quiet:
         yield

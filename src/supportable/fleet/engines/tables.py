@@ -182,7 +182,7 @@ class Masks(NamedTuple):
     absent: Words
 
 
-class Judging:
+class TableRunner:
     """Runs compiled tables in one thread, caching the texts that it has seen."""
 
     def __init__(self, tables: Tables) -> None:
@@ -269,16 +269,16 @@ def highest(ranks: tuple[tuple[int, Words], ...], mask: Words) -> NDArray[np.uin
 def iterate(tables: Tables, batches: Iterable[Anything], threads: int = 2) -> Iterator[Anything]:
     """Yield the result of each batch, in their order; at most `threads + 1` batches are held at a time."""
     if threads < 2:
-        single_thread = Judging(tables)
+        single_thread = TableRunner(tables)
         yield from (single_thread.judge(batch) for batch in batches)
         return
-    idle = deque(Judging(tables) for _ in range(threads + 1))
+    idle = deque(TableRunner(tables) for _ in range(threads + 1))
 
-    def work(judging: Judging, batch: Anything) -> Anything:
+    def work(judging: TableRunner, batch: Anything) -> Anything:
         return judging.judge(batch)
 
     with ThreadPoolExecutor(threads) as pool:
-        waiting: deque[tuple[Judging, Future[Anything]]] = deque()
+        waiting: deque[tuple[TableRunner, Future[Anything]]] = deque()
         for batch in batches:
             judging = idle.popleft() if idle else None
             if judging is None:

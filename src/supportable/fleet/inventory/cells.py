@@ -15,7 +15,7 @@ from supportable.facts.fact import ABSENT, Value, _Absent
 from supportable.facts.fields import FIELDS
 from supportable.facts.versions import version_key
 from supportable.fleet.inventory.known_exports import uncovered_system
-from supportable.fleet.inventory.mapping import WHOLE_WITH_POINT, Column, is_name_of_item, says_nothing
+from supportable.fleet.inventory.mapping import WHOLE_WITH_POINT, Column, is_name_of_item, is_placeholder
 from supportable.fleet.inventory.report import Tally
 from supportable.fleet.rows import SYSTEM
 
@@ -39,7 +39,7 @@ class Cells(NamedTuple):
         return Cells(None, self.texts.take(positions), None if self.absent is None else self.absent[positions])
 
 
-def kept_as_text(field: str) -> bool:
+def stored_as_text(field: str) -> bool:
     """Whether a field is stored as text because it has too many distinct values for stable codes."""
     return is_name_of_item(field) or field not in FIELDS or FIELDS[field].kind in ("text", "version")
 
@@ -104,8 +104,8 @@ class Translator:
     def _forget(self) -> None:
         self._rows: dict[str, int] = {"": 0}
         self._known = [True]
-        self._table: dict[str, list[Any]] = {field: [None if kept_as_text(field) else UNKNOWN] for field in self.column.fields}
-        self._absent: dict[str, list[bool]] = {field: [False] for field in self.column.fields if kept_as_text(field)}
+        self._table: dict[str, list[Any]] = {field: [None if stored_as_text(field) else UNKNOWN] for field in self.column.fields}
+        self._absent: dict[str, list[bool]] = {field: [False] for field in self.column.fields if stored_as_text(field)}
 
     def _row_of(self, text: str) -> int:
         row = self._rows.get(text)
@@ -118,7 +118,7 @@ class Translator:
             value = (meaning or {}).get(field)
             if field in self._absent:
                 self._absent[field].append(value is ABSENT)
-                entries.append(None if value is None or isinstance(value, _Absent) else _kept(field, str(value)))
+                entries.append(None if value is None or isinstance(value, _Absent) else _redacted_if_text(field, str(value)))
             else:
                 entries.append(UNKNOWN if value is None else self._codes[field].code(value))
         return row
@@ -148,7 +148,7 @@ class Translator:
         at = rows[positions]
         if "workload.product" in self.column.fields:
             # A dash means no value, not an unrecognised application.
-            unrecognised = unrecognised[[not says_nothing(texts[number]) for number in unrecognised]]
+            unrecognised = unrecognised[[not is_placeholder(texts[number]) for number in unrecognised]]
         self.unrecognised = numpy.isin(positions, unrecognised) if len(unrecognised) else None
         found = {}
         for field, entries in self._table.items():
@@ -222,7 +222,7 @@ def text_column(array: Any) -> Any:
     return pc.if_else(pc.equal(texts, ""), None, texts)
 
 
-def texts_together(array: Any, beside: Any) -> Any:
+def concatenated(array: Any, beside: Any) -> Any:
     """Concatenate two columns, because many exports keep `Linux Red Hat` and `8.10` apart."""
     import pyarrow.compute as pc
 
@@ -237,13 +237,13 @@ def texts_or(array: Any, other: Any) -> Any:
     return pc.coalesce(text_column(array), text_column(other))
 
 
-def filled(array: Any) -> Any:
+def non_empty(array: Any) -> Any:
     """Return a numpy mask of the cells that contain more than white space."""
     import pyarrow
     import pyarrow.compute as pc
 
     if pyarrow.types.is_dictionary(array.type):
-        distinct = filled(array.dictionary)
+        distinct = non_empty(array.dictionary)
         positions = array.indices.fill_null(0).to_numpy(zero_copy_only=False)
         there = array.is_valid().to_numpy(zero_copy_only=False)
         return distinct[positions] & there if len(distinct) else there
@@ -340,7 +340,7 @@ def distinct_texts(distinct: Any) -> list[str]:
     return texts
 
 
-def _kept(field: str, text: str) -> str:
+def _redacted_if_text(field: str, text: str) -> str:
     return redacted(text) if field in FIELDS and FIELDS[field].kind == "text" else text
 
 

@@ -16,7 +16,7 @@ from supportable.fleet.inventory.known_exports import expression
 USUAL_NODES, MOST_NODES = 16, 64
 
 
-def doubted_clusters(
+def rejected_cluster_columns(
     roles: Mapping[str, Sequence[str]], rows: Sequence[Row], systems: Sequence[object], headers: Sequence[str]
 ) -> dict[str, str]:
     """Return the columns that do not identify failover clusters, with reasons. `systems` holds each row's release or `None`."""

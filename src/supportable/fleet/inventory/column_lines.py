@@ -11,15 +11,15 @@ from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
 from supportable.facts.fields import FIELDS, fold
-from supportable.fleet.inventory.column_proposals import ColumnLook, Proposal, field_proposal
+from supportable.fleet.inventory.column_proposals import ColumnProfile, Proposal, field_proposal
 from supportable.fleet.inventory.column_roles import subject_of
 from supportable.fleet.inventory.key_proposal import Row
-from supportable.fleet.inventory.mapping import Column, NamesTable, is_name_of_item, listing_of, says_nothing
+from supportable.fleet.inventory.mapping import Column, NamesTable, is_name_of_item, is_placeholder, listing_of
 from supportable.fleet.inventory.name_columns import Reading
 from supportable.fleet.inventory.value_roles import TABLES, WITH_RELEASES, owner_of
 from supportable.fleet.inventory.yaml_text import key_text, quoted
 
-Strange = tuple[tuple[str, int], ...]
+UnrecognisedTexts = tuple[tuple[str, int], ...]
 EMPTY = re.compile(r"(?i)((null|n/a|-) ?)+")
 _PREFIXES = {"system": "nodes.os", "product": "workload"}
 
@@ -29,7 +29,7 @@ class Line(NamedTuple):
 
     gives: str
     table: str | None = None
-    unrecognised: Strange = ()
+    unrecognised: UnrecognisedTexts = ()
     comment: str = ""
 
 
@@ -78,7 +78,10 @@ def _truths(columns: Sequence[str], rows: Sequence[Row]) -> dict[str, dict[str, 
 
 
 def with_attributes(
-    others: Mapping[str, Proposal | None], looks: Sequence[ColumnLook], readings: Mapping[str, Reading], roles: Mapping[str, Sequence[str]]
+    others: Mapping[str, Proposal | None],
+    looks: Sequence[ColumnProfile],
+    readings: Mapping[str, Reading],
+    roles: Mapping[str, Sequence[str]],
 ) -> dict[str, Proposal | None]:
     """Add proposals for the service packs, updates and editions of the chosen system and application."""
     found, order = dict(others), [look.name for look in looks]
@@ -94,7 +97,7 @@ def with_attributes(
 
 
 def lines_of_others(
-    looks: Sequence[ColumnLook], others: Mapping[str, Proposal | None], lines: Mapping[str, Line], kind: str
+    looks: Sequence[ColumnProfile], others: Mapping[str, Proposal | None], lines: Mapping[str, Line], kind: str
 ) -> dict[str, Line]:
     """Return the lines for the remaining columns, based on their names and values. No field is mapped twice."""
     found: dict[str, Line] = {}
@@ -118,7 +121,7 @@ def lines_of_others(
             found[look.name] = Line(f"{{names: {proposal.table}{about}}}", proposal.table, proposal.unrecognised)
         else:
             own = Column(look.name, (str(proposal.field),))
-            silent = [text for text, _ in look.values if says_nothing(text)] if not is_name_of_item(str(proposal.field)) else []
+            silent = [text for text, _ in look.values if is_placeholder(text)] if not is_name_of_item(str(proposal.field)) else []
             nothing = [text for text in silent if own.meaning(text) is None]
             about += f", unknown: [{', '.join(map(quoted, nothing))}]" if nothing else ""
             found[look.name] = Line(
@@ -127,7 +130,7 @@ def lines_of_others(
     return found
 
 
-def _empty_words(texts: Strange) -> str:
+def _empty_words(texts: UnrecognisedTexts) -> str:
     """Return the `unknown` entry for texts that stand for an empty cell."""
     empty = [quoted(text) for text, _ in texts if EMPTY.fullmatch(text)]
     return f", unknown: [{', '.join(empty)}]" if empty else ""

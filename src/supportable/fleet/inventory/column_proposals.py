@@ -13,7 +13,7 @@ from typing import NamedTuple
 from supportable.evidence.names.keys import field_called
 from supportable.facts.fields import FIELDS, Field, fold
 from supportable.fleet.inventory.column_roles import roles_of
-from supportable.fleet.inventory.mapping import NAME_OF_ITEM, Column, NamesTable, listing_of, own_value, says_nothing
+from supportable.fleet.inventory.mapping import NAME_OF_ITEM, Column, NamesTable, is_placeholder, listing_of, own_value
 
 _KNOWN_SHARE = 0.2
 """The share of filled rows that must have known values to suggest a field. Free text reaches it only by accident."""
@@ -40,14 +40,14 @@ _OWNERS = {"node", "host", "server", "machine", "product", "application", "app",
 _SHORT = {"sp": {"service", "pack"}, "cu": {"cumulative", "update"}}
 _NUMBER = re.compile(r"(?<![0-9])([1-9][0-9]?)(?![0-9])")
 _WORD, _IDENTIFIER = re.compile(r"[^\W\d]{2}|(?i:w2k)"), re.compile(r"(?i)[\da-f:-]{17,}")
-_CALLED = (
+_TRANSLATED_HEADERS = (
     "cluster.validation", "cluster.validated_on", "cluster.fencing_enabled", "cluster.quorum", "nodes.virtual", "nodes.hypervisor",
     "nodes.domain_role", "nodes.os.service_pack", "nodes.os.edition", "workload.service_pack", "workload.cumulative_update",
 )  # fmt: skip
 """Fields whose names in other languages are accepted as headers. Those of other fields are too ambiguous."""
 
 
-class ColumnLook(NamedTuple):
+class ColumnProfile(NamedTuple):
     """The profile of one column in the sampled rows, with its non-empty values, most frequent first."""
 
     name: str
@@ -61,7 +61,7 @@ class ColumnLook(NamedTuple):
 class Proposal(NamedTuple):
     """The name table or field proposed for a column, the list item that it describes, and its unrecognised values."""
 
-    look: ColumnLook
+    look: ColumnProfile
     table: str | None
     field: str | None
     item: int | None
@@ -74,7 +74,7 @@ class Proposal(NamedTuple):
         return listing_of(self.field) if self.field is not None else None
 
 
-def proposal_of(look: ColumnLook, tables: Mapping[str, NamesTable]) -> Proposal | None:
+def proposal_of(look: ColumnProfile, tables: Mapping[str, NamesTable]) -> Proposal | None:
     """Return the proposal for a column, or `None` if neither its header nor its values suggest one."""
     if look.type not in ("text", "any") and ("list" in look.type or "struct" in look.type or look.type.endswith("[]")):
         return None
@@ -84,9 +84,9 @@ def proposal_of(look: ColumnLook, tables: Mapping[str, NamesTable]) -> Proposal 
     if any(words == host or (item is not None and words == host | {"node"}) for host in _HOST_WORDS):
         return Proposal(look, None, f"nodes.{NAME_OF_ITEM}", item, ())
     field = next((_OF_ROLES[role] for role in roles_of([look.name]) if role in _OF_ROLES), None)
-    field = field or _named_field(words) or _named_field(words - _OWNERS) or _called(look.name.rpartition(" - ")[2])
+    field = field or _named_field(words) or _named_field(words - _OWNERS) or _field_by_translated_header(look.name.rpartition(" - ")[2])
     if field is not None and (
-        field in (*_CALLED, *_OF_ROLES.values()) or FIELDS[field].kind in ("text", "version", "integer", "date", "boolean")
+        field in (*_TRANSLATED_HEADERS, *_OF_ROLES.values()) or FIELDS[field].kind in ("text", "version", "integer", "date", "boolean")
     ):
         share, unrecognised = _known(look, _read(field))
         if share >= _KNOWN_SHARE or not look.filled:
@@ -102,7 +102,7 @@ def proposal_of(look: ColumnLook, tables: Mapping[str, NamesTable]) -> Proposal 
         speaks = bool(words & _words(table.name.removesuffix("s"))) or any(
             words >= _words(field.rpartition(".")[2]) for field in table.fields
         )
-        if share >= _KNOWN_SHARE and (speaks or (table.name not in _BY_NAME_ONLY and _telling(look, table.fields, in_table))):
+        if share >= _KNOWN_SHARE and (speaks or (table.name not in _BY_NAME_ONLY and _is_distinctive(look, table.fields, in_table))):
             listing = listing_of(table.fields[0])
             # The rows decide which column holds the system or the application, unless each node has its own column.
             sure = item is not None or not {"nodes.os.release", "workload.release"} & set(table.fields)
@@ -114,19 +114,19 @@ def proposal_of(look: ColumnLook, tables: Mapping[str, NamesTable]) -> Proposal 
         own = _own(known)
         share, unrecognised = _known(look, own)
         speaks = known.name == field
-        if share >= _KNOWN_SHARE and (speaks or _telling(look, (known.name,), own)) and (best is None or (share, speaks) > best[:2]):
+        if share >= _KNOWN_SHARE and (speaks or _is_distinctive(look, (known.name,), own)) and (best is None or (share, speaks) > best[:2]):
             sure = speaks or known.name in _BY_VALUES or not words.isdisjoint(_words(known.name.partition(".")[2]) - _ANY_FIELD)
             best = (share, speaks, Proposal(look, None, known.name, item if known.listing else None, unrecognised, sure))
     return best[2] if best is not None else None
 
 
-def field_proposal(look: ColumnLook, field: str) -> Proposal | None:
+def field_proposal(look: ColumnProfile, field: str) -> Proposal | None:
     """Propose the field that the header names, if enough values are valid for it."""
     share, unrecognised = _known(look, _read(field))
     return Proposal(look, None, field, None, unrecognised) if share >= _KNOWN_SHARE else None
 
 
-def says_virtual(look: ColumnLook, hypervisors: NamesTable) -> bool:
+def says_virtual(look: ColumnProfile, hypervisors: NamesTable) -> bool:
     """Whether most values mean virtual or physical, as opposed to yes/no or the names of hypervisors."""
     virtual, truth = _read(_VIRTUAL), _read("cluster.failback")
 
@@ -152,25 +152,25 @@ def _read(field: str) -> Callable[[str], bool]:
     return lambda text: own_value(FIELDS[field], text, "mdy") is not None or bool(own.meaning(text))
 
 
-def _telling(look: ColumnLook, given: Sequence[str], known: Callable[[str], bool]) -> bool:
+def _is_distinctive(look: ColumnProfile, given: Sequence[str], known: Callable[[str], bool]) -> bool:
     """Whether a known value belongs to no other field, so that the values suffice without the header."""
     others = [other for other in FIELDS.values() if other.kind == "name" and other.name not in given]
     ours = [value for value, _ in look.values if known(value) and re.search(r"[^\W\d]{3}|(?i:w2k|ws\d|ex\d)", value)]
     return any(not any(own_value(other, value) is not None for other in others) for value in ours)
 
 
-def _known(look: ColumnLook, test: Callable[[str], bool]) -> tuple[float, tuple[tuple[str, int], ...]]:
+def _known(look: ColumnProfile, test: Callable[[str], bool]) -> tuple[float, tuple[tuple[str, int], ...]]:
     """Return the share of rows with frequent values that pass the test, and the values that fail it."""
-    stated = [(value, rows) for value, rows in look.values if not says_nothing(value) or test(value)]
+    stated = [(value, rows) for value, rows in look.values if not is_placeholder(value) or test(value)]
     seen = sum(rows for _, rows in stated)
     unrecognised = tuple((value, rows) for value, rows in stated if not test(value))
     return (1 - sum(rows for _, rows in unrecognised) / seen if seen else 0.0), unrecognised
 
 
-def _called(name: str) -> str | None:
+def _field_by_translated_header(name: str) -> str | None:
     """Return the field that has this name in some language."""
     plain = re.sub(r"[0-9._]+", " ", name)
-    return next((field for field in _CALLED if field_called(f"{field.rpartition('.')[0]}.", plain) == field), None)
+    return next((field for field in _TRANSLATED_HEADERS if field_called(f"{field.rpartition('.')[0]}.", plain) == field), None)
 
 
 def _named_field(words: set[str]) -> str | None:

@@ -9,7 +9,7 @@ from pathlib import Path
 
 from supportable.errors import InventoryError
 from supportable.fleet.inventory.cells import text_column
-from supportable.fleet.inventory.column_proposals import ColumnLook
+from supportable.fleet.inventory.column_proposals import ColumnProfile
 from supportable.fleet.inventory.column_roles import tool_of
 from supportable.fleet.inventory.inventories import Inventory
 from supportable.fleet.inventory.mapping import Join
@@ -17,15 +17,15 @@ from supportable.fleet.inventory.mapping_files import load_names
 from supportable.fleet.inventory.mapping_proposal import proposed_mapping
 from supportable.fleet.inventory.name_columns import RELEASES, version_columns
 from supportable.fleet.inventory.report import Tally
-from supportable.fleet.inventory.value_roles import TABLES, roles_by_looks
+from supportable.fleet.inventory.value_roles import TABLES, roles_from_profiles
 
-ROWS_LOOKED_AT = 200_000
+ROWS_SAMPLED = 200_000
 ROWS_COMPARED = 50_000
 _DIFFERENT_AT_MOST = 20_000
 _FREQUENT = 30
 
 
-def looks_of(inventory: Inventory, rows_at_most: int = ROWS_LOOKED_AT) -> tuple[ColumnLook, ...]:
+def profile_columns(inventory: Inventory, rows_at_most: int = ROWS_SAMPLED) -> tuple[ColumnProfile, ...]:
     """Profile each column from the first rows of each file."""
     import pyarrow
 
@@ -52,7 +52,7 @@ def looks_of(inventory: Inventory, rows_at_most: int = ROWS_LOOKED_AT) -> tuple[
                 break
         rows += seen
     return tuple(
-        ColumnLook(
+        ColumnProfile(
             name=name,
             type=types[name],
             values=tuple(sorted(counted[name].items(), key=lambda entry: (-entry[1], entry[0]))[:_FREQUENT]),
@@ -88,8 +88,8 @@ def rows_of(inventory: Inventory, names: Sequence[str], rows_at_most: int = ROWS
 def propose_mapping(inventory: Inventory) -> str:
     """Generate a starter mapping, as YAML with comments."""
     name = Path(inventory.where.rpartition("#")[2] or inventory.where).name.split(".")[0] or "inventory"
-    looks, tables = looks_of(inventory), load_names()
-    wanted = [column for some in roles_by_looks(looks, tables).values() for column in some]
+    looks, tables = profile_columns(inventory), load_names()
+    wanted = [column for some in roles_from_profiles(looks, tables).values() for column in some]
     wanted += version_columns([look.name for look in looks if look.values])
     return proposed_mapping(name, looks, tables, rows_of(inventory, list(dict.fromkeys(wanted))), _hosts(inventory))
 
@@ -108,8 +108,8 @@ def _hosts(inventory: Inventory) -> tuple[Join, str] | None:
 
 def likely_release_column(inventory: Inventory) -> str | None:
     """Return the column that appears to contain releases, judging by its values or else by its header."""
-    looks, tables = looks_of(inventory, 0), load_names()
-    roles, values = roles_by_looks(looks, tables), {look.name: look.values for look in looks if look.values}
+    looks, tables = profile_columns(inventory, 0), load_names()
+    roles, values = roles_from_profiles(looks, tables), {look.name: look.values for look in looks if look.values}
     yields = {
         name: sum(count for text, count in values[name] if field in (tables[TABLES[role]].meaning(text) or {}))
         for role, field in RELEASES.items()

@@ -14,7 +14,7 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from supportable.errors import InventoryError, Place
-from supportable.fleet.inventory.header import LOOKED_AT, Header, header_of, told_apart
+from supportable.fleet.inventory.header import RECORDS_SAMPLED, Header, header_of, unique_names
 from supportable.fleet.inventory.report import Tally
 from supportable.fleet.inventory.row_kinds import NO_ROW
 from supportable.fleet.inventory.text_lines import Decoding, decoding_of, flaws_of, opened, records
@@ -34,7 +34,7 @@ _REASONS = {
 }
 
 
-class _Form(NamedTuple):
+class _Format(NamedTuple):
     """The layout of a file: its encoding, header and unique column names."""
 
     decoding: Decoding
@@ -42,7 +42,7 @@ class _Form(NamedTuple):
     names: list[str]
 
 
-class _Whole(NamedTuple):
+class _ReadableFile(NamedTuple):
     """A file that DuckDB can read. `skip` lines precede its rows, and `offset` converts its line numbers to the original's."""
 
     path: Path
@@ -66,8 +66,8 @@ class CsvFile:
         self._notes: list[str] = []
         self._rounded: frozenset[int] = frozenset()
         self._text: Path | None = None
-        self._form: _Form | None = None
-        self._read: _Whole | None = None
+        self._form: _Format | None = None
+        self._read: _ReadableFile | None = None
 
     def columns(self) -> dict[str, str]:
         """Return the columns of the header, without those that have neither a name nor any value in the first rows."""
@@ -105,7 +105,7 @@ class CsvFile:
     def close(self) -> None:
         """Do nothing: no file stays open between reads."""
 
-    def _set_aside(self, connection: Any, form: _Form, read: _Whole, tally: Tally) -> None:
+    def _set_aside(self, connection: Any, form: _Format, read: _ReadableFile, tally: Tally) -> None:
         one_cell = "error_type = 'MISSING COLUMNS' AND NOT contains(csv_line, $delimiter) AND regexp_matches(csv_line, $title)"
         found = f"SELECT line, min(CASE WHEN {one_cell} THEN '{_TITLE}' ELSE error_type END) AS kind FROM rejected GROUP BY line"  # noqa: S608
         connection.execute(f"CREATE TEMP TABLE found AS {found}", {"delimiter": form.header.delimiter, "title": NO_ROW})
@@ -131,7 +131,7 @@ class CsvFile:
                     self._notes.append(f"read the sheet `{sheet.name}`; ignored {', '.join(f'`{other}`' for other in sheet.others[:6])}")
         return self._text
 
-    def _detect_format(self) -> _Form:
+    def _detect_format(self) -> _Format:
         """Detect the encoding, delimiter and header from the start of the file, once."""
         if self._form is not None:
             return self._form
@@ -146,16 +146,16 @@ class CsvFile:
             hint = "save it as CSV or as an Excel workbook, or write `csv: {encoding: utf-16}` in the mapping"
             raise InventoryError("the file is not UTF-8 text: it contains NUL bytes", self.place, hint)
         with explain_errors(self.place, "the file cannot be read"):
-            first = list(islice(records(path, how, None, None), LOOKED_AT))
+            first = list(islice(records(path, how, None, None), RECORDS_SAMPLED))
         header = header_of(first, delimiter)
         if header is None:
             raise InventoryError("the file has no header", self.place, "export it again with its header")
         if header.above:
             self._notes.append(f"the header is on line {header.above + 1}; the lines above it were ignored")
-        self._form = _Form(how, header, told_apart(header.names))
+        self._form = _Format(how, header, unique_names(header.names))
         return self._form
 
-    def _readable_file(self) -> _Whole:
+    def _readable_file(self) -> _ReadableFile:
         """Return the file for DuckDB to read: the original, or a cleaned copy."""
         if self._read is not None:
             return self._read
@@ -164,7 +164,7 @@ class CsvFile:
         with explain_errors(self.place, "the file cannot be read"):
             flaws = flaws_of(path) if form.decoding.guessed else frozenset({"stated"})
             if not flaws:
-                self._read = _Whole(path, through, 0)
+                self._read = _ReadableFile(path, through, 0)
                 return self._read
             if "encoding" in flaws:
                 self._notes.append("read as Windows-1252 because it is not UTF-8; to override, set `csv: {encoding: ...}` in the mapping")
@@ -179,5 +179,5 @@ class CsvFile:
                         continue
                     file.write("\n" * (record.line - at - 1) + record.text + "\n")
                     at = record.line
-        self._read = _Whole(made, 0, through, tuple(wrong))
+        self._read = _ReadableFile(made, 0, through, tuple(wrong))
         return self._read

@@ -11,10 +11,10 @@ from typing import Any
 
 from supportable.errors import Place
 from supportable.facts.fields import FIELDS
-from supportable.fleet.inventory.cells import UNKNOWN, VALUES_FROM, Cells, filled, kept_as_text, merged_runs
+from supportable.fleet.inventory.cells import UNKNOWN, VALUES_FROM, Cells, merged_runs, non_empty, stored_as_text
 from supportable.fleet.inventory.mapped_rows import MappedRows, top_columns
 from supportable.fleet.inventory.mapping import NAME_OF_ITEM, is_name_of_item
-from supportable.fleet.inventory.workspace import BATCH_ROWS, explain_errors, fed
+from supportable.fleet.inventory.workspace import BATCH_ROWS, explain_errors, registered_batches
 from supportable.fleet.merged_rows import merge_rows
 from supportable.fleet.rows import KEY
 
@@ -53,7 +53,7 @@ def batches_of_nodes(fleet: MappedRows) -> Iterator[Any]:
         layout = _Layout(fleet)
         connection = fleet.inventory.workspace.connection
         pending: list[Any] = []
-        with fed(connection, "node_rows", layout.schema, layout.batches()):
+        with registered_batches(connection, "node_rows", layout.schema, layout.batches()):
             for batch in connection.sql("SELECT * FROM node_rows ORDER BY k, n").to_arrow_reader(BATCH_ROWS):
                 last = _last_run(batch.column(0))
                 if last == 0 and pending and pending[0].column(0)[0] == batch.column(0)[0]:
@@ -79,7 +79,7 @@ class _Layout:
         parts: list[tuple[str, Any]] = [("k", pyarrow.string()), ("n", pyarrow.int64()), ("x", pyarrow.bool_())]
         parts += [("whole", pyarrow.int64()), ("number", pyarrow.int64())]
         for number, field in enumerate(self._fields):
-            if kept_as_text(field):
+            if stored_as_text(field):
                 parts.append((f"t{number}", pyarrow.string()))
                 parts += [(f"a{number}", pyarrow.bool_())] if field in fleet.may_be_absent else []
             else:
@@ -99,13 +99,13 @@ class _Layout:
             cells = fleet.cells_of(list(fleet.mapping.columns), raw.columns, raw.place, keys) | fleet.labels_of(raw.columns)
             exists = numpy.zeros(rows, bool)
             for column in own:
-                exists |= filled(raw.columns.column(raw.columns.schema.get_field_index(column.name)))
+                exists |= non_empty(raw.columns.column(raw.columns.schema.get_field_index(column.name)))
             whole, number = fleet.completeness(_NODES, raw.columns, raw.place)
             arrays = [keys, pyarrow.array(numpy.arange(seen, seen + rows)), pyarrow.array(exists), pyarrow.array(whole)]
             arrays.append(pyarrow.array(numpy.full(rows, UNKNOWN) if number is None else number))
             for field in self._fields:
                 field_cells = cells.get(field)
-                if kept_as_text(field):
+                if stored_as_text(field):
                     arrays.append(pyarrow.nulls(rows, pyarrow.string()) if field_cells is None else field_cells.texts)
                     if field in fleet.may_be_absent:
                         arrays.append(
@@ -156,7 +156,7 @@ class _Layout:
 
     def _cells(self, table: Any, field: str) -> Cells:
         number = self._fields.index(field)
-        if kept_as_text(field):
+        if stored_as_text(field):
             absent = _column(table, f"a{number}").astype(bool) if field in self.fleet.may_be_absent else None
             return Cells(None, table.column(f"t{number}").combine_chunks(), absent if absent is not None and absent.any() else None)
         return Cells(_column(table, f"c{number}").astype("int64"))
@@ -215,7 +215,7 @@ def _shared_keys(fleet: MappedRows) -> Any:
     connection = fleet.inventory.workspace.connection
     with explain_errors(Place(str(fleet.inventory.where)), "the keys cannot be compared"):
         asked = "SELECT k FROM keys_read WHERE k IS NOT NULL GROUP BY k HAVING count(*) > 1"
-        with fed(connection, "keys_read", pyarrow.schema([("k", pyarrow.string())]), keys()):
+        with registered_batches(connection, "keys_read", pyarrow.schema([("k", pyarrow.string())]), keys()):
             found = connection.sql(asked).to_arrow_table().column(0).combine_chunks()
     return found
 

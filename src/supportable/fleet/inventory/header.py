@@ -13,7 +13,7 @@ from typing import NamedTuple
 from supportable.fleet.inventory.text_lines import Record, cells_of
 
 DELIMITERS = ",;\t|"
-LOOKED_AT = 60
+RECORDS_SAMPLED = 60
 
 
 class Header(NamedTuple):
@@ -43,7 +43,7 @@ def header_of(first: Sequence[Record], delimiter: str | None) -> Header | None:
 
 def _header(records: Sequence[Record], delimiter: str) -> Header | None:
     rows = [[cell.strip() for cell in cells_of(record.text, delimiter)] for record in records]
-    start = _behind_captions(records, rows)
+    start = _table_start(records, rows)
     records, rows = records[start:], rows[start:]
     fullest = max((sum(map(bool, row)) for row in rows), default=0)
     for at, (record, row) in enumerate(zip(records, rows, strict=True)):
@@ -55,7 +55,7 @@ def _header(records: Sequence[Record], delimiter: str) -> Header | None:
     return None
 
 
-def _behind_captions(records: Sequence[Record], rows: Sequence[Sequence[str]]) -> int:
+def _table_start(records: Sequence[Record], rows: Sequence[Sequence[str]]) -> int:
     """Return the index at which the table starts. Configuration Manager reports begin with two caption lines and an empty one."""
     if len(rows) < 4 or records[2].line == records[1].line + records[1].lines:
         return 0
@@ -73,10 +73,10 @@ def _as_wide_as(names: list[str], rows: Sequence[Sequence[str]]) -> list[str]:
     return names if beyond else names + [""] * (width - len(names))
 
 
-def told_apart(names: Sequence[str]) -> list[str]:
+def unique_names(names: Sequence[str]) -> list[str]:
     """Make column names unique: name unnamed columns by position, and number duplicates.
 
-    >>> told_apart(["Name", "", "OS", "Name"])
+    >>> unique_names(["Name", "", "OS", "Name"])
     ['Name (1)', 'column 2', 'OS', 'Name (2)']
     """
     counts, seen, made = Counter(names), Counter[str](), []

@@ -23,7 +23,7 @@ def interruptible(connection: Any) -> Any:
 
 
 @contextmanager
-def ending_at_once() -> Iterator[None]:
+def cancel_queries_on_interrupt() -> Iterator[None]:
     """Cancel all queries on Ctrl-C, unless the calling program handles or ignores the signal itself."""
     ours = threading.current_thread() is threading.main_thread() and signal.getsignal(signal.SIGINT) is signal.default_int_handler
     if ours:

@@ -6,7 +6,7 @@ from collections import Counter
 from collections.abc import Mapping, Sequence
 
 from supportable.evidence.names.atoms import joined
-from supportable.fleet.inventory.column_proposals import ColumnLook
+from supportable.fleet.inventory.column_proposals import ColumnProfile
 from supportable.fleet.inventory.key_proposal import Row
 from supportable.fleet.inventory.known_exports import desktop_named, known_exports
 from supportable.fleet.inventory.yaml_text import key_text, quoted
@@ -16,7 +16,9 @@ _Words = Mapping[str, Mapping[str, int]]
 """For each column, the values that exclude a row, with their row counts."""
 
 
-def left_out_lines(roles: Mapping[str, Sequence[str]], looks: Sequence[ColumnLook], rows: Sequence[Row], system: str | None) -> list[str]:
+def left_out_lines(
+    roles: Mapping[str, Sequence[str]], looks: Sequence[ColumnProfile], rows: Sequence[Row], system: str | None
+) -> list[str]:
     """Exclude templates and placeholders, which run nothing, and suggest excluding retired machines and desktops."""
     retired = set(map(joined, known_exports()["retired"]))
     values = {look.name: look.values for look in looks}

@@ -18,12 +18,12 @@ from supportable.fleet.inventory.cells import (
     Cells,
     FieldCoder,
     Translator,
-    filled,
-    kept_as_text,
+    concatenated,
     merged,
+    non_empty,
+    stored_as_text,
     text_column,
     texts_or,
-    texts_together,
 )
 from supportable.fleet.inventory.everywhere import Everywhere
 from supportable.fleet.inventory.instances import with_instances
@@ -31,9 +31,9 @@ from supportable.fleet.inventory.inventories import Inventory, RawBatch, column_
 from supportable.fleet.inventory.keyless import OWN_KEY, Keyless
 from supportable.fleet.inventory.mapping import (
     EVERY_ITEM,
+    EXPLICITLY_ABSENT,
     ITEMS_AT_MOST,
     NAME_OF_ITEM,
-    SAID_ABSENT,
     Column,
     Completeness,
     InventoryMapping,
@@ -43,7 +43,7 @@ from supportable.fleet.inventory.mapping import (
 )
 from supportable.fleet.inventory.members import ClusterOf
 from supportable.fleet.inventory.report import ALONE, INSTANCES, InventoryReport, Tally
-from supportable.fleet.inventory.row_kinds import describing, without_headers, without_rows_left_out
+from supportable.fleet.inventory.row_kinds import data_rows, without_headers, without_rows_left_out
 from supportable.fleet.inventory.workbooks import ROUNDED
 from supportable.fleet.rows import KEY, SYSTEM, absent_column, complete_column, uncovered_mark
 
@@ -61,7 +61,7 @@ class MappedRows:
         read = mapping.columns_read()
         known = {column_called(name, columns) for name in read}
         self.tally = Tally((name for name in columns if name not in known), inventory.ignored)
-        self.codes = {field: FieldCoder(field) for field in (*FIELDS, *mapping.topics) if not kept_as_text(field)}
+        self.codes = {field: FieldCoder(field) for field in (*FIELDS, *mapping.topics) if not stored_as_text(field)}
         self._translators = {
             id(column): Translator(self._typed(column, columns), self.codes, self.tally) for column in _all_columns(mapping)
         }
@@ -103,7 +103,7 @@ class MappedRows:
             keys = self.keys(RawBatch(table, raw.place))
             table = table.select([name for name in table.schema.names if name != OWN_KEY])
             raw = RawBatch(table, raw.place)
-            taken = describing(table, keys, self.mapping.key, nodes, raw.place, self.tally)
+            taken = data_rows(table, keys, self.mapping.key, nodes, raw.place, self.tally)
             if taken.false_count:
                 raw, keys = RawBatch(table.filter(taken), raw.place), keys.filter(taken)
             for list_column in self.mapping.lists:
@@ -140,7 +140,7 @@ class MappedRows:
             if column.fallback_column is not None:
                 array = texts_or(array, table.column(column.fallback_column))
             if column.version_column is not None:
-                array = texts_together(array, table.column(table.schema.get_field_index(column.version_column)))
+                array = concatenated(array, table.column(table.schema.get_field_index(column.version_column)))
             for field, cells in (self._translators[id(column)].cells(array, place) | self.everywhere.markers_for(column, array)).items():
                 by_field.setdefault(field, []).append(cells)
             unrecognised = self._translators[id(column)].unrecognised
@@ -198,7 +198,7 @@ class MappedRows:
         import pyarrow
 
         if cells is None:
-            cells = Cells(None, pyarrow.nulls(rows, pyarrow.string())) if kept_as_text(field) else Cells(numpy.zeros(rows, numpy.int64))
+            cells = Cells(None, pyarrow.nulls(rows, pyarrow.string())) if stored_as_text(field) else Cells(numpy.zeros(rows, numpy.int64))
         if cells.codes is not None:
             values, absent = self.codes[field].decoded(cells.codes), cells.codes == IS_ABSENT
         else:
@@ -301,7 +301,7 @@ class MappedRows:
         for number in numbers:
             own = [column for column in columns if column.item == number]
             arrays = [raw.columns.column(raw.columns.schema.get_field_index(column.name)) for column in own]
-            there.append(numpy.logical_or.reduce([filled(array) for array in arrays]))
+            there.append(numpy.logical_or.reduce([non_empty(array) for array in arrays]))
             slot = self.cells_of(own, raw.columns, raw.place, keys)
             slots.append(
                 shared | slot | {field: self._merged(field, [shared[field], slot[field]], keys) for field in slot if field in shared}
@@ -319,7 +319,7 @@ class MappedRows:
         cells = {}
         for field in (*self.mapping.fields_of(listing), *self.everywhere.marks(listing)):
             per_slot = [slot.get(field) for slot in slots]
-            if kept_as_text(field):
+            if stored_as_text(field):
                 texts = [part.texts if part is not None else pyarrow.nulls(rows, pyarrow.string()) for part in per_slot]
                 masks = [numpy.zeros(rows, bool) if part is None or part.absent is None else part.absent for part in per_slot]
                 together = Cells(None, pyarrow.chunked_array(texts, pyarrow.string()).combine_chunks(), numpy.concatenate(masks))
@@ -392,7 +392,7 @@ def _doubted_by(column: Column) -> set[str]:
 
 def _absent_fields(column: Column) -> Iterator[str]:
     """Yield the fields that a column can mark as absent."""
-    yield from SAID_ABSENT.intersection(column.fields)
+    yield from EXPLICITLY_ABSENT.intersection(column.fields)
     for meaning in column.translations.values():
         yield from (field for field, value in meaning.items() if value is ABSENT)
     if column.absent and column.field is not None and column.field.none_is is None:

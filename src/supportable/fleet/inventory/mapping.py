@@ -26,7 +26,7 @@ NO_VALUE = frozenset(
 """Words that mean "not filled in". For a Boolean field, `no` is a real value."""
 NO_CLUSTER = r"(?i)^(-+|–|\?|null|none|no|nein|n/a|#n/a|#nv|keine?r?|aucun|\(empty\)|stand-?alone)$"
 """Matches a cluster cell that means "no cluster". Arrow and Python interpret the expression identically."""
-SAID_ABSENT = frozenset({"cluster.service", "cluster.validation", "nodes.hypervisor", "nodes.cloud"})
+EXPLICITLY_ABSENT = frozenset({"cluster.service", "cluster.validation", "nodes.hypervisor", "nodes.cloud"})
 """Fields with explicit words for absence: `no cluster`, `never`, `physical`, `on premises`."""
 NAME_OF_ITEM = "name"
 ITEMS_AT_MOST = 64
@@ -57,7 +57,7 @@ class NamesTable(NamedTuple):
 
     def meaning(self, text: str, *, whole: bool = False) -> Meaning | None:
         """Return the meaning of a name, or `None` if it is not recognised. With `whole`, every word must be recognised."""
-        return self.entries.get(fold(text)) or (read_as_words(text, self.gives, whole=whole) if self.gives else None)
+        return self.entries.get(fold(text)) or (parse_everyday_name(text, self.gives, whole=whole) if self.gives else None)
 
 
 class Column(NamedTuple):
@@ -122,17 +122,17 @@ class Column(NamedTuple):
         if self.field is None:
             return {self.fields[0]: text.strip()} if is_name_of_item(self.fields[0]) else None
         value = own_value(self.field, text, self.dates)
-        return read_as_words(text, self.fields, whole=True) if value is None else {self.field.name: value}
+        return parse_everyday_name(text, self.fields, whole=True) if value is None else {self.field.name: value}
 
     def _named(self, text: str) -> Meaning | None:
         """Parse a text as a name, dropping a minor release that may have lost a trailing zero."""
-        parsed = read_as_words(with_subject(self.of, text), self.reads)
+        parsed = parse_everyday_name(with_subject(self.of, text), self.reads)
         if parsed and self.rounded and _MAY_LACK_ZERO.search(text):
             return {field: value for field, value in parsed.items() if field != "nodes.os.minor_release"}
         return parsed
 
 
-class Each(NamedTuple):
+class ListColumn(NamedTuple):
     """A column that contains a list, with one item of `listing` per entry and its own columns."""
 
     name: str
@@ -182,7 +182,7 @@ class InventoryMapping(NamedTuple):
     rows: str
     key: tuple[str, ...]
     columns: tuple[Column, ...]
-    lists: tuple[Each, ...] = ()
+    lists: tuple[ListColumn, ...] = ()
     complete: tuple[Completeness, ...] = ()
     labels: tuple[tuple[str, str], ...] = ()
     delimiter: str | None = None
@@ -246,13 +246,13 @@ class InventoryMapping(NamedTuple):
         return tuple(listing for listing in LISTINGS if listing in named)
 
 
-def read_as_words(text: str, fields: tuple[str, ...], *, whole: bool = False) -> Meaning | None:
+def parse_everyday_name(text: str, fields: tuple[str, ...], *, whole: bool = False) -> Meaning | None:
     """Parse a text as an everyday name for the first field, and return the fields that it sets, or `None` if it is ambiguous.
 
     Spelling is not corrected in exports, so a typo counts as unrecognised. With `whole`, or for a single field, every word must be
     recognised.
 
-    >>> read_as_words("WSFC", ("cluster.service",))
+    >>> parse_everyday_name("WSFC", ("cluster.service",))
     {'cluster.service': 'mscs'}
     """
     from supportable.evidence.names import understand
@@ -266,7 +266,7 @@ def read_as_words(text: str, fields: tuple[str, ...], *, whole: bool = False) ->
     made = understand(text, field=fields[0])
     if made.mended or made.questions or (made.left and (whole or len(fields) == 1)):
         return None
-    parsed = {field: value for field, value in made.fields.items() if value is not ABSENT or field in SAID_ABSENT}
+    parsed = {field: value for field, value in made.fields.items() if value is not ABSENT or field in EXPLICITLY_ABSENT}
     if made.left and fields[0] in ("nodes.os.release", "workload.product") and fields[0] not in parsed:
         # Recognising only the "64-bit" in `Photon OS (64-bit)` does not identify the system.
         return None
@@ -283,10 +283,10 @@ def with_subject(subject: str | None, text: str) -> str:
     return f"{subject} {text}" if subject and text[:1].isdigit() else text
 
 
-def says_nothing(text: str) -> bool:
+def is_placeholder(text: str) -> bool:
     """Whether a text means "not filled in".
 
-    >>> says_nothing("n/a"), says_nothing("--"), says_nothing("0")
+    >>> is_placeholder("n/a"), is_placeholder("--"), is_placeholder("0")
     (True, True, False)
     """
     return text.strip().lower() in NO_VALUE or not text.strip(" -_.?")

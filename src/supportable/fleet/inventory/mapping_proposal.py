@@ -11,22 +11,22 @@ from collections.abc import Iterable, Mapping, Sequence
 
 from supportable.facts.deployment import redacted
 from supportable.facts.fields import fold
-from supportable.fleet.inventory.cluster_columns import doubted_clusters
+from supportable.fleet.inventory.cluster_columns import rejected_cluster_columns
 from supportable.fleet.inventory.column_lines import EMPTY, Line, lines_of_flags, lines_of_others, lines_of_readings, with_attributes
-from supportable.fleet.inventory.column_proposals import ColumnLook, Proposal, proposal_of
+from supportable.fleet.inventory.column_proposals import ColumnProfile, Proposal, proposal_of
 from supportable.fleet.inventory.column_roles import lists_guests, tool_of
 from supportable.fleet.inventory.key_proposal import KeyProposal, Row, names_cluster, proposed_key
 from supportable.fleet.inventory.known_exports import uncovered_system
 from supportable.fleet.inventory.left_out_proposal import left_out_lines
-from supportable.fleet.inventory.mapping import WHOLE_WITH_POINT, Join, NamesTable, says_nothing
+from supportable.fleet.inventory.mapping import WHOLE_WITH_POINT, Join, NamesTable, is_placeholder
 from supportable.fleet.inventory.name_columns import RELEASES, Reading, best_reading, possible_subjects, version_columns
-from supportable.fleet.inventory.value_roles import TABLES, roles_by_looks
+from supportable.fleet.inventory.value_roles import TABLES, roles_from_profiles
 from supportable.fleet.inventory.yaml_text import key_text, keys_text, quoted
 from supportable.pages.numbers import many
 
 _SHOWN_VALUES = 6
 _SHOWN_LETTERS = 48
-_NAMES_ASKED = 200
+_NAMES_LISTED = 200
 _EXAMPLES = {
     "operating-systems": "Windows Server 2019",
     "cluster-services": "Pacemaker",
@@ -41,7 +41,7 @@ _OTHER_APPLICATIONS = (
     "    # use `other` for anything but a database or Exchange; to ignore all the rest, add `others: ignored` next to `names: products`"
 )
 _BOUGHT = "Was extended support bought for systems or applications past end of support (`none`, ESU, ELS, LTSS)?"
-_ASKED = {
+_FLEET_QUESTIONS = {
     "cluster.service": ("WSFC", "Do all clusters run the same cluster software (WSFC, Pacemaker, VCS)?"),
     "nodes.hypervisor": ("VMware", "Do all virtual machines run on one hypervisor (VMware, Hyper-V, KVM)?"),
     "nodes.os.extended_support": ("none", _BOUGHT),
@@ -58,21 +58,21 @@ _NO_NAME = re.compile(r"(?i)[\d.:/,; ]+|[\da-f:-]{17,}")
 
 def proposed_mapping(
     name: str,
-    looks: Sequence[ColumnLook],
+    looks: Sequence[ColumnProfile],
     tables: Mapping[str, NamesTable],
     rows: Sequence[Row] = (),
     hosts: tuple[Join, str] | None = None,
 ) -> str:
     """Return a starter mapping as YAML. `hosts` is the join to the sheet of hosts, and its version column."""
     headers = [look.name for look in looks]
-    roles, hypervisor = roles_by_looks(looks, tables), tool_of(headers).hypervisor
+    roles, hypervisor = roles_from_profiles(looks, tables), tool_of(headers).hypervisor
     # Most columns of a hypervisor's export describe the hosts, such as their cluster and management version.
     roles, others, spread = _with_items(roles, {look.name: None if hypervisor else proposal_of(look, tables) for look in looks})
     readings = _readings(roles, tables, rows, headers)
-    doubted = doubted_clusters(roles, rows, _releases("system", readings, tables, rows), headers)
+    doubted = rejected_cluster_columns(roles, rows, _releases("system", readings, tables, rows), headers)
     roles["cluster"] = [column for column in roles.get("cluster", ()) if column not in doubted]
     read = {column for reading in readings.values() for column in (reading.column, reading.more.get("with"), reading.more.get("or"))}
-    key = proposed_key(roles, rows) or _key_by_looks([look for look in looks if look.name not in read], roles, others, spread)
+    key = proposed_key(roles, rows) or _key_from_profiles([look for look in looks if look.name not in read], roles, others, spread)
     key = key._replace(rows="deployment") if spread else key
     clusters = bool(key.key) and key.machine not in key.key
     instance = _instance(key, roles, readings, rows, _releases("product", readings, tables, rows))
@@ -155,7 +155,7 @@ def _readings(
 def _releases(role: str, readings: Mapping[str, Reading], tables: Mapping[str, NamesTable], rows: Sequence[Row]) -> list[object]:
     """Return the release of the system, or of the product, that each row gives."""
     texts = [readings[role].text(row) if role in readings else None for row in rows]
-    frequent = Counter(filter(None, texts)).most_common(_NAMES_ASKED)
+    frequent = Counter(filter(None, texts)).most_common(_NAMES_LISTED)
     releases = {text: (tables[TABLES[role]].meaning(text) or {}).get(RELEASES[role]) for text, _ in frequent}
     return [releases.get(text or "") for text in texts]
 
@@ -189,7 +189,7 @@ def _join_line(join: Join) -> str:
     return f"join: {{{written}}}   # each machine is checked with the release of its host"
 
 
-def _release_offers(free: Sequence[ColumnLook], tables: Mapping[str, NamesTable], kind: str) -> list[str]:
+def _release_offers(free: Sequence[ColumnProfile], tables: Mapping[str, NamesTable], kind: str) -> list[str]:
     """If no release was found, suggest the products to which a column's bare versions could belong."""
     found = []
     for look in (profile for profile in free if profile.values and version_columns([profile.name])):
@@ -204,8 +204,8 @@ def _release_offers(free: Sequence[ColumnLook], tables: Mapping[str, NamesTable]
 def _key_lines(
     key: KeyProposal,
     roles: Mapping[str, Sequence[str]],
-    free: Sequence[ColumnLook],
-    looks: Sequence[ColumnLook],
+    free: Sequence[ColumnProfile],
+    looks: Sequence[ColumnProfile],
     doubted: Mapping[str, str],
 ) -> list[str]:
     """Return the key lines. Without a cluster-like header, suggest columns whose values each occur in a few rows."""
@@ -240,7 +240,7 @@ def _everywhere(lines: Iterable[Line], hypervisor: str | None, *, clusters: bool
         "nodes.os.extended_support": "operating-systems" in given,
         "workload.extended_support": "products" in given,
     }
-    asked = {field: _ASKED[field] for field, lacking in wanted.items() if lacking and field not in given}
+    asked = {field: _FLEET_QUESTIONS[field] for field, lacking in wanted.items() if lacking and field not in given}
     sure = [f"nodes.hypervisor: {hypervisor}"] if hypervisor else []
     # With a hypervisor column, only virtual machines get the default, including those whose host is not listed.
     sure += ["nodes.virtual: true"] if hypervisor and "hypervisors" in given else []
@@ -253,7 +253,7 @@ def _everywhere(lines: Iterable[Line], hypervisor: str | None, *, clusters: bool
     return found
 
 
-def _dates(looks: Sequence[ColumnLook], lines: Mapping[str, Line]) -> list[str]:
+def _dates(looks: Sequence[ColumnProfile], lines: Mapping[str, Line]) -> list[str]:
     """Set the date format if a day above 12 reveals it, and otherwise ask."""
     days = [found for look in looks if look.name in lines for text, _ in look.values if (found := _DAY.match(text))]
     if not days or not any("_on" in line.gives or ".until" in line.gives for line in lines.values()):
@@ -263,8 +263,8 @@ def _dates(looks: Sequence[ColumnLook], lines: Mapping[str, Line]) -> list[str]:
     return [f"dates: {shown[0]}" if len(shown) == 1 else f"# dates: {forms[1]}   # or {forms[3]}: the values are ambiguous"]
 
 
-def _key_by_looks(
-    looks: Sequence[ColumnLook], roles: Mapping[str, Sequence[str]], others: Mapping[str, Proposal | None], spread: bool
+def _key_from_profiles(
+    looks: Sequence[ColumnProfile], roles: Mapping[str, Sequence[str]], others: Mapping[str, Proposal | None], spread: bool
 ) -> KeyProposal:
     """Choose a key from the profiles alone: a column with a cluster header, or else the first with unique values."""
     filled = {look.name: look for look in looks if look.filled}
@@ -291,16 +291,16 @@ def _names(lines: Iterable[Line]) -> list[str]:
     asked_of: dict[str, dict[str, tuple[str, int]]] = {}
     for line in lines:
         for text, rows in line.unrecognised if line.table is not None else ():
-            if not says_nothing(text) and not EMPTY.fullmatch(text) and not (line.table == TABLES["system"] and uncovered_system(text)):
+            if not is_placeholder(text) and not EMPTY.fullmatch(text) and not (line.table == TABLES["system"] and uncovered_system(text)):
                 asked_of.setdefault(line.table or "", {}).setdefault(fold(text), (redacted(text), rows))
     found: list[str] = []
     for table, texts in asked_of.items():
         asked = list(texts.values())
         found.append(f"  {table}:   # such as `{_EXAMPLES.get(table, 'other')}`")
         found += [_OTHER_APPLICATIONS] if table == "products" else []
-        found += [f"    {quoted(text)}:   # {many(rows, 'row')}" for text, rows in asked[:_NAMES_ASKED]]
-        if len(asked) > _NAMES_ASKED:
-            found.append(f"    # and {len(asked) - _NAMES_ASKED} more, which `fleet check` lists")
+        found += [f"    {quoted(text)}:   # {many(rows, 'row')}" for text, rows in asked[:_NAMES_LISTED]]
+        if len(asked) > _NAMES_LISTED:
+            found.append(f"    # and {len(asked) - _NAMES_LISTED} more, which `fleet check` lists")
     return ["names:   # unrecognised values: enter the usual product name after each; empty entries stay unknown", *found] if found else []
 
 
@@ -311,13 +311,13 @@ def _remark(line: Line) -> str:
     return f"   # not recognised: {_shown(line.unrecognised)}; map them with `{{field: ..., values: {{WORD: VALUE}}}}`"
 
 
-def _numbers(name: str, looks: Sequence[ColumnLook]) -> bool:
+def _numbers(name: str, looks: Sequence[ColumnProfile]) -> bool:
     """Whether most cells of a column are integers. An odd cell is reported later and does not disqualify the column."""
     values = next(look.values for look in looks if look.name == name)
     return sum(rows if text.isdigit() or WHOLE_WITH_POINT.match(text) else -rows for text, rows in values) > 0
 
 
-def _comment(look: ColumnLook, proposal: Proposal | None) -> str:
+def _comment(look: ColumnProfile, proposal: Proposal | None) -> str:
     hint = f" (as {proposal.table or proposal.field})" if proposal is not None else ""
     values = _shown(look.values) if look.values else "a list or structure" if look.filled else "empty"
     return f"  # {key_text(look.name)}{hint}: {values}"

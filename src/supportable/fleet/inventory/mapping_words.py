@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from supportable.files.yaml_checks import Problems, needed, one_of
+from supportable.files.yaml_checks import Problems, one_of, required_scalar
 from supportable.files.yaml_nodes import Items, Node, Scalar, Table
 
 
@@ -44,6 +44,6 @@ def pairs_at(table: Table, key: str, problems: Problems) -> list[tuple[Scalar, N
 
 def word_at(table: Table, key: str, problems: Problems, among: tuple[str, ...] = ()) -> str:
     """Return the required scalar under a key."""
-    node = needed(table, key, problems, f"write `{key}: {among[0]}`" if among else None)
+    node = required_scalar(table, key, problems, f"write `{key}: {among[0]}`" if among else None)
     text = node.text if node is not None else ""
     return one_of(text, among, table, key, problems) if among else text

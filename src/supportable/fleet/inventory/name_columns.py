@@ -12,7 +12,7 @@ from typing import NamedTuple
 
 from supportable.evidence.names import name_of
 from supportable.facts.fields import FIELDS
-from supportable.fleet.inventory.column_proposals import ColumnLook
+from supportable.fleet.inventory.column_proposals import ColumnProfile
 from supportable.fleet.inventory.column_roles import header_words, roles_of, subject_of, tool_of
 from supportable.fleet.inventory.key_proposal import Row
 from supportable.fleet.inventory.mapping import Meaning, NamesTable, with_subject
@@ -57,7 +57,7 @@ def best_reading(
             unrecognised = tuple((text, count) for text, count, meaning in texts if main.isdisjoint(meaning))
             best, most = way._replace(unrecognised=unrecognised, releases=releases), score
     if role in WITH_RELEASES and (best is None or not best.releases):
-        return max(_bare_readings(role, roles, table, rows, headers), key=lambda reading: reading.releases, default=best)
+        return max(_version_only_readings(role, roles, table, rows, headers), key=lambda reading: reading.releases, default=best)
     return best
 
 
@@ -90,7 +90,7 @@ def version_columns(headers: Sequence[str]) -> list[str]:
     return [name for name in headers if subject_of(name, "version") is not None and not is_planned(name)]
 
 
-def _bare_readings(
+def _version_only_readings(
     role: str, roles: Mapping[str, Sequence[str]], table: NamesTable, rows: Sequence[Row], headers: Sequence[str]
 ) -> Iterator[Reading]:
     """Yield readings of version columns whose product is identified by their header, another header or the exporting tool."""
@@ -120,7 +120,7 @@ def _product_in(header: str, table: NamesTable) -> str | None:
     return name_of("workload.product", product) if isinstance(product, str) else None
 
 
-def possible_subjects(role: str, look: ColumnLook, table: NamesTable) -> list[str]:
+def possible_subjects(role: str, look: ColumnProfile, table: NamesTable) -> list[str]:
     """Return the systems or products to which a column's bare versions could belong."""
     field = FIELDS[RELEASES[role]]
     systems = (name_of(field.name, family[-1]).rsplit(" ", 1)[0] for family in field.families)

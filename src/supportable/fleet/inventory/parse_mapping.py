@@ -17,15 +17,15 @@ from supportable.fleet.inventory.mapping import (
     NAME_OF_ITEM,
     Column,
     Completeness,
-    Each,
     InventoryMapping,
     Join,
+    ListColumn,
     Meaning,
     Members,
     NamesTable,
     absent_value,
     listing_of,
-    read_as_words,
+    parse_everyday_name,
 )
 from supportable.fleet.inventory.mapping_words import pairs_at, word_at, words_at, words_by_word
 
@@ -177,10 +177,10 @@ def _meaning(gives: Table, problems: Problems) -> Meaning:
 
 def _columns(
     tree: Table, tables: Mapping[str, NamesTable], rows: str, problems: Problems, inside: str | None = None
-) -> tuple[tuple[Column, ...], tuple[Each, ...]]:
+) -> tuple[tuple[Column, ...], tuple[ListColumn, ...]]:
     """The columns of a mapping, or of the items of one listing."""
     columns: list[Column] = []
-    lists: list[Each] = []
+    lists: list[ListColumn] = []
     pairs = pairs_at(tree, "columns", problems)
     if not pairs:
         problems.say("`columns` is missing or empty", tree.place, "write `columns:` and below it `COLUMN: FIELD`")
@@ -215,14 +215,14 @@ def _columns(
     return tuple(columns), tuple(lists)
 
 
-def _each(key: Scalar, node: Table, tables: Mapping[str, NamesTable], rows: str, problems: Problems) -> Each | None:
+def _each(key: Scalar, node: Table, tables: Mapping[str, NamesTable], rows: str, problems: Problems) -> ListColumn | None:
     known_keys(node, ("each", "columns"), problems)
     listing = word_at(node, "each", problems, _LISTINGS)
     if rows == "node" and listing:
         problems.say("`each` cannot be used with `rows: node`", node.place, "remove it, or write `rows: deployment`")
         return None
     columns, _ = _columns(node, tables, rows, problems, listing or None)
-    return Each(name=key.text, listing=listing, columns=columns, place=key.place) if listing else None
+    return ListColumn(name=key.text, listing=listing, columns=columns, place=key.place) if listing else None
 
 
 def _column(key: Scalar, node: Node, tables: Mapping[str, NamesTable], problems: Problems) -> Column | None:
@@ -413,7 +413,7 @@ def _everywhere(tree: Table, tables: Mapping[str, NamesTable], problems: Problem
             continue
         text = node.text if isinstance(node, Scalar) else "none"
         more = [name for table in tables.values() if field.name in table.gives[:2] for name in table.gives if name != "nodes.virtual"]
-        parsed = read_as_words(text, (field.name, *more), whole=True) or {}
+        parsed = parse_everyday_name(text, (field.name, *more), whole=True) or {}
         if field.name.endswith("extended_support") and fold(text) in ("no", "nothing", "nein"):
             parsed = {field.name: ABSENT}
         value = parsed[field.name] if field.name in parsed else _value(field, node, problems)

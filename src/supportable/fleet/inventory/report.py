@@ -25,7 +25,7 @@ GROUPING_NOTES = {
 """The note shown for each case in which a deployment is not a whole cluster."""
 
 
-class SetAside(NamedTuple):
+class SkippedRow(NamedTuple):
     """A skipped row or malformed line, with its location and the reason."""
 
     place: Place
@@ -54,7 +54,7 @@ class InventoryReport(NamedTuple):
     rows: int
     deployments: int
     rows_set_aside: int
-    set_aside: tuple[SetAside, ...]
+    set_aside: tuple[SkippedRow, ...]
     reasons: tuple[tuple[str, int], ...]
     unknown_names: tuple[UnknownName, ...]
     unknown_cells: int
@@ -88,7 +88,7 @@ class Tally:
         self.deployments = 0
         self.without_release = 0
         self.likely_column: str | None = None
-        self._aside: list[SetAside] = []
+        self._aside: list[SkippedRow] = []
         self._reasons: Counter[str] = Counter()
         self._notes: dict[str, None] = {}
         self._grouping: set[str] = set()
@@ -120,7 +120,7 @@ class Tally:
         self._reasons[kind or reason] += rows
         self.lost |= lost
         if len(self._aside) < EXAMPLES_AT_MOST:
-            self._aside.append(SetAside(place, reason))
+            self._aside.append(SkippedRow(place, reason))
 
     def count_skipped(self, kind: str, rows: int, *, lost: bool = True) -> None:
         """Count skipped rows without listing them."""

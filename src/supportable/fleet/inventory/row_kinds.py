@@ -12,7 +12,7 @@ from typing import Any
 
 from supportable.errors import Place
 from supportable.facts.fields import fold
-from supportable.fleet.inventory.cells import filled, text_column
+from supportable.fleet.inventory.cells import non_empty, text_column
 from supportable.fleet.inventory.report import Tally
 
 _TOTALS = (
@@ -62,7 +62,7 @@ def without_rows_left_out(table: Any, leave_out: Sequence[tuple[str, frozenset[s
     return table
 
 
-def describing(table: Any, keys: Any, key: Sequence[str], nodes: Sequence[str], place: Place, tally: Tally) -> Any:
+def data_rows(table: Any, keys: Any, key: Sequence[str], nodes: Sequence[str], place: Place, tally: Tally) -> Any:
     """Return a mask of the rows that have a key and are not totals. `nodes` lists the node columns."""
     import numpy
     import pyarrow
@@ -71,7 +71,7 @@ def describing(table: Any, keys: Any, key: Sequence[str], nodes: Sequence[str], 
     sound = keys.is_valid().to_numpy(zero_copy_only=False).copy()
     if keys.null_count:
         lacking = table.filter(pyarrow.array(~sound))
-        empty = ~numpy.logical_or.reduce([filled(column) for column in lacking.columns])
+        empty = ~numpy.logical_or.reduce([non_empty(column) for column in lacking.columns])
         node = (_any_filled(lacking, nodes) if nodes else ~empty) & ~_totals(lacking)
         without = f"no key in {' and '.join(f'`{name}`' for name in key)}"
         for reason, rows, lost in (
@@ -105,11 +105,11 @@ def _totals(table: Any) -> Any:
             for pattern in (f"{NO_ROW}$", f"^{_NUMBER.pattern}$")
         )
         called |= word
-        more |= filled(column) & ~word & ~number
+        more |= non_empty(column) & ~word & ~number
     return called & ~more
 
 
 def _any_filled(table: Any, names: Sequence[str]) -> Any:
     import numpy
 
-    return numpy.logical_or.reduce([filled(table.column(table.schema.get_field_index(name))) for name in names])
+    return numpy.logical_or.reduce([non_empty(table.column(table.schema.get_field_index(name))) for name in names])

@@ -186,7 +186,7 @@ def connected(url: str, table: str, what: str, failed: type[SupportableError]) -
         import psycopg
     except ImportError:
         raise failed(f"{what} in PostgreSQL needs the package `psycopg`", None, f"run `{install_command('server')}`") from None
-    from supportable.files.postgresql import parameters_of_url, reason_told, server_shown
+    from supportable.files.postgresql import parameters_of_url, safe_reason, server_shown
 
     parameters = parameters_of_url(url, what)
     place = Place(f"{server_shown(parameters)}#{table}")
@@ -195,7 +195,7 @@ def connected(url: str, table: str, what: str, failed: type[SupportableError]) -
         return psycopg.connect(autocommit=True, **settings), place
     except psycopg.Error as error:
         hint = "check the URL and that the server is running; you can set the password in PGPASSWORD"
-        raise failed(f"cannot be reached{reason_told(str(error), parameters)}", place, hint) from None
+        raise failed(f"cannot be reached{safe_reason(str(error), parameters)}", place, hint) from None
 
 
 def _texts(rows: Sequence[tuple[Any, ...]], names: Sequence[str]) -> Any:

@@ -10,10 +10,10 @@ import re
 from collections.abc import Callable, Mapping, Sequence
 
 from supportable.evidence.names import understand
-from supportable.fleet.inventory.column_proposals import ColumnLook, says_virtual
+from supportable.fleet.inventory.column_proposals import ColumnProfile, says_virtual
 from supportable.fleet.inventory.column_roles import header_words, is_listed, roles_of, spellings, subject_of
 from supportable.fleet.inventory.known_exports import expression
-from supportable.fleet.inventory.mapping import Column, NamesTable, says_nothing
+from supportable.fleet.inventory.mapping import Column, NamesTable, is_placeholder
 
 TABLES = {"system": "operating-systems", "service": "cluster-services", "product": "products", "platform": "hypervisors"}
 """The table of names by which a column of each role is read."""
@@ -24,7 +24,7 @@ _NAMES_OF_THINGS = ("machine", "cluster", "customer", "environment", "instance")
 _LETTERS_AT_MOST = 120
 
 
-def roles_by_looks(looks: Sequence[ColumnLook], tables: Mapping[str, NamesTable]) -> dict[str, list[str]]:
+def roles_from_profiles(looks: Sequence[ColumnProfile], tables: Mapping[str, NamesTable]) -> dict[str, list[str]]:
     """Return the columns for each role, most likely first."""
     filled = {look.name: look for look in looks if look.values}
     roles = {role: [name for name in names if name in filled] for role, names in roles_of([look.name for look in looks]).items()}
@@ -102,7 +102,7 @@ def _is_truth(text: str) -> bool:
     return len(text) > 1 and text.isalpha() and bool(Column("", ("cluster.failback",)).meaning(text))
 
 
-def _share(look: ColumnLook, test: Callable[[str], bool]) -> float:
+def _share(look: ColumnProfile, test: Callable[[str], bool]) -> float:
     """Return the share of a column's distinct texts that pass the test."""
-    stated = [text for text, _ in look.values if not says_nothing(text)]
+    stated = [text for text, _ in look.values if not is_placeholder(text)]
     return sum(map(test, stated)) / len(stated) if stated else 0.0

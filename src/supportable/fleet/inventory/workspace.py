@@ -99,7 +99,7 @@ def explain_errors(place: Place, what: str) -> Iterator[None]:
 
 
 @contextmanager
-def fed(connection: Any, name: str, schema: Any, batches: Iterator[Any]) -> Iterator[None]:
+def registered_batches(connection: Any, name: str, schema: Any, batches: Iterator[Any]) -> Iterator[None]:
     """Register batches with DuckDB under a name. An error raised while producing them propagates unchanged, not wrapped by DuckDB."""
     import duckdb
     import pyarrow

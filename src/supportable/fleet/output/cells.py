@@ -33,13 +33,13 @@ def csv_lines(rows: Any, *, harmless: bool = False) -> bytes:
     from pyarrow import types
 
     columns = [(types.is_string(column.type) or types.is_list(column.type), _as_texts(joined(column))) for column in _columns(rows)]
-    cells = [_csv_cells(_harmless(texts) if harmless and written else texts) for written, texts in columns]
+    cells = [_csv_cells(_escape_formulas(texts) if harmless and written else texts) for written, texts in columns]
     if len(cells) == 1:
         cells = [pc.fill_null(cells[0], '""')]  # readers skip empty lines, so a lone NULL would be lost
     return _lines(cells, ",", "")
 
 
-def _harmless(texts: Any) -> Any:
+def _escape_formulas(texts: Any) -> Any:
     """Apply `escape_formula` of `pages/spreadsheet.py` to a whole column."""
     import pyarrow.compute as pc
 

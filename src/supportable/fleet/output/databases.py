@@ -17,9 +17,9 @@ from urllib.parse import quote
 
 from supportable.errors import OutputError, Place, UsageError
 from supportable.fleet.inventory.tables import connected, table_named
-from supportable.fleet.inventory.workspace import Workspace, fed, first_line, quoted
+from supportable.fleet.inventory.workspace import Workspace, first_line, quoted, registered_batches
 from supportable.fleet.output.cells import copy_lines, joined
-from supportable.fleet.output.files import NOTHING_WRITTEN, ParquetRows, beside, explain_errors, into_place, real_target
+from supportable.fleet.output.files import NOTHING_WRITTEN, ParquetRows, explain_errors, move_into_place, real_target, temporary_sibling
 
 if TYPE_CHECKING:
     import pyarrow
@@ -32,7 +32,7 @@ _INTEGERS = {"int8": 0, "uint8": 1, "int16": 1, "uint16": 2, "int32": 2, "uint32
 _DUCKDB = ("TINYINT", "SMALLINT", "INTEGER", "BIGINT")
 _POSTGRESQL = ("smallint", "smallint", "integer", "bigint")
 """Integer column types, indexed by the values of `_INTEGERS`."""
-_MIND = "specify another table, or drop this one yourself; it was not changed"
+_EXISTS_HINT = "specify another table, or drop this one yourself; it was not changed"
 
 
 class _Database(Protocol):
@@ -53,12 +53,12 @@ def open_table(where: str, schema: pyarrow.Schema) -> Iterator[Writer]:
     else:
         database = (_Duckdb if kind == "duckdb" else _Sqlite)(Path(head.partition(":")[2]), parts, schema)
     database.check()
-    with closing(_Waiting(schema)) as waiting:
+    with closing(_RowBuffer(schema)) as waiting:
         yield waiting
         database.take(waiting.batches())
 
 
-class _Waiting:
+class _RowBuffer:
     """Buffers rows in an anonymous temporary file, which disappears even if the program is killed."""
 
     def __init__(self, schema: pyarrow.Schema) -> None:
@@ -121,7 +121,7 @@ class _File(ABC):
     def check(self) -> None:
         """Test whether the table can be created, without leaving anything behind."""
         if not self.path.exists():
-            with beside(self.path, self.place):
+            with temporary_sibling(self.path, self.place):
                 return
         with self.explain_errors(), self.open(self.path) as connection:
             connection.execute(self.begin)
@@ -136,9 +136,9 @@ class _File(ABC):
             with self.explain_errors():
                 self._written(self.path, batches)
             return
-        with beside(self.path, self.place) as temporary, self.explain_errors():
+        with temporary_sibling(self.path, self.place) as temporary, self.explain_errors():
             self._written(temporary, batches)
-            into_place(temporary, self.path, replace=False)
+            move_into_place(temporary, self.path, replace=False)
 
     def _written(self, path: Path, batches: Iterator[Any]) -> None:
         with self.open(path) as connection:
@@ -159,7 +159,9 @@ class _File(ABC):
                 yield
         except sqlite3.Error as error:
             code = getattr(error, "sqlite_errorcode", sqlite3.SQLITE_ERROR) & 0xFF
-            raise OutputError(f"cannot be written: {_SQLITE_SAID.get(code) or first_line(error)}", self.place, NOTHING_WRITTEN) from None
+            raise OutputError(
+                f"cannot be written: {_SQLITE_MESSAGES.get(code) or first_line(error)}", self.place, NOTHING_WRITTEN
+            ) from None
 
 
 class _Duckdb(_File):
@@ -204,7 +206,7 @@ class _Duckdb(_File):
         _check_empty(connection.execute(_any_row(self.name)).fetchone(), self.place)
 
     def insert(self, connection: Any, batches: Iterator[Any]) -> None:
-        with fed(connection, "rows_to_write", self.schema, batches):
+        with registered_batches(connection, "rows_to_write", self.schema, batches):
             connection.execute(f"INSERT INTO {self.name} SELECT * FROM rows_to_write")  # noqa: S608 - quoted
 
 
@@ -248,7 +250,7 @@ class _Sqlite(_File):
             connection.executemany(into, zip(*(column.to_pylist() for column in columns), strict=True))
 
 
-_SQLITE_SAID = {
+_SQLITE_MESSAGES = {
     sqlite3.SQLITE_BUSY: f"another program has locked the file (waited {BUSY_S:g} s)",
     sqlite3.SQLITE_FULL: "the disk is full",
     sqlite3.SQLITE_IOERR: "disk I/O error (is the disk full?)",
@@ -328,12 +330,12 @@ class _Postgresql:
         if gone or (error.sqlstate or "57P")[:3] == "57P":
             unsure = "check the table: it either contains all rows or is unchanged"
             return OutputError("the connection to the server was lost", self.place, unsure if self._committing else NOTHING_WRITTEN)
-        what, hint = _POSTGRESQL_SAID.get(error.sqlstate, ("", ""))
+        what, hint = _POSTGRESQL_MESSAGES.get(error.sqlstate, ("", ""))
         message = what or first_line(Exception(error.diag.message_primary or type(error).__name__))
         return OutputError(f"cannot be written: {message}", self.place, hint or NOTHING_WRITTEN)
 
 
-_POSTGRESQL_SAID = {
+_POSTGRESQL_MESSAGES = {
     "22021": ("a value contains a NUL character, which PostgreSQL cannot store", f"{NOTHING_WRITTEN}; write to a file, SQLite or DuckDB"),
     "3F000": ("the schema does not exist", "create it first (CREATE SCHEMA), or specify only the table"),
     "53100": ("the server's disk is full", ""),
@@ -354,12 +356,12 @@ def _any_row(name: str) -> str:
 def _check_same(there: Mapping[str, str], wanted: Mapping[str, str], table: bool, place: Place) -> None:
     """Raise `OutputError` if the existing object is not a table or has different columns."""
     if not table:
-        raise OutputError("an object with that name already exists and is not a table", place, _MIND)
+        raise OutputError("an object with that name already exists and is not a table", place, _EXISTS_HINT)
     if list(there.items()) != list(wanted.items()):
-        raise OutputError("the table already exists with different columns", place, _MIND)
+        raise OutputError("the table already exists with different columns", place, _EXISTS_HINT)
 
 
 def _check_empty(row: object, place: Place) -> None:
     """Raise `OutputError` if the table already has rows."""
     if row is not None:
-        raise OutputError("the table already exists and is not empty", place, _MIND)
+        raise OutputError("the table already exists and is not empty", place, _EXISTS_HINT)

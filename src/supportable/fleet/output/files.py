@@ -49,14 +49,17 @@ def open_file(path: Path, schema: pyarrow.Schema, *, spreadsheet: bool = False) 
     place = Place(str(path))
     with explain_errors(place):
         target = real_target(path)
-    with beside(target, place) as temporary, closing(_Told(_writer(path, temporary, schema, place, spreadsheet), place)) as writer:
+    with (
+        temporary_sibling(target, place) as temporary,
+        closing(_ExplainingWriter(_writer(path, temporary, schema, place, spreadsheet), place)) as writer,
+    ):
         yield writer
         writer.finish()
         with explain_errors(place):
-            into_place(temporary, target, replace=True)
+            move_into_place(temporary, target, replace=True)
 
 
-class _Told:
+class _ExplainingWriter:
     """Wraps a writer to convert its errors into `OutputError` and to ensure that it is closed."""
 
     def __init__(self, writer: _FileWriter, place: Place) -> None:
@@ -185,7 +188,7 @@ def real_target(path: Path) -> Path:
 
 
 @contextmanager
-def beside(target: Path, place: Place) -> Iterator[Path]:
+def temporary_sibling(target: Path, place: Place) -> Iterator[Path]:
     """Yield a temporary path on the same file system as `target`. Its folder is deleted afterwards."""
     with explain_errors(place):
         folder = Path(tempfile.mkdtemp(prefix=".supportable-", dir=target.parent))
@@ -196,7 +199,7 @@ def beside(target: Path, place: Place) -> Iterator[Path]:
         shutil.rmtree(folder, ignore_errors=True)
 
 
-def into_place(temporary: Path, target: Path, replace: bool) -> None:
+def move_into_place(temporary: Path, target: Path, replace: bool) -> None:
     """Flush a file to disk and move it into place. Without `replace`, raise `FileExistsError` if the target has appeared meanwhile."""
     _synchronise(temporary)
     if replace:

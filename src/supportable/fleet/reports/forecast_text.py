@@ -7,44 +7,44 @@ from collections.abc import Iterator, Mapping
 from supportable.answer.sentences import day_in_words
 from supportable.evidence.names import issuer_name
 from supportable.fleet.reports.headline import (
-    about_rows,
     answers_in_words,
     counted_in_words,
+    data_caveats,
+    drops_without_end_of_support,
     fall_words,
     forecast_headline,
     no_release,
-    other_falls,
 )
-from supportable.fleet.reports.text import MORE, counted_line, loss_lines, reason_lines, unread
+from supportable.fleet.reports.text import MORE, counted_line, data_quality_lines, loss_lines, reason_lines
 from supportable.fleet.reports.words import change_in_words, next_drop, turn_words
-from supportable.fleet.results import FleetForecast, IssuerForecast, Turn
-from supportable.pages.levels import added_up, by_level, level_words
+from supportable.fleet.results import ChangeDate, FleetForecast, IssuerForecast
+from supportable.pages.levels import by_level, level_words, sum_levels
 from supportable.pages.numbers import many, number
-from supportable.pages.words import filled, printable
+from supportable.pages.words import printable, wrap_lines
 
 
 def render_forecast(found: FleetForecast, width: int = 80, full: bool = False) -> str:
     """Render the forecast. The levels by issuer appear only with `full`, or if there is nothing else to report."""
     first, until, known = map(day_in_words, (found.first, found.until, found.known))
     dates = f"from {first} to {until} if nothing is changed, based on policies published up to {known}"
-    lines = filled(f"{printable(found.where)}: {counted_in_words(found.report)}, {dates}", width, 0, 2)
-    for sentence in (*answers_in_words(found.answers, found.report), forecast_headline(found), *about_rows(found.report)):
-        lines += filled(printable(sentence), width, 0, 2)
+    lines = wrap_lines(f"{printable(found.where)}: {counted_in_words(found.report)}, {dates}", width, 0, 2)
+    for sentence in (*answers_in_words(found.answers, found.report), forecast_headline(found), *data_caveats(found.report)):
+        lines += wrap_lines(printable(sentence), width, 0, 2)
     # If there are answers, the levels by issuer are only details.
     brief = bool(found.losses) or found.answers is not None
-    if found.losses or (brief and other_falls(found)):
+    if found.losses or (brief and drops_without_end_of_support(found)):
         lines += ["", "Upcoming end-of-support dates", *loss_lines(found.losses, width)]
-        for issuer, turn in other_falls(found):
-            lines += [*filled(printable(fall_words(issuer, turn)), width, 0, 2), *reason_lines(turn.falls_because, found.says, width)]
+        for issuer, turn in drops_without_end_of_support(found):
+            lines += [*wrap_lines(printable(fall_words(issuer, turn)), width, 0, 2), *reason_lines(turn.falls_because, found.says, width)]
     if full or not (brief or no_release(found.report)):
         lines += ["", "By vendor, without assumptions"]
         for forecast in found.issuers:
             lines += ["", *_issuer(forecast, found, width)]
     if not found.issuers:
         lines += ["", "No policy pack was selected."]
-    lines += ["", "Inventory data quality", *unread(found.report, width)]
+    lines += ["", "Inventory data quality", *data_quality_lines(found.report, width)]
     if brief and not full:
-        lines += ["", *filled(MORE, width, 0, 2)]
+        lines += ["", *wrap_lines(MORE, width, 0, 2)]
     return "\n".join(lines) + "\n"
 
 
@@ -52,7 +52,7 @@ def _issuer(issuer_forecast: IssuerForecast, found: FleetForecast, width: int) -
     yield printable(issuer_name(issuer_forecast.issuer))
     drop = next_drop(issuer_forecast)
     if drop is not None:
-        yield from filled(f"next drop in support: {day_in_words(drop.day)}, {many(drop.falling)}", width, 2, 4)
+        yield from wrap_lines(f"next drop in support: {day_in_words(drop.day)}, {many(drop.falling)}", width, 2, 4)
     else:
         judged = any(count for _, levels in issuer_forecast.steps for count in levels.values())
         outlook = "no deployment drops to a lower level" if issuer_forecast.turns else "no changes"
@@ -64,7 +64,7 @@ def _issuer(issuer_forecast: IssuerForecast, found: FleetForecast, width: int) -
 
 def _steps(issuer_forecast: IssuerForecast) -> Iterator[str]:
     """Yield a table with one row per date and one column per level that occurs."""
-    names = [level for level, _ in by_level(added_up(levels for _, levels in issuer_forecast.steps))]
+    names = [level for level, _ in by_level(sum_levels(levels for _, levels in issuer_forecast.steps))]
     if not names:
         return
     wide = [max(len(level_words(name)), *(len(number(levels.get(name, 0))) for _, levels in issuer_forecast.steps)) for name in names]
@@ -74,8 +74,8 @@ def _steps(issuer_forecast: IssuerForecast) -> Iterator[str]:
         yield "  " + "  ".join([f"{day_in_words(day):<17}", *cells])
 
 
-def _turn(turn: Turn, says: Mapping[str, str], width: int) -> Iterator[str]:
-    yield from filled(f"{day_in_words(turn.day)}: {turn_words(turn)}", width, 0, 2)
+def _turn(turn: ChangeDate, says: Mapping[str, str], width: int) -> Iterator[str]:
+    yield from wrap_lines(f"{day_in_words(turn.day)}: {turn_words(turn)}", width, 0, 2)
     for move in turn.moves:
         words = f"{change_in_words(move)}; for example `{printable(move.key)}`"
         yield from counted_line(move.deployments, words, width)

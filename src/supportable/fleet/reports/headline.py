@@ -10,10 +10,10 @@ from typing import Any
 
 from supportable.answer.sentences import day_in_words
 from supportable.evidence.names import issuer_name
-from supportable.facts.dates import day_from
-from supportable.fleet.answered import ENDED, IN_SUPPORT, FleetAnswers, Groups, Loss, Matter
+from supportable.facts.dates import add_days
+from supportable.fleet.answered import ENDED, IN_SUPPORT, EndOfSupport, FleetAnswers, Groups, ProblemCount
 from supportable.fleet.inventory.report import ALONE, GROUPING_NOTES, INSTANCES, SOME_ALONE
-from supportable.fleet.results import FleetCheck, FleetDiff, FleetForecast, Turn
+from supportable.fleet.results import ChangeDate, FleetCheck, FleetDiff, FleetForecast
 from supportable.pages.html import sentence
 from supportable.pages.numbers import many, number
 from supportable.pages.status import CONDITIONAL
@@ -43,7 +43,7 @@ def answers_in_words(answers: FleetAnswers | None, report: Any) -> list[str]:
     """Return the opening sentences of `fleet check`, for use in other reports."""
     if answers is None or (no_release(report) is not None and not _any_fails(answers)):
         return []
-    return [" ".join([_worst(answers, report.deployments, noun_of(report)), *the_others(answers)])]
+    return [" ".join([_worst(answers, report.deployments, noun_of(report)), *other_statuses(answers)])]
 
 
 def noun_of(report: Any) -> str:
@@ -92,7 +92,7 @@ def _worst(answers: FleetAnswers, whole: int, noun: str) -> str:
     return ", ".join([f"{first} of {many(whole, noun)} {words}", *map(" ".join, others)]) + "."
 
 
-def shown_apart(answers: FleetAnswers) -> dict[str, int]:
+def counts_by_displayed_status(answers: FleetAnswers) -> dict[str, int]:
     """Return the counts by displayed status, worst first, with open answers split into their kinds."""
     counts: dict[str, int] = {}
     for status, count in answers.shown().items():
@@ -101,9 +101,9 @@ def shown_apart(answers: FleetAnswers) -> dict[str, int]:
     return counts
 
 
-def the_others(answers: FleetAnswers) -> Iterator[str]:
+def other_statuses(answers: FleetAnswers) -> Iterator[str]:
     """Yield one sentence about the deployments with no known problem."""
-    counts = shown_apart(answers)
+    counts = counts_by_displayed_status(answers)
     words = {
         "supported": ("is", "are", "supported as far as is known"),
         CONDITIONAL: ("is", "are", "supported with conditions"),
@@ -123,7 +123,7 @@ def the_others(answers: FleetAnswers) -> Iterator[str]:
 def forecast_headline(found: FleetForecast) -> str:
     """Describe the next loss of support in one sentence."""
     noun = noun_of(found.report)
-    for issuer, turn in other_falls(found)[:1]:
+    for issuer, turn in drops_without_end_of_support(found)[:1]:
         if not found.losses or turn.day <= found.losses[0].day:
             return f"{fall_words(issuer, turn)}, affecting {many(turn.falling, noun)}."
     if not found.losses:
@@ -131,21 +131,21 @@ def forecast_headline(found: FleetForecast) -> str:
     return f"{loss_words(found.losses[0], noun, found.answers)}."
 
 
-def other_falls(found: FleetForecast) -> list[tuple[str, Turn]]:
+def drops_without_end_of_support(found: FleetForecast) -> list[tuple[str, ChangeDate]]:
     """Return the issuers and dates on which support drops although no release ends, for example because a new rule applies."""
     ends = {loss.day for loss in found.losses}
     falls = [
-        (issuer.issuer, turn) for issuer in found.issuers for turn in issuer.turns if turn.falling and day_from(turn.day, -1) not in ends
+        (issuer.issuer, turn) for issuer in found.issuers for turn in issuer.turns if turn.falling and add_days(turn.day, -1) not in ends
     ]
     return sorted(falls, key=lambda fall: (fall[1].day, fall[0]))
 
 
-def fall_words(issuer: str, turn: Turn) -> str:
+def fall_words(issuer: str, turn: ChangeDate) -> str:
     """Describe the date from which an issuer's requirement is no longer met."""
     return f"From {day_in_words(turn.day)}: a requirement of {issuer_name(issuer)} is no longer met"
 
 
-def matter_words(problem: Matter) -> str:
+def describe_problem(problem: ProblemCount) -> str:
     """Describe a problem, including the purchase that would resolve it."""
     return f"{problem.text.rstrip('.')}, unless {problem.unless}." if problem.unless else problem.text
 
@@ -188,16 +188,16 @@ def diff_headline(found: FleetDiff) -> str:
     return f"{', '.join(phrases)}."
 
 
-def lost_on_sides(found: FleetDiff) -> list[str]:
+def skipped_rows_by_side(found: FleetDiff) -> list[str]:
     """Describe the skipped rows of each side; a cluster reported as removed may be among them."""
     sides = [""] if len(found.reports) == 1 else ["Before: ", "After: "]
-    return [f"{side}{lost_rows(report)}." for side, report in zip(sides, found.reports, strict=False) if report.rows_set_aside]
+    return [f"{side}{skipped_rows(report)}." for side, report in zip(sides, found.reports, strict=False) if report.rows_set_aside]
 
 
-def loss_words(loss: Loss, noun: str = "cluster", answers: FleetAnswers | None = None) -> str:
+def loss_words(loss: EndOfSupport, noun: str = "cluster", answers: FleetAnswers | None = None) -> str:
     """Describe an end of support and whom it affects. `answers` shows whether the groups are customers.
 
-    >>> loss_words(Loss("2027-01-12", "Windows Server 2016 reaches end of support", 5, ()))
+    >>> loss_words(EndOfSupport("2027-01-12", "Windows Server 2016 reaches end of support", 5, ()))
     'Windows Server 2016 reaches end of support on 12 January 2027, affecting 5 clusters'
     """
     customers = f" of {many(len(loss.groups), 'customer')}" if len(loss.groups) > 1 else f" of {loss.groups[0][0]}" if loss.groups else ""
@@ -216,7 +216,7 @@ def groups_words(groups: Groups, shown: int = _GROUPS_SHOWN) -> str:
     return f"{listed}, and {many(len(groups) - shown, 'other')}" if len(groups) > shown else listed
 
 
-def lost_rows(report: Any) -> str | None:
+def skipped_rows(report: Any) -> str | None:
     """Describe how many rows were skipped and why, or return `None` if all were read."""
     if not report.rows_set_aside:
         return None
@@ -225,9 +225,9 @@ def lost_rows(report: Any) -> str | None:
     return f"{number(report.rows_set_aside)} of {many(report.rows, 'row')} skipped: {reasons}{more}"
 
 
-def about_rows(report: Any) -> Iterator[str]:
+def data_caveats(report: Any) -> Iterator[str]:
     """Yield caveats about the data: skipped rows, missing releases, unrecognised cells and machines without a cluster."""
-    lost = lost_rows(report)
+    lost = skipped_rows(report)
     if lost is not None:
         yield f"{lost}."
     yield from without_release(report)
@@ -236,15 +236,15 @@ def about_rows(report: Any) -> Iterator[str]:
     yield from (f"{sentence(GROUPING_NOTES[case])}." for case in (ALONE, SOME_ALONE) if case in report.grouping)
 
 
-def beside_headline(found: FleetCheck) -> Iterator[str]:
+def after_headline(found: FleetCheck) -> Iterator[str]:
     """Yield the sentences that follow the headline: other statuses, caveats and the next end of support."""
     if (unread := no_release(found.report)) is not None and _any_fails(found.answers):
         yield unread
     if found.answers is not None:
-        yield from the_others(found.answers)
+        yield from other_statuses(found.answers)
     if found.unanswered is not None:
         yield found.unanswered
-    yield from about_rows(found.report)
+    yield from data_caveats(found.report)
     if found.losses:
         yield f"Next: {loss_words(found.losses[0], noun_of(found.report), found.answers)}."
 

@@ -13,35 +13,35 @@ from typing import Any
 
 from supportable.answer.sentences import day_in_words, days_in_words
 from supportable.evidence.names import issuer_name
-from supportable.fleet.answered import ENDED, IN_SUPPORT, Answered, FleetAnswers
+from supportable.fleet.answered import ENDED, IN_SUPPORT, DeploymentAnswer, FleetAnswers
 from supportable.fleet.reports import summary
 from supportable.fleet.reports.headline import (
     CHANGED,
-    about_rows,
+    after_headline,
     answers_in_words,
-    beside_headline,
     check_headline,
+    data_caveats,
+    describe_problem,
     diff_headline,
+    drops_without_end_of_support,
     fall_words,
     forecast_headline,
-    lost_on_sides,
-    matter_words,
     no_release,
     noun_of,
     open_points,
-    other_falls,
-    the_others,
+    other_statuses,
+    skipped_rows_by_side,
 )
 from supportable.fleet.reports.pictures import curve
 from supportable.fleet.reports.words import (
     CAUSE_LABELS,
-    OWED_TO,
+    CAUSES,
+    causes_of,
     change_in_words,
     how_to_get,
     kind_of,
     next_drop,
-    owed,
-    owed_in_all,
+    total_causes,
     turn_words,
 )
 from supportable.fleet.results import (
@@ -55,7 +55,7 @@ from supportable.fleet.results import (
     Shares,
 )
 from supportable.pages.html import page
-from supportable.pages.levels import added_up, by_level
+from supportable.pages.levels import by_level, sum_levels
 from supportable.pages.numbers import many
 from supportable.pages.parts import FILTERS
 from supportable.pages.pictures import Part, bar
@@ -67,21 +67,21 @@ LISTED_AT_MOST = 200
 _TONES = {"full": "full", "limited": "limited", "unsupported": "unsupported", "undecided": "open"}
 
 
-def _owed(shares: Shares) -> list[tuple[str, str]]:
+def _causes(shares: Shares) -> list[tuple[str, str]]:
     """Return the shares of a change by cause, with a typographic minus sign."""
-    return [(name, text.replace("-", "−")) for name, text in owed(shares)]
+    return [(name, text.replace("-", "−")) for name, text in causes_of(shares)]
 
 
-_WORDS: Mapping[str, Callable[..., Any]] = {
+_FILTERS: Mapping[str, Callable[..., Any]] = {
     **FILTERS,
     "fill": lambda name: name if name in (ENDED, IN_SUPPORT) else FILTERS["fill"](name),
     "kind_of_move": lambda count, kind: kind_of(kind, count),
     "change_in_words": change_in_words,
     "cause_label": CAUSE_LABELS.get,
     "how_to_get": how_to_get,
-    "owed": _owed,
-    "owed_in_all": owed_in_all,
-    "owed_spoken": lambda shares: "caused by " + ", ".join(f"{CAUSE_LABELS[name]} {text}" for name, text in _owed(shares)),
+    "owed": _causes,
+    "total_causes": total_causes,
+    "owed_spoken": lambda shares: "caused by " + ", ".join(f"{CAUSE_LABELS[name]} {text}" for name, text in _causes(shares)),
     "turn_words": turn_words,
     "next_drop": next_drop,
     "vendor": issuer_name,
@@ -92,9 +92,9 @@ _WORDS: Mapping[str, Callable[..., Any]] = {
 def render_check(found: FleetCheck) -> str:
     """Render `fleet check`: a first page with one chart and three actions, then problems, owners and data quality."""
     answers, unread = found.answers, no_release(found.report)
-    beside = list(beside_headline(found))
+    beside = list(after_headline(found))
     # The chart shows the other statuses. Data-quality notes go below it, unless they explain why there is no result.
-    below = [] if unread or answers is None else [*the_others(answers), *about_rows(found.report)]
+    below = [] if unread or answers is None else [*other_statuses(answers), *data_caveats(found.report)]
     return _page(
         "fleet/reports/check.html.jinja",
         found,
@@ -102,13 +102,13 @@ def render_check(found: FleetCheck) -> str:
         tone=_tone,
         reports=(("", found.report),),
         summary=summary,
-        standings=summary.STANDINGS,
-        fills=summary.STANDING_FILLS,
+        standings=summary.STATUS_LABELS,
+        fills=summary.STATUS_FILLS,
         all=summary.whole_row(answers) if answers is not None else None,
         owners=summary.owner_rows(answers) if answers is not None else [],
         each=_by_standing(answers),
         unread=unread is not None and not (answers and answers.matters),
-        matter_words=matter_words,
+        describe_problem=describe_problem,
         open_points=open_points,
         headline=check_headline(found),
         beside=[sentence for sentence in beside if sentence not in below],
@@ -127,9 +127,9 @@ def render_forecast(found: FleetForecast) -> str:
         levels_shown=_levels_shown,
         reports=(("", found.report),),
         headline=forecast_headline(found),
-        beside=[*answers_in_words(found.answers, found.report), *about_rows(found.report)],
-        falls=[(fall_words(issuer, turn), turn) for issuer, turn in other_falls(found)],
-        lasting=lambda loss: _lasting(found, loss.day),
+        beside=[*answers_in_words(found.answers, found.report), *data_caveats(found.report)],
+        falls=[(fall_words(issuer, turn), turn) for issuer, turn in drops_without_end_of_support(found)],
+        lasting=lambda loss: _support_period_bar(found, loss.day),
     )
 
 
@@ -141,20 +141,20 @@ def render_diff(found: FleetDiff) -> str:
         "fleet/reports/diff.html.jinja",
         found,
         headline=diff_headline(found),
-        beside=lost_on_sides(found),
+        beside=skipped_rows_by_side(found),
         changed_words=CHANGED,
         reports=reports,
         because=_because,
         shares=_shares,
-        wholes=_wholes,
-        levels_of=lambda difference: [level for level, _ in by_level(added_up((difference.before, difference.after)))],
+        wholes=_larger_total,
+        levels_of=lambda difference: [level for level, _ in by_level(sum_levels((difference.before, difference.after)))],
         some_below=lambda difference: any(part < 0 for change in difference.changes for part in change.shares),
         owed_words_of={"evidence": "changed inventory", "policy": "changed or new rules", "calendar": "different date"},
     )
 
 
-def _by_standing(answers: FleetAnswers | None) -> dict[str, list[Answered]]:
-    by_status: dict[str, list[Answered]] = {}
+def _by_standing(answers: FleetAnswers | None) -> dict[str, list[DeploymentAnswer]]:
+    by_status: dict[str, list[DeploymentAnswer]] = {}
     for answered, standing in zip(answers.each, answers.standings_of_each, strict=True) if answers is not None else ():
         by_status.setdefault(standing, []).append(answered)
     return by_status
@@ -162,7 +162,7 @@ def _by_standing(answers: FleetAnswers | None) -> dict[str, list[Answered]]:
 
 def _page(template: str, found: Any, **values: Any) -> str:
     noun = noun_of(values["reports"][-1][1])
-    words = {**_WORDS, "many": lambda count, what=noun: many(count, what)}
+    words = {**_FILTERS, "many": lambda count, what=noun: many(count, what)}
     values["day_in_words"] = day_in_words
     return page(template, words, found=found, noun=noun, bar=_bar, folded_after=FOLDED_AFTER, listed=LISTED_AT_MOST, **values)
 
@@ -172,7 +172,7 @@ def _bar(levels: Mapping[str, int], whole: int | None = None) -> tuple[Part, ...
     return bar(counted, sum(count for _, count in counted) if whole is None else whole)
 
 
-def _lasting(found: FleetForecast, day: str) -> tuple[Part, ...]:
+def _support_period_bar(found: FleetForecast, day: str) -> tuple[Part, ...]:
     """Return the forecast period as a bar that is in support up to `day` and out of support afterwards."""
     first, last, until = (date.fromisoformat(text).toordinal() for text in (found.first, day, found.until))
     return bar((("full", last - first + 1), ("unsupported", until - last)), until - first + 1)
@@ -186,10 +186,10 @@ def _tone(issuer_summary: IssuerSummary) -> str:
 
 def _levels_shown(issuer_forecast: IssuerForecast) -> list[str]:
     """Return the levels that a forecast has at any time."""
-    return [level for level, _ in by_level(added_up(levels for _, levels in issuer_forecast.steps))]
+    return [level for level, _ in by_level(sum_levels(levels for _, levels in issuer_forecast.steps))]
 
 
-def _wholes(issuer_diff: IssuerDiff) -> int:
+def _larger_total(issuer_diff: IssuerDiff) -> int:
     """Return the larger of the two totals, so that both bars use the same scale."""
     return max(sum(issuer_diff.before.values()), sum(issuer_diff.after.values()))
 
@@ -197,7 +197,7 @@ def _wholes(issuer_diff: IssuerDiff) -> int:
 def _shares(shares: Shares) -> tuple[Part, ...]:
     """Return the bar of causes. Negative shares are omitted, and the others fill the bar."""
     parts = [max(Fraction(0), part) for part in shares]
-    return bar(zip(OWED_TO, parts, strict=True), sum(parts, Fraction(0)))
+    return bar(zip(CAUSES, parts, strict=True), sum(parts, Fraction(0)))
 
 
 def _because(issuer_diff: IssuerDiff) -> Sequence[tuple[str, Any]]:

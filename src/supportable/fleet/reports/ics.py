@@ -14,12 +14,12 @@ from typing import TYPE_CHECKING
 from supportable.answer.sentences import day_in_words
 from supportable.errors import SupportableError
 from supportable.evidence.names import issuer_name
-from supportable.facts.dates import day_from
+from supportable.facts.dates import add_days
 from supportable.files.installation import install_command
 from supportable.fleet.reports.headline import groups_words, noun_of
 from supportable.fleet.reports.text import clause_words
 from supportable.fleet.reports.words import change_in_words, kind_of, turn_words
-from supportable.fleet.results import FleetForecast, Reason, Turn
+from supportable.fleet.results import ChangeDate, FleetForecast, Reason
 from supportable.pages.numbers import many, number
 from supportable.pages.words import printable
 
@@ -42,7 +42,7 @@ def render_forecast(found: FleetForecast) -> str:
     calendar.add("x-wr-calname", f"Support dates for {printable(found.where)}")
     ends = {loss.day for loss in found.losses}
     # An end of support is shown on its last day, so the level drop on the next day gets no second event.
-    change_days = {turn.day for issuer in found.issuers for turn in issuer.turns if day_from(turn.day, -1) not in ends}
+    change_days = {turn.day for issuer in found.issuers for turn in issuer.turns if add_days(turn.day, -1) not in ends}
     days, noun = sorted({*ends, *change_days}), noun_of(found.report)
     for day in days:
         turns = [(issuer.issuer, turn) for issuer in found.issuers for turn in issuer.turns if turn.day == day and day in change_days]
@@ -81,7 +81,7 @@ def _fill(component: Component, found: FleetForecast, day: str, summary: str, de
     component.add("description", description)
 
 
-def _summary(turns: Sequence[tuple[str, Turn]]) -> str:
+def _summary(turns: Sequence[tuple[str, ChangeDate]]) -> str:
     """Describe the largest drop on a date. Drops are not summed over issuers, because they may concern the same deployments."""
     issuer, worst = max(turns, key=lambda entry: entry[1].falling)
     if worst.falling:
@@ -92,7 +92,7 @@ def _summary(turns: Sequence[tuple[str, Turn]]) -> str:
     return f"{turn_words(first)} ({printable(issuer_name(issuer))})"
 
 
-def _description(turns: Sequence[tuple[str, Turn]], says: Mapping[str, str]) -> str:
+def _description(turns: Sequence[tuple[str, ChangeDate]], says: Mapping[str, str]) -> str:
     lines: list[str] = []
     for issuer, turn in turns:
         lines.append(f"{printable(issuer_name(issuer))}, from {day_in_words(turn.day)}: {turn_words(turn)}")

@@ -10,9 +10,9 @@ from collections.abc import Iterable, Mapping, Sequence
 from fractions import Fraction
 from typing import Any
 
-from supportable.fleet.answered import FleetAnswers, Loss, Matter
-from supportable.fleet.reports.words import OWED_TO, owed_in_all
-from supportable.fleet.results import FleetCheck, FleetDiff, FleetForecast, Move, Ranked, Reason, Shares, Side
+from supportable.fleet.answered import EndOfSupport, FleetAnswers, ProblemCount
+from supportable.fleet.reports.words import CAUSES, total_causes
+from supportable.fleet.results import FleetCheck, FleetDiff, FleetForecast, LevelChange, Ranked, Reason, Shares, Side
 
 SCHEMA = "supportable/fleet/1"
 FORECAST_SCHEMA = "supportable/fleet-forecast/1"
@@ -29,8 +29,8 @@ def render_check(fleet: FleetCheck) -> str:
             "known": fleet.known,
             "deployments": fleet.report.deployments,
             "answers": _answers(fleet.answers) if fleet.answers is not None else None,
-            "ended": [_matter(problem) for problem in fleet.ended],
-            "losses": [_matter(loss) for loss in fleet.losses],
+            "ended": [_with_groups(problem) for problem in fleet.ended],
+            "losses": [_with_groups(loss) for loss in fleet.losses],
             "issuers": [
                 {
                     "issuer": issuer.issuer,
@@ -51,7 +51,7 @@ def render_check(fleet: FleetCheck) -> str:
                 }
                 for issuer in fleet.issuers
             ],
-            **unread(fleet.report),
+            **data_quality(fleet.report),
         }
     )
 
@@ -62,7 +62,7 @@ def _answers(answers: FleetAnswers) -> dict[str, Any]:
         **statuses(answers),
         "in_support": answers.in_support,
         "ended_unless_bought": answers.ended,
-        "matters": [_matter(problem) for problem in answers.matters],
+        "matters": [_with_groups(problem) for problem in answers.matters],
         "questions": [{"text": text, "deployments": count} for text, count in answers.questions],
         "groups": [
             {"value": name, "statuses": dict(counts), "conditional": answers.conditional_by_group.get(name, 0)}
@@ -79,7 +79,7 @@ def statuses(answers: FleetAnswers) -> dict[str, Any]:
     return {"statuses": dict(answers.statuses), "conditional": answers.conditional}
 
 
-def _matter(item: Matter | Loss) -> dict[str, Any]:
+def _with_groups(item: ProblemCount | EndOfSupport) -> dict[str, Any]:
     """Convert a problem or an end of support to plain values."""
     groups = [{"value": name, "deployments": count} for name, count in item.groups]
     values = {name: value for name, value in item._asdict().items() if name != "also"}
@@ -97,7 +97,7 @@ def render_forecast(found: FleetForecast) -> str:
             "known": found.known,
             "deployments": found.report.deployments,
             "answers": statuses(found.answers) if found.answers is not None else None,
-            "losses": [_matter(loss) for loss in found.losses],
+            "losses": [_with_groups(loss) for loss in found.losses],
             "issuers": [
                 {
                     "issuer": issuer.issuer,
@@ -115,7 +115,7 @@ def render_forecast(found: FleetForecast) -> str:
                 }
                 for issuer in found.issuers
             ],
-            **unread(found.report),
+            **data_quality(found.report),
         }
     )
 
@@ -134,12 +134,12 @@ def render_diff(found: FleetDiff) -> str:
                     "before": dict(issuer.before),
                     "after": dict(issuer.after),
                     "changes": [{**_move(move), "owed_to": _shares(shares)} for move, shares in issuer.changes],
-                    "owed_to": _shares(owed_in_all(issuer.changes)),
+                    "owed_to": _shares(total_causes(issuer.changes)),
                     "because": [{"kind": kind, "clauses": _reasons(reasons, found.says)} for kind, reasons in issuer.because.items()],
                 }
                 for issuer in found.issuers
             ],
-            "inventories": [{"deployments": report.deployments, **unread(report)} for report in found.reports],
+            "inventories": [{"deployments": report.deployments, **data_quality(report)} for report in found.reports],
         }
     )
 
@@ -171,7 +171,7 @@ def _reasons(reasons: Iterable[Reason], says: Mapping[str, str]) -> list[dict[st
     ]
 
 
-def _move(move: Move) -> dict[str, Any]:
+def _move(move: LevelChange) -> dict[str, Any]:
     return {"kind": move.kind, "before": move.before, "after": move.after, "deployments": move.deployments, "key": move.key}
 
 
@@ -183,11 +183,11 @@ def _shares(shares: Shares) -> dict[str, dict[str, Any]]:
     parts: Sequence[Fraction] = shares
     return {
         name: {"numerator": part.numerator, "denominator": part.denominator, "decimal": round(float(part), 6)}
-        for name, part in zip(OWED_TO, parts, strict=True)
+        for name, part in zip(CAUSES, parts, strict=True)
     }
 
 
-def unread(report: Any) -> dict[str, Any]:
+def data_quality(report: Any) -> dict[str, Any]:
     """Return the data-quality report of an inventory: skipped rows, unrecognised values and notes."""
     return {
         "rows": report.rows,

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from supportable.fleet.plan_results import FleetPlanned
+from supportable.fleet.plan_results import FleetPlan
 from supportable.fleet.reports.headline import answers_in_words, noun_of
 from supportable.fleet.reports.plan_words import ESTIMATES, beside, by_day, head, headline, lists, takes, which, why
 from supportable.pages.html import page
@@ -13,7 +13,7 @@ from supportable.plan.estimates import how_long
 SHOWN = 30
 
 
-def render(planned: FleetPlanned) -> str:
+def render(planned: FleetPlan) -> str:
     """Return the page."""
     return page(
         "fleet/reports/plan.html.jinja",

@@ -7,14 +7,14 @@ from typing import Any
 from supportable.facts.fact import ABSENT, Value, _Absent
 from supportable.fleet.answered import Groups
 from supportable.fleet.impact import Change
-from supportable.fleet.plan_results import OUTCOMES, ChangeReport, FleetPlanned, Lift, Valued
-from supportable.fleet.reports.json import document, statuses, unread
+from supportable.fleet.plan_results import OUTCOMES, ChangeReport, FleetPlan, Lift, ValueCounts
+from supportable.fleet.reports.json import data_quality, document, statuses
 from supportable.fleet.reports.plan_words import change_words
 
 SCHEMA = "supportable/fleet-plan/1"
 
 
-def render(planned: FleetPlanned) -> str:
+def render(planned: FleetPlan) -> str:
     """Return the plan as one JSON document."""
     return document(
         {
@@ -56,7 +56,7 @@ def render(planned: FleetPlanned) -> str:
                 }
                 for blocker in planned.blocked
             ],
-            **unread(planned.report),
+            **data_quality(planned.report),
         }
     )
 
@@ -68,7 +68,7 @@ def _counted(texts: Groups) -> list[dict[str, Any]]:
 def _lift(lift: Lift) -> dict[str, Any]:
     step = lift.round
     return {
-        "changes": [_told(report) for report in lift.changes],
+        "changes": [_change_report(report) for report in lift.changes],
         "lifts": step.lifts,
         "lifted_so_far": step.in_all,
         "points": step.points,
@@ -77,7 +77,7 @@ def _lift(lift: Lift) -> dict[str, Any]:
     }
 
 
-def _told(report: ChangeReport) -> dict[str, Any]:
+def _change_report(report: ChangeReport) -> dict[str, Any]:
     return {
         **_change(report.change),
         "does": change_words(report),
@@ -92,7 +92,7 @@ def _change(change: Change) -> dict[str, Any]:
     return {"kind": change.kind, "field": change.field, **({"value": _value(change.value)} if change.kind == "change" else {})}
 
 
-def _values(values: Valued) -> list[dict[str, Any]]:
+def _values(values: ValueCounts) -> list[dict[str, Any]]:
     return [{"value": _value(value), "deployments": count} for value, count in values]
 
 

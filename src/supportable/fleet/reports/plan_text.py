@@ -4,37 +4,37 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from supportable.fleet.plan_results import FleetPlanned
+from supportable.fleet.plan_results import FleetPlan
 from supportable.fleet.reports.headline import answers_in_words
 from supportable.fleet.reports.plan_words import ESTIMATES, beside, by_day, head, headline, lists, takes, which, why
-from supportable.fleet.reports.text import unread
+from supportable.fleet.reports.text import data_quality_lines
 from supportable.pages.numbers import number
-from supportable.pages.words import filled, printable
+from supportable.pages.words import printable, wrap_lines
 
 SHOWN = 8
 _COUNT = 7
 """The width of the column of counts."""
 
 
-def render(planned: FleetPlanned, width: int = 80) -> str:
+def render(planned: FleetPlan, width: int = 80) -> str:
     """Return the report."""
     opening = (head(planned), *answers_in_words(planned.answers, planned.report), headline(planned), *beside(planned))
-    lines = [line for text in opening for line in filled(text, width, 0, 2)]
+    lines = [line for text in opening for line in wrap_lines(text, width, 0, 2)]
     for title, jobs in by_day(planned):
         lines += ["", title]
         for job in jobs[:SHOWN]:
             lines += _counted(job.deployments, " ".join(f"{step}." for step in job.steps), width)
             for text in filter(None, (why(job), takes(job), which(job))):
-                lines += filled(printable(text), width, _COUNT + 4, _COUNT + 6)
+                lines += wrap_lines(printable(text), width, _COUNT + 4, _COUNT + 6)
         lines += _more(len(jobs))
     for title, texts in lists(planned):
         lines += ["", title, *(line for text, count in texts[:SHOWN] for line in _counted(count, text, width)), *_more(len(texts))]
-    lines += ["", "Inventory data quality", *unread(planned.report, width)]
-    return "\n".join([*lines, "", *filled(ESTIMATES, width, 0, 2)]) + "\n"
+    lines += ["", "Inventory data quality", *data_quality_lines(planned.report, width)]
+    return "\n".join([*lines, "", *wrap_lines(ESTIMATES, width, 0, 2)]) + "\n"
 
 
 def _counted(count: int, text: str, width: int) -> list[str]:
-    return filled(f"{number(count):>{_COUNT}}  {text}", width, 0, _COUNT + 2)
+    return wrap_lines(f"{number(count):>{_COUNT}}  {text}", width, 0, _COUNT + 2)
 
 
 def _more(count: int) -> Iterator[str]:

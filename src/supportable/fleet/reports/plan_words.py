@@ -9,20 +9,20 @@ from supportable.answer.sentences import day_in_words, days_in_words, joined
 from supportable.evidence.names import issuer_name
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.fleet.answered import Groups
+from supportable.fleet.configuration_plans import PlannedChanges
 from supportable.fleet.impact import Change
-from supportable.fleet.plan_results import ChangeReport, FleetPlanned
+from supportable.fleet.plan_results import ChangeReport, FleetPlan
 from supportable.fleet.plan_schedule import Job
-from supportable.fleet.plans import FleetWay
-from supportable.fleet.reports.headline import groups_words, lost_rows, no_release, noun_of, without_release
+from supportable.fleet.reports.headline import groups_words, no_release, noun_of, skipped_rows, without_release
 from supportable.pages.html import sentence
 from supportable.pages.numbers import many, number
 from supportable.pages.words import printable
+from supportable.plan.baseline import PLACEHOLDER_NODES
 from supportable.plan.estimates import how_long
-from supportable.plan.supposing import STAND_INS
 from supportable.plan.words import done_words, inside, value_words
 from supportable.verdict.deciding import FactRef
 
-_OTHERS = {
+_OUTCOME_SENTENCES = {
     "no way": "No plan can fix {}: see the blockers below.",
     "not known": "For {}, the plan depends on a question below.",
     "not proven": "For {}, a cheaper plan may exist.",
@@ -38,18 +38,18 @@ ESTIMATES = (
 _WHY_MAX = 3
 
 
-def row_words(way: FleetWay, called: Mapping[str, Sequence[str]]) -> list[str]:
+def row_words(way: PlannedChanges, called: Mapping[str, Sequence[str]]) -> list[str]:
     """Describe the changes for one deployment, using the names of its own items."""
     return [_row_change(change, slots, way, called) for change, slots in way.changes.items()]
 
 
-def _row_change(change: Change, slots: Sequence[FactRef], way: FleetWay, called: Mapping[str, Sequence[str]]) -> str:
+def _row_change(change: Change, slots: Sequence[FactRef], way: PlannedChanges, called: Mapping[str, Sequence[str]]) -> str:
     if change.field in LISTINGS:
         return f"check that the list of {change.field} is complete"
     items = [
         own_name(owner, called.get(FIELDS[change.field].listing or "", ()))
         for _, owner in slots
-        if owner is not None and owner not in STAND_INS
+        if owner is not None and owner not in PLACEHOLDER_NODES
     ]
     of = f" of {', '.join(items)}" if items else ""
     if change.kind == "change":
@@ -75,14 +75,14 @@ def change_words(report: ChangeReport) -> str:
     return inside(done_words(report.does, change.field, change.value))
 
 
-def head(planned: FleetPlanned) -> str:
+def head(planned: FleetPlan) -> str:
     """Describe the inventory, date and target of the plan."""
     whom = f" by {joined([issuer_name(issuer) for issuer in planned.named])}" if planned.named else ""
     aim = f"{planned.level} support{whom} until {day_in_words(planned.until)}"
     return f"{printable(planned.where)}, {days_in_words(planned.as_of, planned.known)}. Target: {aim}."
 
 
-def headline(planned: FleetPlanned) -> str:
+def headline(planned: FleetPlan) -> str:
     """Summarise the plan in one sentence."""
     noun = noun_of(planned.report)
     whole = many(planned.report.deployments, noun)
@@ -103,24 +103,26 @@ def headline(planned: FleetPlanned) -> str:
     return f"{needs}, the first by {day_in_words(planned.jobs[0].by or planned.until)}."
 
 
-def beside(planned: FleetPlanned) -> Iterator[str]:
+def beside(planned: FleetPlan) -> Iterator[str]:
     """Yield sentences about the remaining clusters and the skipped rows."""
     noun = noun_of(planned.report)
     if planned.lasting:
         yield f"No change is needed for {many(planned.lasting, noun)}."
     yield from (
-        words.format(many(planned.deployments[outcome], noun)) for outcome, words in _OTHERS.items() if planned.deployments[outcome]
+        words.format(many(planned.deployments[outcome], noun))
+        for outcome, words in _OUTCOME_SENTENCES.items()
+        if planned.deployments[outcome]
     )
     silent = planned.report.deployments - planned.planned - planned.lasting
     if silent:
         yield f"The selected policies do not cover {many(silent, noun)}."
     yield from without_release(planned.report)
-    lost = lost_rows(planned.report)
+    lost = skipped_rows(planned.report)
     if lost is not None:
         yield printable(f"{lost}.")
 
 
-def by_day(planned: FleetPlanned) -> list[tuple[str, list[Job]]]:
+def by_day(planned: FleetPlan) -> list[tuple[str, list[Job]]]:
     """Group the jobs under headings with their due dates."""
     return [(f"By {day_in_words(day)}" if day else "Now", list(jobs)) for day, jobs in groupby(planned.jobs, key=lambda job: job.by)]
 
@@ -143,7 +145,7 @@ def which(job: Job) -> str:
     return joined([*job.keys, *more]) + (f" ({owners})" if owners else "")
 
 
-def lists(planned: FleetPlanned) -> list[tuple[str, Groups]]:
+def lists(planned: FleetPlan) -> list[tuple[str, Groups]]:
     """Return the sections that follow the tasks: a heading, and texts with cluster counts."""
     walls = tuple(
         (f"{' '.join(blocker.walls)} For example: {printable(blocker.key)}.".strip(), blocker.deployments) for blocker in planned.blocked

@@ -8,8 +8,8 @@ from typing import Any, NamedTuple
 
 from supportable.answer.sentences import day_in_words
 from supportable.fleet.answered import ENDED, IN_SUPPORT, Action, Actions, FleetAnswers
-from supportable.fleet.reports.headline import groups_words, shown_apart, without_release
-from supportable.pages.levels import added_up
+from supportable.fleet.reports.headline import counts_by_displayed_status, groups_words, without_release
+from supportable.pages.levels import sum_levels
 from supportable.pages.numbers import many, number
 from supportable.pages.pictures import Part, bar
 from supportable.pages.status import CONDITIONAL, FILLS, LABELS
@@ -19,7 +19,7 @@ ACTIONS_SHOWN = 3
 OWNERS_DRAWN = 5
 _REASONS_SHOWN = 2
 
-STANDINGS = {
+STATUS_LABELS = {
     "not-supported": LABELS["not-supported"],
     "limited": LABELS["limited"],
     ENDED: "Support ended, unless extended",
@@ -31,7 +31,7 @@ STANDINGS = {
 }
 """The label of each status, in chart order."""
 
-STANDING_FILLS = {**FILLS, ENDED: ENDED, IN_SUPPORT: IN_SUPPORT}
+STATUS_FILLS = {**FILLS, ENDED: ENDED, IN_SUPPORT: IN_SUPPORT}
 _PAST = ("not-supported", "limited", ENDED)
 
 
@@ -52,20 +52,20 @@ class Row(NamedTuple):
 
     @property
     def spoken(self) -> str:
-        return "; ".join(f"{STANDINGS[status]}: {number(count)}" for status, count in self.counts.items())
+        return "; ".join(f"{STATUS_LABELS[status]}: {number(count)}" for status, count in self.counts.items())
 
     @property
     def bar(self) -> tuple[Part, ...]:
-        return bar(((STANDING_FILLS[status], count) for status, count in self.counts.items()), self.whole)
+        return bar(((STATUS_FILLS[status], count) for status, count in self.counts.items()), self.whole)
 
 
 def _row(name: str | None, counts: Mapping[str, int]) -> Row:
-    return Row(name, {status: counts[status] for status in STANDINGS if counts.get(status)})
+    return Row(name, {status: counts[status] for status in STATUS_LABELS if counts.get(status)})
 
 
 def whole_row(answers: FleetAnswers) -> Row:
     """Return all deployments by status."""
-    return _row(None, shown_apart(answers))
+    return _row(None, counts_by_displayed_status(answers))
 
 
 def owner_rows(answers: FleetAnswers) -> list[Row]:
@@ -79,7 +79,7 @@ def cut(rows: list[Row], shown: int) -> list[Row]:
     if len(rows) <= shown:
         return rows
     others = rows[shown - 1 :]
-    return [*rows[: shown - 1], _row(many(len(others), "other"), added_up(row.counts for row in others))]
+    return [*rows[: shown - 1], _row(many(len(others), "other"), sum_levels(row.counts for row in others))]
 
 
 def unbroken(prose: str) -> str:

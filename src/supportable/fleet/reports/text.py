@@ -7,21 +7,21 @@ from typing import Any
 
 from supportable.answer.sentences import day_in_words, days_in_words
 from supportable.evidence.names import issuer_name
-from supportable.fleet.answered import ENDED, IN_SUPPORT, Groups, Loss
+from supportable.fleet.answered import ENDED, IN_SUPPORT, EndOfSupport, Groups
 from supportable.fleet.reports.headline import (
-    beside_headline,
+    after_headline,
     check_headline,
     counted_in_words,
+    counts_by_displayed_status,
+    describe_problem,
     groups_words,
-    matter_words,
     open_points,
-    shown_apart,
 )
 from supportable.fleet.results import FleetCheck, IssuerSummary, Reason
 from supportable.pages.levels import Group, largest, level_words, levels_in_words
 from supportable.pages.numbers import many, number, share
 from supportable.pages.status import CONDITIONAL
-from supportable.pages.words import filled, printable
+from supportable.pages.words import printable, wrap_lines
 
 SHOWN = 10
 GROUPS_SHOWN = 5
@@ -31,10 +31,10 @@ MORE = "Use `--full` for details by vendor, or `--format html` for a report page
 def render_check(fleet: FleetCheck, width: int = 80, full: bool = False) -> str:
     """Render the summary. The details by issuer appear only with `full`, or if there are no answers."""
     dates = days_in_words(fleet.as_of, fleet.known)
-    lines = [*filled(f"{printable(fleet.where)}: {counted_in_words(fleet.report)}, {dates}", width, 0, 2)]
-    lines += filled(printable(check_headline(fleet)), width, 0, 2)
-    for sentence in beside_headline(fleet):
-        lines += filled(printable(sentence), width, 0, 2)
+    lines = [*wrap_lines(f"{printable(fleet.where)}: {counted_in_words(fleet.report)}, {dates}", width, 0, 2)]
+    lines += wrap_lines(printable(check_headline(fleet)), width, 0, 2)
+    for sentence in after_headline(fleet):
+        lines += wrap_lines(printable(sentence), width, 0, 2)
     lines += ["", *_answers(fleet, width)]
     if full or fleet.answers is None:
         lines += ["", "By vendor, without assumptions"]
@@ -42,9 +42,9 @@ def render_check(fleet: FleetCheck, width: int = 80, full: bool = False) -> str:
             lines += ["", *_issuer(issuer, fleet.says, width)]
     if not fleet.issuers:
         lines += ["", "No policy pack was selected."]
-    lines += ["", "Inventory data quality", *unread(fleet.report, width)]
+    lines += ["", "Inventory data quality", *data_quality_lines(fleet.report, width)]
     if fleet.answers is not None and not full:
-        lines += ["", *filled(MORE, width, 0, 2)]
+        lines += ["", *wrap_lines(MORE, width, 0, 2)]
     return "\n".join(lines) + "\n"
 
 
@@ -66,7 +66,7 @@ def _answers(fleet: FleetCheck, width: int) -> Iterator[str]:
     answers = fleet.answers
     if answers is not None:
         whole = sum(answers.statuses.values())
-        for status, count in shown_apart(answers).items():
+        for status, count in counts_by_displayed_status(answers).items():
             if count:
                 yield f"  {number(count):>12}  {share(count, whole):>7}  {STATUS_WORDS[status]}"
     problems = fleet.ended if answers is None else answers.matters
@@ -74,7 +74,7 @@ def _answers(fleet: FleetCheck, width: int) -> Iterator[str]:
         yield "Problems"
         for problem in problems[:SHOWN]:
             yield from counted_line(
-                problem.deployments, printable(f"{matter_words(problem)} {_whose(problem.groups, problem.keys)}"), width
+                problem.deployments, printable(f"{describe_problem(problem)} {_owners(problem.groups, problem.keys)}"), width
             )
         yield from _more(problems, "problem")
         if problems[0].fix:
@@ -91,22 +91,22 @@ def _answers(fleet: FleetCheck, width: int) -> Iterator[str]:
         yield from _more(fleet.losses, "date", ENDINGS_SHOWN)
 
 
-def loss_lines(losses: Iterable[Loss], width: int) -> Iterator[str]:
+def loss_lines(losses: Iterable[EndOfSupport], width: int) -> Iterator[str]:
     """Yield each end of support with the number of affected deployments."""
     for loss in losses:
         yield from counted_line(
-            loss.deployments, printable(f"{day_in_words(loss.day)}: {loss.text}. {_whose(loss.groups, loss.keys)}"), width
+            loss.deployments, printable(f"{day_in_words(loss.day)}: {loss.text}. {_owners(loss.groups, loss.keys)}"), width
         )
 
 
-def _whose(groups: Groups, keys: Sequence[str]) -> str:
+def _owners(groups: Groups, keys: Sequence[str]) -> str:
     """List the owners of some deployments, or example keys if there are no labels."""
     return f"Affects {groups_words(groups)}." if groups else f"For example: {', '.join(keys[:3])}."
 
 
 def counted_line(count: int, text: str, width: int) -> Iterator[str]:
     """Yield a right-aligned count followed by its wrapped description."""
-    yield from filled(f"{number(count):>12}  {text}", width, 2, 16)
+    yield from wrap_lines(f"{number(count):>12}  {text}", width, 2, 16)
 
 
 def clause_words(clause: str, says: Mapping[str, str]) -> str:
@@ -154,11 +154,11 @@ def _issuer(issuer_summary: IssuerSummary, says: Mapping[str, str], width: int) 
             text = f"{printable(field)} alone would decide {share(count, issuer_summary.searched)} of the undecided results"
             yield from counted_line(count, text, width)
         if not issuer_summary.deciding:
-            yield from filled("no single fact decides any of them; `-o` lists the facts needed for each deployment", width, 2, 4)
+            yield from wrap_lines("no single fact decides any of them; `-o` lists the facts needed for each deployment", width, 2, 4)
         if issuer_summary.searched < undecided:
             share_searched = f"{number(issuer_summary.searched)} of {number(undecided)}"
             text = f"computed for {share_searched} undecided; the rest have too many distinct configurations"
-            yield from filled(text, width, 2, 4)
+            yield from wrap_lines(text, width, 2, 4)
     for name, groups in issuer_summary.groups.items():
         yield from _groups(name, groups, width)
 
@@ -168,7 +168,7 @@ def _groups(name: str, groups: Sequence[Group], width: int) -> Iterator[str]:
     if not groups or [group.value for group in groups] == [None]:
         return
     cut = largest(groups, GROUPS_SHOWN)
-    yield from filled(f"By {printable(name)}", width, 0, 2)
+    yield from wrap_lines(f"By {printable(name)}", width, 0, 2)
     for group in cut.shown:
         value = "unknown" if group.value is None else printable(group.value)
         yield from counted_line(group.deployments, f"{value}: {levels_in_words(group.levels)}", width)
@@ -182,16 +182,16 @@ def _more(ranked: Sequence[object], noun: str = "rule", shown: int = SHOWN) -> I
         yield f"  {'':>12}  and {many(len(ranked) - shown, f'more {noun}')}"
 
 
-def unread(report: Any, width: int) -> Iterator[str]:
+def data_quality_lines(report: Any, width: int) -> Iterator[str]:
     """Yield the data-quality report: skipped rows, notes, conflicts and unrecognised values."""
-    yield from filled(
+    yield from wrap_lines(
         f"{many(report.rows, 'row')}: {number(report.rows - report.rows_set_aside)} read, {number(report.rows_set_aside)} skipped",
         width,
         2,
         4,
     )
     for note in report.notes:
-        yield from filled(printable(note), width, 2, 4)
+        yield from wrap_lines(printable(note), width, 2, 4)
     for reason, count in report.reasons[:SHOWN]:
         yield from counted_line(count, printable(reason), width)
     for field, count in report.disagreements[:SHOWN]:

@@ -6,7 +6,7 @@ from collections.abc import Iterable
 from fractions import Fraction
 
 from supportable.facts.fields import FIELDS, LISTINGS, collect_hint
-from supportable.fleet.results import IssuerForecast, Move, Shares, Shift, Turn
+from supportable.fleet.results import AttributedChange, ChangeDate, IssuerForecast, LevelChange, Shares
 from supportable.pages.levels import level_words
 from supportable.pages.numbers import number, tenths
 
@@ -33,7 +33,7 @@ def kind_of(kind: str, count: int) -> str:
     return _CHANGE_VERBS.get(kind, (kind, kind))[count != 1]
 
 
-def change_in_words(move: Move) -> str:
+def change_in_words(move: LevelChange) -> str:
     """Describe a level change, with the levels before and after."""
     verb = kind_of(move.kind, move.deployments)
     if move.before != move.after:
@@ -46,25 +46,25 @@ def how_to_get(field: str) -> str:
     return collect_hint(field) if field in FIELDS or field in LISTINGS else ""
 
 
-OWED_TO = ("evidence", "policy", "calendar")
+CAUSES = ("evidence", "policy", "calendar")
 """The possible causes of a change, in the order of `Shares`."""
 
 
 CAUSE_LABELS = {"evidence": "inventory", "policy": "policy", "calendar": "date"}
 
 
-def owed(shares: Shares) -> tuple[tuple[str, str], ...]:
+def causes_of(shares: Shares) -> tuple[tuple[str, str], ...]:
     """Return each cause with its share in deployments, rounded so that the shares add up."""
-    return tuple(zip(OWED_TO, tenths(shares), strict=True))
+    return tuple(zip(CAUSES, tenths(shares), strict=True))
 
 
-def owed_in_all(changes: Iterable[Shift]) -> Shares:
+def total_causes(changes: Iterable[AttributedChange]) -> Shares:
     """Sum the shares of all changes."""
     sums = [sum(parts, Fraction(0)) for parts in zip(*(change.shares for change in changes), strict=True)]
     return Shares(*sums) if sums else Shares(Fraction(0), Fraction(0), Fraction(0))
 
 
-def kinds_of(moves: Iterable[Move]) -> tuple[tuple[str, int], ...]:
+def kinds_of(moves: Iterable[LevelChange]) -> tuple[tuple[str, int], ...]:
     """Count deployments by kind of change, in order of first appearance."""
     found: dict[str, int] = {}
     for move in moves:
@@ -72,11 +72,11 @@ def kinds_of(moves: Iterable[Move]) -> tuple[tuple[str, int], ...]:
     return tuple(found.items())
 
 
-def turn_words(turn: Turn) -> str:
+def turn_words(turn: ChangeDate) -> str:
     """Summarise the level changes on one date in one line."""
     return ", ".join(f"{number(count)} {kind_of(kind, count)}" for kind, count in kinds_of(turn.moves)) or "no changes"
 
 
-def next_drop(issuer_forecast: IssuerForecast) -> Turn | None:
+def next_drop(issuer_forecast: IssuerForecast) -> ChangeDate | None:
     """Return the first date on which any deployment drops to a lower level."""
     return next((turn for turn in issuer_forecast.turns if turn.falling), None)

@@ -9,7 +9,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from itertools import product
 from typing import NamedTuple
 
-from supportable.plan.path.works import NodeState, Point, Records, Unit, Works
+from supportable.plan.path.tasks import NodeState, Point, Records, Task, Tasks
 
 SETS_MAX = 40
 """The most sets of work tried together during one outage, per group of nodes."""
@@ -57,7 +57,7 @@ class Route(NamedTuple):
     broken: tuple[tuple[int, Action], ...] = ()
 
 
-class Freedom(NamedTuple):
+class RolloutOptions(NamedTuple):
     """What a rollout may use: pilot nodes, simultaneous deployment-wide changes, a second set of machines."""
 
     pilots: bool = False
@@ -83,7 +83,7 @@ def actions_back(came: Mapping[Point, tuple[Point, Action]], point: Point) -> tu
     return tuple(reversed(found))
 
 
-def after_work(records: Records, units: Iterable[Unit], works: Works) -> Records:
+def after_work(records: Records, units: Iterable[Task], works: Tasks) -> Records:
     """Return the records after some work: its changes are added, and a validation run covers the earlier ones."""
     for unit in units:
         if works.recording and unit.move.records:
@@ -98,7 +98,7 @@ def run_of(records: Records) -> Records:
     return Records(frozenset(), records.run | records.open)
 
 
-def few_of(ways: Sequence[Sequence[int]], old: tuple[int, ...], last: tuple[int, ...]) -> Iterable[tuple[int, ...]]:
+def candidate_sets(ways: Sequence[Sequence[int]], old: tuple[int, ...], last: tuple[int, ...]) -> Iterable[tuple[int, ...]]:
     """Yield all combinations if there are few; otherwise everything together, each change alone, and all but one."""
     size = 1
     for way in ways:

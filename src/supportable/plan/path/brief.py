@@ -11,10 +11,10 @@ from itertools import takewhile
 from supportable.answer.sentences import day_in_words, joined
 from supportable.evidence.names import issuer_name
 from supportable.pages.words import printable
-from supportable.plan.path.path import At, Path, Stage
+from supportable.plan.path.path import EvaluatedState, Path, Stage
 from supportable.plan.path.words import deadlines, work_words
-from supportable.plan.phases import LARGE
-from supportable.plan.schedule import Done
+from supportable.plan.phases import MIGRATION_FIELDS
+from supportable.plan.schedule import ScheduledStep
 from supportable.plan.words import inside, named
 
 MACHINES = frozenset(("nodes.os.release", "nodes.hypervisor", "cluster.service"))
@@ -23,7 +23,7 @@ MACHINES = frozenset(("nodes.os.release", "nodes.hypervisor", "cluster.service")
 _AT_ONCE = {1: "one", 2: "two", 3: "three", 4: "four"}
 
 
-def order_of(path: Path, steps: Sequence[Done], *, machine: bool) -> tuple[tuple[str, ...], str]:
+def order_of(path: Path, steps: Sequence[ScheduledStep], *, machine: bool) -> tuple[tuple[str, ...], str]:
     """Return one line per stage, and the support status during the rollout. A vendor's procedure for a step takes precedence."""
     whole = path if any(stage.kind == "together" for stage in path.stages) else path.beside
     machines = whole is not None and any(field in MACHINES for stage in path.stages for field, _, _ in stage.does)
@@ -32,7 +32,9 @@ def order_of(path: Path, steps: Sequence[Done], *, machine: bool) -> tuple[tuple
         return (), " ".join(dict.fromkeys(["Follow the steps in the order above."] * (len(steps) > 1) + own))
     if not (path.blocked or machines or any(step.beside or (step.procedure is not None and step.procedure.beside) for step in steps)):
         return tuple(_stages(path)), " ".join(_on_the_way(path))
-    before = [str(number) for number, _ in enumerate(takewhile(lambda done: done.step.field not in (*MACHINES, *LARGE), steps), 1)]
+    before = [
+        str(number) for number, _ in enumerate(takewhile(lambda done: done.step.field not in (*MACHINES, *MIGRATION_FIELDS), steps), 1)
+    ]
     first = f"Complete step{'s' * (len(before) > 1)} {joined(before)} first. " if 0 < len(before) < len(steps) else ""
     old = "" if path.start.met else " The old one is not fully supported until then."
     return (), f"{first}Build the new {'machine' if machine else 'cluster'} alongside the old one, then migrate.{old}"
@@ -58,7 +60,7 @@ def _on_the_way(path: Path) -> Iterator[str]:
     if not below and path.start.met:
         yield "All rules are met throughout the rollout."
     elif path.start.met:
-        yield f"A rule is not met during the rollout: {_matter(path.below[0].after)}."
+        yield f"A rule is not met during the rollout: {_problem(path.below[0].after)}."
     else:
         mended = max(below, default=0) + 1
         last = next((at for at, stage in enumerate(path.stages, 1) if any(step.number == mended for step in stage.steps)), len(path.stages))
@@ -68,6 +70,6 @@ def _on_the_way(path: Path) -> Iterator[str]:
         yield f"Complete stage {number} by {day_in_words(deadline.day)}."
 
 
-def _matter(at: At) -> str:
+def _problem(at: EvaluatedState) -> str:
     asked = dict.fromkeys(issuer_name(unmet.requirement.pack.issuer) for unmet in at.in_the_way)
     return printable(f"{joined(list(asked))} require{'s' if len(asked) == 1 else ''} a change that comes only with the last step")

@@ -9,9 +9,9 @@ from __future__ import annotations
 from collections.abc import Collection, Hashable, Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
-from supportable.answer.suppose import is_supposed
+from supportable.answer.defaults import is_assumed
 from supportable.facts.conditions import InMatrix, Matrix, holds, walk
-from supportable.facts.dates import NO_DAY, Dates, day_after, day_from
+from supportable.facts.dates import NO_DATE, Dates, add_days, next_date
 from supportable.facts.deployment import Deployment, Item
 from supportable.facts.fact import Known, Value, _Absent
 from supportable.facts.fields import FIELDS
@@ -20,23 +20,23 @@ from supportable.plan.search_space import Requirement, Requirements
 from supportable.policy.clauses import Pack, fields_read, matrices_read, select
 from supportable.policy.compile import FALSE, NOT_APPLICABLE, UNKNOWN, Listings, Outcomes, compile_pack, listings_of
 from supportable.policy.products import release_fields
-from supportable.verdict.pack_days import PackDays
+from supportable.verdict.pack_history import PackDays
 
 RELEASES = ("workload.release", "nodes.os.release", "nodes.hypervisor_version")
-KEPT_MAX = 10_000
+CACHED_MAX = 10_000
 """The most value combinations whose dates are cached per pack."""
 STATES_MAX = 300
 """The most deployments whose last date is cached. The plans of a fleet lead to few distinct ones."""
 
 
-class Last(NamedTuple):
+class LastDay(NamedTuple):
     """The last date at the level (`None`: no known end), and the requirements that are unmet from the next day."""
 
     day: str | None
     then: tuple[Requirement, ...] = ()
 
 
-class Days:
+class ExpiryFinder:
     """Finds when deployments drop below the level of one `Requirements`.
 
     With `surely`, only a definite failure counts, not a requirement that becomes unknown.
@@ -50,10 +50,10 @@ class Days:
             for pack in whole
         )
         self._packs = [pack for pack in packs if pack.whole.id in in_ground]
-        self._turning = [_Turning(pack, as_of) for pack in self._packs if any(as_of < day < NO_DAY for day in pack.calendar.as_of)]
-        self._found: dict[Hashable, Last] = {}
+        self._turning = [_ChangeDates(pack, as_of) for pack in self._packs if any(as_of < day < NO_DATE for day in pack.calendar.as_of)]
+        self._found: dict[Hashable, LastDay] = {}
 
-    def last(self, deployment: Deployment, only: Collection[str] | None = None, unnamed: Collection[str] = ()) -> Last:
+    def last(self, deployment: Deployment, only: Collection[str] | None = None, unnamed: Collection[str] = ()) -> LastDay:
         """Return the last date on which no further requirement is unmet; with `only`, considering just these clauses.
 
         `unnamed` are fields whose release was assumed although their source does not show it.
@@ -66,7 +66,7 @@ class Days:
             self._found[key] = self._last(deployment, only, assumed)
         return self._found[key]
 
-    def _last(self, deployment: Deployment, only: Collection[str] | None, assumed: frozenset[str]) -> Last:
+    def _last(self, deployment: Deployment, only: Collection[str] | None, assumed: frozenset[str]) -> LastDay:
         listings = listings_of(deployment)
         turns: dict[str, list[tuple[PackDays, Outcomes]]] = {}
         for turning in self._turning:
@@ -82,8 +82,8 @@ class Days:
                 fell_silent = fell_silent or (today.applies and not then.applies)
             found = [asked for asked in found if (only is None or asked.clause.id in only) and assumed.isdisjoint(asked.fields)]
             if found or (only is None and fell_silent and self._is_silent(day, deployment, listings)):
-                return Last(day_from(day, -1), tuple(found))
-        return Last(None)
+                return LastDay(add_days(day, -1), tuple(found))
+        return LastDay(None)
 
     def _worse(self, dated: PackDays, day: str, today: Outcomes, then: Outcomes) -> Iterator[Requirement]:
         """Yield the requirements that fail on a date but not today, or that become unknown."""
@@ -102,7 +102,7 @@ class Days:
         return not speaking or not speaking.issuperset(self.ground.named)
 
 
-class _Turning:
+class _ChangeDates:
     """The dates after `as_of` on which a pack's verdict may change."""
 
     def __init__(self, pack: PackDays, as_of: str) -> None:
@@ -134,7 +134,7 @@ class _Turning:
     def _days_of_rows(self, table: Matrix, values: Sequence[Value | _Absent | None]) -> frozenset[str]:
         key = (table.id, *values)
         if key not in self._kept:
-            if len(self._kept) > KEPT_MAX:
+            if len(self._kept) > CACHED_MAX:
                 self._kept.clear()
             cells = ((row, zip(row.cells, values, strict=True)) for row in table.rows)
             self._kept[key] = self._later(
@@ -145,8 +145,8 @@ class _Turning:
         return self._kept[key]
 
     def _later(self, dated: Iterable[Dates]) -> frozenset[str]:
-        days = (day for dates in dated for day in (dates.since, dates.until and day_after(dates.until)))
-        return frozenset(day for day in days if day is not None and self._as_of < day < NO_DAY)
+        days = (day for dates in dated for day in (dates.since, dates.until and next_date(dates.until)))
+        return frozenset(day for day in days if day is not None and self._as_of < day < NO_DATE)
 
 
 def _looked_up(table: Matrix, deployment: Deployment) -> set[tuple[Value | _Absent | None, ...]]:
@@ -179,5 +179,5 @@ def _assumed_releases(deployment: Deployment) -> Iterator[str]:
         listing = FIELDS[field].listing
         facts = [owner.fact(field) for owner in (deployment.listing(listing).items if listing else (deployment,))]
         known = [fact for fact in facts if isinstance(fact, Known)]
-        if known and all(map(is_supposed, known)):
+        if known and all(map(is_assumed, known)):
             yield field

@@ -12,7 +12,7 @@ from supportable.facts.fact import ABSENT, Value, _Absent
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.plan.changing import Current, changed
 from supportable.plan.cost_model import reaches
-from supportable.plan.path.works import Effects, Unit, Works
+from supportable.plan.path.tasks import Effects, Task, Tasks
 from supportable.policy.compile import listings_of
 from supportable.verdict.deciding import FactRef
 
@@ -23,12 +23,12 @@ PASSING_MAX = 3
 """The most fields that are tried as an update before the work that resets them."""
 
 
-def detours_of(works: Works, asked: frozenset[str]) -> list[tuple[Unit, ...]]:
+def detours_of(works: Tasks, asked: frozenset[str]) -> list[tuple[Task, ...]]:
     """Return one variant of the tasks per detour: with intermediate values for one task, or with an extra temporary task.
 
     `asked` are the fields read by the clauses that the direct order violates. No other detour could help.
     """
-    found: list[tuple[Unit, ...]] = []
+    found: list[tuple[Task, ...]] = []
     for unit in works.units:
         if not asked.isdisjoint((unit.field, *unit.move.resets)):
             extended = _with_stations(works, unit)
@@ -38,7 +38,7 @@ def detours_of(works: Works, asked: frozenset[str]) -> list[tuple[Unit, ...]]:
     return found
 
 
-def _with_stations(works: Works, unit: Unit) -> Unit:
+def _with_stations(works: Tasks, unit: Task) -> Task:
     slots = [(slot, value) for effects in unit.stations[-1].values() for slot, value in effects.items() if slot[0] == unit.field]
     values = [value for value in works.space.ground.values(unit.field) if all(_between(works, slot, value, aim) for slot, aim in slots)]
     found = []
@@ -56,7 +56,7 @@ def _rank(field: str, value: Value | _Absent, order: Mapping[Value | _Absent, in
     return (key,) if key is not None else (order[value],)
 
 
-def _between(works: Works, slot: FactRef, value: Value | _Absent, aim: Current) -> bool:
+def _between(works: Tasks, slot: FactRef, value: Value | _Absent, aim: Current) -> bool:
     """Whether a value lies between a slot's current and target values, so that the work could pause there."""
     field, now = slot[0], works.base_value(slot)
     if field in LISTINGS or not FIELDS[field].comparable or aim is None or now is None or value in (now, aim, ABSENT):
@@ -68,18 +68,18 @@ def _between(works: Works, slot: FactRef, value: Value | _Absent, aim: Current) 
     return reaches(later, now, value) and reaches(later, value, aim)
 
 
-def _station(works: Works, unit: Unit, slots: list[FactRef], value: Value | _Absent) -> tuple[dict[str | None, Effects], int]:
+def _station(works: Tasks, unit: Task, slots: list[FactRef], value: Value | _Absent) -> tuple[dict[str | None, Effects], int]:
     """Return the effects of pausing the work at a value, and the number of requirements then unmet."""
     held: dict[FactRef, Current] = dict.fromkeys(slots, value)
     reset: dict[str, list[FactRef]] = {}
     for slot in slots:
         for other in works.reset_by(slot):
             reset.setdefault(other[0], []).append(other)
-    left = _in_the_way(works, held)
+    left = _unmet_count(works, held)
     for field, others in reset.items():
         best: tuple[int, dict[FactRef, Current]] | None = None
         for option in _options(works, field, others):
-            number = _in_the_way(works, {**held, **option})
+            number = _unmet_count(works, {**held, **option})
             if best is None or number < best[0]:
                 best = (number, option)
         if best is not None:
@@ -91,7 +91,7 @@ def _station(works: Works, unit: Unit, slots: list[FactRef], value: Value | _Abs
     return by_owner, left
 
 
-def _options(works: Works, field: str, slots: list[FactRef]) -> Iterable[dict[FactRef, Current]]:
+def _options(works: Tasks, field: str, slots: list[FactRef]) -> Iterable[dict[FactRef, Current]]:
     yield {slot: works.choice.get(slot) for slot in slots}
     yield {slot: works.base_value(slot) for slot in slots}
     move = works.space.move(field)
@@ -100,7 +100,7 @@ def _options(works: Works, field: str, slots: list[FactRef]) -> Iterable[dict[Fa
             yield dict.fromkeys(slots, value)
 
 
-def _in_the_way(works: Works, held: Mapping[FactRef, Current]) -> int:
+def _unmet_count(works: Tasks, held: Mapping[FactRef, Current]) -> int:
     """Count the unmet requirements with these slot values. A broken compatibility rule counts as 1000."""
     chosen = {slot: value for slot, value in held.items() if value is not None}
     made = changed(works.base, chosen, [slot for slot, value in held.items() if value is None])
@@ -108,7 +108,7 @@ def _in_the_way(works: Works, held: Mapping[FactRef, Current]) -> int:
     return sum(1000 if number in works.rules else 1 for number in numbers)
 
 
-def _passing(works: Works, number: int) -> Iterable[Unit]:
+def _passing(works: Tasks, number: int) -> Iterable[Task]:
     """Yield temporary tasks for fields that could be updated before other work resets them."""
     found: dict[str, set[int]] = {}
     for unit in works.units:
@@ -128,7 +128,7 @@ def _passing(works: Works, number: int) -> Iterable[Unit]:
         on_nodes = FIELDS[field].listing == "nodes"
         names = tuple(dict.fromkeys(name for station in stations for name in station if name is not None)) if on_nodes else ()
         takes_out = works.space.model.work[move.work].takes_node_out
-        yield Unit(
+        yield Task(
             number=number,
             field=field,
             move=move,
@@ -141,7 +141,7 @@ def _passing(works: Works, number: int) -> Iterable[Unit]:
         )
 
 
-def _passed_values(works: Works, field: str, slots: list[FactRef]) -> Iterable[tuple[int, Mapping[str | None, Effects]]]:
+def _passed_values(works: Tasks, field: str, slots: list[FactRef]) -> Iterable[tuple[int, Mapping[str | None, Effects]]]:
     move = works.space.move(field)
     assert move is not None
     on_nodes = FIELDS[field].listing == "nodes"
@@ -155,13 +155,13 @@ def _passed_values(works: Works, field: str, slots: list[FactRef]) -> Iterable[t
                 own.update(works.reset_by(slot))
                 own[slot] = value
             flat = {slot: effect for effects in held.values() for slot, effect in effects.items()}
-            found.append((_in_the_way(works, flat), value, held))
+            found.append((_unmet_count(works, flat), value, held))
     order = {value: number for number, (_, value, _) in enumerate(found)}
     least = sorted(found, key=lambda candidate: candidate[0])[:2]
     yield from ((left, held) for left, value, held in sorted(least, key=lambda candidate: _rank(field, candidate[1], order)))
 
 
-def _passable(works: Works, slot: FactRef, value: Value | _Absent) -> bool:
+def _passable(works: Tasks, slot: FactRef, value: Value | _Absent) -> bool:
     field, now = slot[0], works.base_value(slot)
     move = works.space.move(field)
     if move is None or value is ABSENT or value == now or works.space.ground.made_up(field, value):

@@ -8,7 +8,7 @@ from __future__ import annotations
 from supportable.pages.words import printable
 from supportable.plan.changing import Current
 from supportable.plan.json_values import Json, requirement, value
-from supportable.plan.path.path import At, Path, PathStep, Stage, StepChange
+from supportable.plan.path.path import EvaluatedState, Path, PathStep, Stage, StepChange
 from supportable.plan.path.words import deadlines
 from supportable.policy.clauses import Level
 
@@ -38,7 +38,7 @@ def path_tree(path: Path) -> Json:
     }
 
 
-def _at(at: At) -> Json:
+def _at(at: EvaluatedState) -> Json:
     return {
         "met": at.met,
         "issuers": [{"issuer": standing.issuer, "worst": _word(standing.worst), "best": _word(standing.best)} for standing in at.standings],

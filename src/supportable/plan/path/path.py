@@ -13,11 +13,11 @@ from supportable.facts.deployment import Deployment, Item
 from supportable.facts.fact import Value, _Absent
 from supportable.plan.changing import Current
 from supportable.plan.path.actions import Action, Cost, after_work, run_of
-from supportable.plan.path.deadlines import Days, Last
+from supportable.plan.path.deadlines import ExpiryFinder, LastDay
 from supportable.plan.path.routes import Routed, beside_of, route_of
 from supportable.plan.path.search import Search
-from supportable.plan.path.works import RUN, Choice, Effects, Point, Records, Unit, Works
-from supportable.plan.search_space import NOBODY_SPEAKS, Requirement, SearchSpace
+from supportable.plan.path.tasks import RUN, Choice, Effects, Point, Records, Task, Tasks
+from supportable.plan.search_space import NO_POLICY_APPLIES, Requirement, SearchSpace
 from supportable.policy.clauses import Level
 from supportable.policy.compile import FALSE, listings_of
 from supportable.verdict.deciding import FactRef
@@ -36,7 +36,7 @@ class StepChange(NamedTuple):
     detour: bool = False
 
 
-class Standing(NamedTuple):
+class IssuerLevels(NamedTuple):
     """An issuer's worst and best possible level, `None` if none of its requirements applies."""
 
     issuer: str
@@ -44,21 +44,21 @@ class Standing(NamedTuple):
     best: Level | None
 
 
-class InTheWay(NamedTuple):
+class UnmetRequirement(NamedTuple):
     """A requirement that keeps a deployment below the level, and whether it surely fails."""
 
     requirement: Requirement
     fails: bool
 
 
-class At(NamedTuple):
+class EvaluatedState(NamedTuple):
     """An intermediate deployment with its evaluation. `last` is `None` if it is below the level or no dates were requested."""
 
     deployment: Deployment
-    standings: tuple[Standing, ...]
-    in_the_way: tuple[InTheWay, ...]
+    standings: tuple[IssuerLevels, ...]
+    in_the_way: tuple[UnmetRequirement, ...]
     nobody_speaks: bool
-    last: Last | None
+    last: LastDay | None
 
     @property
     def met(self) -> bool:
@@ -78,7 +78,7 @@ class PathStep(NamedTuple):
     nodes: tuple[str, ...]
     changes: tuple[StepChange, ...]
     out: tuple[str, ...]
-    after: At
+    after: EvaluatedState
 
 
 class Stage(NamedTuple):
@@ -110,7 +110,7 @@ class Path(NamedTuple):
     """
 
     level: Level
-    start: At
+    start: EvaluatedState
     looks: tuple[tuple[FactRef, Value | _Absent], ...]
     stages: tuple[Stage, ...]
     cost: Cost
@@ -129,17 +129,17 @@ class Path(NamedTuple):
         return tuple(step for step in self.steps if not step.after.met)
 
     @property
-    def end(self) -> At:
+    def end(self) -> EvaluatedState:
         return self.steps[-1].after if self.stages else self.start
 
 
-def path_to(space: SearchSpace, choice: Choice, out_at_once: int | None = None, days: Days | None = None) -> Path:
+def path_to(space: SearchSpace, choice: Choice, out_at_once: int | None = None, days: ExpiryFinder | None = None) -> Path:
     """Return the rollout from a search space's deployment to a choice of values.
 
     `out_at_once` is the most nodes offline at a time; by default an eighth, and at least one. With `days`, every intermediate deployment
     at the level gets its end date.
     """
-    routed = route_of(Works(space, choice))
+    routed = route_of(Tasks(space, choice))
     path = _path(routed, days, out_at_once)
     if not path.cost.below:
         return path
@@ -147,7 +147,7 @@ def path_to(space: SearchSpace, choice: Choice, out_at_once: int | None = None, 
     return path if beside is None else path._replace(beside=_path(beside, days, out_at_once))
 
 
-def _path(routed: Routed, days: Days | None, out_at_once: int | None) -> Path:
+def _path(routed: Routed, days: ExpiryFinder | None, out_at_once: int | None) -> Path:
     works, search, route = routed.works, routed.search, routed.route
     walk = _Walk(works, search, days, out_at_once)
     start, level, looks = walk.here(), works.space.ground.level, tuple(works.looks.items())
@@ -158,12 +158,12 @@ def _path(routed: Routed, days: Days | None, out_at_once: int | None) -> Path:
     return Path(level=level, start=start, looks=looks, stages=stages, cost=walk.cost, best=route.best, detours=routed.detours, blocked=())
 
 
-def _block(works: Works, search: Search, number: int, action: Action) -> Block:
+def _block(works: Tasks, search: Search, number: int, action: Action) -> Block:
     units = [works.whole[at] for at, _ in action.whole] or (search.moved(action) if action.old is not None else [])
     return Block(works.space.ground.requirements[number], tuple((unit.field, _value(unit, len(unit.stations))) for unit in units))
 
 
-def _value(unit: Unit, at: int) -> Current:
+def _value(unit: Task, at: int) -> Current:
     """Return the value that a task sets at a station."""
     effects = next(iter(unit.stations[at - 1].values()))
     return next(value for (field, _), value in effects.items() if field == unit.field)
@@ -176,7 +176,7 @@ def _rolls(action: Action) -> bool:
 class _Walk:
     """Replays a route on the named nodes, and evaluates every intermediate deployment."""
 
-    def __init__(self, works: Works, search: Search, days: Days | None, out_at_once: int | None) -> None:
+    def __init__(self, works: Tasks, search: Search, days: ExpiryFinder | None, out_at_once: int | None) -> None:
         self.works, self.search, self.days = works, search, days
         self.whole = works.start.whole
         self.records = Records()
@@ -186,8 +186,8 @@ class _Walk:
         self.out: tuple[str, ...] = ()
         self.at_once = max(1, out_at_once if out_at_once is not None else len(self.nodes) // 8)
         self.cost = Cost()
-        self._judged: dict[object, tuple[tuple[Standing, ...], tuple[InTheWay, ...], bool]] = {}
-        self._lasts: dict[object, Last] = {}
+        self._judged: dict[object, tuple[tuple[IssuerLevels, ...], tuple[UnmetRequirement, ...], bool]] = {}
+        self._lasts: dict[object, LastDay] = {}
         self._items: dict[str, Item] = {}
         self._now: Deployment
 
@@ -310,7 +310,7 @@ class _Walk:
             if before != after:
                 yield from self._set(unit, self.works.effects(unit, after, name), after)
 
-    def _set(self, unit: Unit, effects: Effects, at: int) -> Iterable[StepChange]:
+    def _set(self, unit: Task, effects: Effects, at: int) -> Iterable[StepChange]:
         for (field, item), value in sorted(effects.items(), key=lambda effect: effect[0][0] != unit.field):
             own = field == unit.field
             old = self._value_now((field, item))
@@ -335,7 +335,7 @@ class _Walk:
 
     # The current deployment.
 
-    def here(self) -> At:
+    def here(self) -> EvaluatedState:
         """Return the current deployment with its evaluation."""
         works = self.works
         deployment = works.deployment(self.whole, self.nodes, self.out, self.records)
@@ -346,18 +346,20 @@ class _Walk:
         key = (self.whole, present, number, self.records)
         if key not in self._judged:
             standings = tuple(
-                Standing(verdict.issuer, verdict.worst, verdict.best) for verdict in judge(deployment, works.space.ground.packs)
+                IssuerLevels(verdict.issuer, verdict.worst, verdict.best) for verdict in judge(deployment, works.space.ground.packs)
             )
             numbers = works.look(self.whole, present, number, self.records).in_the_way
             failing = _failing(works.space, deployment)
             found = tuple(
-                InTheWay(works.space.ground.requirements[number], number in failing) for number in numbers if number != NOBODY_SPEAKS
+                UnmetRequirement(works.space.ground.requirements[number], number in failing)
+                for number in numbers
+                if number != NO_POLICY_APPLIES
             )
-            self._judged[key] = (standings, found, NOBODY_SPEAKS in numbers)
-        at = At(deployment, *self._judged[key], None)
+            self._judged[key] = (standings, found, NO_POLICY_APPLIES in numbers)
+        at = EvaluatedState(deployment, *self._judged[key], None)
         return at._replace(last=self._last(deployment)) if self.days is not None and at.met else at
 
-    def _last(self, deployment: Deployment) -> Last:
+    def _last(self, deployment: Deployment) -> LastDay:
         # Future rows may distinguish nodes that today's clauses do not.
         own = frozenset((item.name, *item.values.items()) for listing in deployment.listings.values() for item in listing.items)
         alike = frozenset(frozenset(entry[1:]) for entry in own)

@@ -14,9 +14,9 @@ from supportable.facts.deployment import Deployment
 from supportable.pages.pictures import percent, written
 from supportable.pages.words import printable
 from supportable.plan.changing import Current
-from supportable.plan.path.path import At, Path
+from supportable.plan.path.path import EvaluatedState, Path
+from supportable.plan.path.tasks import RUN
 from supportable.plan.path.words import deadlines, held_words, state_at
-from supportable.plan.path.works import RUN
 
 _Shown = TypeVar("_Shown")
 OUT = "out"
@@ -65,7 +65,7 @@ class Due(NamedTuple):
     after: bool
 
 
-class Look(NamedTuple):
+class LegendEntry(NamedTuple):
     """A legend entry: the pattern, its letter and its description."""
 
     shows: str
@@ -82,7 +82,7 @@ class Picture(NamedTuple):
     levels: tuple[Row, ...]
     steps: tuple[Heading, ...]
     dues: tuple[Due, ...]
-    looks: tuple[Look, ...]
+    looks: tuple[LegendEntry, ...]
     outs: bool
 
     @property
@@ -98,7 +98,7 @@ def picture(path: Path) -> Picture | None:
         return None
     ats = (path.start, *(step.after for step in path.steps), path.end)
     edges, stage_edges = _edges(path)
-    looks: dict[object, Look] = {}
+    looks: dict[object, LegendEntry] = {}
     rows = tuple(_row(name, [_look(looks, runs(at.deployment)) for at in ats], edges) for name, runs in _shown(path))
     issuers = [standing.issuer for standing in path.start.standings]
     levels = [Row(issuer, _pieces([_state(at, issuer) for at in ats], edges, lambda state: (state, state, "word"))) for issuer in issuers]
@@ -175,15 +175,15 @@ def _of_node(name: str, fields: Sequence[str]) -> _Runs:
     return runs
 
 
-def _look(looks: dict[object, Look], runs: Sequence[tuple[str, Current]] | None) -> Look:
+def _look(looks: dict[object, LegendEntry], runs: Sequence[tuple[str, Current]] | None) -> LegendEntry:
     """Return the legend entry for some values, reusing it for equal values."""
     if runs is None:
-        return Look(OUT, OUT, ())
+        return LegendEntry(OUT, OUT, ())
     key = tuple(runs)
     if key not in looks:
         number = len(looks)
         words = tuple(f"{field} {'not known' if value is None else held_words(value)}" for field, value in runs)
-        looks[key] = Look(f"runs-{number % PATTERNS}", _letters(number), words or ("unchanged",))
+        looks[key] = LegendEntry(f"runs-{number % PATTERNS}", _letters(number), words or ("unchanged",))
     return looks[key]
 
 
@@ -191,11 +191,11 @@ def _letters(number: int) -> str:
     return chr(ord("A") + number) if number < 26 else f"{chr(ord('A') + number % 26)}{number // 26}"
 
 
-def _row(name: str, looks: Sequence[Look], edges: Sequence[int]) -> Row:
+def _row(name: str, looks: Sequence[LegendEntry], edges: Sequence[int]) -> Row:
     return Row(name, _pieces(looks, edges, lambda look: (look.shows, look.letter, OUT if look.shows == OUT else "letter")))
 
 
-def _state(at: At, issuer: str) -> str:
+def _state(at: EvaluatedState, issuer: str) -> str:
     return next((state_at(standing) for standing in at.standings if standing.issuer == issuer), "silent")
 
 

@@ -8,10 +8,10 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from supportable.plan.path.actions import Action, Freedom, Route
+from supportable.plan.path.actions import Action, RolloutOptions, Route
 from supportable.plan.path.detours import detours_of
 from supportable.plan.path.search import Search
-from supportable.plan.path.works import Works
+from supportable.plan.path.tasks import Tasks
 
 PILOTS_MAX = 3_000
 """The most actions that the search with pilot nodes considers."""
@@ -26,18 +26,18 @@ DETOURS_MAX = 6
 class Routed(NamedTuple):
     """A route, its tasks and search, and the fields that pass through an intermediate value."""
 
-    works: Works
+    works: Tasks
     search: Search
     route: Route
     detours: tuple[str, ...] = ()
 
 
-def route_of(works: Works) -> Routed:
+def route_of(works: Tasks) -> Routed:
     """Return the best route. Its actions are `None` if the compatibility rules exclude every order."""
     search = Search(works)
     found = Routed(works, search, search.best())
     if found.route.actions is None:
-        for freedom in (Freedom(joint=True), Freedom(joint=True, beside=True)):
+        for freedom in (RolloutOptions(joint=True), RolloutOptions(joint=True, beside=True)):
             route = search.best(freedom)
             if route.actions is not None:
                 return found._replace(route=route)
@@ -52,7 +52,7 @@ def route_of(works: Works) -> Routed:
 
 def beside_of(routed: Routed, below: int) -> Routed | None:
     """Return a route with a cutover to a second set of machines, if it has fewer steps below the level."""
-    route = routed.search.best(Freedom(beside=True), below)
+    route = routed.search.best(RolloutOptions(beside=True), below)
     return None if route.actions is None else routed._replace(route=route)
 
 
@@ -63,10 +63,10 @@ def _as_before(found: Routed) -> Routed:
     kept = {slot: value for slot, value in works.unset().items() if slot[0] in asked}
     for left_out in (None, *dict.fromkeys(field for field, _ in kept)) if kept else ():
         fewer = {slot: value for slot, value in kept.items() if slot[0] != left_out}
-        other = Works(works.space, {**works.choice, **fewer})
+        other = Tasks(works.space, {**works.choice, **fewer})
         search = Search(other)
         bound = found.route.cost.below + (0 if left_out is None else 1)
-        route = search.best(Freedom(), bound)
+        route = search.best(RolloutOptions(), bound)
         if route.actions is not None:
             kept, found = fewer, Routed(other, search, route)
         elif left_out is None:
@@ -75,17 +75,17 @@ def _as_before(found: Routed) -> Routed:
 
 
 def _with_pilots(found: Routed) -> Routed:
-    route = found.search.best(Freedom(pilots=True), found.route.cost.below + 1, PILOTS_MAX)
+    route = found.search.best(RolloutOptions(pilots=True), found.route.cost.below + 1, PILOTS_MAX)
     return found if route.actions is None or route.cost >= found.route.cost else found._replace(route=route)
 
 
 def _by_detours(found: Routed) -> Routed:
     direct = found.works
     for units in detours_of(direct, _asked(found))[:DETOURS_MAX]:
-        works = Works(direct.space, direct.choice)
+        works = Tasks(direct.space, direct.choice)
         works.take(units)
         search = Search(works)
-        route = search.best(Freedom(), found.route.cost.below, DETOUR_MAX)
+        route = search.best(RolloutOptions(), found.route.cost.below, DETOUR_MAX)
         if route.actions is not None:
             better = _with_pilots(Routed(works, search, route))
             assert better.route.actions is not None
@@ -96,7 +96,7 @@ def _by_detours(found: Routed) -> Routed:
 def _asked(found: Routed) -> frozenset[str]:
     """Return the fields read by the clauses that are unmet along a route."""
     assert found.route.actions is not None
-    numbers = found.search.in_the_way_along(found.route.actions)
+    numbers = found.search.unmet_along(found.route.actions)
     requirements = found.works.space.ground.requirements
     return frozenset(field for number in numbers if number >= 0 for field in requirements[number].fields)
 

@@ -11,8 +11,19 @@ from collections import Counter
 from collections.abc import Iterable, Sequence
 from heapq import heappop, heappush
 
-from supportable.plan.path.actions import Action, Cost, Freedom, Route, actions_back, after_work, choices_of, few_of, moved_to, run_of
-from supportable.plan.path.works import NodeState, Point, Records, Seen, Unit, Works
+from supportable.plan.path.actions import (
+    Action,
+    Cost,
+    RolloutOptions,
+    Route,
+    actions_back,
+    after_work,
+    candidate_sets,
+    choices_of,
+    moved_to,
+    run_of,
+)
+from supportable.plan.path.tasks import NodeState, Point, Records, Task, Tasks, Violations
 
 ACTIONS_MAX = 6_000
 """The most actions that one search considers before it completes the order greedily."""
@@ -32,7 +43,7 @@ NO_BOUND = 1 << 40
 class Search:
     """Searches the orders of one set of tasks."""
 
-    def __init__(self, works: Works) -> None:
+    def __init__(self, works: Tasks) -> None:
         self.works = works
         self.goal_whole = tuple(unit.aim for unit in works.whole)
         self.goals = [
@@ -40,7 +51,7 @@ class Search:
         ]
         self.broken: dict[int, Action] = {}
         self._sets: dict[NodeState, tuple[NodeState, ...]] = {}
-        self._moved: dict[tuple[tuple[int, ...], tuple[int, ...]], tuple[list[Unit], bool]] = {}
+        self._moved: dict[tuple[tuple[int, ...], tuple[int, ...]], tuple[list[Task], bool]] = {}
         self._rolled: dict[object, Cost | None] = {}
 
     def is_goal(self, point: Point) -> bool:
@@ -58,7 +69,7 @@ class Search:
     def _done(self, state: NodeState) -> bool:
         return all(at == aim or not aim for at, aim in zip(state[1], self.goals[state[0]], strict=True))
 
-    def best(self, freedom: Freedom = Freedom(), below: int = NO_BOUND, actions_max: int = ACTIONS_MAX) -> Route:  # noqa: B008 - a value
+    def best(self, freedom: RolloutOptions = RolloutOptions(), below: int = NO_BOUND, actions_max: int = ACTIONS_MAX) -> Route:  # noqa: B008 - a value
         """Return the best route with fewer than `below` steps below the level; its `actions` are `None` if there is none.
 
         After `actions_max` actions the search gives up or, without a bound, continues greedily.
@@ -93,7 +104,7 @@ class Search:
                 heappush(queue, (*rank, bool(action.inside), -pushed, after))
         return Route(actions=None, cost=Cost(below), best=True, broken=tuple(self.broken.items()))
 
-    def in_the_way_along(self, actions: Iterable[Action]) -> frozenset[int]:
+    def unmet_along(self, actions: Iterable[Action]) -> frozenset[int]:
         """Return the requirements that are unmet anywhere on a route."""
         point = self.works.start
         self.works.watched = set(self._seen(point).in_the_way)
@@ -123,7 +134,7 @@ class Search:
         """Complete a route greedily, once the search has reached its limit."""
         actions = list(actions_back(came, point))
         while not self.is_goal(point):
-            onward = [candidate for candidate in self._onward(point, Freedom()) if candidate[0].whole or candidate[0].many]
+            onward = [candidate for candidate in self._onward(point, RolloutOptions()) if candidate[0].whole or candidate[0].many]
             if not onward:
                 return Route(actions=None, cost=Cost(), best=False, broken=tuple(self.broken.items()))
             action, point, spent = min(onward, key=lambda candidate: (candidate[2].below / candidate[2].steps, candidate[2]))
@@ -145,7 +156,7 @@ class Search:
 
     # What can be done next.
 
-    def _onward(self, point: Point, freedom: Freedom) -> Iterable[tuple[Action, Point, Cost]]:
+    def _onward(self, point: Point, freedom: RolloutOptions) -> Iterable[tuple[Action, Point, Cost]]:
         yield from self._wholes(point, freedom)
         if freedom.beside:
             yield from self._everything(point)
@@ -174,7 +185,7 @@ class Search:
             if done < len(unit.stations) and not self._overtaken(unit, point, None) and self._in_order(unit, point):
                 yield from ((number, at) for at in range(done + 1, len(unit.stations) + 1))
 
-    def _wholes(self, point: Point, freedom: Freedom) -> Iterable[tuple[Action, Point, Cost]]:
+    def _wholes(self, point: Point, freedom: RolloutOptions) -> Iterable[tuple[Action, Point, Cost]]:
         chosen: list[tuple[tuple[int, int], ...]] = [(change,) for change in self._changes(point)]
         if freedom.joint:
             onward: dict[int, list[tuple[int, int]]] = {}
@@ -197,7 +208,7 @@ class Search:
         out = self._seen(away)
         if out.broken:
             return
-        inside = [(nested, after, spent) for nested, after, spent in self._wholes(away, Freedom()) if nested.whole]
+        inside = [(nested, after, spent) for nested, after, spent in self._wholes(away, RolloutOptions()) if nested.whole]
         for rolls in self._settings(away):
             found = list(self._rolls(away, rolls))[:1]
             inside += found
@@ -243,7 +254,7 @@ class Search:
             out = sum(part.many for part in action.parts if self.takes_out(part))
             yield action, after, Cost(int(bool(seen.in_the_way)), out, 1)
 
-    def _in_order(self, unit: Unit, point: Point) -> bool:
+    def _in_order(self, unit: Task, point: Point) -> bool:
         """Whether a task's prerequisites are done, deployment-wide and on every node."""
         if not unit.after:
             return True
@@ -253,7 +264,7 @@ class Search:
         before = [at for at, node in enumerate(self.works.on_nodes) if node.number in unit.after]
         return all(state[1][at] >= self.goals[state[0]][at] for state, _ in point.nodes for at in before)
 
-    def _overtaken(self, unit: Unit, point: Point, state: NodeState | None) -> bool:
+    def _overtaken(self, unit: Task, point: Point, state: NodeState | None) -> bool:
         """Whether a detour is obsolete, because the work that it prepares is done."""
         if not unit.overtaken_by:
             return False
@@ -274,7 +285,7 @@ class Search:
                 pointless = unit.passing and not unit.overtaken_by.isdisjoint(done)
                 ways.append((at, *range(at + 1, len(unit.stations) + 1)) if name in unit.nodes and not pointless else (at,))
             last = tuple(at if unit.passing else way[-1] for unit, at, way in zip(units, state[1], ways, strict=True))
-            made = (new for new in few_of(ways, state[1], last) if new != state[1] and self._one_visit(state[1], new))
+            made = (new for new in candidate_sets(ways, state[1], last) if new != state[1] and self._one_visit(state[1], new))
             self._sets[state] = tuple((state[0], new) for new in dict.fromkeys(made))
         return self._sets[state]
 
@@ -309,11 +320,11 @@ class Search:
         """Whether a rolling change takes its nodes offline."""
         return self._work(action)[1]
 
-    def moved(self, action: Action) -> list[Unit]:
+    def moved(self, action: Action) -> list[Task]:
         """Return the tasks of a rolling change over nodes in one state."""
         return self._work(action)[0]
 
-    def _work(self, action: Action) -> tuple[list[Unit], bool]:
+    def _work(self, action: Action) -> tuple[list[Task], bool]:
         assert action.old is not None and action.new is not None
         key = (action.old[1], action.new[1])
         if key not in self._moved:
@@ -395,7 +406,7 @@ class Search:
         old, new = action.old, action.new
         assert old is not None and new is not None
         around = others | ({old} if there[0] else frozenset())
-        seen: list[Seen] = []
+        seen: list[Violations] = []
         if out:
             seen.append(self.works.look(whole, around | ({new} if there[1] else frozenset()), all_nodes - 1, records))
         records = after_work(records, self.moved(action), self.works)
@@ -408,9 +419,9 @@ class Search:
                 return None
         return Cost(sum(1 for outcome in seen if outcome.in_the_way), int(out), len(seen))
 
-    def _seen(self, point: Point) -> Seen:
+    def _seen(self, point: Point) -> Violations:
         return self.works.look(point.whole, frozenset(state for state, _ in point.nodes), point.number, point.records)
 
-    def _tell(self, seen: Seen, action: Action) -> None:
+    def _tell(self, seen: Violations, action: Action) -> None:
         for number in seen.broken:
             self.broken.setdefault(number, action)

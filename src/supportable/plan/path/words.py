@@ -14,10 +14,10 @@ from supportable.facts.fact import Value, _Absent
 from supportable.facts.fields import FIELDS
 from supportable.pages.words import counted, printable
 from supportable.plan.changing import Current
-from supportable.plan.path.path import At, Block, Path, PathStep, Stage, Standing, StepChange
-from supportable.plan.path.works import RUN
+from supportable.plan.path.path import Block, EvaluatedState, IssuerLevels, Path, PathStep, Stage, StepChange
+from supportable.plan.path.tasks import RUN
 from supportable.plan.search_space import Requirement
-from supportable.plan.words import RequirementLines, done_words, ground_of, value_words, worst_of
+from supportable.plan.words import RequirementLines, done_words, requirement_lines_of, value_words, worst_of
 
 _NUMBERS = {1: "one", 2: "two", 3: "three", 4: "four"}
 
@@ -31,7 +31,7 @@ class Deadline(NamedTuple):
     then: tuple[Requirement, ...]
 
 
-class AtLines(NamedTuple):
+class StateLines(NamedTuple):
     """The description of an intermediate deployment.
 
     `issuers` has each level text with its state, and `state` is the worst of these. `last` is the last date at the level; it is empty if
@@ -58,7 +58,7 @@ class PathStepLines(NamedTuple):
     title: str
     beside: tuple[str, ...]
     while_out: str
-    after: AtLines
+    after: StateLines
     same: bool
 
 
@@ -79,7 +79,7 @@ class PathPage(NamedTuple):
     answer: str
     notes: tuple[str, ...]
     looks: str
-    start: AtLines
+    start: StateLines
     stages: tuple[StageLines, ...]
     deadlines: tuple[Deadline, ...]
     until: str
@@ -102,8 +102,8 @@ def path_page(path: Path) -> PathPage:
         stages=tuple(_stages(path)),
         deadlines=due,
         until=_until(path.end, path.level.word) if path.stages and path.end.met else "",
-        clauses=tuple({clause_name(requirement): ground_of(requirement) for requirement in (*in_the_way, *dated)}.values()),
-        blocked=tuple((ground_of(block.rule), _broken(block)) for block in path.blocked),
+        clauses=tuple({clause_name(requirement): requirement_lines_of(requirement) for requirement in (*in_the_way, *dated)}.values()),
+        blocked=tuple((requirement_lines_of(block.rule), _broken(block)) for block in path.blocked),
     )
 
 
@@ -173,11 +173,11 @@ def _looks(path: Path) -> str:
     return f"the rollout relies on facts that are not known: {listed(shown)}; check them first"
 
 
-def _at(at: At) -> AtLines:
+def _at(at: EvaluatedState) -> StateLines:
     names = tuple(clause_name(unmet.requirement) + ("" if unmet.fails else " (not known)") for unmet in at.in_the_way)
     last = day_in_words(at.last.day) if at.last is not None and at.last.day is not None else ""
-    return AtLines(
-        issuers=issuers_say(at.standings),
+    return StateLines(
+        issuers=issuer_levels(at.standings),
         state=worst_of(state_at(standing) for standing in at.standings),
         met=at.met,
         in_the_way=names,
@@ -185,14 +185,14 @@ def _at(at: At) -> AtLines:
     )
 
 
-def state_at(standing: Standing) -> str:
+def state_at(standing: IssuerLevels) -> str:
     """Return an issuer's state for diagrams: a level, `undecided` or `silent`."""
     if standing.worst is None or standing.best is None:
         return "silent"
     return standing.worst.word if standing.worst == standing.best else "undecided"
 
 
-def until(at: AtLines) -> str:
+def until(at: StateLines) -> str:
     """Return the suffix " until DATE" for a status, or nothing if no end is known."""
     return f" until {at.last}" if at.last else ""
 
@@ -203,7 +203,7 @@ def clause_name(requirement: Requirement) -> str:
     return clause.id if clause.citation.document else f"rule {clause.id} of the cost model"
 
 
-def issuers_say(standings: Iterable[Standing]) -> tuple[tuple[str, str], ...]:
+def issuer_levels(standings: Iterable[IssuerLevels]) -> tuple[tuple[str, str], ...]:
     """Describe the levels of a deployment, grouping issuers with the same level, each with its state."""
     alike: dict[tuple[str, str], list[str]] = {}
     for standing in standings:
@@ -334,7 +334,7 @@ def deadlines(path: Path) -> tuple[Deadline, ...]:
     return tuple(found)
 
 
-def _until(end: At, level: str) -> str:
+def _until(end: EvaluatedState, level: str) -> str:
     if end.last is None:
         return ""
     if end.last.day is None:

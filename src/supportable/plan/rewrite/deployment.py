@@ -13,7 +13,7 @@ from supportable.facts.deployment import item_key
 from supportable.facts.fact import ABSENT, Value, _Absent
 from supportable.facts.fields import FIELDS, LISTINGS, THIRD_PARTY
 from supportable.files.strict_yaml import read_marked
-from supportable.plan.rewrite.offsets import BREAK, Spot, line_start, spots
+from supportable.plan.rewrite.offsets import BREAK, Span, line_start, spots
 
 GROUPS = {name.rpartition(".")[0] for name in FIELDS} | {name.partition(".")[0] for name in FIELDS}
 _TOP = {name.partition(".")[0] for name in FIELDS} | {"deployment"} | set(LISTINGS)
@@ -22,13 +22,13 @@ Meaning = dict[tuple[str, str | None], list[Value | _Absent]]
 """The values of each field and item in a file and, for each listing, its completeness and item names."""
 
 
-class Said(NamedTuple):
+class FieldLocation(NamedTuple):
     """The location of a field's key and value. `group` is set if the field is covered by a group that is `none`."""
 
     field: str
-    key: Spot
-    value: Spot
-    table: Spot
+    key: Span
+    value: Span
+    table: Span
     group: str = ""
 
 
@@ -36,34 +36,34 @@ class Entry(NamedTuple):
     """A list item: its explicit or generated name, and its location."""
 
     name: str
-    spot: Spot
+    spot: Span
     named: bool
 
 
 class List(NamedTuple):
     """A list of items: its key and value, the enclosing mapping, and whether it is complete."""
 
-    key: Spot
-    value: Spot
-    table: Spot
+    key: Span
+    value: Span
+    table: Span
     complete: bool
     entries: tuple[Entry, ...]
 
 
-class Written(NamedTuple):
+class LocatedFile(NamedTuple):
     """A deployment file's text with its located values. `json`: every string needs double quotes."""
 
     text: str
     file: str
-    root: Spot
+    root: Span
     json: bool
 
-    def place(self, spot: Spot) -> Place:
+    def place(self, spot: Span) -> Place:
         """Return the line and column of a span."""
         column = spot.start - line_start(self.text, spot.start) + 1
         return Place(self.file, 1 + len(BREAK.findall(self.text, 0, spot.start)), column)
 
-    def refuse(self, message: str, spot: Spot | None, hint: str) -> NoReturn:
+    def refuse(self, message: str, spot: Span | None, hint: str) -> NoReturn:
         """Raise `DeploymentFileError` for a location in this file."""
         raise DeploymentFileError([Problem(message, self.place(spot) if spot is not None else Place(self.file), hint)])
 
@@ -88,7 +88,7 @@ class Written(NamedTuple):
             self.refuse(f"`{listing}` must be a list", value, f"write `{listing}:` and one `- name: ...` per item, or `{listing}: none`")
         return List(key=key, value=value, table=table, complete=complete, entries=tuple(self._entries(listing, value)))
 
-    def _entries(self, listing: str, value: Spot) -> Iterator[Entry]:
+    def _entries(self, listing: str, value: Span) -> Iterator[Entry]:
         for number, item in enumerate(value.below, 1):
             if item.kind != "table":
                 self.refuse(f"an item of `{listing}` must be a mapping of fields", item, "write `- name: ...`")
@@ -132,12 +132,12 @@ class Written(NamedTuple):
         return made
 
 
-def opened(text: str, file: str) -> Written:
+def opened(text: str, file: str) -> LocatedFile:
     """Parse a text as a deployment file, or raise `DeploymentFileError`."""
     tree, problems = read_marked(text, file)
     if problems:
         raise DeploymentFileError(problems)
-    written = Written(text=text, file=file, root=spots(text), json=False) if tree is not None else None
+    written = LocatedFile(text=text, file=file, root=spots(text), json=False) if tree is not None else None
     if written is None or written.root.kind != "table" or not any(key.text.partition(".")[0] in _TOP for key, _ in written.root.pairs):
         raise DeploymentFileError(
             [Problem("not a deployment file", Place(file), "start with `deployment: NAME`; fields: `supportable facts --fields`")]
@@ -156,7 +156,7 @@ def full_name(prefix: str, key: str) -> str:
     return field_called(prefix, key) or name
 
 
-def tables_of(table: Spot, prefix: str) -> Iterator[tuple[str, Spot]]:
+def tables_of(table: Span, prefix: str) -> Iterator[tuple[str, Span]]:
     """Yield the mapping and all nested groups, each with the prefix of its field names."""
     yield prefix, table
     for key, value in table.pairs:
@@ -165,22 +165,24 @@ def tables_of(table: Spot, prefix: str) -> Iterator[tuple[str, Spot]]:
             yield from tables_of(value, name + ".")
 
 
-def fields_of(table: Spot, prefix: str) -> Iterator[Said]:
+def fields_of(table: Span, prefix: str) -> Iterator[FieldLocation]:
     """Yield every field that a mapping states, expanding groups that are `none`."""
     for key, value in table.pairs:
         name = full_name(prefix, key.text)
         if name in FIELDS:
-            yield Said(field=name, key=key, value=value, table=table)
+            yield FieldLocation(field=name, key=key, value=value, table=table)
         elif name in GROUPS and name not in LISTINGS:
             if value.is_none:
                 yield from (
-                    Said(field=field, key=key, value=value, table=table, group=name) for field in FIELDS if field.startswith(name + ".")
+                    FieldLocation(field=field, key=key, value=value, table=table, group=name)
+                    for field in FIELDS
+                    if field.startswith(name + ".")
                 )
             elif value.kind == "table":
                 yield from fields_of(value, name + ".")
 
 
-def value_of(said: Said) -> Value | _Absent:
+def value_of(said: FieldLocation) -> Value | _Absent:
     """Return a value as the deployment file reader parses it, or its text if it is invalid."""
     try:
         return ABSENT if said.group else FIELDS[said.field].parse(said.value.text)

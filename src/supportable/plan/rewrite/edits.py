@@ -9,8 +9,8 @@ import re
 from collections.abc import Mapping
 
 from supportable.facts.fact import Value, _Absent
-from supportable.plan.rewrite.deployment import List, Said, Written
-from supportable.plan.rewrite.offsets import BREAK, Edit, Spot, below, comments, line_end, line_start, margin, newline
+from supportable.plan.rewrite.deployment import FieldLocation, List, LocatedFile
+from supportable.plan.rewrite.offsets import BREAK, Edit, Span, below, comments, line_end, line_start, margin, newline
 from supportable.plan.rewrite.values import Made, block_item, in_block, in_flow, key_text, literal
 
 _COLON = re.compile(r"\s*:")
@@ -19,7 +19,7 @@ _SEPARATOR = re.compile(r",[ \t]*")
 _BETWEEN = re.compile(r"(?:\s|#[^\r\n\x85\u2028\u2029]*)*")
 
 
-def replaced(written: Written, old: Spot, value: Value | _Absent) -> list[Edit]:
+def replaced(written: LocatedFile, old: Span, value: Value | _Absent) -> list[Edit]:
     """Return the edits that put a value in place of a scalar, in its style."""
     text, start, end = written.text, old.start, old.end
     style = old.style if old.style in ("'", '"') else ""
@@ -35,7 +35,7 @@ def replaced(written: Written, old: Spot, value: Value | _Absent) -> list[Edit]:
     return [Edit(start, end, f" {made}" if text[start - 1 : start] == ":" else made)]
 
 
-def put(written: Written, table: Spot, key: str, made: Made, after: tuple[Spot, Spot] | None = None, first: bool = False) -> list[Edit]:
+def put(written: LocatedFile, table: Span, key: str, made: Made, after: tuple[Span, Span] | None = None, first: bool = False) -> list[Edit]:
     """Return the edits that insert a key and value into a mapping: first, after a given pair, or last."""
     text, pairs = written.text, table.pairs
     quote = pairs[-1][0].style == '"' if pairs else written.json
@@ -45,7 +45,7 @@ def put(written: Written, table: Spot, key: str, made: Made, after: tuple[Spot, 
         if first and pairs:
             start = pairs[0][0].start
             return [Edit(start, start, f"{entry},{turn + margin(text, start) if _opens_its_line(text, start) else ' '}")]
-        return _into_flow(text, table, [Spot("", key_spot.start, max(key_spot.end, two.end)) for key_spot, two in pairs], entry)
+        return _into_flow(text, table, [Span("", key_spot.start, max(key_spot.end, two.end)) for key_spot, two in pairs], entry)
     lead = margin(text, table.start)
     lines = in_block(key, made, quote, _indent(written))
     if first:
@@ -54,7 +54,7 @@ def put(written: Written, table: Spot, key: str, made: Made, after: tuple[Spot, 
     return [below(text, max(last_key.end, two.end), [lead + line for line in lines])]
 
 
-def into_group(written: Written, said: Said, fields: Mapping[str, str]) -> list[Edit]:
+def into_group(written: LocatedFile, said: FieldLocation, fields: Mapping[str, str]) -> list[Edit]:
     """Return the edits that write out the fields of a group that was `none`."""
     nested: dict[str, Made] = {}
     for field, value in fields.items():
@@ -66,7 +66,7 @@ def into_group(written: Written, said: Said, fields: Mapping[str, str]) -> list[
     return _instead_of_none(written, said.key, said.value, said.table, nested)
 
 
-def into_list(written: Written, found: List, item: Mapping[str, Made]) -> list[Edit]:
+def into_list(written: LocatedFile, found: List, item: Mapping[str, Made]) -> list[Edit]:
     """Return the edits that append an item to a list, in the style of the last one."""
     text, value, quote = written.text, found.value, found.key.style == '"'
     if value.kind == "scalar":
@@ -80,7 +80,7 @@ def into_list(written: Written, found: List, item: Mapping[str, Made]) -> list[E
     return [below(text, last.end, [lead + line for line in lines])]
 
 
-def taken_out(written: Written, found: List, number: int) -> list[Edit]:
+def removed(written: LocatedFile, found: List, number: int) -> list[Edit]:
     """Return the edits that remove an item from a list, keeping its comments."""
     text, items, turn = written.text, found.value.below, newline(written.text, found.value.start)
     if not found.value.flow:
@@ -108,7 +108,7 @@ def taken_out(written: Written, found: List, number: int) -> list[Edit]:
     return [Edit(start, end, " " + "".join(comment + lead for comment in between) if between else "")]
 
 
-def emptied(written: Written, found: List) -> list[Edit]:
+def emptied(written: LocatedFile, found: List) -> list[Edit]:
     """Return the edits that mark a list as empty. In flow style, the brackets already do."""
     if found.value.flow:
         return []
@@ -117,7 +117,7 @@ def emptied(written: Written, found: List) -> list[Edit]:
     return [Edit(place, place, " none" if found.table is written.root else " []")]
 
 
-def _instead_of_none(written: Written, key: Spot, value: Spot, table: Spot, made: Made) -> list[Edit]:
+def _instead_of_none(written: LocatedFile, key: Span, value: Span, table: Span, made: Made) -> list[Edit]:
     """Return the edits that replace `none`: below its key if possible, otherwise in flow style."""
     text, quote = written.text, key.style == '"'
     colon = _COLON.match(text, key.end)
@@ -130,7 +130,7 @@ def _instead_of_none(written: Written, key: Spot, value: Spot, table: Spot, made
     ]
 
 
-def _into_flow(text: str, whole: Spot, parts: list[Spot], entry: str) -> list[Edit]:
+def _into_flow(text: str, whole: Span, parts: list[Span], entry: str) -> list[Edit]:
     """Return the edits that append an entry inside brackets, on its own line if the last entry has one."""
     if not parts:
         start = whole.start + 1
@@ -148,7 +148,7 @@ def _into_flow(text: str, whole: Spot, parts: list[Spot], entry: str) -> list[Ed
     return edits if comma is not None else [Edit(last.end, last.end, ","), *edits]
 
 
-def _comma(text: str, part: Spot) -> int | None:
+def _comma(text: str, part: Span) -> int | None:
     """Return the offset of the comma after a part, or `None` if the closing bracket follows."""
     passed = _BETWEEN.match(text, part.end)
     place = passed.end() if passed else part.end
@@ -159,7 +159,7 @@ def _opens_its_line(text: str, place: int) -> bool:
     return not text[line_start(text, place) : place].strip()
 
 
-def _dash(text: str, items: Spot, number: int) -> int:
+def _dash(text: str, items: Span, number: int) -> int:
     """Return the offset of an item's dash: in the column of the first dash, on the item's line or above."""
     column = items.start - line_start(text, items.start)
     start = line_start(text, items.below[number].start)
@@ -168,7 +168,7 @@ def _dash(text: str, items: Spot, number: int) -> int:
     return max(start + column, items.start)
 
 
-def _indent(written: Written) -> str:
+def _indent(written: LocatedFile) -> str:
     """Return the file's indentation step."""
     for _, value in written.root.pairs:
         if (

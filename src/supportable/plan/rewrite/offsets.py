@@ -19,7 +19,7 @@ _HALVES = re.compile(r"\\u[dD][89a-fA-F][0-9a-fA-F]{2}")
 _HEADER = re.compile(r"[|>][0-9+-]*")
 
 
-class Spot(NamedTuple):
+class Span(NamedTuple):
     """A value and its offsets. A scalar has `text` and `style` (a quotation mark, `|`, `>` or empty); a collection has `below`."""
 
     kind: str
@@ -28,10 +28,10 @@ class Spot(NamedTuple):
     text: str = ""
     style: str = ""
     flow: bool = False
-    below: tuple[Spot, ...] = ()
+    below: tuple[Span, ...] = ()
 
     @property
-    def pairs(self) -> list[tuple[Spot, Spot]]:
+    def pairs(self) -> list[tuple[Span, Span]]:
         """The keys and values of a mapping, in the order written."""
         return list(zip(self.below[::2], self.below[1::2], strict=True))
 
@@ -49,7 +49,7 @@ class Edit(NamedTuple):
     text: str
 
 
-def spots(text: str) -> Spot:
+def spots(text: str) -> Span:
     """Return the root value of a text, or an empty scalar for an empty text.
 
     >>> [(key.text, value.start, value.end) for key, value in spots("a: b # c\\nd: {e: f}").pairs]
@@ -61,8 +61,8 @@ def spots(text: str) -> Spot:
     if data.lstrip()[:1] in ("{", "["):
         data = _HALVES.sub(r"\\u003f", data.replace("\t", " "))
     parser = getattr(yaml, "CLoader", yaml.Loader)(data)
-    opened: list[tuple[yaml.SequenceStartEvent | yaml.MappingStartEvent, list[Spot]]] = []
-    whole: list[Spot] = []
+    opened: list[tuple[yaml.SequenceStartEvent | yaml.MappingStartEvent, list[Span]]] = []
+    whole: list[Span] = []
     while parser.check_event():
         event = parser.get_event()
         if isinstance(event, yaml.SequenceStartEvent | yaml.MappingStartEvent):
@@ -75,11 +75,11 @@ def spots(text: str) -> Spot:
             start, end = _between(begun, event, shift)
             kind = "items" if isinstance(event, yaml.SequenceEndEvent) else "table"
             flow = bool(getattr(begun, "flow_style", False))
-            made = Spot(kind, start, end if flow else below[-1].end, flow=flow, below=tuple(below))
+            made = Span(kind, start, end if flow else below[-1].end, flow=flow, below=tuple(below))
         else:
             continue
         (opened[-1][1] if opened else whole).append(made)
-    return whole[0] if whole else Spot("scalar", 0, 0)
+    return whole[0] if whole else Span("scalar", 0, 0)
 
 
 def _between(first: yaml.Event, last: yaml.Event, shift: int) -> tuple[int, int]:
@@ -87,7 +87,7 @@ def _between(first: yaml.Event, last: yaml.Event, shift: int) -> tuple[int, int]
     return first.start_mark.index + shift, last.end_mark.index + shift
 
 
-def _scalar(text: str, event: yaml.ScalarEvent, shift: int) -> Spot:
+def _scalar(text: str, event: yaml.ScalarEvent, shift: int) -> Span:
     start, end = _between(event, event, shift)
     style = event.style or ""
     if style in ("|", ">"):
@@ -95,7 +95,7 @@ def _scalar(text: str, event: yaml.ScalarEvent, shift: int) -> Spot:
         # Without `+`, trailing blank lines are not part of the block.
         if header is None or "+" not in header.group():
             end = start + len(text[start:end].rstrip())
-    return Spot(kind="scalar", start=start, end=end, text=event.value, style=style)
+    return Span(kind="scalar", start=start, end=end, text=event.value, style=style)
 
 
 def comments(text: str, start: int = 0, end: int | None = None) -> list[str]:
@@ -116,7 +116,7 @@ def comments(text: str, start: int = 0, end: int | None = None) -> list[str]:
     return found + _comments_between(text, place, end)
 
 
-def _scalars(spot: Spot) -> Iterator[Spot]:
+def _scalars(spot: Span) -> Iterator[Span]:
     if spot.kind == "scalar":
         yield spot
     for child in spot.below:

@@ -15,9 +15,9 @@ from supportable.errors import DeploymentFileError, UsageError, unknown_word
 from supportable.facts.deployment import item_key
 from supportable.facts.fact import ABSENT, Value, _Absent
 from supportable.facts.fields import FIELDS, LISTINGS
-from supportable.plan.rewrite.deployment import Meaning, Said, Written, fields_of, opened, tables_of, value_of
-from supportable.plan.rewrite.edits import emptied, into_group, into_list, put, replaced, taken_out
-from supportable.plan.rewrite.offsets import Edit, Spot, comments, edited
+from supportable.plan.rewrite.deployment import FieldLocation, LocatedFile, Meaning, fields_of, opened, tables_of, value_of
+from supportable.plan.rewrite.edits import emptied, into_group, into_list, put, removed, replaced
+from supportable.plan.rewrite.offsets import Edit, Span, comments, edited
 from supportable.plan.rewrite.values import Made, literal, writable
 
 
@@ -98,7 +98,7 @@ def _lines(text: str) -> list[str]:
     return [line + "\n" for line in text.split("\n")[:-1]] + ([last] if (last := text.rpartition("\n")[2]) else [])
 
 
-def _next(before: Written, text: str) -> Written:
+def _next(before: LocatedFile, text: str) -> LocatedFile:
     try:
         return opened(text, before.file) if text != before.text else before
     except DeploymentFileError:
@@ -151,7 +151,7 @@ def _same(first: object, other: object) -> bool:
     return type(first) is type(other) and first == other
 
 
-def _edits(written: Written, change: Change, wanted: _Wanted) -> list[Edit]:
+def _edits(written: LocatedFile, change: Change, wanted: _Wanted) -> list[Edit]:
     if change.value is ADDED:
         return _adding(written, change.field, change.item or "")
     if change.value is REMOVED:
@@ -160,7 +160,7 @@ def _edits(written: Written, change: Change, wanted: _Wanted) -> list[Edit]:
     return _setting(written, change, change.value, wanted)
 
 
-def _setting(written: Written, change: Change, value: Value | _Absent, wanted: _Wanted) -> list[Edit]:
+def _setting(written: LocatedFile, change: Change, value: Value | _Absent, wanted: _Wanted) -> list[Edit]:
     """Return the edits that give a field its value."""
     listing = FIELDS[change.field].listing
     home = written.root if listing is None else written.entry(listing, change.item or "").spot
@@ -182,7 +182,7 @@ def _setting(written: Written, change: Change, value: Value | _Absent, wanted: _
     return replaced(written, said.value, value)
 
 
-def _group_of(written: Written, said: Said, change: Change, wanted: _Wanted) -> Mapping[str, str]:
+def _group_of(written: LocatedFile, said: FieldLocation, change: Change, wanted: _Wanted) -> Mapping[str, str]:
     """Return every field of a group that was `none`, with the requested values."""
     made = {}
     for field in FIELDS:
@@ -198,7 +198,7 @@ def _group_of(written: Written, said: Said, change: Change, wanted: _Wanted) -> 
     return made
 
 
-def _inserting(written: Written, home: Spot, prefix: str, field: str, value: Value | _Absent) -> list[Edit]:
+def _inserting(written: LocatedFile, home: Span, prefix: str, field: str, value: Value | _Absent) -> list[Edit]:
     """Return the edits that insert a new field: into its group, next to similar keys, or as a new group."""
     within, table = max((table for table in tables_of(home, prefix) if field.startswith(table[0])), key=lambda pair: len(pair[0]))
     rest = field.removeprefix(within)
@@ -214,7 +214,7 @@ def _inserting(written: Written, home: Spot, prefix: str, field: str, value: Val
     return put(written, table, head, made)
 
 
-def _adding(written: Written, listing: str, item: str) -> list[Edit]:
+def _adding(written: LocatedFile, listing: str, item: str) -> list[Edit]:
     found = written.list_of(listing)
     name = literal(item, plain=not written.json, json=written.json)
     if found is None:
@@ -228,12 +228,12 @@ def _adding(written: Written, listing: str, item: str) -> list[Edit]:
     return into_list(written, found, {"name": name})
 
 
-def _removing(written: Written, listing: str, item: str) -> list[Edit]:
+def _removing(written: LocatedFile, listing: str, item: str) -> list[Edit]:
     gone = written.entry(listing, item)
     found = written.list_of(listing)
     assert found is not None, "an item stands in a list"
     number = found.entries.index(gone)
-    edits = taken_out(written, found, number)
+    edits = removed(written, found, number)
     if len(found.entries) == 1:
         return [*edits, *emptied(written, found)]
     for later in found.entries[number + 1 :]:

@@ -13,8 +13,8 @@ from supportable.evidence.readers.reader import Evidence
 from supportable.facts.deployment import item_key
 from supportable.facts.fact import Observation, Value, _Absent
 from supportable.facts.fields import FIELDS
-from supportable.plan.rewrite.deployment import GROUPS, Written, full_name, opened
-from supportable.plan.rewrite.offsets import Edit, Spot, edited
+from supportable.plan.rewrite.deployment import GROUPS, LocatedFile, full_name, opened
+from supportable.plan.rewrite.offsets import Edit, Span, edited
 from supportable.plan.rewrite.rewriting import Change, rewritten
 from supportable.plan.rewrite.values import in_flow, literal
 from supportable.verdict.deciding import FactRef
@@ -48,10 +48,10 @@ def spelled_out(text: str, file: str, changes: Sequence[Change], gone: Collectio
     return rewritten(made, file, beside) if beside else made
 
 
-def forgotten(text: str, file: str, gone: Collection[FactRef]) -> str:
+def with_unknown(text: str, file: str, gone: Collection[FactRef]) -> str:
     """Return the file with `null` (unknown) for the facts that are outdated.
 
-    >>> print(forgotten("workload: {service_pack: 3}", "d.yaml", [("workload.service_pack", None)]))
+    >>> print(with_unknown("workload: {service_pack: 3}", "d.yaml", [("workload.service_pack", None)]))
     workload: {service_pack: null}
     """
     over = {(field, item and item_key("nodes", item)) for field, item in gone}
@@ -71,7 +71,7 @@ def _spelled(name: str, fields: Mapping[str, Value | _Absent], json: bool) -> st
     return in_flow({field.removeprefix(f"{name}."): literal(value, json=json) for field, value in fields.items()}, json)
 
 
-def _scalars(written: Written) -> Iterator[tuple[str, str | None, Spot]]:
+def _scalars(written: LocatedFile) -> Iterator[tuple[str, str | None, Span]]:
     """Yield the scalar values of fields and groups, with their items."""
     yield from _below(written.root, "", None)
     found = written.list_of("nodes")
@@ -79,7 +79,7 @@ def _scalars(written: Written) -> Iterator[tuple[str, str | None, Spot]]:
         yield from _below(entry.spot, "nodes.", entry.name)
 
 
-def _below(table: Spot, prefix: str, item: str | None) -> Iterator[tuple[str, str | None, Spot]]:
+def _below(table: Span, prefix: str, item: str | None) -> Iterator[tuple[str, str | None, Span]]:
     for key, value in table.pairs:
         name = full_name(prefix, key.text)
         if value.kind == "scalar" and (name in FIELDS or name in GROUPS):

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from supportable.facts.fact import Value, _Absent
 from supportable.facts.fields import topic_called
-from supportable.plan.rewrite.deployment import List, Written, opened
-from supportable.plan.rewrite.edits import emptied, replaced, taken_out
-from supportable.plan.rewrite.offsets import Edit, Spot, edited
+from supportable.plan.rewrite.deployment import List, LocatedFile, opened
+from supportable.plan.rewrite.edits import emptied, removed, replaced
+from supportable.plan.rewrite.offsets import Edit, Span, edited
 from supportable.plan.rewrite.values import literal
 from supportable.policy.topics import unused
 
@@ -18,7 +18,7 @@ def with_topic(text: str, file: str, topic: str, value: Value | _Absent) -> str:
     return text
 
 
-def _next_edits(written: Written, topic: str, value: Value | _Absent) -> list[Edit]:
+def _next_edits(written: LocatedFile, topic: str, value: Value | _Absent) -> list[Edit]:
     """Return the edits for the first location that still has another value for the topic."""
     for key, uses in written.root.pairs:
         if key.text == topic:
@@ -32,11 +32,11 @@ def _next_edits(written: Written, topic: str, value: Value | _Absent) -> list[Ed
             spot = next((spot for name, spot in said if topic_called(name.text) == topic), None)
             if spot is not None and uses.kind == "items" and len(said) == 1 and value is unused(topic):
                 items = List(key=key, value=uses, table=written.root, complete=True, entries=())
-                return [*taken_out(written, items, number), *(emptied(written, items) if len(uses.below) == 1 else ())]
+                return [*removed(written, items, number), *(emptied(written, items) if len(uses.below) == 1 else ())]
             if spot is not None and spot is not item and (edits := _replaced(written, spot, value)):
                 return edits
     return []
 
 
-def _replaced(written: Written, spot: Spot, value: Value | _Absent) -> list[Edit]:
+def _replaced(written: LocatedFile, spot: Span, value: Value | _Absent) -> list[Edit]:
     return [] if spot.text == literal(value).strip('"') else replaced(written, spot, value)

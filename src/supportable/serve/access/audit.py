@@ -15,8 +15,8 @@ from typing import NamedTuple
 
 from supportable.serve import clock
 from supportable.serve.access.roles import Who
-from supportable.serve.kept.database import Database
-from supportable.serve.kept.selection import Where
+from supportable.serve.storage.database import Database
+from supportable.serve.storage.selection import Where
 
 SIGN_IN, REFUSAL, TOKEN, CHANGE, DELETION, EXPORT = KINDS = ("sign-in", "refusal", "token", "change", "deletion", "export")
 RETAINED = timedelta(days=731)

@@ -12,9 +12,9 @@ from typing import NamedTuple
 from supportable.serve import clock
 from supportable.serve.access.roles import UNLIMITED, Who
 from supportable.serve.config import Settings
-from supportable.serve.kept.database import Database
-from supportable.serve.kept.folder import LOCAL
 from supportable.serve.refusals import Refusal
+from supportable.serve.storage.database import Database
+from supportable.serve.storage.folder import LOCAL
 
 SESSION_LASTS = timedelta(hours=12)
 """After this the provider is asked again, and so a change of groups takes effect."""

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from supportable.serve.access import visibility
 from supportable.serve.access.roles import TOKEN_RIGHTS, Who
-from supportable.serve.kept import keys
-from supportable.serve.kept.database import Database
-from supportable.serve.kept.keys import Key, Scope
 from supportable.serve.refusals import Refusal, not_found
+from supportable.serve.storage import keys
+from supportable.serve.storage.database import Database
+from supportable.serve.storage.keys import Key, Scope
 
 DESCRIPTIONS = {
     "read": "read",

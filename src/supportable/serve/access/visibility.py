@@ -9,10 +9,10 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 
 from supportable.serve.access.roles import Who
-from supportable.serve.kept.answers import NO_OWNER
-from supportable.serve.kept.database import Database
-from supportable.serve.kept.summaries import term
 from supportable.serve.refusals import Refusal, not_found
+from supportable.serve.storage.answers import NO_OWNER
+from supportable.serve.storage.database import Database
+from supportable.serve.storage.summaries import term
 
 _UNOWNED = ("tenant", "pack", "clause", "name", "digest")
 """The parts of addresses that name nothing of an owner. A digest is looked up within its case."""

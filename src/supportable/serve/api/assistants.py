@@ -13,13 +13,13 @@ import yaml
 from starlette.responses import Response
 from starlette.types import Receive, Scope, Send
 
-from supportable.mcp.replies import ROOM, Reply, fitted
+from supportable.mcp.replies import REPLY_BYTES_MAX, Reply, truncated_to_fit
 from supportable.mcp.tools import answer_reply
 from supportable.serve import deployments, systems
-from supportable.serve.kept import selection
-from supportable.serve.kept.database import open_database
-from supportable.serve.kept.selection import System
 from supportable.serve.refusals import missing_package, not_found
+from supportable.serve.storage import selection
+from supportable.serve.storage.database import open_database
+from supportable.serve.storage.selection import System
 from supportable.serve.web.calls import MCP, Call, Route
 from supportable.serve.web.inputs import Input, check_inputs
 from supportable.serve.web.origins import own_origin
@@ -42,7 +42,7 @@ def find_systems(call: Call, limit: int = 0, **filters: str) -> Reply:
     found = [_brief(call, system) for system in selection.systems(call.database, chosen, limit=limit or SYSTEMS_SHOWN)]
     note = "Answers are being updated; these may be out of date." if systems.pending(call, wait=False) else ""
     reply = {"count": sum(statuses.values()), "statuses": statuses, "note": note, "systems": found}
-    return fitted(reply, room=None if limit else ROOM, how="pass limit")
+    return truncated_to_fit(reply, room=None if limit else REPLY_BYTES_MAX, how="pass limit")
 
 
 def get_system(call: Call, system: str, full: bool = False) -> Reply:
@@ -52,7 +52,9 @@ def get_system(call: Call, system: str, full: bool = False) -> Reply:
     if found is None:
         raise not_found("system")
     advice = deployments.advice_for(call, systems.knowledge_of(call, found))
-    return fitted({**_brief(call, found), **answer_reply(advice, full=full)}, first=("findings",), room=None if full else ROOM)
+    return truncated_to_fit(
+        {**_brief(call, found), **answer_reply(advice, full=full)}, first=("findings",), room=None if full else REPLY_BYTES_MAX
+    )
 
 
 _TOOLS: Mapping[str, Callable[..., Reply]] = {"find_systems": find_systems, "get_system": get_system}

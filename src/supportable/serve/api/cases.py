@@ -8,13 +8,13 @@ from starlette.responses import Response
 
 from supportable.case import letter_forms
 from supportable.case.casework import CaseFile
-from supportable.case.evidence import told
+from supportable.case.evidence import case_headline
 from supportable.case.json import case_of, event_of, objection_of, standing_of
-from supportable.case.rules import Standing
+from supportable.case.rules import DutyStatus
 from supportable.case.words import duty_sentence, duty_words, provider_name
 from supportable.serve import cases, clock, entries, letters
 from supportable.serve.api.replies import AT, PAGING, location, page, reply
-from supportable.serve.learning import EVIDENCE_MAX
+from supportable.serve.intake import EVIDENCE_MAX
 from supportable.serve.refusals import Refusal
 from supportable.serve.web.calls import MEDIA, Call, Route, address
 from supportable.serve.web.inputs import Input
@@ -56,12 +56,12 @@ def get_case(call: Call) -> Response:
         "case": case_of(case),
         "events": [event_of(event) for event in case.log],
         "objections": [objection_of(objected) for objected in case.conduct(clock.today())],
-        "handed_out": [dict(row) for row in cases.handed_out(call)],
+        "handed_out": [dict(row) for row in cases.download_log(call)],
     }
     return reply(body, headers=_tag(case))
 
 
-def _duty(duty: Standing, issuer: str) -> dict[str, Any]:
+def _duty(duty: DutyStatus, issuer: str) -> dict[str, Any]:
     return {
         **standing_of(duty),
         "text": duty_words(duty.clause, duty.component),
@@ -84,7 +84,7 @@ def get_next(call: Call) -> Response:
         for act in case.next_acts()
         if is_open
     ]
-    body = {"id": case.id, "open": is_open, "headline": told(case), "next_step": step and step._asdict(), "parties": parties}
+    body = {"id": case.id, "open": is_open, "headline": case_headline(case), "next_step": step and step._asdict(), "parties": parties}
     about = {"component": case.component.plain(), "components": [component.plain() for component in case.components]}
     return reply({**body, **about, "page": address("cases", case.id)}, headers=_tag(case))
 
@@ -138,7 +138,7 @@ ROUTES = (
     Route(
         f"POST {_ONE}/events",
         add_event,
-        (entries.KIND, entries.COMPONENT, *entries.BESIDE),
+        (entries.KIND, entries.COMPONENT, *entries.COMMON_INPUTS),
         kinds=entries.KINDS,
         body_max=EVIDENCE_MAX,
         gives="Recorded",

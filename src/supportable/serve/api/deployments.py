@@ -11,15 +11,15 @@ from starlette.responses import Response
 from supportable.advisor import Advice
 from supportable.evidence.plain_values import deployment_from, values_from
 from supportable.pages.status import plain_status
-from supportable.serve import deployments, endings, learning, steps, systems, waivers
+from supportable.serve import deployments, intake, steps, support_calendar, systems, waivers
 from supportable.serve.api.replies import AT, PAGING, location, page, reply, when_ready
-from supportable.serve.asking import ANSWERS, AS_OF, FIELD, ITEM, RULE, VALUE, WORDS, answers_of
-from supportable.serve.deployments import ADDING, FEWER, MACHINE, NAME, ORDER, OWNER, UNTIL, Kept, Standing
+from supportable.serve.deployments import ADDING, FEWER, MACHINE, NAME, ORDER, OWNER, UNTIL, DeploymentStatus, SavedDeployment
 from supportable.serve.fact_rows import fact_groups
-from supportable.serve.kept import selection
-from supportable.serve.kept.known import check_size
-from supportable.serve.learning import EVIDENCE_MAX, FACTS, FILES, PASTED
+from supportable.serve.intake import EVIDENCE_MAX, FACTS, FILES, PASTED
+from supportable.serve.questions import ANSWERS, AS_OF, FIELD, ITEM, RULE, VALUE, WORDS, answers_of
 from supportable.serve.refusals import Refusal
+from supportable.serve.storage import selection
+from supportable.serve.storage.knowledge import check_size
 from supportable.serve.web.calls import MEDIA, Call, Route
 from supportable.serve.web.inputs import Input
 
@@ -46,17 +46,17 @@ def judge(call: Call) -> Response:
         return reply(_advice(call, advisor.ask(call["words"], answers=answers, as_of=as_of, rule=call["rule"] or None)))
     if call["rule"]:
         raise Refusal(422, "`rule` requires `words`", "send the question as `words`, and facts as `answers`")
-    with learning.within_facts():
+    with intake.within_facts():
         deployment = deployment_from(call["facts"])
     check_size(len(listing.items) for listing in deployment.listings.values())
     return reply(_advice(call, advisor.check(deployment, answers=answers, as_of=as_of)))
 
 
-def _standing(current: Standing) -> dict[str, Any]:
+def _status_json(current: DeploymentStatus) -> dict[str, Any]:
     return {**current._asdict(), "endings": [ending._asdict() for ending in current.endings]}
 
 
-def _whole(call: Call, stored: Kept) -> dict[str, Any]:
+def _deployment_json(call: Call, stored: SavedDeployment) -> dict[str, Any]:
     reading, advice = stored.known.reading, deployments.advice_for(call, stored.known, as_of=call.given.get("as_of", ""))
     return {
         "id": stored.id,
@@ -81,14 +81,14 @@ def list_deployments(call: Call) -> Response:
     if call["status"]:
         systems.pending(call)
         listed = [system.deployment for system in selection.systems(call.database, systems.selected_deployments(call))]
-    return page(call, listed, items=lambda ids: map(_standing, deployments.standings(call, ids)))
+    return page(call, listed, items=lambda ids: map(_status_json, deployments.current_statuses(call, ids)))
 
 
 def create_deployment(call: Call) -> Response:
     """Create a deployment from files and pasted text, from facts, or from a description."""
     stored = deployments.create(call)
     return reply(
-        {**_whole(call, stored), "looks_like": [other._asdict() for other in steps.matches(call, stored)]},
+        {**_deployment_json(call, stored), "looks_like": [other._asdict() for other in steps.matches(call, stored)]},
         201,
         headers=location(call, "deployments", stored.id),
     )
@@ -96,7 +96,7 @@ def create_deployment(call: Call) -> Response:
 
 def get_deployment(call: Call) -> Response:
     """Get a deployment with its answer and the next question."""
-    return reply(_whole(call, deployments.load(call, number=call["reading"])))
+    return reply(_deployment_json(call, deployments.load(call, number=call["reading"])))
 
 
 def update_deployment(call: Call) -> Response:
@@ -104,7 +104,7 @@ def update_deployment(call: Call) -> Response:
     if "owner" not in call.sent:
         raise Refusal(422, "nothing new was sent", "send `owner`")
     deployments.set_owner(call, call.part("deployment"), call["owner"])
-    return reply(_whole(call, deployments.load(call)))
+    return reply(_deployment_json(call, deployments.load(call)))
 
 
 def delete_deployment(call: Call) -> Response:
@@ -113,12 +113,12 @@ def delete_deployment(call: Call) -> Response:
     return Response(status_code=204)
 
 
-def _after(call: Call, write: Callable[[Call], Kept]) -> Response:
+def _after(call: Call, write: Callable[[Call], SavedDeployment]) -> Response:
     before = deployments.load(call).number
     stored = write(call)
     made = steps.with_changes(call, stored, deployments.history(call, stored.id)[:1]) if stored.number > before else []
     changes = [change._asdict() for step in made for change in step.changes]
-    return reply({**_whole(call, stored), "changes": changes}, 201, headers=location(call, "deployments", stored.id))
+    return reply({**_deployment_json(call, stored), "changes": changes}, 201, headers=location(call, "deployments", stored.id))
 
 
 def add_reading(call: Call) -> Response:
@@ -181,10 +181,10 @@ def get_timeline(call: Call) -> Response:
 
 def get_calendar(call: Call) -> Response:
     """Get the end-of-support dates of all systems, or of one owner or fleet, as iCalendar."""
-    return Response(endings.calendar(call), media_type=MEDIA["ics"])
+    return Response(support_calendar.calendar(call), media_type=MEDIA["ics"])
 
 
-_ONE, _TELLING = AT + "/deployments/{deployment}", (NAME, FILES, PASTED, FACTS, ANSWERS)
+_ONE, _FACT_INPUTS = AT + "/deployments/{deployment}", (NAME, FILES, PASTED, FACTS, ANSWERS)
 _EARLIER = Input("reading", "The number of an earlier reading", "number", default=None)
 _CALENDAR = (Input("token", "A token with the right `calendar`"), systems.OWNER, systems.FLEET)
 ROUTES = (
@@ -192,7 +192,9 @@ ROUTES = (
         f"POST {AT}/judgements", judge, (WORDS, FACTS, ANSWERS, AS_OF, RULE, _FULL), needs="judge", body_max=QUESTION_MAX, gives="Judgement"
     ),
     Route(f"GET {AT}/deployments", list_deployments, (systems.STATUS, *PAGING), gives="Standing[]"),
-    Route(f"POST {AT}/deployments", create_deployment, (*_TELLING, WORDS, OWNER), body_max=EVIDENCE_MAX, gives="Deployment", status=201),
+    Route(
+        f"POST {AT}/deployments", create_deployment, (*_FACT_INPUTS, WORDS, OWNER), body_max=EVIDENCE_MAX, gives="Deployment", status=201
+    ),
     Route(f"GET {_ONE}", get_deployment, (AS_OF, _FULL, _EARLIER), gives="Deployment"),
     Route(f"PATCH {_ONE}", update_deployment, (OWNER,), gives="Deployment"),
     Route(f"DELETE {_ONE}", delete_deployment, status=204),
@@ -200,7 +202,7 @@ ROUTES = (
     Route(
         f"POST {_ONE}/readings",
         add_reading,
-        (*_TELLING, FIELD, VALUE, ITEM, *ADDING),
+        (*_FACT_INPUTS, FIELD, VALUE, ITEM, *ADDING),
         body_max=EVIDENCE_MAX,
         gives="Deployment",
         status=201,

@@ -12,7 +12,7 @@ from supportable.serve.fleets import CLUSTERS, EXPORT, EXPORT_MAX, MAPPING, NAME
 from supportable.serve.web.calls import MEDIA, Call, Route
 
 
-def _whole(fleet: Fleet) -> dict[str, Any]:
+def _fleet_json(fleet: Fleet) -> dict[str, Any]:
     files = {role: {"name": name, "sha256": digest} for role, (name, digest) in fleet.files.items()}
     return {"id": fleet.id, "name": fleet.name, "at": fleet.at, "mapping": fleet.mapping, "files": files}
 
@@ -26,17 +26,17 @@ def list_fleets(call: Call) -> Response:
 def create_fleet(call: Call) -> Response:
     """Upload an inventory export. If no mapping is sent, one is proposed."""
     fleet = fleets.create(call)
-    return reply(_whole(fleet), 201, headers=location(call, "fleets", fleet.id))
+    return reply(_fleet_json(fleet), 201, headers=location(call, "fleets", fleet.id))
 
 
 def get_fleet(call: Call) -> Response:
     """Get a fleet with its mapping."""
-    return reply(_whole(fleets.load(call)))
+    return reply(_fleet_json(fleets.load(call)))
 
 
 def update_fleet(call: Call) -> Response:
     """Replace the export, the list of clusters or the mapping. Parts that are not sent stay unchanged."""
-    return reply(_whole(fleets.update(call, call["mapping"])))
+    return reply(_fleet_json(fleets.update(call, call["mapping"])))
 
 
 def delete_fleet(call: Call) -> Response:

@@ -13,12 +13,12 @@ from typing import TYPE_CHECKING, Any
 from starlette.responses import Response
 
 from supportable.serve import clock, fleets, systems
-from supportable.serve.kept import selection
-from supportable.serve.kept.answers import NO_OWNER
-from supportable.serve.kept.selection import Where
-from supportable.serve.kept.summaries import END, STATUSES, term
 from supportable.serve.notify import outbox
 from supportable.serve.refusals import missing_package
+from supportable.serve.storage import selection
+from supportable.serve.storage.answers import NO_OWNER
+from supportable.serve.storage.selection import Where
+from supportable.serve.storage.summaries import END, STATUSES, term
 from supportable.serve.web.calls import METRICS, Call, Route
 
 if TYPE_CHECKING:

@@ -21,10 +21,10 @@ from supportable.facts.schema import facts_schema
 from supportable.serve.api import audit, cases, deployments, fleets, nodes, policies, systems
 from supportable.serve.api.errors import refusals_of
 from supportable.serve.api.replies import reply
-from supportable.serve.asking import ANSWERS, FIELD, VALUE
 from supportable.serve.fleets import MAPPING
-from supportable.serve.kept.folder import LOCAL
-from supportable.serve.learning import FACTS
+from supportable.serve.intake import FACTS
+from supportable.serve.questions import ANSWERS, FIELD, VALUE
+from supportable.serve.storage.folder import LOCAL
 from supportable.serve.web.calls import API, MEDIA, Call, Route
 from supportable.serve.web.inputs import LINE_MAX, TEXT_MAX, Input
 

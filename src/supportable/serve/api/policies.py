@@ -7,8 +7,8 @@ from starlette.responses import Response
 from supportable.answer.json import plain_rule
 from supportable.serve import clock
 from supportable.serve.api.replies import AT, PAGING, page, reply
-from supportable.serve.asking import AS_OF, SEARCH
 from supportable.serve.policies import releases_found, rows_found
+from supportable.serve.questions import AS_OF, SEARCH
 from supportable.serve.refusals import not_found
 from supportable.serve.web.calls import Call, Route
 from supportable.serve.web.inputs import Input

@@ -12,10 +12,10 @@ from supportable.evidence.plain_values import values_from
 from supportable.serve import deployments, system_files, systems
 from supportable.serve.api.replies import AT, PAGING, location, reply, when_ready
 from supportable.serve.deployments import ORDER, UNTIL
-from supportable.serve.kept import changes, selection
-from supportable.serve.kept.answers import NO_OWNER
-from supportable.serve.kept.selection import System, Tally
-from supportable.serve.kept.summaries import END, PROBLEM, PRODUCT, QUESTION
+from supportable.serve.storage import changes, selection
+from supportable.serve.storage.answers import NO_OWNER
+from supportable.serve.storage.selection import System, Tally
+from supportable.serve.storage.summaries import END, PROBLEM, PRODUCT, QUESTION
 from supportable.serve.systems import AFTER, CHANGE, FILTER, FLEET, OWNER, RUN
 from supportable.serve.web.calls import MEDIA, Call, Route
 
@@ -55,7 +55,7 @@ def _page(call: Call, items: Iterable[object], cursor: str, pending: object) -> 
 def list_systems(call: Call) -> Response:
     """List saved deployments and fleet rows with their answers: worst status first, then by the next end of support."""
     chosen, pending = systems.selected(call), _pending(call)
-    rows, cursor = systems.page_of(call, selection.narrowed(call.database, chosen), call["limit"])
+    rows, cursor = systems.page_of(call, selection.with_name_resolved(call.database, chosen), call["limit"])
     return _page(call, map(_plain, rows), cursor, pending)
 
 
@@ -102,7 +102,7 @@ def plan_system(call: Call) -> Response:
 
 def keep_system(call: Call) -> Response:
     """Save a fleet row as a deployment, so that evidence and cases can be added. Repeating the call returns the same one."""
-    stored = systems.keep(call, systems.load(call))
+    stored = systems.save_as_deployment(call, systems.load(call))
     return reply({"id": stored}, 201, headers=location(call, "deployments", stored))
 
 

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from supportable.fleet.answers_compared import KINDS
-from supportable.serve.kept.sources import Source
-from supportable.serve.kept.summaries import STATUSES, Summary
 from supportable.serve.notify.events import ANSWER_CHANGED, Event, system_path
+from supportable.serve.storage.sources import Source
+from supportable.serve.storage.summaries import STATUSES, Summary
 
 CAUSES = {
     "facts": ("evidence", "new evidence"),

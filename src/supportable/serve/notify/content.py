@@ -12,10 +12,10 @@ from urllib.parse import urlencode
 from supportable.answer.sentences import day_in_words
 from supportable.pages.words import printable
 from supportable.serve import clock
-from supportable.serve.kept.answers import NO_OWNER
 from supportable.serve.notify import events
 from supportable.serve.notify.events import StoredEvent
 from supportable.serve.notify.reminders import REMINDER_DAYS
+from supportable.serve.storage.answers import NO_OWNER
 
 DIGEST, TEST = "digest.weekly", "test"
 ITEMS_MAX = 10

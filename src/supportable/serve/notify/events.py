@@ -10,8 +10,8 @@ from typing import NamedTuple
 from urllib.parse import quote
 
 from supportable.serve import clock
-from supportable.serve.kept.database import Database
-from supportable.serve.kept.folder import LOCAL
+from supportable.serve.storage.database import Database
+from supportable.serve.storage.folder import LOCAL
 
 ANSWER_CHANGED, SUPPORT_ENDING, NODE_SILENT = "answer.changed", "support.ending", "node.silent"
 CASE_ASSIGNED, CASE_LATE, TOKEN_EXPIRING = "case.assigned", "case.late", "token.expiring"

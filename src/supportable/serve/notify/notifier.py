@@ -16,15 +16,15 @@ from threading import Event, Thread
 from supportable.errors import SupportableError
 from supportable.serve.config import Settings
 from supportable.serve.cooperation import BackgroundLock
-from supportable.serve.kept.database import Database, open_database
-from supportable.serve.kept.folder import LOCAL, Folder
-from supportable.serve.kept.serving import open_cases
 from supportable.serve.notify import outbox, routing, scans
 from supportable.serve.notify.mail import send_mail
 from supportable.serve.notify.outbox import Message, Undelivered
 from supportable.serve.notify.settings import MAIL, Notifications, Recipient
 from supportable.serve.notify.webhook import post_webhook
 from supportable.serve.refusals import refusal_of
+from supportable.serve.storage.database import Database, open_database
+from supportable.serve.storage.folder import LOCAL, Folder
+from supportable.serve.storage.serving import open_cases
 
 POLL_S, SCAN_S = 1.0, 30.0
 _STOP_S = 5

@@ -10,16 +10,16 @@ from datetime import timedelta
 from typing import NamedTuple
 
 from supportable.serve import clock
-from supportable.serve.kept.database import Database
-from supportable.serve.kept.folder import LOCAL
 from supportable.serve.notify.content import Payload, one_line
 from supportable.serve.notify.events import new_id
+from supportable.serve.storage.database import Database
+from supportable.serve.storage.folder import LOCAL
 
 PENDING, SENT, FAILED = "pending", "sent", "failed"
 FIRST_DELAY_S, DELAY_MAX_S = 5, 3_600
 ATTEMPTS_MAX = 125
 """About five days. Attempts are counted and not time, so that a server that was stopped does not give up at its start."""
-SENT_KEPT = timedelta(days=30)
+SENT_RETENTION = timedelta(days=30)
 
 
 class Audience(NamedTuple):
@@ -110,7 +110,7 @@ def hasten(database: Database) -> None:
 
 def remove_old(database: Database) -> None:
     """Delete messages that were sent long ago. Failed ones stay until an administrator retries or discards them."""
-    database.write("DELETE FROM outbox WHERE tenant = ? AND state = ? AND next_at < ?", LOCAL, SENT, clock.now(-SENT_KEPT))
+    database.write("DELETE FROM outbox WHERE tenant = ? AND state = ? AND next_at < ?", LOCAL, SENT, clock.now(-SENT_RETENTION))
 
 
 def _listed(database: Database, rest: str, *values: object) -> list[Listed]:

@@ -11,11 +11,11 @@ from datetime import date
 from supportable.answer.sentences import day_in_words
 from supportable.pages.words import counted
 from supportable.serve import clock
-from supportable.serve.kept.database import Database
-from supportable.serve.kept.folder import LOCAL
-from supportable.serve.kept.summaries import END
 from supportable.serve.notify import events
 from supportable.serve.notify.events import SUPPORT_ENDING, Event
+from supportable.serve.storage.database import Database
+from supportable.serve.storage.folder import LOCAL
+from supportable.serve.storage.summaries import END
 
 REMINDER_DAYS = (180, 90, 30)
 _LAST_DATE = "last pass"
@@ -31,7 +31,7 @@ _DUE = """
 
 def record_reminders(database: Database, today: str, stage: str, source: str = "") -> None:
     """Record the reminders that are due, for one source or for all, in the caller's transaction."""
-    values = (LOCAL, END, today, clock.days_on(today, max(REMINDER_DAYS)))
+    values = (LOCAL, END, today, clock.add_days(today, max(REMINDER_DAYS)))
     rows = database.rows(f"{_DUE} AND a.source = ?", *values, source) if source else database.rows(_DUE, *values)
     found: dict[tuple[str, str, str], tuple[int, Event]] = {}
     for source_id, system, name, owner, day, deployment, text, last_days, last_owner in rows:
@@ -68,7 +68,7 @@ def finish_pass(database: Database, today: str) -> None:
     if events.mark(database, _LAST_DATE) != today or events.oldest(database, events.HELD):
         database.begin()
         record_reminders(database, today, events.READY)
-        database.write("DELETE FROM outbox_reminders WHERE tenant = ? AND day < ?", LOCAL, clock.days_on(today, -max(REMINDER_DAYS)))
+        database.write("DELETE FROM outbox_reminders WHERE tenant = ? AND day < ?", LOCAL, clock.add_days(today, -max(REMINDER_DAYS)))
         events.set_mark(database, _LAST_DATE, today)
         events.advance(database, events.HELD, events.READY)
         database.commit()

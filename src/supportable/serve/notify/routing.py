@@ -13,13 +13,13 @@ from supportable.serve import clock
 from supportable.serve.access.people import by_name
 from supportable.serve.access.visibility import sees_case
 from supportable.serve.config import Settings
-from supportable.serve.kept.answers import NO_OWNER
-from supportable.serve.kept.database import Database
-from supportable.serve.kept.summaries import term
 from supportable.serve.notify import content, events, outbox
 from supportable.serve.notify.events import FOR_DIGEST, HELD, READY, StoredEvent
 from supportable.serve.notify.outbox import Audience, Message, Undelivered
 from supportable.serve.notify.settings import MAIL, Notifications, Recipient
+from supportable.serve.storage.answers import NO_OWNER
+from supportable.serve.storage.database import Database
+from supportable.serve.storage.summaries import term
 
 DIGEST_HOUR = 7
 HELD_MAX = timedelta(hours=1)

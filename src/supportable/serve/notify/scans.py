@@ -11,16 +11,16 @@ from hashlib import sha256
 from urllib.parse import quote
 
 from supportable.answer.sentences import day_in_words
-from supportable.case import brief, casework, forgetting
+from supportable.case import brief, casework, erasure
 from supportable.case.casework import CaseRow, CaseStore
 from supportable.serve import clock
-from supportable.serve.kept.answers import NO_OWNER, system_id
-from supportable.serve.kept.database import Database
-from supportable.serve.kept.folder import LOCAL
-from supportable.serve.kept.sources import Source
-from supportable.serve.kept.summaries import term
 from supportable.serve.notify import events
 from supportable.serve.notify.events import CASE_ASSIGNED, CASE_LATE, NODE_SILENT, TOKEN_EXPIRING, Event
+from supportable.serve.storage.answers import NO_OWNER, system_id
+from supportable.serve.storage.database import Database
+from supportable.serve.storage.folder import LOCAL
+from supportable.serve.storage.sources import Source
+from supportable.serve.storage.summaries import term
 
 TOKEN_NOTICE = timedelta(days=14)
 _ENABLED = "enabled at"
@@ -106,7 +106,7 @@ def scan_cases(database: Database, store: CaseStore) -> None:
     owners = {case: term(owner) or NO_OWNER for case, owner in owned}
     events.record(database, (event._replace(owner=owners.get(event.case, "")) for event in handovers))
     events.set_marks(database, CASE_ASSIGNED, cursors | {row.case: str(row.number) for row in changed})
-    late = (row for row in rows if brief.is_wanted(row.summary, clock.today(), owner=None, is_open=True, late=True))
+    late = (row for row in rows if brief.matches_filters(row.summary, clock.today(), owner=None, is_open=True, late=True))
     _announce(database, CASE_LATE, {(row.case, row.summary["next"]["until"]): _late(row, owners.get(row.case, "")) for row in late})
 
 
@@ -119,7 +119,7 @@ def _case_event(kind: str, row: CaseRow, summary: str, *lines: str, **details: s
 
 def _handovers(store: CaseStore, row: CaseRow, cursor: int, since: str) -> Iterator[Event]:
     """Yield the entries after the cursor that give a case to somebody. Opening a case for oneself is not a handover."""
-    for entry in forgetting.restored(store.events(row.case))[cursor : row.number]:
+    for entry in erasure.restored(store.events(row.case))[cursor : row.number]:
         assignee, by = str(entry.body.get("owner") or ""), str(entry.body.get("person") or "")
         to_self = assignee.casefold() == by.casefold()
         is_handover = not to_self if entry.kind == "opened" else entry.kind == "recorded" and entry.body.get("what") == "owner"

@@ -6,7 +6,7 @@ from starlette.responses import Response
 
 from supportable.serve.access import audit, people, tokens
 from supportable.serve.config import Proxy
-from supportable.serve.kept import keys
+from supportable.serve.storage import keys
 from supportable.serve.views.frame import go_to, show
 from supportable.serve.web.calls import Call, Route
 from supportable.serve.web.inputs import Input

@@ -11,7 +11,7 @@ from supportable.serve.notify import outbox
 from supportable.serve.refusals import not_found
 from supportable.serve.views.frame import ROWS, go_to, show
 from supportable.serve.web.calls import Call, Route, address
-from supportable.serve.web.inputs import Input, worded
+from supportable.serve.web.inputs import Input, labelled
 
 
 def _people(call: Call) -> Response:
@@ -48,8 +48,8 @@ def _settle(call: Call) -> Response:
     return go_to("access", "messages")
 
 
-_STATE = Input("state", "State", choices=worded((outbox.PENDING, outbox.SENT, outbox.FAILED)))
-_ACTION = Input("action", "Action", required=True, choices=worded(("retry", "discard")))
+_STATE = Input("state", "State", choices=labelled((outbox.PENDING, outbox.SENT, outbox.FAILED)))
+_ACTION = Input("action", "Action", required=True, choices=labelled(("retry", "discard")))
 ROUTES = (
     Route("GET /access/messages", _messages, (_STATE, Input("before", "Message", most=80)), needs="manage"),
     Route("POST /access/messages", _settle, (_ACTION,), needs="manage"),

@@ -6,12 +6,12 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
 from supportable.advisor import Advice
-from supportable.answer.parts import VERDICT, Assumed
+from supportable.answer.parts import VERDICT, Assumption
 from supportable.answer.servers import servers_of
 from supportable.facts.deployment import Deployment
-from supportable.serve.asking import SAID
 from supportable.serve.fact_rows import Form, fact_groups, forms_for
 from supportable.serve.policies import Policies
+from supportable.serve.questions import FREE_TEXT_ANSWER
 from supportable.serve.web.calls import Call, address
 
 
@@ -23,7 +23,7 @@ class Target(NamedTuple):
     is_saved: bool = True
 
 
-def with_forms(assumed: Sequence[Assumed], deployment: Deployment) -> list[tuple[Assumed, list[Form]]]:
+def with_forms(assumed: Sequence[Assumption], deployment: Deployment) -> list[tuple[Assumption, list[Form]]]:
     """Return each assumption once, with the forms that replace it with a fact."""
     fields: dict[str, dict[str, None]] = {}
     for entry in assumed:
@@ -46,7 +46,7 @@ def answer_values(call: Call, advice: Advice, target: Target | None = None) -> d
         "choices": [(text, {**advice.answers, **question.read(reply)}) for text, reply in (*said, ("Don't know", None))]
         if question
         else [],
-        "said": SAID._replace(label="Or type an answer" if said else SAID.label),
+        "said": FREE_TEXT_ANSWER._replace(label="Or type an answer" if said else FREE_TEXT_ANSWER.label),
         "assumptions": with_forms(advice.answer.assumed, advice.judgement.deployment),
         "facts": fact_groups(advice.judgement.deployment, is_saved=bool(target and target.is_saved))
         if advice.answer.kind == VERDICT

@@ -13,8 +13,20 @@ from supportable.advisor import Advice
 from supportable.answer.parts import VERDICT
 from supportable.errors import SupportableError
 from supportable.serve import deployments
-from supportable.serve.asking import ANSWERS, AS_OF, FIELD, RULE, SAID, VALUE, WORDS, answers_of, answers_to_undo, typed_answer, with_later
-from supportable.serve.learning import has_facts
+from supportable.serve.intake import has_facts
+from supportable.serve.questions import (
+    ANSWERS,
+    AS_OF,
+    FIELD,
+    FREE_TEXT_ANSWER,
+    RULE,
+    VALUE,
+    WORDS,
+    answers_of,
+    answers_to_undo,
+    typed_answer,
+    with_later,
+)
 from supportable.serve.views.answer import Target, answer_values
 from supportable.serve.views.frame import go_to, show
 from supportable.serve.views.overview import overview
@@ -71,11 +83,11 @@ def _again(call: Call) -> Response:
         return _ask(call)
 
 
-def _keep(call: Call) -> Response:
+def _save(call: Call) -> Response:
     return go_to("deployments", deployments.create(call).id)
 
 
 ROUTES = (
-    Route("GET /", _ask, (*_ASKS, SAID, FIELD, VALUE), back=_again),
-    Route("POST /", _keep, (WORDS, ANSWERS, deployments.NAME, deployments.OWNER), back=_again),
+    Route("GET /", _ask, (*_ASKS, FREE_TEXT_ANSWER, FIELD, VALUE), back=_again),
+    Route("POST /", _save, (WORDS, ANSWERS, deployments.NAME, deployments.OWNER), back=_again),
 )

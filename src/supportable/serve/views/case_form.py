@@ -6,17 +6,17 @@ import shlex
 from collections.abc import Mapping
 from typing import Any
 
-from supportable.case.acts import act_words
+from supportable.case.actions import act_words
 from supportable.case.casework import CaseFile
 from supportable.case.commands import acts_of
 from supportable.case.components import RECORDS_OF_A_COMPONENT
-from supportable.case.state import struck
+from supportable.case.state import retracted_events
 from supportable.case.words import event_words, party_name
 from supportable.evidence.names import issuer_name
 from supportable.evidence.names.keys import label
 from supportable.facts.fields import FIELDS
 from supportable.serve import cases, components, deployments
-from supportable.serve.entries import BESIDE, ENTRIES, PROVIDER
+from supportable.serve.entries import COMMON_INPUTS, ENTRIES, PROVIDER
 from supportable.serve.web.calls import Call
 from supportable.serve.web.inputs import Input
 
@@ -63,7 +63,9 @@ def entry_form(call: Call, case: CaseFile) -> dict[str, Any]:
         heading: {candidate: ENTRIES[candidate].title for candidate in offered if _heading(candidate) == heading}
         for heading in ("", *_GROUPS, _MANAGE)
     }
-    beside = [with_names(field, case) for field in BESIDE if kind != "forget" and not (field.name == "by" and kind in ("act", "reply"))]
+    beside = [
+        with_names(field, case) for field in COMMON_INPUTS if kind != "forget" and not (field.name == "by" and kind in ("act", "reply"))
+    ]
     about = {"kind": kind, "title": ENTRIES[kind].title, "of_component": kind in (*RECORDS_OF_A_COMPONENT, "act", "reply")}
     return {**about, "fields": list(fields.values()), "instead": instead, "beside": beside, "others": others}
 
@@ -94,7 +96,7 @@ def with_names(field: Input, case: CaseFile) -> Input:
 def _events(case: CaseFile, kind: str) -> dict[str, str]:
     if kind == "arrived":
         return {str(request.number): request.text[:80] for request in case.ledger.requests if not request.met}
-    gone = struck(case.log)
+    gone = retracted_events(case.log)
     return {
         str(event.number): f"{event.number}: {event_words(event)[:80]}"
         for event in case.log[1:]

@@ -6,24 +6,24 @@ from functools import partial
 
 from starlette.responses import Response
 
-from supportable.case import acts, brief, casework, html, ticket_fields, words
+from supportable.case import actions, brief, casework, html, ticket_fields, words
 from supportable.case.answers import overall_of, vendor_line
+from supportable.case.case_policy import case_vendors
 from supportable.case.casework import CaseFile
-from supportable.case.components import described
+from supportable.case.components import describe_component
+from supportable.case.date_input import local_time
 from supportable.case.events import REMOVED_TEXT
-from supportable.case.evidence import told
-from supportable.case.judging import case_vendors
+from supportable.case.evidence import case_headline
 from supportable.case.letter_due import is_about, letters_due
 from supportable.case.letter_forms import FORMS
-from supportable.case.moments import local_time
 from supportable.case.relationships import is_third_party_cluster
-from supportable.case.state import happened, struck
+from supportable.case.state import effective_events, retracted_events
 from supportable.evidence.names import issuer_name
 from supportable.evidence.names.keys import label
 from supportable.facts.component import CLUSTER_SERVICE
 from supportable.facts.third_party import components_of
 from supportable.serve import cases, clock, components, deployments, entries, letters
-from supportable.serve.learning import EVIDENCE_MAX
+from supportable.serve.intake import EVIDENCE_MAX
 from supportable.serve.views.case_form import entry_form, with_names
 from supportable.serve.views.deployments import in_frame
 from supportable.serve.views.frame import PAGE, SAVE, go_to, show, show_report
@@ -95,7 +95,7 @@ def _new(call: Call) -> Response:
     other_issuer = issuer._replace(required=False, help="Leave it empty for the vendor of the application or the cluster.")
     deployment = stored.known.reading.deployment
     vendors = case_vendors(deployment, answer.involved)
-    there = {component.id: described(component) for vendor in vendors or [""] for component in components_of(deployment, vendor)}
+    there = {component.id: describe_component(component) for vendor in vendors or [""] for component in components_of(deployment, vendor)}
     first = [fields["issue"], fields["related"], *([issuer] if len(vendors) > 1 else [])]
     first += [*([fields["component"]._replace(choices=there, help="")] if there else []), fields["ticket"], fields["priority"]]
     other = [field._replace(choices=components.kinds()) if field.name == "component_kind" else field for field in entries.NEW_COMPONENT]
@@ -116,11 +116,11 @@ def _shown(case: CaseFile) -> str:
     return case.component.id if len(case.components) > 1 else ""
 
 
-def _course(view: CaseFile) -> str:
+def _component_summary(view: CaseFile) -> str:
     """Return a one-line summary of what is recorded about a component."""
     state = view.ledger.state
     said = [_CAUSE[state.attribution], _REMOVAL.get(state.removal), _WITHOUT.get(state.without)]
-    said += [f"referred to {view.component.vendor}"] if (acts.PROVIDER, view.component.referral) in state.done else []
+    said += [f"referred to {view.component.vendor}"] if (actions.PROVIDER, view.component.referral) in state.done else []
     return "; ".join(filter(None, said))
 
 
@@ -136,11 +136,11 @@ def _one(call: Call) -> Response:
             for component in case.components
             if component != CLUSTER_SERVICE or is_third_party_cluster(case.deployment)
         ],
-        described=described,
-        course=_course,
+        described=describe_component,
+        course=_component_summary,
         letters=letters_due(case),
-        acts=acts,
-        headline=told(case),
+        acts=actions,
+        headline=case_headline(case),
         overall_of=overall_of,
         vendor_line=vendor_line,
         receipt=cases.receipt_of(case),
@@ -148,7 +148,7 @@ def _one(call: Call) -> Response:
         recorded=call.given.get("recorded") == case.log[-1].number,
         consequences=cases.consequences(call, case),
         objections=case.conduct(clock.today()),
-        struck=struck(case.log),
+        struck=retracted_events(case.log),
         packs=case.sources,
         missing={
             finding.clause.id: tuple(dict.fromkeys(label(read.field) for read in finding.missing))
@@ -170,7 +170,9 @@ def _hand_over(call: Call) -> Response:
     with call.cases() as store:
         verified = casework.verify_case(store, case.id, "", call.console.question().cache)
     replies = [
-        words.event_words(case.log[event.number - 1]) for event in happened(case.log) if event.kind == "answered" and is_about(event, case)
+        words.event_words(case.log[event.number - 1])
+        for event in effective_events(case.log)
+        if event.kind == "answered" and is_about(event, case)
     ]
     return show(
         call,
@@ -181,7 +183,7 @@ def _hand_over(call: Call) -> Response:
         replies=replies,
         packet=(with_names(cases.PACKET[0], case)._replace(default=case.component.party, help=""), cases.PACKET[1]),
         ticket=(_SYSTEM, *_OWN),
-        log=cases.handed_out(call),
+        log=cases.download_log(call),
         verified=verified,
     )
 
@@ -224,7 +226,7 @@ ROUTES = (
     Route("GET /deployments/{deployment}/new-case", _new),
     Route("POST /deployments/{deployment}/new-case", _open, cases.OPENING, back=_new),
     Route(f"GET {_ONE}", _one, (Input("recorded", "Entry", "number"),)),
-    Route(f"POST {_ONE}", _add, (entries.KIND, *entries.BESIDE, _RECEIPT), kinds=entries.KINDS, body_max=EVIDENCE_MAX, back=_one),
+    Route(f"POST {_ONE}", _add, (entries.KIND, *entries.COMMON_INPUTS, _RECEIPT), kinds=entries.KINDS, body_max=EVIDENCE_MAX, back=_one),
     Route(f"GET {_ONE}/letter", _letter, letters.TAKES, back=_letter),
     Route(f"GET {_ONE}/hand-over", _hand_over),
     Route(f"POST {_ONE}/hand-over", cases.packet, cases.PACKET, needs="read", back=_hand_over),

@@ -10,17 +10,17 @@ from typing import Any
 
 from starlette.responses import Response
 
-from supportable.answer.parts import Asked, Assumed
-from supportable.serve import cases, deployments, learning, node_reports, steps, waivers
-from supportable.serve.asking import ANSWERS, FIELD, ITEM, SAID, VALUE
-from supportable.serve.deployments import ADDING, FEWER, MACHINE, NAME, ORDER, OWNER, UNTIL, Kept
+from supportable.answer.parts import Assumption, OpenQuestion
+from supportable.serve import cases, deployments, intake, node_reports, steps, waivers
+from supportable.serve.deployments import ADDING, FEWER, MACHINE, NAME, ORDER, OWNER, UNTIL, SavedDeployment
 from supportable.serve.fact_rows import common_folder, fact_groups, question_forms
-from supportable.serve.learning import EVIDENCE_MAX, FILES, PASTED
+from supportable.serve.intake import EVIDENCE_MAX, FILES, PASTED
+from supportable.serve.questions import ANSWERS, FIELD, FREE_TEXT_ANSWER, ITEM, VALUE
 from supportable.serve.refusals import not_found
 from supportable.serve.views.answer import Target, answer_values, with_forms
 from supportable.serve.views.frame import PAGE, ROWS, SAVE, SURE, go_to, show, show_report
 from supportable.serve.web.calls import Call, Handler, Route, address, download
-from supportable.serve.web.inputs import Input, worded
+from supportable.serve.web.inputs import Input, labelled
 from supportable.serve.work import tasks
 
 _READING = Input("reading", "Reading", "number", default=None)
@@ -46,9 +46,9 @@ def _create(call: Call) -> Response:
     return go_to("deployments", deployments.create(call).id)
 
 
-def in_frame(call: Call, stored: Kept) -> dict[str, Any]:
+def in_frame(call: Call, stored: SavedDeployment) -> dict[str, Any]:
     """Return the values that every tab of a deployment needs: its name, today's status, and what the last form changed."""
-    current = next(iter(deployments.standings(call, [stored.id])), None)
+    current = next(iter(deployments.current_statuses(call, [stored.id])), None)
     if current is None:
         raise not_found("deployment")
     saved: object = False if call.sent.get("saved") == _NOTHING else None
@@ -58,11 +58,11 @@ def in_frame(call: Call, stored: Kept) -> dict[str, Any]:
     return {"stored": stored, "current": current, "saved": saved, "tab": tab if tab in _TABS else ""}
 
 
-def _target(stored: Kept, tab: str = "") -> Target:
+def _target(stored: SavedDeployment, tab: str = "") -> Target:
     return Target(address("deployments", stored.id), {"back": tab})
 
 
-def _folder(stored: Kept) -> str | None:
+def _folder(stored: SavedDeployment) -> str | None:
     files = [file for file, _ in (*stored.known.reading.read, *stored.known.reading.unread)]
     return common_folder(files) if files else None
 
@@ -78,7 +78,7 @@ def _one(call: Call, deployment: str = "") -> Response:
         if case_row.summary.get("deployment") in called and case_row.first_at >= history[-1]["at"]
     ]
     values = answer_values(call, deployments.advice_for(call, stored.known), _target(stored))
-    values |= {"answers": list(steps.standing_answers(call, stored, history)), "matches": steps.matches(call, stored), "merging": _MERGING}
+    values |= {"answers": list(steps.active_answers(call, stored, history)), "matches": steps.matches(call, stored), "merging": _MERGING}
     values["heard"] = node_reports.last_heard(call, stored)
     return show(
         call,
@@ -91,7 +91,7 @@ def _one(call: Call, deployment: str = "") -> Response:
     )
 
 
-def _saving(write: Callable[[Call], Kept], tab: str = "") -> Handler:
+def _saving(write: Callable[[Call], SavedDeployment], tab: str = "") -> Handler:
     """Return a handler for a form that may add a step. It redirects to the form's tab, which shows what changed."""
 
     def handle(call: Call) -> Response:
@@ -151,7 +151,7 @@ def _letter(call: Call) -> Response:
 
 def _edit(call: Call) -> Response:
     stored = deployments.load(call)
-    written = _WRITTEN._replace(default=learning.to_edit(stored.known, deployments.advice_for(call, stored.known).deployment_file()))
+    written = _WRITTEN._replace(default=intake.to_edit(stored.known, deployments.advice_for(call, stored.known).deployment_file()))
     name, owner = (
         NAME._replace(default=stored.name, required=True),
         deployments.owner_field(call)._replace(default=deployments.owner_of(call, stored.id)),
@@ -164,12 +164,12 @@ def _set_owner(call: Call) -> Response:
     return go_to("deployments", call.part("deployment"))
 
 
-def _save_edit(call: Call) -> Kept:
+def _save_edit(call: Call) -> SavedDeployment:
     stored = deployments.load(call, number=call["reading"])
-    written = learning.read_files(call, [("edited.yaml", call["written"].encode())])
+    written = intake.read_files(call, [("edited.yaml", call["written"].encode())])
     named = written.reading.deployment.name[: NAME.most]
     changed = stored._replace(
-        name=stored.name if named == tasks.UNNAMED else named, known=learning.edited(stored.known, written, text=call["written"])
+        name=stored.name if named == tasks.UNNAMED else named, known=intake.edited(stored.known, written, text=call["written"])
     )
     return deployments.save_changed(call, stored, changed, how="edited")
 
@@ -185,10 +185,10 @@ def _plan(call: Call) -> Response:
         # An answer was refused, not the plan.
         call = replace(call, given={"until": "", "order": False})
     report = dict(deployments.plan(call, stored) or {}) if call.given else {}
-    left, deployment = json.loads(report.pop(tasks.LEFT_OPEN, "[[], []]")), stored.known.reading.deployment
+    left, deployment = json.loads(report.pop(tasks.OPEN_QUESTIONS, "[[], []]")), stored.known.reading.deployment
     values = {
-        "questions": question_forms([Asked(*asked) for asked in left[0]], deployment, stored.known.nobody_knows),
-        "assumptions": with_forms([Assumed(*entry) for entry in left[1]], deployment),
+        "questions": question_forms([OpenQuestion(*asked) for asked in left[0]], deployment, stored.known.nobody_knows),
+        "assumptions": with_forms([Assumption(*entry) for entry in left[1]], deployment),
         "target": _target(stored, "plan"),
         "options": (UNTIL, ORDER),
     }
@@ -214,14 +214,14 @@ def _report(call: Call) -> Response:
 
 
 _TABS: dict[str, Handler] = {"evidence": _evidence, "plan": _plan, "history": _history, "waivers": _waivers}
-_BACK = Input("back", "Tab", choices=worded(list(_TABS)))
+_BACK = Input("back", "Tab", choices=labelled(list(_TABS)))
 _update = _saving(deployments.update)
 _ONE, _MORE = "/deployments/{deployment}", (FILES, PASTED, *ADDING)
 ROUTES = (
     Route("GET /evidence", _new),
     Route("POST /evidence", _create, (FILES, PASTED, NAME, OWNER), body_max=EVIDENCE_MAX, back=_new),
     Route(f"GET {_ONE}", _one),
-    Route(f"POST {_ONE}", _update, (ANSWERS, SAID, FIELD, VALUE, ITEM, _READING, _BACK), back=_again),
+    Route(f"POST {_ONE}", _update, (ANSWERS, FREE_TEXT_ANSWER, FIELD, VALUE, ITEM, _READING, _BACK), back=_again),
     Route(f"POST {_ONE}/undo", _saving(steps.undo), (steps.STEP, _BACK), back=_again),
     Route(f"POST {_ONE}/merge", _saving(steps.merge), (steps.OTHER, *_MERGING), back=_merge_refused),
     Route(f"GET {_ONE}/evidence", _evidence, (_READING,)),

@@ -13,13 +13,13 @@ from starlette.responses import Response
 from supportable.pages.numbers import many, number
 from supportable.serve import clock, fleets, systems
 from supportable.serve.fleets import CLUSTERS, EXPORT, EXPORT_MAX, MAPPING, NAME, SHEET, UNTIL, Fleet
-from supportable.serve.kept import selection, sources
-from supportable.serve.kept.summaries import QUESTION
 from supportable.serve.refusals import Refusal, changed_meanwhile
 from supportable.serve.renewal import Pending
+from supportable.serve.storage import selection, sources
+from supportable.serve.storage.summaries import QUESTION
 from supportable.serve.views import overview
 from supportable.serve.views.frame import SAVE, SURE, go_to, show, show_report
-from supportable.serve.views.mapping_form import mended, preview_of, settings_of
+from supportable.serve.views.mapping_form import preview_of, settings_of, updated_mapping
 from supportable.serve.web.calls import Call, Handler, Route
 from supportable.serve.web.inputs import Input, check_inputs
 from supportable.serve.work.fleet_plan import LINES
@@ -61,14 +61,14 @@ def _mapping(call: Call) -> Response:
     return show(call, "fleet_mapping", fleet=fleet, settings=settings_of(fleet), preview=preview_of(fleet), state=_state(fleet), text=text)
 
 
-def _mend(call: Call) -> Response:
+def _save_mapping(call: Call) -> Response:
     call.database.begin()
     fleet = fleets.load(call)
     if call["state"] != _state(fleet):
         raise changed_meanwhile("fleet")
     # A cleared text field must stay empty, and not fall back to its previous value.
     takes = [setting.input if setting.input.choices else setting.input._replace(default="") for setting in settings_of(fleet)]
-    mapping = call["mapping"] if "mapping" in call.sent else mended(fleet, check_inputs(call.sent, takes, strict=False))
+    mapping = call["mapping"] if "mapping" in call.sent else updated_mapping(fleet, check_inputs(call.sent, takes, strict=False))
     return go_to("fleets", fleets.update(call, mapping).id)
 
 
@@ -96,7 +96,7 @@ def _answer(call: Call) -> Response:
     if call.sent.get("save"):
         return _report(call, kind="check")
     fleet = fleets.load(call)
-    values = overview.progress(call, fleet.id) | overview.standing(call, {"fleet": fleet.id}, ends=5)
+    values = overview.progress(call, fleet.id) | overview.status_summary(call, {"fleet": fleet.id}, ends=5)
     chosen, database = systems.selected(call, values["filters"]), call.database
     reading = sources.notes_of(database, sources.Source(call.who.tenant, fleet=fleet.id))
     values |= {"notes": reading.notes, "headline": _headline(values["counts"], reading.noun)}
@@ -150,7 +150,7 @@ ROUTES = (
     Route("GET /fleets", _list, all_owners=True),
     Route("POST /fleets", _create, _NEW, body_max=EXPORT_MAX, back=_list, all_owners=True),
     Route(f"GET {_ONE}/mapping", _mapping),
-    Route(f"POST {_ONE}/mapping", _mend, (MAPPING, Input("state", "State")), back=_mapping),
+    Route(f"POST {_ONE}/mapping", _save_mapping, (MAPPING, Input("state", "State")), back=_mapping),
     Route(f"GET {_ONE}/files", _files),
     Route(f"POST {_ONE}/files", _replace, (EXPORT, CLUSTERS), body_max=EXPORT_MAX, back=_files),
     Route(f"POST {_ONE}/delete", _delete, (SURE,), back=_files),

@@ -15,24 +15,24 @@ from jinja2 import Environment, FileSystemLoader, StrictUndefined
 from markupsafe import Markup
 from starlette.responses import HTMLResponse, RedirectResponse, Response
 
+from supportable.answer.missing_documents import describe_missing_documents
 from supportable.answer.rule_text import TEMPLATE_NAMES
 from supportable.answer.sentences import day_in_words
-from supportable.answer.silence import silence_in_words
-from supportable.case.acts import act_words
-from supportable.case.moments import local_time
+from supportable.case.actions import act_words
+from supportable.case.date_input import local_time
 from supportable.case.words import MODAL, provider_name
 from supportable.evidence.names import issuer_name
 from supportable.evidence.names.keys import label
-from supportable.facts.dates import is_day
+from supportable.facts.dates import is_date
 from supportable.pages.html import csp_hash, sentence, shown_safely
 from supportable.pages.parts import FILTERS
 from supportable.pages.status import LABELS, TONES, shown_status
 from supportable.pages.words import counted, pieces
 from supportable.report.html import FEW
 from supportable.serve.clock import day_of, days_left
-from supportable.serve.kept.answers import NO_OWNER
-from supportable.serve.kept.summaries import STATUS_TONES, STATUSES
 from supportable.serve.refusals import not_found
+from supportable.serve.storage.answers import NO_OWNER
+from supportable.serve.storage.summaries import STATUS_TONES, STATUSES
 from supportable.serve.systems import SOON_DAYS, path_of
 from supportable.serve.web.calls import MEDIA, Call, Route, address, download
 from supportable.serve.web.inputs import Input
@@ -65,7 +65,7 @@ def _templates() -> Environment:
     made.filters["moment"] = lambda moment: "{}, {}".format(_day(day_of(moment)), local_time(moment).partition(" ")[2])
     made.globals |= {"address": address, "once": token_hex, "stamp": _stamp, "statuses": LABELS, "modals": MODAL, "rows_a_page": ROWS}
     made.globals |= {"tones": TONES, "few": FEW, "issuer_name": issuer_name, "day_in_words": day_in_words, "confidences": CONFIDENCE_WORDS}
-    made.globals |= {"silence_in_words": silence_in_words, "shown_status": shown_status, **TEMPLATE_NAMES}
+    made.globals |= {"silence_in_words": describe_missing_documents, "shown_status": shown_status, **TEMPLATE_NAMES}
     made.filters |= {"csp_hash": csp_hash, "days_left": days_left, "system_path": path_of}
     made.globals |= {"system_statuses": STATUSES, "system_tones": STATUS_TONES, "no_owner": NO_OWNER, "soon_days": SOON_DAYS}
     made.globals |= {"change_tones": {"worse": "unsupported", "open": "open", "better": "full", "new": "silent", "gone": "silent"}}
@@ -74,7 +74,7 @@ def _templates() -> Environment:
 
 def _day(day: str) -> str:
     """Format a date. For some documents only the month or the year is known."""
-    return day_in_words(day) if is_day(day) else day
+    return day_in_words(day) if is_date(day) else day
 
 
 def render(template: str, /, **values: Any) -> str:

@@ -243,7 +243,7 @@ def _follow_key(mapping: dict[str, Any], before: Mapping[str, Any]) -> None:
         mapping.pop("instance", None)
 
 
-def mended(fleet: Fleet, entered: Mapping[str, Any]) -> str:
+def updated_mapping(fleet: Fleet, entered: Mapping[str, Any]) -> str:
     """Return the mapping with the changes from the form."""
     changed = [setting for setting in settings_of(fleet) if entered[setting.input.name] != setting.input.default]
     mapping = _read(fleet.mapping)

@@ -9,10 +9,10 @@ from typing import Any, NamedTuple
 from supportable.answer.parts import NOT_SUPPORTED
 from supportable.case import brief
 from supportable.serve import cases, clock, fleets, systems
-from supportable.serve.endings import concerned
-from supportable.serve.kept import changes, selection
-from supportable.serve.kept.selection import Selection, System, Tally
-from supportable.serve.kept.summaries import END, PROBLEM, STATUSES
+from supportable.serve.storage import changes, selection
+from supportable.serve.storage.selection import Selection, System, Tally
+from supportable.serve.storage.summaries import END, PROBLEM, STATUSES
+from supportable.serve.support_calendar import affected_by
 from supportable.serve.web.calls import Call
 
 SHOWN = 5
@@ -46,7 +46,7 @@ def chart(call: Call, chosen: Selection, *, most: int = 0, detailed: int = 0) ->
     span = (date(max(last, today.year + 1) + 1, 1, 1) - today).days
     ends = []
     for place, tally in enumerate(shown):
-        days, these, few = (date.fromisoformat(tally.day) - today).days, concerned(chosen, tally), tally.total <= _NAMED
+        days, these, few = (date.fromisoformat(tally.day) - today).days, affected_by(chosen, tally), tally.total <= _NAMED
         wanted = not detailed or place < detailed
         named = list(selection.systems(call.database, these, limit=_NAMED)) if wanted and few else []
         owners = selection.by_owner(call.database, these) if wanted and not few and place < _WITH_OWNERS else []
@@ -76,7 +76,7 @@ def progress(call: Call, fleet: str = "", *, wait: bool = True) -> dict[str, Any
     return {"pending": pending, "fleet_names": names}
 
 
-def standing(call: Call, filters: Mapping[str, str], *, ends: int) -> dict[str, Any]:
+def status_summary(call: Call, filters: Mapping[str, str], *, ends: int) -> dict[str, Any]:
     """Return the statuses, end-of-support dates and recent changes of the systems that match a filter."""
     chosen = systems.selected(call, filters)
     soon = selection.statuses(call.database, systems.selected(call, {**filters, "ends": f"{systems.SOON_DAYS}d"}))
@@ -91,7 +91,7 @@ def standing(call: Call, filters: Mapping[str, str], *, ends: int) -> dict[str, 
 
 def overview(call: Call) -> dict[str, Any]:
     """Return the values below the question box of the home page, without waiting for running checks."""
-    found = {**progress(call, wait=False), **standing(call, {}, ends=6)}
+    found = {**progress(call, wait=False), **status_summary(call, {}, ends=6)}
     wrong = selection.by_term(call.database, systems.selected(call, {"status": NOT_SUPPORTED}), PROBLEM)
     every = brief.by_urgency(cases.listed(call, is_open=True), clock.today())
     # Cases without an owner are in everybody's list.

@@ -12,8 +12,8 @@ from starlette.responses import HTMLResponse, RedirectResponse, Response
 from supportable.serve import systems
 from supportable.serve.access import audit, people
 from supportable.serve.config import OpenId, Settings
-from supportable.serve.kept import keys
 from supportable.serve.refusals import Refusal, not_found
+from supportable.serve.storage import keys
 from supportable.serve.views.frame import go_to, render
 from supportable.serve.web.calls import Call, Route, address
 from supportable.serve.web.guard import NotSignedIn

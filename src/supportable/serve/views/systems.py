@@ -9,12 +9,12 @@ from typing import Any
 from starlette.responses import Response
 
 from supportable.answer.sentences import day_in_words
-from supportable.facts.dates import is_day
-from supportable.serve import clock, deployments, endings, system_files, systems
+from supportable.facts.dates import is_date
+from supportable.serve import clock, deployments, support_calendar, system_files, systems
 from supportable.serve.deployments import ORDER, UNTIL
-from supportable.serve.kept import changes, selection
-from supportable.serve.kept.selection import Selection
-from supportable.serve.kept.summaries import END, PROBLEM, PRODUCT, STATUSES
+from supportable.serve.storage import changes, selection
+from supportable.serve.storage.selection import Selection
+from supportable.serve.storage.summaries import END, PROBLEM, PRODUCT, STATUSES
 from supportable.serve.systems import AFTER, CHANGE, FILTER, FLEET, OWNER, RUN, STATUS
 from supportable.serve.views import overview
 from supportable.serve.views.answer import answer_values
@@ -33,7 +33,7 @@ _THEN = Input("then", "Then", choices={"case": "open a case"})
 def _ends_in_words(ends: str) -> str:
     if ends.endswith("d"):
         return f"within {ends[:-1]} days"
-    if is_day(ends):
+    if is_date(ends):
         return f"on {day_in_words(ends)}"
     return f"in {_MONTHS[int(ends[5:7]) - 1]} {ends[:4]}" if len(ends) > len("2027") else f"in {ends}"
 
@@ -69,7 +69,7 @@ def _table(call: Call) -> Response:
     values |= {"filters": filters, "chosen": chosen, "filter_labels": _in_words(filters, values["fleet_names"])}
     if call["save"]:
         return _saved(call, chosen, values | {"counts": selection.statuses(call.database, chosen)})
-    chosen = selection.narrowed(call.database, chosen)
+    chosen = selection.with_name_resolved(call.database, chosen)
     values["counts"] = counts = selection.statuses(call.database, chosen, most=COUNTED_MAX + 1)
     values["more_than"] = COUNTED_MAX if chosen.common_name and sum(counts.values()) > COUNTED_MAX else 0
     rows, following = systems.page_of(call, chosen, ROWS)
@@ -116,8 +116,8 @@ def _plan(call: Call) -> Response:
     return show_report(call, report, template="system_frame", name=f"{system.id}-plan", row=system, options=(UNTIL, ORDER))
 
 
-def _keep(call: Call) -> Response:
-    return go_to("deployments", systems.keep(call, systems.load(call)), *(["new-case"] if call["then"] else []))
+def _save_as_deployment(call: Call) -> Response:
+    return go_to("deployments", systems.save_as_deployment(call, systems.load(call)), *(["new-case"] if call["then"] else []))
 
 
 def _changes(call: Call) -> Response:
@@ -139,7 +139,7 @@ def _changes(call: Call) -> Response:
 
 def _calendar(call: Call) -> Response:
     if call["save"]:
-        return download(endings.calendar(call), "ends-of-support.ics")
+        return download(support_calendar.calendar(call), "ends-of-support.ics")
     values, filters = overview.progress(call, call["fleet"]), systems.filter_of(call)
     chart = overview.chart(call, systems.selected(call))
     return show(call, "calendar", chart=chart, filters=filters, filter_labels=_in_words(filters, values["fleet_names"]), **values)
@@ -150,7 +150,7 @@ _ONE = "/systems/{system}"
 ROUTES = (
     Route("GET /systems", _table, (*FILTER, AFTER, _SAVE)),
     Route(f"GET {_ONE}", _one),
-    Route(f"POST {_ONE}", _keep, (_THEN,), back=_one),
+    Route(f"POST {_ONE}", _save_as_deployment, (_THEN,), back=_one),
     Route(f"GET {_ONE}/plan", _plan, (UNTIL, ORDER, SAVE), back=_plan),
     Route("GET /changes", _changes, (OWNER, FLEET, CHANGE, RUN, AFTER)),
     Route("GET /deployments", _deployments, (*_NARROW, PAGE)),

@@ -38,7 +38,7 @@ async def read_body(request: Request, bytes_max: int, *, scratch: Path, until: E
     try:
         if kind in (_MULTIPART, _FORM):
             async with limited.form(max_files=FILES_MAX, max_fields=FIELDS_MAX) as form:
-                if kind == _MULTIPART and not counted.ends_whole():
+                if kind == _MULTIPART and not counted.has_closing_boundary():
                     raise ClientDisconnect
                 return await run_in_threadpool(_values, form.multi_items(), scratch, until)
         body = await limited.body()
@@ -92,7 +92,7 @@ class _Counted:
         self._check(self._count)
         return message
 
-    def ends_whole(self) -> bool:
+    def has_closing_boundary(self) -> bool:
         """Whether the closing boundary arrived (RFC 2046, 5.1.1). Without it the parser silently drops the last file."""
         boundary = re.search(r'(?i)boundary="?([^";]+)', self._request.headers["content-type"])
         return boundary is not None and f"--{boundary[1]}--".encode("latin-1") in self._last

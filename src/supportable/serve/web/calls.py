@@ -15,10 +15,10 @@ from supportable.case.stores.store import CaseStore
 from supportable.errors import SupportableError
 from supportable.serve.access.roles import Who
 from supportable.serve.console import Console
-from supportable.serve.kept import replies
-from supportable.serve.kept.database import Database
-from supportable.serve.kept.serving import open_cases
 from supportable.serve.refusals import Refusal
+from supportable.serve.storage import replies
+from supportable.serve.storage.database import Database
+from supportable.serve.storage.serving import open_cases
 from supportable.serve.web.inputs import Input
 
 API, METRICS, MCP = "/api/v1", "/metrics", "/mcp"
@@ -39,7 +39,7 @@ class Call:
     database: Database
     sent: Mapping[str, Any]
     given: Mapping[str, Any] = field(default_factory=dict)
-    once: replies.Once | None = None
+    once: replies.IdempotencyKey | None = None
     refused: Refusal | None = None
     allowed: Callable[[str, str], bool] = lambda _method, _path: False
     events: list[tuple[str, str]] = field(default_factory=list)
@@ -63,16 +63,16 @@ class Call:
 
     @contextmanager
     def at_most_once(self) -> Iterator[None]:
-        """Guard a write outside the database: see `kept/replies`."""
+        """Guard a write outside the database: see `storage/replies`."""
         if self.once is None:
             yield
             return
-        replies.keep_reply(self.database, self.once, reply=None)
+        replies.save_reply(self.database, self.once, reply=None)
         self.database.commit()
         try:
             yield
         except SupportableError:
-            replies.unmark(self.database, self.once)
+            replies.release_key(self.database, self.once)
             self.database.commit()
             raise
 

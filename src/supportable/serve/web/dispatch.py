@@ -27,9 +27,9 @@ from supportable.serve.access import audit
 from supportable.serve.access.roles import Who
 from supportable.serve.access.visibility import Hidden
 from supportable.serve.console import Console
-from supportable.serve.kept import replies
-from supportable.serve.kept.database import Database, open_database
 from supportable.serve.refusals import Refusal, not_found, refusal_of
+from supportable.serve.storage import replies
+from supportable.serve.storage.database import Database, open_database
 from supportable.serve.web import guard, origins
 from supportable.serve.web.bodies import read_body, read_raw_body
 from supportable.serve.web.calls import Call, Route
@@ -93,7 +93,9 @@ class Dispatcher:
             request.state.who = guard.identify(database, self._console.settings, request, route)
             return guard.authorise(database, request.state.who, route, request.path_params)
 
-    def _handle(self, request: Request, route: Route, *, who: Who, sent: Mapping[str, Any], once: replies.Once | None) -> Response:
+    def _handle(
+        self, request: Request, route: Route, *, who: Who, sent: Mapping[str, Any], once: replies.IdempotencyKey | None
+    ) -> Response:
         with open_database(self._console.folder.database) as database:
             call = Call(self._console, request, who, database, sent, once=once, allowed=partial(self._allowed, database, who))
             try:
@@ -108,7 +110,7 @@ class Dispatcher:
                 return route.back(replace(call, refused=refusal_of(error)))
             # For pages only redirects are stored: one of the other replies shows a new token.
             if once is not None and (route.for_programs or reply.status_code == 303):
-                replies.keep_reply(database, once, reply=reply)
+                replies.save_reply(database, once, reply=reply)
             for kind, detail in call.events:
                 self._record(database, request, kind, detail)
             database.commit()
@@ -145,7 +147,7 @@ def _is_denial(error: SupportableError | OSError) -> bool:
     )
 
 
-def _once(request: Request, sent: Mapping[str, Any], *, who: Who) -> replies.Once | None:
+def _once(request: Request, sent: Mapping[str, Any], *, who: Who) -> replies.IdempotencyKey | None:
     """Return the key against repeats: a program's header, or the hidden field of a form, which may be sent again with other values."""
     key = request.headers.get("idempotency-key", "")
     if not key and "once" not in sent:
@@ -159,4 +161,4 @@ def _once(request: Request, sent: Mapping[str, Any], *, who: Who) -> replies.Onc
     asked = sha256(json.dumps([request.method, request.scope["path"], plain], sort_keys=True).encode()).hexdigest()
     # Nobody gets a reply that was made for another person, or for other owners. No header can contain the line break.
     space = f"{json.dumps([who.account, who.owners])}\n" if who.account or who.owners is not None else ""
-    return replies.Once(who.tenant, space + (key or asked), asked)
+    return replies.IdempotencyKey(who.tenant, space + (key or asked), asked)

@@ -10,10 +10,10 @@ from supportable.serve import clock
 from supportable.serve.access import audit, people, proxy, visibility
 from supportable.serve.access.roles import ADMINISTRATOR, OPERATOR, ROLES, UNLIMITED, Who
 from supportable.serve.config import Proxy, Settings
-from supportable.serve.kept import keys
-from supportable.serve.kept.database import Database
-from supportable.serve.kept.folder import LOCAL
 from supportable.serve.refusals import Refusal, not_found
+from supportable.serve.storage import keys
+from supportable.serve.storage.database import Database
+from supportable.serve.storage.folder import LOCAL
 from supportable.serve.web.calls import Route, decoded
 from supportable.serve.web.origins import client_of, cookie_name
 

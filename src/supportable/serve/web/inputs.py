@@ -12,7 +12,7 @@ from datetime import date, datetime
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from supportable.case.moments import day_typed, moment_typed
+from supportable.case.date_input import parse_date, parse_time
 from supportable.errors import Place, Problem, UsageError, nearest, unknown_word
 from supportable.serve.refusals import with_problems
 
@@ -45,7 +45,7 @@ class Input(NamedTuple):
     """How many of the first choices are shown apart from the rest."""
 
 
-def worded(values: Sequence[str]) -> dict[str, str]:
+def labelled(values: Sequence[str]) -> dict[str, str]:
     """Return choices whose labels are their values, with spaces for hyphens."""
     return {value: value.replace("-", " ") for value in values}
 
@@ -90,7 +90,7 @@ def _text(sent: Any, field: Input) -> str:
 
 
 def _day(sent: Any, field: Input) -> str:
-    day = day_typed(_text(sent, field), date.today())
+    day = parse_date(_text(sent, field), date.today())
     if not "1970" <= day < "2200":
         raise UsageError(f"{day} is too far from today", None, "specify a date between 1970 and 2199")
     return day
@@ -142,7 +142,7 @@ _KINDS: dict[str, Callable[[Any, Input], Any]] = {
     "line": _text,
     "text": _text,
     "day": _day,
-    "moment": lambda sent, field: moment_typed(_text(sent, field), datetime.now().astimezone()),
+    "moment": lambda sent, field: parse_time(_text(sent, field), datetime.now().astimezone()),
     "number": _number,
     "flag": _flag,
     "object": lambda sent, _: object_of(sent),

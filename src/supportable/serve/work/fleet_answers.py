@@ -6,39 +6,39 @@ import json
 from collections.abc import Iterator
 from typing import Any
 
-from supportable.answer.endings import Ending
+from supportable.answer.life_cycles import Ending
 from supportable.facts.deployment import Deployment, derive
 from supportable.fleet import judging
-from supportable.fleet.engines.endings import Endings
+from supportable.fleet.engines.end_of_support import EndOfSupportCounter
 from supportable.fleet.inventory.doubts import with_doubts
-from supportable.fleet.reports.headline import about_rows, no_release, noun_of
+from supportable.fleet.reports.headline import data_caveats, no_release, noun_of
 from supportable.fleet.rows import KEY, deployment_of_row
 from supportable.pages.numbers import many
 from supportable.policy.load import compiled_packs
 from supportable.policy.question import Question
-from supportable.serve.kept import sources
-from supportable.serve.kept.answers import Judged, Storing, store_answers
-from supportable.serve.kept.database import open_database
-from supportable.serve.kept.summaries import summary_of
-from supportable.serve.work.fleet_tasks import laid_out, say_progress
+from supportable.serve.storage import sources
+from supportable.serve.storage.answers import JudgedSystem, StoreOptions, store_answers
+from supportable.serve.storage.database import open_database
+from supportable.serve.storage.summaries import summary_of
+from supportable.serve.work.fleet_tasks import report_progress, write_fleet_files
 
 _ROWS_AT_ONCE = 1_000
 
 
-def renew_fleet(fleet: sources.KeptFleet, question: Question, policy: str, how: Storing) -> None:
+def renew_fleet(fleet: sources.StoredFleet, question: Question, policy: str, how: StoreOptions) -> None:
     """Judge a fleet as `fleet check` does. Nothing is stored if the fleet was changed or deleted in the meantime."""
     from supportable.fleet.engines.derived import with_derived
 
-    asked, packs = laid_out(fleet, question), compiled_packs(question)
-    answering, endings = judging.answering_for(asked, packs, each=True), Endings(packs, question.as_of, question.known)
+    asked, packs = write_fleet_files(fleet, question), compiled_packs(question)
+    answering, endings = judging.answering_for(asked, packs, each=True), EndOfSupportCounter(packs, question.as_of, question.known)
     assert answering is not None
-    systems: list[Judged] = []
+    systems: list[JudgedSystem] = []
     examples: dict[int, tuple[Deployment, list[Ending]]] = {}
     with judging.opened_fleet(asked) as (opened, _):
         for batch in with_doubts(opened):
             firsts: dict[int, int] = {}
             for place, (row, kind) in enumerate(zip(_rows(batch), answering.take(batch).tolist(), strict=True)):
-                systems.append(_judged(row, kind, batch.schema.names))
+                systems.append(_system_of_row(row, kind, batch.schema.names))
                 if kind not in examples:
                     examples[kind], firsts[kind] = (derive(deployment_of_row(row)), []), place
             kinds = list(firsts)
@@ -46,12 +46,12 @@ def renew_fleet(fleet: sources.KeptFleet, question: Question, policy: str, how: 
                 if isinstance(ending, Ending):
                     for place in places:
                         examples[kinds[place]][1].append(ending)
-            say_progress(len(systems))
-        notes = sources.Notes(noun_of(report := opened.report()), [*filter(None, [no_release(report)]), *about_rows(report)])
-    summaries = [summary_of(answer, *examples[kind]) for kind, answer in enumerate(answering.answers(say_progress))]
-    say_progress(f"saving the answers of {many(len(systems), 'system')}")
+            report_progress(len(systems))
+        notes = sources.Notes(noun_of(report := opened.report()), [*filter(None, [no_release(report)]), *data_caveats(report)])
+    summaries = [summary_of(answer, *examples[kind]) for kind, answer in enumerate(answering.answers(report_progress))]
+    report_progress(f"saving the answers of {many(len(systems), 'system')}")
     with open_database(fleet.database) as database:
-        database.spare_readers()
+        database.buffer_large_write()
         database.begin()
         if fleet in sources.fleets(database, fleet.database):
             store_answers(database, fleet.source, fleet.basis(question.as_of, policy), summaries, systems, notes, how)
@@ -70,7 +70,7 @@ def _without_empty(row: dict[str, Any]) -> dict[str, Any]:
     return {name: [_without_empty(item) for item in value] if isinstance(value, list) else value for name, value in cells}
 
 
-def _judged(row: dict[str, Any], kind: int, columns: list[str]) -> Judged:
+def _system_of_row(row: dict[str, Any], kind: int, columns: list[str]) -> JudgedSystem:
     """Return a row as it is stored; its owner is the first label of the mapping."""
     key, label = str(row[KEY]), next((name for name in columns if name.endswith(judging.LABEL)), "")
-    return Judged(key=key, name=key, owner=str(row.get(label, "")), answer=kind, facts=json.dumps(row, separators=(",", ":")))
+    return JudgedSystem(key=key, name=key, owner=str(row.get(label, "")), answer=kind, facts=json.dumps(row, separators=(",", ":")))

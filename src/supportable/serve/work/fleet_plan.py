@@ -10,15 +10,15 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from supportable.policy.question import Question
-from supportable.serve.kept import sources
-from supportable.serve.kept.answers import store_plan, system_id
-from supportable.serve.kept.database import open_database
-from supportable.serve.work.fleet_tasks import laid_out, say_progress
+from supportable.serve.storage import sources
+from supportable.serve.storage.answers import store_plan, system_id
+from supportable.serve.storage.database import open_database
+from supportable.serve.work.fleet_tasks import report_progress, write_fleet_files
 from supportable.serve.work.tasks import Report
 
 if TYPE_CHECKING:
-    from supportable.fleet.plan_results import FleetPlanned
-    from supportable.fleet.plans import ConfigurationPlan
+    from supportable.fleet.configuration_plans import ConfigurationPlan
+    from supportable.fleet.plan_results import FleetPlan
 
 LINES = "lines"
 """An additional format of the report: its content as JSON, where each line has the value of the filter `plan` that finds its systems."""
@@ -30,7 +30,7 @@ _LISTS = {
 }
 
 
-def plan_fleet(fleet: sources.KeptFleet, question: Question) -> Report:
+def plan_fleet(fleet: sources.StoredFleet, question: Question) -> Report:
     """Return the plan of `fleet plan` in its formats, and as `LINES`."""
     import pyarrow.parquet
 
@@ -38,19 +38,19 @@ def plan_fleet(fleet: sources.KeptFleet, question: Question) -> Report:
     from supportable.plan.make import Request
 
     rows = Path("+plan.parquet")  # no upload can have this name
-    planned = plan.plan_fleet(laid_out(fleet, question), Request(), rows, say_progress, question.cache)
+    planned = plan.plan_fleet(write_fleet_files(fleet, question), Request(), rows, report_progress, question.cache)
     lines = [{_id(line): line for line in _lines_of(plan)} for plan in planned.plans]
     keys, numbers = pyarrow.parquet.read_table(rows, columns=["key", "configuration"]).to_pydict().values()
     # A row has no configuration if it needs no change.
     pairs = [(name, system_id(fleet.source, key)) for key, at in zip(keys, numbers, strict=True) if at is not None for name in lines[at]]
     with open_database(fleet.database) as database:
-        database.spare_readers()
+        database.buffer_large_write()
         database.begin()
         if fleet in sources.fleets(database, fleet.database):
             store_plan(database, fleet.source, pairs)
             database.commit()
     texts = {name: line for by_id in lines for name, line in by_id.items()}
-    shown = _shown(planned, Counter(name for name, _ in pairs), texts)
+    shown = _page_content(planned, Counter(name for name, _ in pairs), texts)
     return {**{form: plan.render(planned, form, 80) for form in ("html", "json")}, LINES: json.dumps(shown)}
 
 
@@ -68,7 +68,7 @@ def _lines_of(plan: ConfigurationPlan) -> Iterator[tuple[str, ...]]:
         yield from ((name, text) for text in getattr(plan, name))
 
 
-def _shown(planned: FleetPlanned, counts: Counter[str], texts: dict[str, tuple[str, ...]]) -> dict[str, Any]:
+def _page_content(planned: FleetPlan, counts: Counter[str], texts: dict[str, tuple[str, ...]]) -> dict[str, Any]:
     from supportable.fleet.reports import plan_words
 
     def linked(*line: str, **more: object) -> dict[str, Any]:

@@ -11,15 +11,15 @@ from typing import Any
 from supportable.errors import UsageError
 from supportable.fleet import judging
 from supportable.fleet.answered import PLANS_MAX
-from supportable.fleet.inventory.columns import looks_of, propose_mapping
+from supportable.fleet.inventory.columns import profile_columns, propose_mapping
 from supportable.fleet.inventory.inventories import open_inventory
 from supportable.fleet.inventory.mapping_files import read_mapping
 from supportable.fleet.inventory.preview import cluster_previews
 from supportable.pages.numbers import many
 from supportable.policy.question import Question
-from supportable.serve.kept.database import open_database
-from supportable.serve.kept.sources import KeptFleet
 from supportable.serve.refusals import changed_meanwhile
+from supportable.serve.storage.database import open_database
+from supportable.serve.storage.sources import StoredFleet
 from supportable.serve.work.workers import PROGRESS
 
 MAPPING = "mapping.yaml"
@@ -34,11 +34,11 @@ def check_mapping(mapping: str, files: Collection[str]) -> None:
         raise UsageError("`clusters` names a file that was not uploaded for this fleet", None, hint)
 
 
-def look_at(upload: Path, sheet: str | None = None) -> dict[str, Any]:
+def inspect_export(upload: Path, sheet: str | None = None) -> dict[str, Any]:
     """Return the proposed mapping for an export, the most frequent values of each column, and a preview of its clusters."""
     shutil.copyfile(upload, upload.name)
     with open_inventory(upload.name, sheet=sheet) as inventory:
-        columns = {column.name: [text[:60] for text, _ in column.values[:SAMPLES]] for column in looks_of(inventory)}
+        columns = {column.name: [text[:60] for text, _ in column.values[:SAMPLES]] for column in profile_columns(inventory)}
         proposed = propose_mapping(inventory)
         return {
             "proposed": proposed + (f"sheet: {json.dumps(sheet, ensure_ascii=False)}\n" if sheet else ""),
@@ -47,29 +47,29 @@ def look_at(upload: Path, sheet: str | None = None) -> dict[str, Any]:
         }
 
 
-def report(fleet: KeptFleet, question: Question, *, kind: str, until: str) -> Mapping[str, str]:
+def report(fleet: StoredFleet, question: Question, *, kind: str, until: str) -> Mapping[str, str]:
     """Return a report about a fleet in its formats."""
-    asked, cache = laid_out(fleet, question), question.cache
+    asked, cache = write_fleet_files(fleet, question), question.cache
     if kind == "forecast":
         from supportable.fleet import over_time
 
-        coming = over_time.forecast_fleet(asked, until, say_progress, cache)
+        coming = over_time.forecast_fleet(asked, until, report_progress, cache)
         return {form: over_time.render_forecast(coming, form, 80) for form in ("html", "json", "ics")}
     if kind == "plan":
         from supportable.fleet import plan
         from supportable.plan.make import Request
 
-        planned = plan.plan_fleet(asked, Request(), None, say_progress, cache)
+        planned = plan.plan_fleet(asked, Request(), None, report_progress, cache)
         return {form: plan.render(planned, form, 80) for form in ("html", "json")}
     if kind == "answers":
         rows = Path("+answers.csv")  # no upload can have this name
-        judging.check_fleet(asked, None, say_progress, cache, answers=f"spreadsheet:{rows}")
+        judging.check_fleet(asked, None, report_progress, cache, answers=f"spreadsheet:{rows}")
         return {"csv": rows.read_bytes().decode()}
-    found = judging.check_fleet(asked._replace(plans_max=PLANS_MAX), None, say_progress, cache)
+    found = judging.check_fleet(asked._replace(plans_max=PLANS_MAX), None, report_progress, cache)
     return {form: judging.render(found, form, 80) for form in ("html", "json")}
 
 
-def laid_out(fleet: KeptFleet, question: Question) -> judging.Asked:
+def write_fleet_files(fleet: StoredFleet, question: Question) -> judging.FleetQuestion:
     """Write the files of a fleet into the working folder, and return the question for judging them."""
     with open_database(fleet.database) as database:
         for name, digest in fleet.files:
@@ -79,7 +79,7 @@ def laid_out(fleet: KeptFleet, question: Question) -> judging.Asked:
             Path(name).write_bytes(row[0])
     check_mapping(fleet.mapping, dict(fleet.files))
     Path(MAPPING).write_text(fleet.mapping, encoding="utf-8")
-    return judging.Asked(
+    return judging.FleetQuestion(
         inventory=fleet.export,
         mapping=Path(MAPPING),
         packs=question.packs,
@@ -90,6 +90,6 @@ def laid_out(fleet: KeptFleet, question: Question) -> judging.Asked:
     )
 
 
-def say_progress(so_far: int | str) -> None:
+def report_progress(so_far: int | str) -> None:
     """Report to the server how many systems were read, or what the worker is doing."""
     Path(PROGRESS).write_text(so_far if isinstance(so_far, str) else f"{many(so_far, 'system')} read", encoding="utf-8")

@@ -9,8 +9,8 @@ from supportable.evidence.bundles import Member, open_files
 from supportable.evidence.manifest import MANIFEST, Manifest, parse_manifest
 from supportable.evidence.read import read_files
 from supportable.facts.deployment import item_key
-from supportable.serve.kept.known import Knowledge, text_of
 from supportable.serve.refusals import Refusal
+from supportable.serve.storage.knowledge import Knowledge, knowledge_to_json
 from supportable.serve.work.tasks import UNNAMED, UNPACKED_MAX
 
 _HINT = "send the .tar.gz or .zip that `supportable collect` wrote on one node"
@@ -29,7 +29,7 @@ def read_bundle(path: Path) -> tuple[str, str, str]:
     except (ValueError, OverflowError):
         raise Refusal(422, "the bundle's manifest does not say when it was collected", _HINT) from None
     reading = read_files([(node, data)], name=UNNAMED, bytes_max=UNPACKED_MAX)
-    return node, collected_at, text_of(Knowledge(reading._replace(waivers=())))
+    return node, collected_at, knowledge_to_json(Knowledge(reading._replace(waivers=())))
 
 
 def _manifest(data: bytes) -> Manifest:

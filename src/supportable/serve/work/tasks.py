@@ -12,12 +12,12 @@ from supportable.errors import ContradictionError, SupportableError
 from supportable.evidence.plain_values import deployment_from
 from supportable.evidence.read import Reading, read_files
 from supportable.policy.question import Question
-from supportable.serve.kept.known import Knowledge, text_of
+from supportable.serve.storage.knowledge import Knowledge, knowledge_to_json
 
 UNPACKED_MAX = 512 * 1024 * 1024
 UNNAMED = "\0"
 """The placeholder name of a deployment whose evidence does not name it."""
-LEFT_OPEN = "left open"
+OPEN_QUESTIONS = "left open"
 """An additional format of a plan: its questions and assumptions as JSON, for the forms that answer them."""
 Report = Mapping[str, str]
 """The text of one report in each format."""
@@ -26,12 +26,12 @@ Report = Mapping[str, str]
 def read_uploads(files: Sequence[tuple[str, Path | bytes]]) -> str:
     """Return the facts in uploaded files, in their stored form."""
     given = [(name, file.read_bytes() if isinstance(file, Path) else file) for name, file in files]
-    return text_of(Knowledge(read_files(given, name=UNNAMED, bytes_max=UNPACKED_MAX)))
+    return knowledge_to_json(Knowledge(read_files(given, name=UNNAMED, bytes_max=UNPACKED_MAX)))
 
 
 def read_values(values: Mapping[str, Any]) -> str:
     """Return the facts in plain values, in their stored form."""
-    return text_of(Knowledge(Reading(deployment_from(values, name=UNNAMED), (), ())))
+    return knowledge_to_json(Knowledge(Reading(deployment_from(values, name=UNNAMED), (), ())))
 
 
 def plan(reading: Reading, question: Question, *, until: str, path: bool) -> Report:
@@ -45,7 +45,7 @@ def plan(reading: Reading, question: Question, *, until: str, path: bool) -> Rep
     report = {form: make.render(planned, form) for form in ("html", "json")}
     if planned.advice is not None:
         asked = [[entry["text"], entry["fields"], entry["how"]] for entry in json.loads(report["json"])["advice"]["questions"]]
-        report[LEFT_OPEN] = json.dumps([asked, [entry._replace(value=None) for entry in planned.advice.last.assumed]])
+        report[OPEN_QUESTIONS] = json.dumps([asked, [entry._replace(value=None) for entry in planned.advice.last.assumed]])
     return report
 
 
@@ -59,11 +59,11 @@ def timeline(reading: Reading, question: Question) -> Report:
 
 def rehearsal(store: str, case: str, *, component: str, cache: Path | None) -> Report:
     """Return every course of a case that its policy allows."""
-    from supportable.case import casework, html, moments, rehearsing
+    from supportable.case import casework, date_input, html, rehearsal_setup
 
     with closing(casework.store_at(store)) as opened:
         loaded = casework.load_case(opened, case, cache).about(component)
-    return {"html": html.Report(0, moments.local_time).rehearsal(rehearsing.rehearse_case(loaded))}
+    return {"html": html.Report(0, date_input.local_time).rehearsal(rehearsal_setup.rehearse_case(loaded))}
 
 
 def import_case(store: str, upload: Path) -> str:

@@ -16,7 +16,7 @@ from supportable.facts import vocabulary
 from supportable.serve.refusals import refusal_of
 
 
-def _end_with_server() -> None:
+def _exit_with_server() -> None:
     os.read(0, 1)
     os._exit(1)
 
@@ -27,7 +27,7 @@ def main() -> None:
     vocabularies, task = pickle.load(sys.stdin.buffer)  # noqa: S301 - written by the server
     vocabulary.add(vocabularies)
     if os.name == "posix":
-        Thread(target=_end_with_server, daemon=True).start()
+        Thread(target=_exit_with_server, daemon=True).start()
     try:
         outcome = (200, task())
     except (SupportableError, OSError) as error:

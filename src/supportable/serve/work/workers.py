@@ -29,8 +29,8 @@ _Result = TypeVar("_Result")
 AT_ONCE, WAITING = 2, 8
 PROGRESS = "+progress"
 """The file in its folder to which a worker writes its progress. No upload can have this name."""
-_LOOK_S = 0.05
-_BY_COMMAND = "send less at a time, or use the `supportable` command, which does not have this limit"
+_POLL_S = 0.05
+_LIMIT_HINT = "send less at a time, or use the `supportable` command, which does not have this limit"
 
 
 class Limits(NamedTuple):
@@ -96,17 +96,17 @@ class Workers:
         pickle.dump((ADDED, task), process.stdin)
         process.stdin.flush()
         while process.poll() is None:
-            if self._stopped.wait(_LOOK_S):
+            if self._stopped.wait(_POLL_S):
                 raise Refusal(503, "the console is stopping", "try again when it has restarted")
             if progress.cancelled:
                 raise Refusal(503, "the data was changed or deleted during the task", "try again")
             with suppress(OSError):
                 progress.text = (folder / PROGRESS).read_text(encoding="utf-8", errors="replace") or progress.text
             if time.monotonic() > end:
-                raise Refusal(413, f"the task took longer than {self._limits.time_s:g} seconds and was stopped", _BY_COMMAND)
+                raise Refusal(413, f"the task took longer than {self._limits.time_s:g} seconds and was stopped", _LIMIT_HINT)
             with suppress(psutil.Error):
                 if watched.memory_info().rss > self._limits.memory_mb * 10**6:
-                    raise Refusal(413, f"the task needed more than {self._limits.memory_mb} MB of memory and was stopped", _BY_COMMAND)
+                    raise Refusal(413, f"the task needed more than {self._limits.memory_mb} MB of memory and was stopped", _LIMIT_HINT)
             with suppress(OSError):
                 if sum(path.stat().st_size for path in folder.rglob("*")) > self._limits.memory_mb * 10**6:
-                    raise Refusal(413, f"the upload unpacks to more than {self._limits.memory_mb} MB", _BY_COMMAND)
+                    raise Refusal(413, f"the upload unpacks to more than {self._limits.memory_mb} MB", _LIMIT_HINT)

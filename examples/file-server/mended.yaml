@@ -1,6 +1,0 @@
-deployment: file server, mended
-workload: {product: other}
-cluster: {service: Pacemaker, stonith: on, fencing devices: 2}
-nodes:
-  - {name: fs1, os: RHEL 9.6, virtual: no, fencing device: yes}
-  - {name: fs2, os: RHEL 9.6, virtual: no, fencing device: yes}

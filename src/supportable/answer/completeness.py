@@ -1,0 +1,206 @@
+"""Sorts the required questions into passed checks, points that no document covers, and points that lack facts."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+
+from supportable.answer.consistent_defaults import WithDefaults, assumed_fields
+from supportable.answer.context import Context
+from supportable.answer.end_dates import last_day
+from supportable.answer.findings import matrices_of
+from supportable.answer.parts import Assumption, PassedCheck
+from supportable.answer.recommendations import not_followed
+from supportable.answer.required_questions import (
+    IDENTIFYING_FIELDS,
+    Judged,
+    answering,
+    can_answer,
+    compares,
+    fields_required,
+    passing_clauses,
+    questions_for,
+)
+from supportable.answer.sentences import Placeholders, support_question
+from supportable.answer.topics import topic_results
+from supportable.answer.unreleased import unknown_versions, unreleased
+from supportable.evidence.names import issuer_name
+from supportable.facts.conditions import Condition, Is
+from supportable.facts.deployment import Deployment
+from supportable.facts.fact import ABSENT
+from supportable.facts.fields import FIELDS
+from supportable.facts.scopes import Known, atoms_of, fits, is_family_test
+from supportable.facts.tuples import NamedTuple
+from supportable.policy.clauses import fields_read
+from supportable.policy.compile import FALSE
+from supportable.policy.defaults import defaults
+from supportable.policy.required_questions import RequiredQuestion, node_differences
+
+_NONE_IS_A_SETTING = ("cluster.scsi_bus_sharing",)
+"""For any other field, `none` means that a feature is unused, which needs no document."""
+_PARTS_OF_A_RELEASE = ("nodes.os.minor_release", "nodes.os.service_pack")
+"""These are compared within one release only."""
+
+
+class Completeness(NamedTuple):
+    """The result of checking the required questions.
+
+    `fine` are the passed checks, `lacking` the fields needed before a question can be checked, `read` the fields read by passing clauses.
+    `silent` are clauses that stay undecided whatever becomes known, `about` the fields of the uncovered points, and `conditions` the
+    conditions under which topics are allowed.
+    """
+
+    fine: tuple[PassedCheck, ...]
+    not_covered: tuple[str, ...]
+    lacking: tuple[str, ...]
+    read: set[str]
+    silent: tuple[Judged, ...]
+    about: set[str]
+    conditions: tuple[Assumption, ...]
+
+
+def check_completeness(ground: Context, settled: WithDefaults, *, strict: Sequence[Judged], brief: bool) -> Completeness:
+    """Check which required questions are answered; `brief` omits the passed checks."""
+    topics = topic_results(settled)
+    fine = list(topics.fine)
+    not_covered: list[tuple[str, Iterable[str]]] = list(topics.not_covered)
+    put: set[str] = set()
+    answered: list[Judged] = []
+    lacking = list(topics.lacking)
+    failing = [judged for judged in strict if judged.code == FALSE and ground.counts(judged)]
+    holding = passing_clauses(settled.judged)
+    read = {name for _, fields in holding for name in fields}
+    left = list(settled.open(ground))
+    waiting = [judged for judged, missing in left if missing]
+    silent = unsettled = tuple(judged for judged, missing in left if not missing)
+    for needed in questions_for(settled.deployment):
+        if (needed.system and ground.system_elsewhere) or any(can_answer(needed, judged.clause, judged.pack) for judged in failing):
+            continue
+        answers = answering(needed, holding)
+        places = Placeholders(answers[0].pack.issuer if answers else "", settled.deployment)
+        undecided = [judged for judged in unsettled if can_answer(needed, judged.clause, judged.pack)]
+        open_elsewhere = any(judged.pack.issuer not in [other.pack.issuer for other in answers] for judged in undecided)
+        awaited = any(can_answer(needed, judged.clause, judged.pack) for judged in waiting)
+        settles = answers and not open_elsewhere and (needed.life_cycle or not (brief or awaited or _asked_about(answers[0], settled)))
+        if not brief and needed.fine and settles:
+            fine += _passed_checks(needed, answers, settled.deployment)
+        if open_elsewhere:
+            not_covered.append((places.fill(needed.question) or needed.question, fields_of(needed)))
+            put |= fields_of(needed)
+        elif not answers and not awaited:
+            missing = [field for field in (*needed.requires, *needed.reads) if not _known(field, settled.deployment)]
+            lacking += missing
+            not_covered += [] if missing else [(places.fill(needed.question) or needed.question, fields_of(needed))]
+            put |= fields_of(needed)
+        elif not answers:
+            # A clause that could answer needs a fact, so the question and the facts that raised it stay open.
+            put |= _raised_by(needed)
+        else:
+            # A rule that supports a hypervisor also covers the fact that the nodes are virtual.
+            put |= {atom.field for atom in atoms_of(needed.when) if atom == Is(atom.field, (True,))}
+        unsettled = tuple(judged for judged in unsettled if judged not in undecided or _about_more(judged, needed, known=ground.known))
+        answered += [] if open_elsewhere or not answers else [judged for judged in undecided if judged not in unsettled]
+    not_covered += [(text, ()) for text in (*unreleased(strict), *unknown_versions(ground.known))]
+    # An undecided clause may still cover a non-default fact; the answer is then open instead.
+    put |= {name for judged in waiting for name in fields_required(judged.clause, judged.pack)}
+    # A vendor who advises against something is not silent about it.
+    put |= {name for advice in not_followed(settled.judged, ground.known) for name in fields_read(advice.clause, advice.pack.matrices)}
+    not_covered += _unusual(ground.known, read | put)
+    not_covered += _different(ground.known, settled.judged)
+    not_covered += map(_left_open, unsettled)
+    return Completeness(
+        fine=tuple(dict.fromkeys(fine)),
+        not_covered=tuple(dict.fromkeys(question for question, _ in not_covered)),
+        lacking=tuple(dict.fromkeys(lacking)),
+        read=read,
+        silent=tuple(judged for judged in silent if judged not in answered),
+        about={name for _, fields in not_covered for name in fields},
+        conditions=topics.conditions,
+    )
+
+
+def _left_open(silent: Judged) -> tuple[str, list[str]]:
+    text = f"{issuer_name(silent.pack.issuer)} does not say whether this system meets the rule: {silent.clause.says}"
+    return text, fields_required(silent.clause, silent.pack)
+
+
+def _about_more(silent: Judged, needed: RequiredQuestion, *, known: Deployment) -> bool:
+    """Return whether an undecided clause also reads a stated configuration fact that the question is not about."""
+    about = {*fields_of(needed), *IDENTIFYING_FIELDS} - ({"workload.product"} if needed.by_product else set())
+    stated = set(known.values).union(*(node.values for node in known.listing("nodes").items))
+    return not stated.isdisjoint(set(fields_required(silent.clause, silent.pack)) - about)
+
+
+def _asked_about(answer: Judged, settled: WithDefaults) -> bool:
+    """Return whether a clause passes by an assumption that the user is asked to confirm; it is then not listed as passed."""
+    entries = settled.supposed.entries
+    _, requires = settled.looks.at(answer)
+    return any(entries[field].question for field in assumed_fields(requires.reads) if field in entries)
+
+
+def _passed_checks(needed: RequiredQuestion, answers: Sequence[Judged], deployment: Deployment) -> Iterator[PassedCheck]:
+    """Yield the passed checks for a question. One with an end date is yielded per release, with the earliest date."""
+    first = answers[0]
+    for part in _by_release(deployment) if "{end}" in needed.fine and "nodes.os.release" in needed.reads else [deployment]:
+        ends = [end.day for answer in answers for end in [last_day(answer.clause, matrices_of(answer), part)] if end is not None]
+        text = Placeholders(first.pack.issuer, part, (), min(ends, default=None)).fill(needed.fine)
+        if text is not None:
+            yield PassedCheck(first.pack.issuer, first.clause.id, text)
+
+
+def _by_release(deployment: Deployment) -> Iterator[Deployment]:
+    """Yield the deployment once for each release of its nodes, with the nodes that run it."""
+    nodes = deployment.listing("nodes")
+    for release in dict.fromkeys(node.values.get("nodes.os.release") for node in nodes.items):
+        items = tuple(node for node in nodes.items if node.values.get("nodes.os.release") == release)
+        yield deployment._replace(listings={**deployment.listings, "nodes": nodes._replace(items=items)})
+
+
+def _known(field: str, deployment: Deployment) -> bool:
+    if FIELDS[field].listing is None:
+        return field in deployment.values
+    return all(field in node.values for node in deployment.listing("nodes").items)
+
+
+def fields_of(needed: RequiredQuestion) -> set[str]:
+    """Return the fields that a question is about."""
+    return {*_raised_by(needed), *needed.requires, *needed.reads, *needed.requires_any, *needed.reads_any}
+
+
+def _raised_by(needed: RequiredQuestion) -> set[str]:
+    """Return the fields whose values trigger a question. A test for a whole release family does not count."""
+    return {atom.field for atom in atoms_of(needed.when) if not is_family_test(atom)}
+
+
+def _unusual(known: Deployment, read: set[str]) -> Iterator[tuple[str, list[str]]]:
+    """Yield a question for each known fact that differs from its default and is not in `read`."""
+    # A cluster-wide default may also depend on the nodes.
+    around = [{**known.values, **node.values} for node in known.listing("nodes").items] or [known.values]
+    unread = {field for values in around for field in values} - read
+    for entry in defaults():
+        if unread.isdisjoint(entry.values):
+            continue
+        for field in entry.values:
+            if field not in unread:
+                continue
+            usual = entry.usual(field)
+            for values in around:
+                if usual and _is_unusual(field, values, usual=usual, when=entry.when):
+                    yield support_question(field, values[field]), [field]
+
+
+def _is_unusual(field: str, values: Known, *, usual: Sequence[object], when: Condition) -> bool:
+    if values.get(field) is ABSENT and field in _NONE_IS_A_SETTING:
+        return fits(when, {**values, field: True})
+    return values.get(field, ABSENT) not in (ABSENT, *usual) and fits(when, values)
+
+
+def _different(known: Deployment, judged: Sequence[Judged]) -> Iterator[tuple[str, list[str]]]:
+    """Yield the known differences between nodes that no requirement compares."""
+    nodes = known.listing("nodes").items
+    for difference in node_differences():
+        within = "nodes.os.release" if difference.field in _PARTS_OF_A_RELEASE else ""
+        values = {(node.values.get(within), node.values[difference.field]) for node in nodes if difference.field in node.values}
+        releases = {release for release, _ in values if release is not None}
+        differ = len({value for _, value in values}) > 1 and len(values) > len(releases)
+        if differ and all(fits(difference.when, node.values) for node in nodes) and not compares(difference.field, judged):
+            yield difference.text, [difference.field]

@@ -1,0 +1,96 @@
+"""Applies defaults to a deployment as far as they are consistent with all clauses.
+
+A default that would make a clause fail is withdrawn and its fact is asked for, so an assumption never makes an answer worse.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+
+from supportable.answer.context import Context
+from supportable.answer.defaults import REQUIRED, Defaulted, doubted, fill_defaults, is_assumed, with_values
+from supportable.answer.evaluator import Evaluator
+from supportable.answer.required_questions import Judged
+from supportable.answer.required_values import Waiting, solve
+from supportable.answer.unreleased import with_updates_of_the_day
+from supportable.facts.deployment import Deployment
+from supportable.facts.fact import Unknown
+from supportable.facts.fields import FIELDS, LISTINGS
+from supportable.facts.tuples import NamedTuple
+from supportable.policy.compile import FALSE, UNKNOWN
+from supportable.policy.evaluate import Read
+
+ROUNDS_MAX = 25
+
+
+class WithDefaults(NamedTuple):
+    """The deployment with its defaults, the outcomes of its clauses, and the fields (`asked`) that have no acceptable default."""
+
+    supposed: Defaulted
+    deployment: Deployment
+    looks: Evaluator
+    judged: tuple[Judged, ...]
+    asked: frozenset[str]
+
+    def open(self, ground: Context) -> Iterator[tuple[Judged, tuple[Read, ...]]]:
+        """Yield each undecided requirement with its missing facts, which are empty if the document itself is silent."""
+        for outcome in self.judged:
+            if outcome.code == UNKNOWN and ground.counts(outcome):
+                yield outcome, self.looks.of(outcome, _missing)
+
+
+def apply_defaults(ground: Context, *, fixing: bool = False, strict: Sequence[Judged] = ()) -> WithDefaults:
+    """Apply the defaults that break no clause. `strict` are the outcomes by known facts, if already computed.
+
+    With `fixing`, used for plans, defaults that only make a clause apply are kept, because the plan will fix the known facts that break
+    it.
+    """
+    strict = strict or ground.run(ground.known)
+    failing = {outcome.clause.id for outcome in strict if outcome.code == FALSE}
+    asked = set(doubted(ground.known))
+    for _ in range(ROUNDS_MAX):
+        supposed = with_updates_of_the_day(fill_defaults(ground.known, asked), ground, strict=strict)
+        looks, judged = Evaluator(supposed.deployment, ground.memory), ground.run(supposed.deployment)
+        broken = _broken(ground, judged, failing, looks, fixing)
+        if not broken:
+            solved = solve(looks, list(_waiting(ground, judged, looks)), ground)
+            broken = set(solved.asked)
+            if not broken and solved.values:
+                looks = Evaluator(with_values(looks.deployment, solved.values), ground.memory)
+                judged = ground.run(looks.deployment)
+                broken = _broken(ground, judged, failing, looks, fixing)
+        if not broken - asked:
+            break
+        asked |= broken
+    return WithDefaults(supposed=supposed, deployment=looks.deployment, looks=looks, judged=tuple(judged), asked=frozenset(asked))
+
+
+def _broken(ground: Context, judged: Iterable[Judged], failing: set[str], looks: Evaluator, fixing: bool) -> set[str]:
+    """Return the assumed fields that make an otherwise undecided requirement fail."""
+    found: set[str] = set()
+    for outcome in judged:
+        if outcome.code == FALSE and ground.counts(outcome) and outcome.clause.id not in failing:
+            applies, requires = looks.at(outcome)
+            found |= assumed_fields(requires.reads) or (set() if fixing else assumed_fields(applies.reads))
+    return found
+
+
+def _waiting(ground: Context, judged: Iterable[Judged], looks: Evaluator) -> Iterator[Waiting]:
+    """Yield the requirements that depend only on "as required" fields."""
+    for outcome in judged:
+        if outcome.code != UNKNOWN or not ground.counts(outcome):
+            continue
+        missing = looks.of(outcome, _missing)
+        if missing and all(read.fact is REQUIRED for read in missing):
+            yield Waiting(outcome, frozenset(read.field for read in missing))
+
+
+def _missing(judged: Judged, looks: Evaluator) -> tuple[Read, ...]:
+    """Return the facts that a clause waits for."""
+    applies, requires = looks.at(judged)
+    return tuple(dict.fromkeys(read for read in (*applies.reads, *requires.reads) if isinstance(read.fact, Unknown)))
+
+
+def assumed_fields(reads: Iterable[Read]) -> set[str]:
+    """Return the assumed fields among these reads."""
+    return {read.field for read in reads if is_assumed(read.fact) and (read.field in FIELDS or read.field in LISTINGS)}

@@ -1,0 +1,186 @@
+"""The context from which an answer is built: the vendors involved, their packs, and a way to run them on a deployment."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from functools import lru_cache
+from typing import Any
+
+from supportable.answer.evaluator import SharedCache
+from supportable.answer.identical_nodes import collapse_nodes, collapsed_listings, with_derived
+from supportable.answer.required_questions import Judged
+from supportable.evidence.waiver import Waiver
+from supportable.facts.conditions import Condition
+from supportable.facts.deployment import Deployment
+from supportable.facts.fact import ABSENT
+from supportable.facts.scopes import atoms_of, fits, is_family_test
+from supportable.facts.tuples import NamedTuple
+from supportable.facts.vocabulary import per_catalogue
+from supportable.policy.clauses import Level
+from supportable.policy.compile import FALSE, NOT_APPLICABLE, TRUE, UNKNOWN, Compiled, Listings
+from supportable.policy.looked_for import LookedFor
+from supportable.policy.required_questions import involved_issuers
+from supportable.policy.topics import for_topics, is_about_topics, only_topics, topics_of
+from supportable.verdict.judge import Judgement, judge
+from supportable.verdict.waivers import WaiverStatus, waive
+
+
+class Context(NamedTuple):
+    """The known facts, the loaded packs of the vendors involved, and the valid waivers by clause id.
+
+    A waived clause lowers the level only to what its waiver grants. `system_elsewhere` is true if the operating system's vendor was not
+    selected or the nodes have none. `read_by` are the readers that read a file completely, `looked_for` the documents that any pack knows
+    to be missing, `read_on` the latest retrieval date of a document, and `unsigned` the packs installed by an unsigned update.
+    """
+
+    known: Deployment
+    involved: tuple[str, ...]
+    packs: tuple[Compiled, ...]
+    waived: Mapping[str, Waiver]
+    system_elsewhere: bool = False
+    read_by: frozenset[str] = frozenset()
+    memory: SharedCache | None = None
+    looked_for: tuple[LookedFor, ...] = ()
+    read_on: str = ""
+    unsigned: tuple[str, ...] = ()
+
+    def run(self, deployment: Deployment) -> list[Judged]:
+        """Return the outcome of every clause that may apply to a deployment."""
+        listings = collapsed_listings(deployment)
+        found: list[Judged] = []
+        for compiled in self.packs:
+            pack, codes = compiled.pack, _codes(compiled, deployment, listings)
+            if self.memory is None:
+                found += [Judged(clause, pack, code) for clause, code in zip(pack.clauses, codes, strict=True) if code != NOT_APPLICABLE]
+            else:
+                found += self.memory.judged(pack, codes)
+        return found
+
+    def runner(self, judged: Sequence[Judged]) -> Callable[[Deployment], Iterator[int]]:
+        """Return a function that yields these clauses' outcome codes for another deployment, running each pack on first use."""
+        packs = {id(pack.pack): pack for pack in self.packs}
+        places = [(id(outcome.pack), list(map(id, outcome.pack.clauses)).index(id(outcome.clause))) for outcome in judged]
+
+        def codes(deployment: Deployment) -> Iterator[int]:
+            listings, found = collapsed_listings(deployment), dict[int, Sequence[int]]()
+            for pack, place in places:
+                if pack not in found:
+                    found[pack] = _codes(packs[pack], deployment, listings)
+                yield found[pack][place]
+
+        return codes
+
+    def counts(self, judged: Judged) -> bool:
+        """Whether a clause can lower the status."""
+        if judged.clause.kind != "requirement" or judged.clause.id not in self.waived:
+            return judged.clause.kind == "requirement"
+        return judged.pack.tier(judged.clause.caps or "").level is not Level.FULL
+
+
+def _codes(compiled: Compiled, deployment: Deployment, listings: Listings) -> Sequence[int]:
+    try:
+        return compiled.run(deployment.values, listings).outcomes
+    except Exception:
+        # A clause that raises is unknown, and the strict verdict says why.
+        return [UNKNOWN] * len(compiled.pack.clauses)
+
+
+def context_of(judgement: Judgement) -> Context:
+    """Return the context for answering a judgement."""
+    packs = [compiled for verdict in judgement.verdicts for compiled in verdict.packs]
+    applying = {verdict.issuer for verdict in judgement.verdicts if verdict.surely_applies}
+    ground = context_for_packs(judgement.deployment, packs, applying=applying, waivers=judgement.waivers)
+    return ground._replace(read_by=frozenset(name for _, names in judgement.read for name in names.split(", ")))
+
+
+def context_among_many(deployment: Deployment, packs: Sequence[Compiled], memory: SharedCache) -> Context:
+    """Return the context without a judgement or waivers; strict verdicts are computed only for the user's own issuers."""
+    listed = involved_issuers()
+    own = [pack for pack in packs if pack.pack.issuer not in listed]
+    applying = {verdict.issuer for verdict in judge(deployment, own) if verdict.surely_applies} if own else ()
+    return context_for_packs(deployment, packs, applying=applying, memory=memory)
+
+
+def context_for_packs(
+    deployment: Deployment,
+    packs: Sequence[Compiled],
+    *,
+    applying: Collection[str],
+    waivers: Sequence[WaiverStatus] = (),
+    memory: SharedCache | None = None,
+) -> Context:
+    """Return the context for answering by these packs.
+
+    A vendor is involved if its product is known to run there. The issuer of a user's own pack is involved if it is in `applying`.
+    """
+    known = with_derived(collapse_nodes(deployment))
+    fields, involving = _involving()
+    around = [{**known.values, **node.values} for node in known.listing("nodes").items] or [known.values]
+    fitting = frozenset().union(*[involving(tuple(map(values.get, fields))) for values in around])
+    if memory is None or waivers or topics_of(known):
+        ground = _context(known, for_topics(packs, deployment), fitting, applying=applying, waivers=waivers)
+    else:
+        key = (_context, fitting, frozenset(applying), *map(id, packs))
+        if key not in memory.results:
+            # The entry keeps the packs alive, whose identities are its key.
+            memory.results[key] = (_context(known, for_topics(packs, deployment), fitting, applying=applying, waivers=()), packs)
+        ground = memory.results[key][0]
+    return ground._replace(known=known, memory=memory, system_elsewhere=ground.system_elsewhere or are_hosts(known))
+
+
+_Fitting = frozenset[tuple[str, bool]]
+"""The issuers whose product runs on a node, each with whether that product is the operating system."""
+
+
+@per_catalogue
+def _involving() -> tuple[tuple[str, ...], Callable[[tuple[object, ...]], _Fitting]]:
+    """Return the fields that determine the vendors involved, and a function from one node's values to those vendors."""
+    lines = [(issuer, line) for issuer, conditions in involved_issuers().items() for line in conditions]
+    fields = tuple(dict.fromkeys(atom.field for _, line in lines for atom in atoms_of(line)))
+
+    @lru_cache(maxsize=1024)
+    def fitting(values: tuple[Any, ...]) -> _Fitting:
+        known = {field: value for field, value in zip(fields, values, strict=True) if value is not None}
+        return frozenset((issuer, _names_a_system(line)) for issuer, line in lines if fits(line, known))
+
+    return fields, fitting
+
+
+def _context(
+    known: Deployment, packs: Sequence[Compiled], fitting: _Fitting, *, applying: Collection[str], waivers: Sequence[WaiverStatus]
+) -> Context:
+    running, makers = {issuer for issuer, _ in fitting}, {issuer for issuer, system in fitting if system}
+    asked = dict.fromkeys(pack.pack.issuer for pack in packs)
+    involved = tuple(issuer for issuer in asked if issuer in (running if issuer in involved_issuers() else applying))
+    topic_packs = list(_on_topics([pack for pack in packs if pack.pack.issuer not in involved], known)) if topics_of(known) else []
+    opened = [pack for issuer in involved for pack in packs if pack.pack.issuer == issuer and pack.skipped is None]
+    return Context(
+        known=known,
+        involved=tuple(dict.fromkeys((*involved, *(compiled.pack.issuer for compiled in topic_packs)))),
+        packs=tuple(waive(compiled, waivers) for compiled in (*opened, *topic_packs)),
+        waived={waiver.waiver.clause: waiver.waiver for waiver in waivers if waiver.counts},
+        system_elsewhere=bool(makers) and makers.isdisjoint(asked),
+        looked_for=tuple(sought for pack in packs for sought in pack.pack.looked_for),
+        read_on=max([document.retrieved for compiled in (*opened, *topic_packs) for document in compiled.pack.documents], default=""),
+        unsigned=tuple(dict.fromkeys(compiled.pack.id for compiled in (*opened, *topic_packs) if compiled.pack.unsigned)),
+    )
+
+
+def are_hosts(known: Deployment) -> bool:
+    """Return whether the nodes run a hypervisor in place of an operating system."""
+    nodes = known.listing("nodes").items
+    return bool(nodes) and all(node.values.get("nodes.os.release") is ABSENT and "nodes.hypervisor" in node.values for node in nodes)
+
+
+def _names_a_system(condition: Condition) -> bool:
+    """Return whether a condition asks for a family of operating systems and nothing else."""
+    return is_family_test(condition) and all(atom.field == "nodes.os.release" for atom in atoms_of(condition))
+
+
+def _on_topics(packs: Sequence[Compiled], known: Deployment) -> Iterator[Compiled]:
+    """Yield the topic clauses of vendors that are not otherwise involved, if at least one certainly applies."""
+    for compiled in packs:
+        clauses = [clause for clause in compiled.pack.clauses if clause.part_of]
+        own = compiled if is_about_topics(compiled.pack) or not clauses else only_topics(compiled.pack, clauses)
+        if clauses and not {TRUE, FALSE}.isdisjoint(_codes(own, known, collapsed_listings(known))):
+            yield own

@@ -1,0 +1,54 @@
+"""Lists the end-of-support dates of a deployment's releases.
+
+A requirement can pass by an assumption, such as the newest hypervisor version. Only releases that were actually stated are listed.
+"""
+
+from __future__ import annotations
+
+from typing import NamedTuple
+
+from supportable.answer.consistent_defaults import apply_defaults
+from supportable.answer.context import context_of
+from supportable.answer.end_dates import End, last_day, what_ends
+from supportable.answer.evaluator import Evaluator
+from supportable.answer.findings import failures, matrices_of, problem_of
+from supportable.answer.parts import Problem
+from supportable.answer.required_questions import is_life_cycle
+from supportable.policy.compile import FALSE, TRUE
+from supportable.verdict.judge import Judgement
+
+
+class Ending(NamedTuple):
+    """The last date of support, and a sentence about what ends."""
+
+    day: str
+    text: str
+
+
+class LifeCycles(NamedTuple):
+    """The next end of support for each release, and the releases whose support has already ended."""
+
+    endings: tuple[Ending, ...]
+    ended: tuple[Problem, ...]
+
+
+def life_cycles_of(judgement: Judgement) -> LifeCycles:
+    """Return the life-cycle information for a single machine or a single product."""
+    ground = context_of(judgement)
+    strict = [judged for judged in ground.run(ground.known) if is_life_cycle(judged.pack)]
+    failed = failures(ground.known, [judged for judged in strict if judged.code == FALSE and ground.counts(judged)], strict)
+    ended = {
+        problem.text: problem
+        for problem in (problem_of(failure, Evaluator(judgement.deployment)) for failure in failed if not failure.bought)
+    }
+    gone = {what_ends(End("", None), failure.judged, ground.known) for failure in failed}
+    settled = apply_defaults(ground)
+    found: dict[str, str] = {}
+    for judged in settled.judged:
+        if judged.code == TRUE and is_life_cycle(judged.pack) and ground.counts(judged):
+            end = last_day(judged.clause, matrices_of(judged), settled.deployment)
+            text = what_ends(end, judged, ground.known) if end is not None else None
+            if end is not None and text is not None and text not in gone:
+                found[text] = min(end.day, found.get(text, end.day))
+    endings = tuple(Ending(day, text) for text, day in sorted(found.items(), key=lambda pair: (pair[1], pair[0])))
+    return LifeCycles(endings, tuple(ended.values()))

@@ -1,0 +1,102 @@
+"""Finds the questions that must be answered for a deployment, and the clauses that answer each."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+
+from supportable.answer.parts import Passage
+from supportable.facts.conditions import Same, walk
+from supportable.facts.deployment import Deployment
+from supportable.facts.scopes import fits
+from supportable.facts.tuples import NamedTuple
+from supportable.policy.clauses import Clause, Pack, fields_in
+from supportable.policy.compile import TRUE, UNKNOWN
+from supportable.policy.required_questions import RequiredQuestion, required_questions
+
+IDENTIFYING_FIELDS = (
+    "cluster.service", "workload.product", "workload.release", "workload.topology", "nodes.os.release", "nodes.virtual", "nodes.hypervisor",
+    "nodes.cloud",
+)  # fmt: skip
+"""Fields that identify a system, as opposed to describing its configuration."""
+
+_ANSWERING_KINDS = ("requirement", "statement")
+"""Clause kinds that can answer a question. Following a recommendation proves nothing about support."""
+
+
+class Judged(NamedTuple):
+    """A clause, its pack, and its outcome code for a deployment."""
+
+    clause: Clause
+    pack: Pack
+    code: int
+
+
+def passage_of(judged: Judged) -> Passage:
+    """Return a clause and its source for display."""
+    document = judged.pack.document(judged.clause.citation.document)
+    return Passage(
+        issuer=judged.pack.issuer, clause=judged.clause.id, text=judged.clause.says, document=document.title, address=document.address
+    )
+
+
+def questions_for(deployment: Deployment) -> list[RequiredQuestion]:
+    """Return the questions that must be answered for a deployment, each once."""
+    nodes = deployment.listing("nodes").items
+    # Unless stated otherwise, every node can own an instance.
+    around = [{"workload.possible_owners": len(nodes), **deployment.values, **node.values} for node in nodes] or [deployment.values]
+    found = {question.id: question for question in reversed(required_questions()) if any(fits(question.when, known) for known in around)}
+    return [question for question in required_questions() if found.get(question.id) is question]
+
+
+def can_answer(needed: RequiredQuestion, clause: Clause, pack: Pack) -> bool:
+    """Return whether a clause, where it applies and holds, answers a question."""
+    if needed.id in clause.answers:
+        return True
+    if clause.kind != "requirement" or clause.part_of or (needed.life_cycle is not None and needed.life_cycle != is_life_cycle(pack)):
+        return False
+    if needed.requires or needed.requires_any:
+        required = set(fields_in(clause.requires or clause.applies, pack.matrices))
+        return required.issuperset(needed.requires) and (not needed.requires_any or not required.isdisjoint(needed.requires_any))
+    read = {*fields_in(clause.applies, pack.matrices), *fields_in(clause.requires, pack.matrices)}
+    return read.issuperset(needed.reads) and (not needed.reads_any or not read.isdisjoint(needed.reads_any))
+
+
+def is_life_cycle(pack: Pack) -> bool:
+    """Return whether a pack holds end-of-support dates."""
+    return pack.life_cycle
+
+
+def fields_required(clause: Clause, pack: Pack) -> list[str]:
+    """Return the fields read by a clause's `requires`, or by `applies` if it has none."""
+    return list(dict.fromkeys(fields_in(clause.requires or clause.applies, pack.matrices)))
+
+
+Passing = list[tuple[Judged, tuple[str, ...]]]
+
+
+def passing_clauses(judged: Iterable[Judged]) -> Passing:
+    """Return the clauses that apply and pass, each with the fields it reads."""
+    return [
+        (outcome, fields_in(outcome.clause.applies, outcome.pack.matrices) + fields_in(outcome.clause.requires, outcome.pack.matrices))
+        for outcome in judged
+        if outcome.code == TRUE
+    ]
+
+
+def answering(needed: RequiredQuestion, holding: Passing) -> list[Judged]:
+    """Return the passing clauses that answer a question, starting with those that name it in `answers`."""
+    about = {*needed.requires, *needed.requires_any, *needed.reads, *needed.reads_any}
+    near = [judged for judged, read in holding if judged.clause.answers or not about or not about.isdisjoint(read)]
+    found = [judged for judged in near if judged.clause.kind in _ANSWERING_KINDS and can_answer(needed, judged.clause, judged.pack)]
+    return sorted(found, key=lambda judged: needed.id not in judged.clause.answers)
+
+
+def compares(field: str, judged: Sequence[Judged]) -> bool:
+    """Return whether an applicable requirement compares a field across the nodes."""
+    for outcome in judged:
+        # An undecided requirement also counts, because its missing fact is asked for.
+        if outcome.code in (TRUE, UNKNOWN) and outcome.clause.kind == "requirement" and outcome.clause.requires is not None:
+            for condition in walk(outcome.clause.requires):
+                if isinstance(condition, Same) and condition.field == field:
+                    return True
+    return False

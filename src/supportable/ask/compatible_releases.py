@@ -1,0 +1,135 @@
+"""Answers "Which SQL Server runs on Windows Server 2025?" with the releases that vendors' tables list or rule out."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+
+from supportable.answer.consistent_defaults import apply_defaults
+from supportable.answer.context import Context
+from supportable.answer.fails_for_all import with_fact
+from supportable.answer.parts import NOT_COVERED, POINT, SUPPORTED, Answer, PassedCheck
+from supportable.answer.required_questions import Judged, can_answer, fields_required, is_life_cycle
+from supportable.answer.sentences import joined
+from supportable.answer.unreleased import is_early
+from supportable.evidence.names import name_of
+from supportable.facts.deployment import Deployment, Item, deployment_of, values_of
+from supportable.facts.fact import Known, Source
+from supportable.facts.fields import FIELDS, family_of
+from supportable.policy.compile import FALSE, TRUE, UNKNOWN_BUT_HARMLESS, Compiled
+from supportable.policy.required_questions import RequiredQuestion, required_questions
+
+_OF_A_PAIR = ("product", "release", "service_pack", "cumulative_update", "workload.version", "topology", "cluster.service")
+_EDITION = "nodes.os.edition"
+_ASKED = Source("(asked)")
+
+
+def product_on_system() -> RequiredQuestion:
+    """Return the question whether a release of a product runs on a system."""
+    return next(needed for needed in required_questions() if needed.id == "product-on-system")
+
+
+def compatible_releases(deployment: Deployment, packs: Sequence[Compiled]) -> Answer | None:
+    """Return the releases that are compatible with the one named."""
+    product = deployment.values.get("workload.product")
+    nodes = deployment.listing("nodes").items
+    system = next((node.values["nodes.os.release"] for node in nodes if "nodes.os.release" in node.values), None)
+    release = deployment.values.get("workload.release")
+    if product not in FIELDS["workload.release"].family_names or (release is None) == (system is None):
+        return None
+    # The tables only list pairs; with more facts, each release needs a full check.
+    stated = [words for words in deployment.words if not words.implied]
+    if any(not words.fields or not all(name.endswith(_OF_A_PAIR) for name, _ in words.fields) for words in stated):
+        return None
+    asked = "workload.release" if release is None else "nodes.os.release"
+    families = FIELDS[asked].families if asked == "nodes.os.release" else [FIELDS[asked].family(str(product))]
+    found: dict[str, Judged] = {}
+    editions: dict[str, str] = {}
+    for value in (value for family in families for value in family):
+        made = _with(deployment, {asked: value, "workload.product": str(product), **({"nodes.os.release": str(system)} if system else {})})
+        answered = _answered(made, packs)
+        if answered is None and (by_edition := _by_edition(made, packs)):
+            answered, editions[value] = (
+                next(iter(by_edition.values())),
+                joined([name_of(_EDITION, edition) for edition in by_edition], "or"),
+            )
+        if answered is not None and (answered.code == TRUE or not _is_unreleased(asked, made, packs)):
+            found[value] = answered
+    over = {value for value, judged in found.items() if judged.code == TRUE and _has_ended(asked, _with(deployment, {asked: value}), packs)}
+    beside = name_of("nodes.os.release", system) if system else name_of("workload.release", release or "")
+    return _answer(asked, beside, found, over=over, editions=editions)._replace(about=POINT)
+
+
+def _with(deployment: Deployment, values: Mapping[str, str]) -> Deployment:
+    """Return the deployment of one node with these values and what else was said."""
+    whole = {**deployment.facts, **{name: Known(value, (_ASKED,)) for name, value in values.items() if FIELDS[name].listing is None}}
+    own = {name: Known(value, (_ASKED,)) for name, value in values.items() if FIELDS[name].listing is not None}
+    node = Item("a node", own, values_of(own))
+    nodes = deployment.listing("nodes")._replace(items=(node,), complete=True, reason="")
+    return deployment_of(deployment.name, whole, {**deployment.listings, "nodes": nodes})
+
+
+def _answered(deployment: Deployment, packs: Iterable[Compiled]) -> Judged | None:
+    """Return the clause that decides, with defaults, whether the pair is compatible; an exclusion takes precedence."""
+    ground = _ground(deployment, packs)
+    ruled_out = [
+        judged for judged in ground.run(deployment) if judged.code == FALSE and can_answer(product_on_system(), judged.clause, judged.pack)
+    ]
+    if ruled_out:
+        return ruled_out[0]
+    # If only an unstated update is undecided, the table still lists the pair.
+    listed = [judged for judged in apply_defaults(ground).judged if judged.code in (TRUE, UNKNOWN_BUT_HARMLESS)]
+    return next((judged._replace(code=TRUE) for judged in listed if can_answer(product_on_system(), judged.clause, judged.pack)), None)
+
+
+def _by_edition(deployment: Deployment, packs: Sequence[Compiled]) -> dict[str, Judged]:
+    """Return the editions of the system in which a pair is listed, where the tables wait for an edition because none is usual."""
+    ground = _ground(deployment, packs)
+    waiting = (
+        missing for judged, missing in apply_defaults(ground).open(ground) if can_answer(product_on_system(), judged.clause, judged.pack)
+    )
+    if all(read.field != _EDITION for missing in waiting for read in missing):
+        return {}
+    by_edition = {edition: _answered(with_fact(deployment, _EDITION, edition, source=_ASKED), packs) for edition in FIELDS[_EDITION].values}
+    return {edition: judged for edition, judged in by_edition.items() if judged and judged.code == TRUE}
+
+
+def _is_unreleased(field: str, deployment: Deployment, packs: Sequence[Compiled]) -> bool:
+    return is_early(_ground(deployment, packs).run(deployment), field)
+
+
+def _ground(deployment: Deployment, packs: Iterable[Compiled]) -> Context:
+    return Context(known=deployment, involved=(), packs=tuple(compiled for compiled in packs if compiled.skipped is None), waived={})
+
+
+def _has_ended(field: str, deployment: Deployment, packs: Iterable[Compiled]) -> bool:
+    """Whether the release in this field is past its life cycle."""
+    ground = _ground(deployment, (compiled for compiled in packs if is_life_cycle(compiled.pack)))
+    return any(
+        judged.code == FALSE and ground.counts(judged) and field in fields_required(judged.clause, judged.pack)
+        for judged in ground.run(deployment)
+    )
+
+
+def _answer(asked: str, beside: str, found: Mapping[str, Judged], *, over: set[str], editions: Mapping[str, str]) -> Answer:
+    listed = {value: judged for value, judged in found.items() if judged.code == TRUE}
+    families = {family_of(value, asked) for value in listed}
+    ruled_out = [name_of(asked, value) for value, judged in found.items() if judged.code == FALSE and family_of(value, asked) in families]
+    if not listed:
+        return Answer(
+            NOT_COVERED, f"No known document lists a release for {beside}", not_covered=(f"Which releases are supported with {beside}?",)
+        )
+    notes = {value: "; ".join(filter(None, (editions.get(value), "its support has ended" * (value in over)))) for value in listed}
+    names = joined([name_of(asked, value) + (f" ({note})" if note else "") for value, note in notes.items()])
+    fine = [
+        PassedCheck(
+            judged.pack.issuer,
+            judged.clause.id,
+            f"{name_of(asked, value)}: listed in {judged.pack.document(judged.clause.citation.document).title}.",
+        )
+        for value, judged in listed.items()
+    ]
+    if ruled_out:
+        first = next(judged for judged in found.values() if judged.code == FALSE)
+        fine.append(PassedCheck(first.pack.issuer, first.clause.id, f"Not supported there: {joined(ruled_out)}."))
+    issuers = tuple(dict.fromkeys(judged.pack.issuer for judged in found.values()))
+    return Answer(SUPPORTED, f"{beside}: {names}", issuers, fine=tuple(fine))

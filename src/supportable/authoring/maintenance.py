@@ -1,0 +1,108 @@
+"""The pack maintenance commands: results for typical systems, the tables of `docs/packs.md`, and document freshness."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Sequence
+from pathlib import Path
+
+from supportable.authoring.checkouts import Checkout, checkout_of, find_checkouts
+from supportable.authoring.freshness import (
+    CHANGED,
+    GONE,
+    NOT_COMPARED,
+    UNCHANGED,
+    Clone,
+    DocumentComparison,
+    Freshness,
+    ManualDocument,
+    compare_document,
+)
+from supportable.authoring.outdated import newest_day
+from supportable.authoring.packs import named_folders, without_examples
+from supportable.authoring.reading_flaws import read_revision
+from supportable.authoring.systems import Outcome, outcomes
+from supportable.authoring.work_lists import load_scopes, load_systems
+from supportable.errors import UsageError
+from supportable.policy.cache import Cache
+from supportable.policy.clauses import Pack
+from supportable.policy.load import compiled_packs, whole_packs
+from supportable.policy.packs import load_upkeep
+from supportable.policy.question import Question
+from supportable.policy.upkeep import DocumentSource, source_of
+
+
+def typical_systems(packs: Sequence[Path | str], cache: Path | None = None) -> list[Outcome]:
+    """Evaluate the typical systems with the built-in packs and `packs`, on the newest date on which a document was retrieved."""
+    today, kept = newest_day(whole_packs(packs, (), cache)), Cache(cache)
+    return outcomes(load_systems(), lambda day: compiled_packs(Question(packs=tuple(packs), as_of=day, known=today), cache=kept), today)
+
+
+def systems_coverage(packs: Sequence[Path | str], form: str, width: int, cache: Path | None = None) -> tuple[str, bool]:
+    """Return the typical systems as text or JSON, and whether every uncovered one has a recorded search for a document."""
+    from supportable.authoring import systems_report
+
+    found = typical_systems(packs, cache)
+    report = systems_report.render_json(found) if form == "json" else systems_report.render(found, width)
+    return report, not any(outcome.unexplained for outcome in found)
+
+
+def pack_table(packs: Sequence[Path | str] = (), cache: Path | None = None) -> str:
+    """Return the tables of the built-in packs and `packs`, as Markdown."""
+    from supportable.authoring.packs_table import render
+
+    loaded = whole_packs(packs, (), cache)
+    return render(loaded, load_scopes(), typical_systems(packs, cache), newest_day(loaded))
+
+
+def compare_documents(names: Sequence[str], packs: Sequence[Path | str], sources: Path | None) -> Freshness:
+    """Compare each cited document with the clones in `sources`."""
+    checkouts = find_checkouts(sources) if sources is not None else {}
+    if sources is not None and not checkouts:
+        raise UsageError(f"there is no clone in `{sources}`", None, "omit `--sources` to get the `git clone` commands")
+    found, unwatched = [], []
+    for folder in named_folders(names, packs):
+        pack = without_examples(folder)
+        upkeep = load_upkeep(folder, pack)
+        for document in pack.documents:
+            if (kept := source_of(document, upkeep)) is not None:
+                found.append(_followed(pack, kept, checkout_of(kept.repository, checkouts)))
+            else:
+                unwatched.append(ManualDocument(document.retrieved, pack.id, document.id, document.title, document.address))
+    clones = [
+        Clone(repository, documents, checkout.day("HEAD") if (checkout := checkout_of(repository, checkouts)) else "")
+        for repository, documents in sorted(Counter(document.kept.repository for document in found).items())
+    ]
+    return Freshness(found, sorted(unwatched), clones, str(sources or "sources"))
+
+
+def _text(checkout: Checkout, kept: DocumentSource, commit: str) -> str | None:
+    """Return a document with the files that it includes."""
+    text = checkout.text(kept.path, commit)
+    return None if text is None else "\n\n".join([text, *(checkout.text(part, commit) or "" for part in kept.parts)])
+
+
+def _followed(pack: Pack, kept: DocumentSource, checkout: Checkout | None) -> DocumentComparison:
+    newest = checkout.newest(kept.branch) if checkout is not None else ""
+    if checkout is None or not newest:
+        what = f"branch {kept.branch} in the clone" if checkout is not None else "clone"
+        return DocumentComparison(pack.id, kept, NOT_COMPARED, note=f"there is no {what} of {kept.repository}")
+    day = checkout.day(newest)
+    if day < read_revision(pack.document(kept.document)):
+        return DocumentComparison(
+            pack.id, kept, NOT_COMPARED, note=f"the clone of {kept.repository} ends on {day}, before the cited revision"
+        )
+    now = _text(checkout, kept, newest)
+    then = _text(checkout, kept, kept.commit) if kept.commit and checkout.has(kept.commit) else None
+    moved = checkout.moved_to(kept.path, newest) if now is None else ""
+    return compare_document(pack, kept, then, now, f"moved to {moved}" if moved else "")
+
+
+def freshness(names: Sequence[str], packs: Sequence[Path | str], sources: Path | None, form: str, width: int) -> tuple[str, str]:
+    """Return the freshness report as text or JSON, and the worst state of any document."""
+    from supportable.authoring import freshness_report
+
+    found = compare_documents(names, packs, sources)
+    states = {CHANGED if document.misquoted else document.state for document in found.followed}
+    worst = next((state for state in (GONE, CHANGED, NOT_COMPARED) if state in states), UNCHANGED)
+    return (freshness_report.render_json(found) if form == "json" else freshness_report.render(found, width)), worst

@@ -1,0 +1,149 @@
+"""Checks compliance: each party's current duties, and the policy's objections to the recorded actions."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from typing import NamedTuple
+
+from supportable.case.actions import ONGOING, act_words
+from supportable.case.events import Event
+from supportable.case.rules import NOT_MET, Duty, DutyStatus, Objection, State, duty_statuses, objections
+from supportable.case.state import DatedEvent, Ledger, LedgerBuilder, effective_events
+from supportable.facts.component import CLUSTER_SERVICE, Component
+from supportable.facts.truth import FALSE, TRUE
+from supportable.policy.clauses import PARTIES, VENDORS
+
+
+class ComplianceProblem(NamedTuple):
+    """A compliance problem and the event that caused it (0 for an unfulfilled duty)."""
+
+    number: int
+    when: str
+    objection: Objection
+
+
+class PartyDuties(NamedTuple):
+    """A party's duties, grouped by status.
+
+    `unclear` duties may be in effect: a condition is not recorded, or it is unknown whether the clause applies. `always` duties do not
+    depend on the state of a case.
+    """
+
+    party: str
+    now: tuple[DutyStatus, ...]
+    not_yet: tuple[DutyStatus, ...]
+    unclear: tuple[DutyStatus, ...]
+    done: tuple[DutyStatus, ...]
+    ended: tuple[DutyStatus, ...]
+    always: tuple[DutyStatus, ...]
+
+
+_FINISHED = ("must", "will-try", "should")
+"""Modalities whose duties are finished once they are done, unlike permissions and prohibitions."""
+
+
+def next_acts(state: State, duties: Iterable[Duty]) -> tuple[PartyDuties, ...]:
+    """Return each party's duties by status, in the order of `PARTIES`."""
+    found = duty_statuses(duties, state)
+    made = []
+    for party in PARTIES:
+        own = [duty for duty in found if duty.clause.party == party]
+        if own:
+            sorted_by = {place: tuple(duty for duty in own if _status_group(duty) == place) for place in PartyDuties._fields[1:]}
+            made.append(PartyDuties(party, **sorted_by))
+    return tuple(made)
+
+
+def _status_group(duty: DutyStatus) -> str:
+    clause = duty.clause
+    if not clause.when and not clause.until:
+        return "always"
+    if duty.ended:
+        return "ended"
+    if duty.truth is TRUE:
+        return "done" if duty.done and clause.modality in _FINISHED and clause.act not in ONGOING else "now"
+    if clause.modality == "may" or duty.truth is FALSE:
+        return "not_yet"
+    # A duty with unrecorded conditions is not due yet, but one that may or may not apply could be.
+    return "not_yet" if duty.lacking and duty.applies is TRUE else "unclear"
+
+
+Earlier = Sequence[tuple[str, Sequence[Duty]]]
+"""The duties under previous evidence, each with the time at which it was superseded."""
+
+
+def conduct(
+    log: Sequence[Event], duties: Sequence[Duty], today: str, earlier: Earlier = (), component: Component = CLUSTER_SERVICE
+) -> tuple[ComplianceProblem, ...]:
+    """Return the objections to recorded actions in chronological order, followed by the unfulfilled duties.
+
+    Each action is checked against the evidence available at its time. Actions about other components are ignored. A duty is not met if it
+    was still undone when the case closed without a solution, or when an agreed deadline passed (as of `today`, an ISO date).
+    """
+    fold, found = LedgerBuilder(log[0], component), []
+    for done in effective_events(log):
+        if done.kind in ("acted", "closed") and fold.is_about(done):
+            then = next((own for until, own in earlier if done.when < until), duties)
+            found += [
+                ComplianceProblem(done.number, done.when, objection) for objection in _objections(then, fold.state_now(), done, component)
+            ]
+        fold.take(done)
+    found += _not_met(log, fold.ledger(), duties, today)
+    return tuple(objected._replace(objection=objected.objection._replace(component=component)) for objected in found)
+
+
+def merge_problems(courses: Sequence[Sequence[ComplianceProblem]]) -> tuple[ComplianceProblem, ...]:
+    """Merge the objections for several components without duplicates. Those about events come first, in chronological order."""
+    once: dict[tuple[object, ...], ComplianceProblem] = {}
+    for objected in (objected for course in courses for objected in course):
+        held = objected.objection
+        once.setdefault(
+            (objected.number, held.kind, held.party, act_words(held.act, held.component), held.clause and held.clause.id), objected
+        )
+    return tuple(sorted(once.values(), key=lambda objected: (not objected.number, objected.when)))
+
+
+def _objections(duties: Sequence[Duty], state: State, done: DatedEvent, component: Component) -> Iterator[Objection]:
+    body = done.body
+    if done.kind == "acted":
+        yield from objections(duties, state, body["party"], body["act"], component)
+        return
+    if body["end"] == "unresolved" and body["by"] != "customer":
+        held = objections(duties, state, body["by"], "end-help", component)
+        yield from (objection._replace(why=f"closed unresolved: {objection.why}") for objection in held)
+    if body["end"] == "referred" and not any(act.startswith("refer-to-") for _, act in state.done):
+        referring = [duty for duty in duties if duty.clause.act.startswith("refer-to-") and duty.applies is not FALSE]
+        why = "closed as referred, and no referral is recorded"
+        yield from (Objection(kind=NOT_MET, party=body["by"], act=duty.clause.act, clause=duty.clause, why=why) for duty in referring[:1])
+
+
+def _not_met(log: Sequence[Event], ledger: Ledger, duties: Sequence[Duty], today: str) -> Iterator[ComplianceProblem]:
+    state = ledger.state
+    # A closed case has no duties, so evaluate them as if it were still open.
+    owed = [
+        duty for duty in duty_statuses(duties, state._replace(is_open=True)) if duty.truth is TRUE and duty.clause.modality in _FINISHED
+    ]
+    for line in ledger.deadlines:
+        clause = next((duty.clause for duty in owed if (duty.clause.party, duty.clause.act) == (line.party, line.act)), None)
+        done = ledger.first_done.get((line.party, line.act), "")
+        if line.until < (done[:10] or today):
+            what = f"was done on {done[:10]}, after {line.until}" if done else f"was due by {line.until}"
+            by_whom = "" if clause is not None else "; the policy does not require it"
+            why = f"{what}, as agreed in event {line.number}{by_whom}"
+            yield ComplianceProblem(0, "", Objection(kind=NOT_MET, party=line.party, act=line.act, clause=clause, why=why))
+    met = {done.number: done.when for done in effective_events(log)}
+    for asked in ledger.requests:
+        if asked.until and asked.until < (met[asked.met][:10] if asked.met else today):
+            why = f"was due by {asked.until}, as requested in event {asked.number}; the policy does not require it"
+            yield ComplianceProblem(0, "", Objection(kind=NOT_MET, party=asked.party, act=asked.words, clause=None, why=why))
+    # Outstanding duties are irrelevant once the issue is resolved or the customer withdraws.
+    if state.end not in ("referred", "unresolved"):
+        return
+    agreed = {(line.party, line.act) for line in ledger.deadlines}
+    for duty in owed:
+        clause = duty.clause
+        if state.end == "referred" and clause.party in VENDORS:
+            continue  # the other vendor's work starts where this case ends
+        if not duty.done and (clause.when or clause.until) and (clause.party, clause.act) not in agreed:
+            why = "the case was closed with no record that it was " + ("done" if clause.modality == "must" else "tried")
+            yield ComplianceProblem(0, "", Objection(kind=NOT_MET, party=clause.party, act=clause.act, clause=clause, why=why))

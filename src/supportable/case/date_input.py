@@ -1,0 +1,103 @@
+"""Parses typed dates and times, such as `yesterday 14:30` or `2 Dec 2026`, and formats log times for the local time zone.
+
+An ambiguous date is rejected, and the error lists both interpretations.
+"""
+
+from __future__ import annotations
+
+import re
+from datetime import UTC, date, datetime, time, timedelta
+
+from supportable.errors import UsageError
+
+_DAYS = {"yesterday": -1, "today": 0, "this morning": 0, "tomorrow": 1}
+_WEEKDAYS = ("monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday")
+_IN = re.compile(r"in (\d{1,3}) (day|week)s?")
+_AGO = re.compile(r"(\d{1,3}|an?) (minute|hour|day|week)s? ago")
+_HALF_DAY = re.compile(r"\b(1[0-2]|0?[1-9])(?:[:.](\d{2}))? ?([ap])\.?m\.?$")
+_MONTHS = ("jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec")
+_TIME = re.compile(r"(?:^|\s+(?:at\s+)?)(\d{1,2})[:.](\d{2})(?::\d{2})?$")
+_YEAR_FIRST = re.compile(r"(\d{4})[-/.](\d{1,2})[-/.](\d{1,2})")
+_NUMBERS = re.compile(r"(\d{1,2})[-/.](\d{1,2})[-/.](\d{4})")
+_NAMED = re.compile(r"(?:(\d{1,2})(?:st|nd|rd|th|\.)?\s+([a-z]+)|([a-z]+)\s+(\d{1,2})(?:st|nd|rd|th)?),?(?:\s+(\d{4}))?")
+_HINT = "use, for example, 2026-11-25, `25 Nov 2026` or `yesterday`, optionally with a time: `yesterday 14:30`"
+
+
+def parse_date(text: str, today: date, *, ahead: bool = True, expected: str = "date") -> str:
+    """Parse a date. A weekday, or a date across New Year, is in the future if `ahead` and otherwise in the past.
+
+    >>> parse_date("2 Dec 2026", date(2026, 12, 10)), parse_date("tomorrow", date(2026, 12, 10))
+    ('2026-12-02', '2026-12-11')
+    >>> parse_date("13.12.2026", date(2026, 12, 10))
+    '2026-12-13'
+    """
+    words = " ".join(text.lower().split())
+    if words in _DAYS:
+        return (today + timedelta(days=_DAYS[words])).isoformat()
+    if found := _IN.fullmatch(words):
+        return (today + timedelta(**{f"{found[2]}s": int(found[1])})).isoformat()
+    for number, name in enumerate(_WEEKDAYS):
+        if words in (name, name[:3]):
+            return (today + timedelta(days=(number - today.weekday()) % (7 if ahead else -7))).isoformat()
+    try:
+        if found := _YEAR_FIRST.fullmatch(words):
+            return date(int(found[1]), int(found[2]), int(found[3])).isoformat()
+        if found := _NUMBERS.fullmatch(words):
+            return _by_numbers(text, int(found[1]), int(found[2]), int(found[3]))
+        if (found := _NAMED.fullmatch(words)) and (month := (found[2] or found[3])[:3]) in _MONTHS:
+            number = _MONTHS.index(month) + 1
+            year = int(found[5] or today.year + (number < today.month - 6 if ahead else -(number > today.month + 6)))
+            return date(year, number, int(found[1] or found[4])).isoformat()
+    except ValueError:
+        pass  # such as the 31st of February
+    raise UsageError(f"`{text}` is not a {expected}", None, _HINT)
+
+
+def _by_numbers(text: str, first: int, other: int, year: int) -> str:
+    if first <= 12 and other <= 12 and first != other:
+        both = " or ".join(date(year, month, day).strftime("%Y-%m-%d") for day, month in ((first, other), (other, first)))
+        raise UsageError(f"`{text}` is ambiguous", None, f"use {both}")
+    return date(year, other if other <= 12 else first, first if other <= 12 else other).isoformat()
+
+
+def parse_time(text: str, now: datetime) -> str:
+    """Parse a time in the time zone of `now` and return it in UTC. A date without a time means midnight.
+
+    >>> now = datetime(2026, 12, 10, 16, 0, tzinfo=UTC)
+    >>> parse_time("14:30", now), parse_time("yesterday", now)
+    ('2026-12-10T14:30:00Z', '2026-12-09T00:00:00Z')
+    """
+    try:
+        return _utc(datetime.fromisoformat(text.strip()), now)
+    except (ValueError, OverflowError, OSError):
+        pass
+    words = " ".join(text.lower().split())
+    if found := _AGO.fullmatch(words):
+        return _utc(now - timedelta(**{f"{found[2]}s": int(found[1]) if found[1].isdigit() else 1}), now)
+    words = _HALF_DAY.sub(lambda half: f"{int(half[1]) % 12 + 12 * (half[3] == 'p')}:{half[2] or '00'}", words)
+    clock = _TIME.search(words)
+    named = words[: clock.start()] if clock else text
+    try:
+        at = time(int(clock[1]), int(clock[2])) if clock else time()
+        day = date.fromisoformat(parse_date(named, now.date(), ahead=False, expected="time")) if named.strip() else now.date()
+        return _utc(datetime.combine(day, at), now)
+    except (ValueError, OverflowError, OSError):
+        raise UsageError(f"`{text}` is not a time", None, _HINT) from None
+
+
+def local_time(at: str) -> str:
+    """Return a UTC time of a log in the local time zone.
+
+    >>> import os, time
+    >>> kept = os.environ.get("TZ"); os.environ["TZ"] = "UTC"; time.tzset()
+    >>> local_time("2026-11-25T15:46:00Z")
+    '2026-11-25 15:46 UTC'
+    """
+    moment = datetime.fromisoformat(at).astimezone()
+    return moment.strftime("%Y-%m-%d %H:%M ") + (moment.tzname() or "")
+
+
+def _utc(moment: datetime, now: datetime) -> str:
+    # A naive time uses the local offset on its own date, which may differ from today's because of daylight saving time.
+    aware = moment if moment.tzinfo is not None else moment.replace(tzinfo=UTC) if now.tzinfo is UTC else moment.astimezone()
+    return aware.astimezone(UTC).strftime("%Y-%m-%dT%H:%M:%SZ")

@@ -1,0 +1,73 @@
+"""Locates files and programs for the collector, and selects the account that runs a product's programs."""
+
+from __future__ import annotations
+
+import os
+import re
+from pathlib import Path
+
+from supportable.evidence.collectors.items import Home
+
+HOMES_MAX = 8
+"""The maximum number of folders from which one command is run."""
+
+_NAMING_MAX = 1024 * 1024
+
+
+def glob_under(root: Path, pattern: str) -> list[Path]:
+    """Return the paths that an absolute pattern matches below the root, in order."""
+    if set(pattern).isdisjoint("*?["):
+        path = root / pattern.lstrip("/")
+        return [path] if os.path.lexists(path) or not _may_enter(path.parent) else []
+    try:
+        return sorted(root.glob(pattern.lstrip("/")))
+    except OSError:
+        return []
+
+
+def _may_enter(folder: Path) -> bool:
+    """Return false if the folder exists but this user cannot enter it, so that its files are reported as "permission denied"."""
+    return not os.access(folder, os.F_OK) or os.access(folder, os.X_OK)
+
+
+def programs(name: str, home: Home, root: Path) -> list[Path]:
+    """Return the distinct paths of a program in the folders of a home."""
+    if home.named_in:
+        named = re.findall(home.pattern, _text(root / home.named_in.lstrip("/")), re.MULTILINE)
+        folders = [root / home.folder.format(folder).lstrip("/") for folder in named]
+    else:
+        folders = glob_under(root, home.folder)
+    found = (folder / name for folder in folders if os.access(folder / name, os.X_OK) and (folder / name).is_file())
+    return list({os.path.realpath(path): path for path in found}.values())[:HOMES_MAX]
+
+
+def _text(path: Path) -> str:
+    try:
+        if not path.is_file():
+            return ""
+        with path.open("rb") as file:
+            return file.read(_NAMING_MAX).decode("utf-8", "replace")
+    except OSError:
+        return ""
+
+
+def command_as_owner(line: str, program: Path) -> tuple[str, ...] | None:
+    """Return the command that lets root run `line` as the account that can modify the program, or `None` if that is not needed.
+
+    Root must not run a program that a database account can replace, and such programs need that account's environment.
+    """
+    if os.geteuid() != 0:
+        return None
+    # Imported lazily: `--list` and `--script` also run on Windows, which has no `pwd` module.
+    import pwd
+
+    real = program.resolve()
+    owner = next((uid for path in (real, *real.parents, program, *program.parents) if (uid := path.lstat().st_uid)), 0)
+    if owner == 0:
+        return None
+    try:
+        account = pwd.getpwuid(owner).pw_name
+    except KeyError:
+        account = str(owner)
+    # --session-command keeps it in the process group that is ended at the time limit: runuser(1).
+    return ("runuser", "--login", "--shell", "/bin/sh", "--session-command", line, account)

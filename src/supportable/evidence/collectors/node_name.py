@@ -1,0 +1,25 @@
+"""Determines a machine's node name in its cluster, which can differ from its host name."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+
+from supportable.evidence.collectors.products import GALERA, PATRONI
+from supportable.facts.deployment import item_key
+
+
+def node_name(texts: Mapping[str, str], host: str) -> str:
+    """Return the machine's node name, or else `host`. `texts` holds the collected text by item name."""
+    pacemaker = texts.get("commands/crm_node.txt", "").split()
+    patroni = re.findall(r"""(?m)^name: ["']?([\w.-]+)""", texts.get(PATRONI.name, ""))
+    return next(iter((*pacemaker, *patroni, *_galera_member(texts, host))), host)
+
+
+def _galera_member(texts: Mapping[str, str], host: str) -> list[str]:
+    """Return the entries of Galera's cluster address that match this machine, by name or by IP address."""
+    settings = texts.get(GALERA.name, "")
+    members = [member.partition(":")[0].strip() for listed in re.findall(r"gcomm://([\w.:, -]+)", settings) for member in listed.split(",")]
+    stated = re.findall(r"""(?i)wsrep[_-]node[_-](?:address|name)\s*=\s*["']?([\w.-]+)""", settings)
+    own = [item_key("nodes", name) for name in (*stated, host, *texts.get("commands/hostname_addresses.txt", "").split())]
+    return [member for name in own for member in members if item_key("nodes", member) == name]

@@ -1,0 +1,46 @@
+"""Formats facts and lists of files for reports."""
+
+from __future__ import annotations
+
+from supportable.facts.fact import Absent, Fact, Known
+from supportable.facts.fields import LISTINGS, collect_hint
+from supportable.pages.words import counted, printable
+
+_SILENT_MAX = 3
+
+
+def shown(fact: Fact) -> str:
+    """Return the value of a fact as a deployment file writes it; for an unknown one the reason."""
+    match fact:
+        case Known(value):
+            return str(value).lower() if isinstance(value, bool) else printable(str(value))
+        case Absent():
+            return "none"
+        case _:
+            return f"unknown: {printable(fact.reason)}"
+
+
+def slot_name(field: str, item: str | None) -> str:
+    """Return the display name of a missing fact."""
+    if field in LISTINGS:
+        return f"the complete list of {field}"
+    return field if item is None else f"{field} of {printable(item)}"
+
+
+def collect(field: str) -> str:
+    """Return how to get a fact."""
+    return collect_hint(field)
+
+
+def summarise_files_read(read: tuple[tuple[str, str], ...], silent: tuple[str, ...] = ()) -> str:
+    """Summarise the files read, by name if there are few and otherwise by reader, and mention those without facts."""
+    if not read:
+        return "nothing"
+    if len(read) <= 4:
+        return ", ".join(f"{printable(file)} ({reader}{', no facts' if file in silent else ''})" for file, reader in read)
+    readers = [reader for _, reader in read]
+    text = f"{len(read)} files: " + ", ".join(f"{readers.count(name)} by {name}" for name in dict.fromkeys(readers))
+    if silent:
+        text += f"; no facts in {counted(len(silent), 'file')}: {', '.join(map(printable, silent[:_SILENT_MAX]))}"
+        text += f" and {len(silent) - _SILENT_MAX} more" if len(silent) > _SILENT_MAX else ""
+    return text

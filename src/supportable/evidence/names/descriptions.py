@@ -1,0 +1,66 @@
+"""Describes parsed field values to the user, for example as `Red Hat Enterprise Linux 9, minor release 4`."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+
+from supportable.evidence.names import full_name_of
+from supportable.evidence.names.atoms import joined
+from supportable.evidence.names.keys import label
+from supportable.evidence.names.table import names_of, table
+from supportable.facts.fact import Interpretation, Value, _Absent
+from supportable.facts.fields import FIELDS, USES
+
+_FEW = 3
+_RELEASES = {"workload.product": "workload.release"}
+
+
+def describe_values(fields: Mapping[str, Value | _Absent]) -> str:
+    """Describe field values using their full names.
+
+    >>> describe_values({"nodes.os.release": "rhel-9", "nodes.os.minor_release": 4})
+    'Red Hat Enterprise Linux 9, minor release 4'
+    """
+    # A release implies its product, and a hypervisor implies a virtual machine, so those are omitted.
+    silent = {field for field, better in _RELEASES.items() if better in fields} | (
+        {"nodes.virtual"} if "nodes.hypervisor" in fields else set()
+    )
+    if "nodes.nutanix_aos_version" in fields:
+        silent |= {"nodes.hypervisor"}
+    if "cluster.storage_spaces_direct" in fields:
+        silent |= {"cluster.storage_spaces", "cluster.shared_volumes"}
+    if next(iter(fields), None) == "workload.service_pack" and "workload.release" in fields:
+        fields = {"workload.release": fields["workload.release"], **fields}
+    return ", ".join(_describe_value(field, value) for field, value in fields.items() if field not in silent)
+
+
+def describe_choices(meanings: Sequence[Mapping[str, Value | _Absent]]) -> str:
+    """Describe alternative meanings: all of them if there are few, otherwise the first and the last."""
+    texts = list(dict.fromkeys(describe_values(meaning) for meaning in meanings))
+    if len(texts) > _FEW:
+        return f"one of {texts[0]} to {texts[-1]}"
+    return " or ".join(texts)
+
+
+def adds_information(words: Interpretation) -> bool:
+    """Return whether the interpretation adds anything to the typed words. It does not for `Pacemaker`, for example."""
+    names = [joined(names_of(field, value).short) for field, value in words.fields if isinstance(value, str)]
+    names += [joined(label(field)) for field, value in words.fields if value is True]
+    typed = joined(words.words).replace("edition", "")
+    for name in sorted(names, key=len, reverse=True):
+        typed = typed.replace(name, "", 1)
+    return bool(typed.replace("microsoft", ""))
+
+
+def _describe_value(field: str, value: Value | _Absent) -> str:
+    if field.startswith(USES):
+        return label(field) if value is True else f"{label(field)}: {full_name_of(field, value)}"
+    if isinstance(value, bool):
+        named = table().get(field, {}).get(str(value).lower())
+        return names_of(field, str(value).lower()).full if named else f"{label(field)}: {'yes' if value else 'no'}"
+    if isinstance(value, _Absent):
+        return names_of(field, "none").full if "none" in table().get(field, {}) else f"{label(field)}: none"
+    if FIELDS[field].kind == "version":
+        return f"{'Nutanix AOS' if field == 'nodes.nutanix_aos_version' else 'version'} {value}"
+    name = full_name_of(field, value)
+    return f"{label(field)} {name}" if FIELDS[field].kind == "integer" and name == str(value) else name

@@ -1,0 +1,278 @@
+"""Parses free text into field values, ambiguous parts and unrecognised words.
+
+Nothing is guessed: `2016 or later` gives no release, two releases give a question, and unknown words are reported as they are.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+
+from supportable.evidence.names.atoms import Atom, atoms, joined
+from supportable.evidence.names.index import Index, Sense, index
+from supportable.evidence.names.pieces import ATTACHED, Meaning, Piece, Segmenter
+from supportable.evidence.names.single_values import single_value
+from supportable.facts.fact import Value, _Absent
+from supportable.facts.fields import FIELDS
+from supportable.facts.tuples import NamedTuple
+
+_WITHOUT_ENTERPRISE = "windows-server-2012"
+_ROLES_OF_WINDOWS = ("file-server", "hyper-v", "print-server", "dhcp-server")
+"""An edition or architecture that follows one of these roles belongs to the operating system."""
+_FIRST_LOOK = "first"
+_WITH_PACKS = ("2000", "2003", "2007", "2010")
+
+
+class NameMention(NamedTuple):
+    """A recognised part of a text: its offsets, the field values it states, and those it implies."""
+
+    start: int
+    end: int
+    fields: Mapping[str, Value | _Absent]
+    implied: Mapping[str, Value | _Absent] = {}
+
+
+class Question(NamedTuple):
+    """An ambiguous part of a text."""
+
+    start: int
+    end: int
+    meanings: tuple[Mapping[str, Value | _Absent], ...]
+
+
+class ParsedText(NamedTuple):
+    """The recognised, ambiguous and unrecognised (`left`) parts of a text. `mended` pairs each typo with its correction."""
+
+    text: str
+    said: tuple[NameMention, ...] = ()
+    questions: tuple[Question, ...] = ()
+    left: tuple[tuple[int, int], ...] = ()
+    mended: tuple[tuple[str, str], ...] = ()
+
+    @property
+    def fields(self) -> dict[str, Value | _Absent]:
+        """All field values in the text. Stated values take precedence over implied ones."""
+        found: dict[str, Value | _Absent] = {}
+        for mention in self.said:
+            found.update(mention.fields)
+        for mention in self.said:
+            for field, value in mention.implied.items():
+                found.setdefault(field, value)
+        return found
+
+    @property
+    def not_understood(self) -> tuple[str, ...]:
+        """The unrecognised words."""
+        return tuple(self.text[start:end] for start, end in self.left)
+
+
+def read_text(text: str, field: str | None, known: Mapping[str, Value | _Absent], *, typos: bool = True, prose: str = "") -> ParsedText:
+    """Parse a text; see `understand`. Disabling `typos` halves the time for prose."""
+    names = index()
+    base = names.same.get(field, field) if field else None
+    if field and base and joined(text) not in {release for sense in _series_of(names, field, known) for release in names.releases[sense]}:
+        own = single_value(text, FIELDS[field], names)
+        if own is not None:
+            mentions = NameMention(start=0, end=len(text), fields={field: own[0]}, implied=own[1] if field == base else {})
+            return ParsedText(text, (mentions,))
+    found = atoms(text)
+    result = _read(text, found, names, base, known, prose)
+    if result.left and typos:
+        from supportable.evidence.names.typos import correct_typos
+
+        for words, corrected in correct_typos(found, result.left, names):
+            again = _read(text, corrected, names, base, known, prose)
+            if len(again.left) < len(result.left) and (again.fields or again.questions):
+                result = again._replace(mended=words)
+                break
+    if field and base and field != base:
+        return _moved(result, base, field)
+    return result
+
+
+def mentions_in(text: str, *, final: bool = False) -> ParsedText:
+    """Return each name in a sentence separately, even if two conflict.
+
+    Only the `final` pass corrects typos and drops names that are qualified by words such as `older than`.
+    """
+    return read_text(text, None, {}, typos=final, prose="final" if final else _FIRST_LOOK)
+
+
+def _moved(result: ParsedText, base: str, field: str) -> ParsedText:
+    """Transfer the result to another field with the same names. Other values are dropped, because they describe another machine."""
+    mentions = tuple(
+        mention._replace(fields={field: mention.fields[base]}, implied={}) for mention in result.said if base in mention.fields
+    )
+    questions = tuple(
+        question._replace(meanings=tuple({field: meaning[base]} for meaning in question.meanings if base in meaning))
+        for question in result.questions
+    )
+    return result._replace(said=mentions, questions=tuple(question for question in questions if question.meanings))
+
+
+def _read(
+    text: str, found: Sequence[Atom], names: Index, field: str | None, known: Mapping[str, Value | _Absent], prose: str
+) -> ParsedText:
+    pieces = Segmenter(found, names, field, _series_of(names, field, known), prose=bool(prose)).pieces()
+    pieces = pieces if prose == _FIRST_LOOK else _without_qualified(pieces)
+    mentions: list[NameMention] = []
+    questions: list[Question] = []
+    left: list[tuple[int, int]] = []
+    subjects = _subjects(pieces, field)
+    for number, piece in enumerate(pieces):
+        start, end = found[piece.first].start, found[piece.last - 1].end
+        meanings = _meanings(piece, subjects[number], names, mentions, found)
+        if piece.kind in ("unknown", "elsewhere", "open") or (piece.kind in ("linux", "build") and not meanings):
+            left.append((start, end))
+        elif len(meanings) == 1:
+            mentions.append(NameMention(start=start, end=end, fields=meanings[0].fields, implied=meanings[0].implied))
+        elif meanings:
+            questions.append(Question(start, end, tuple(meaning.fields for meaning in meanings)))
+    mentions, doubts = (mentions, ()) if prose else _without_conflicts(mentions)
+    return ParsedText(text=text, said=tuple(mentions), questions=tuple(questions) + doubts, left=_runs(text, left))
+
+
+def _series_of(names: Index, field: str | None, known: Mapping[str, Value | _Absent]) -> tuple[Sense, ...]:
+    """Return the series for a release without a product, based on the known product."""
+    if field != "workload.release":
+        return ()
+    return tuple(sense for sense in names.releases if any(known.get(name) == value for name, value in names.also.get(sense, ())))
+
+
+def _without_qualified(pieces: list[Piece]) -> list[Piece]:
+    """Mark pieces that are qualified by words such as `or later` as unrecognised."""
+    found: list[Piece] = []
+    opened = False
+    for piece in pieces:
+        if piece.kind == "after":
+            last = next((earlier for earlier in reversed(found) if earlier.kind in ("release", "numbered")), None)
+            while last is not None and found and found[-1].kind in ("release", "numbered", "silent"):
+                before = found.pop()
+                if before.kind == last.kind and before.about == last.about:
+                    found.append(before._replace(kind="open"))
+                    if before.kind == "release" or len(found) < 2 or found[-2].about != last.about:
+                        break
+                    found.pop()
+            found.append(piece._replace(kind="silent"))
+        elif piece.kind == "before":
+            opened = True
+            found.append(piece._replace(kind="open"))
+        else:
+            found.append(piece._replace(kind="open") if opened and piece.kind in ("release", "numbered", "name", "head") else piece)
+            opened = opened and piece.kind == "silent"
+    return found
+
+
+def _subjects(pieces: Sequence[Piece], field: str | None) -> list[str]:
+    """Return each piece's field group, taken from the preceding pieces or else from the following ones."""
+    own = [_group(piece) for piece in pieces]
+    outer = field.rpartition(".")[0] if field else ""
+    subjects, last = [], ""
+    for number, group in enumerate(own):
+        last = group or last
+        subjects.append(last or next((later for later in own[number:] if later), outer))
+    return subjects
+
+
+def _group(piece: Piece) -> str:
+    if piece.kind == "head":
+        return "nodes.os"
+    if piece.kind not in ("name", "release"):
+        return ""
+    fields = [field for field in piece.meanings[0].fields if field not in ATTACHED]
+    return fields[0].rpartition(".")[0] if fields and len(fields) and not all(name in ATTACHED for name in piece.meanings[0].fields) else ""
+
+
+def _meanings(piece: Piece, subject: str, names: Index, said: Sequence[NameMention], found: Sequence[Atom]) -> tuple[Meaning, ...]:
+    if piece.kind == "release":
+        return piece.meanings
+    if piece.kind == "head":
+        every = {(field, value): None for field, series in piece.about for value in names.releases[field, series].values()}
+        return tuple(Meaning({field: value}) for field, value in every)
+    if piece.kind == "numbered":
+        return _numbered(piece, subject, said)
+    if piece.kind == "linux":
+        return _cluster_of_linux(said)
+    if piece.kind == "build":
+        return _build(found[piece.first].text, subject, said)
+    if piece.kind != "name":
+        return ()
+    if len(piece.meanings) > 1 or any(field in ATTACHED for field in piece.meanings[0].fields):
+        if subject == "nodes.os" and _is_of_product(piece, said):
+            subject = "workload"
+        elif subject == "workload" and _last(said, "workload.product") in _ROLES_OF_WINDOWS:
+            subject = "nodes.os"
+        near = tuple(meaning for meaning in piece.meanings if next(iter(meaning.fields)).rpartition(".")[0] == subject)
+        # `SQL Server (64-bit)` does not describe the operating system.
+        return near or (piece.meanings if subject not in ("workload", "nodes.os") else ())
+    return piece.meanings
+
+
+def _is_of_product(piece: Piece, said: Sequence[NameMention]) -> bool:
+    """`SQL Server 2019 on Windows Server 2022, Enterprise`: no Windows has had that edition since 2012, so it is the product's."""
+    editions = {meaning.fields.get("nodes.os.edition") for meaning in piece.meanings}
+    releases = next(family for family in FIELDS["nodes.os.release"].families if _WITHOUT_ENTERPRISE in family)
+    since = _last(said, "nodes.os.release") in releases[releases.index(_WITHOUT_ENTERPRISE) :]
+    return since and "enterprise" in editions and bool(_last(said, "workload.release") or _last(said, "workload.product"))
+
+
+def _numbered(piece: Piece, subject: str, said: Sequence[NameMention]) -> tuple[Meaning, ...]:
+    kind = piece.about[0][0]
+    if kind == "update":
+        return (Meaning({"nodes.os.minor_release": piece.number}),) if subject == "nodes.os" else ()
+    if kind == "rtm":
+        release = _last(said, "workload.release")
+        if subject != "workload" or not release:
+            return ()
+        packs = release in _WITH_PACKS or release.startswith("sql-server")
+        return (Meaning({}, {"workload.service_pack" if packs else "workload.cumulative_update": 0}),)
+    if kind == "service_pack" and subject not in ("workload", "nodes.os"):
+        return tuple(Meaning({f"{group}.service_pack": piece.number}) for group in ("workload", "nodes.os"))
+    group = "nodes.os" if kind == "service_pack" and subject == "nodes.os" else "workload"
+    return (Meaning({f"{group}.{kind}": piece.number}),)
+
+
+def _last(said: Sequence[NameMention], field: str) -> str:
+    return next((str(mention.fields[field]) for mention in reversed(said) if field in mention.fields), "")
+
+
+def _cluster_of_linux(said: Sequence[NameMention]) -> tuple[Meaning, ...]:
+    """Resolve `RHEL 9 HA` to the distribution's cluster software. RHEL 6 and earlier had two candidates."""
+    release = _last(said, "nodes.os.release")
+    if not release.startswith(("rhel-", "sles-")):
+        return ()
+    services = ("red-hat-cluster-suite", "pacemaker") if release in ("rhel-5", "rhel-6") else ("pacemaker",)
+    return tuple(Meaning({"cluster.service": service}) for service in services)
+
+
+def _build(number: str, subject: str, said: Sequence[NameMention]) -> tuple[Meaning, ...]:
+    """Assign a version number to the adjacent product or operating system. `10.0` next to Windows adds nothing."""
+    system, product = _last(said, "nodes.os.release"), _last(said, "workload.release")
+    if subject == "nodes.os" and system.startswith("windows"):
+        return (Meaning({"nodes.os.build": number} if number.count(".") > 1 else {}),)
+    if subject == "workload" and product and number.count(".") > 1:
+        return (Meaning({"workload.version" if product.startswith("sql-server") else "workload.build": number}),)
+    return ()
+
+
+def _without_conflicts(said: Iterable[NameMention]) -> tuple[list[NameMention], tuple[Question, ...]]:
+    """Remove the fields that have conflicting values, and return a question for each."""
+    kept = list(said)
+    questions = []
+    for field in dict.fromkeys(name for mention in kept for name in mention.fields):
+        about = [mention for mention in kept if field in mention.fields]
+        values = list(dict.fromkeys(mention.fields[field] for mention in about))
+        if len(values) > 1:
+            questions.append(Question(about[0].start, about[-1].end, tuple({field: value} for value in values)))
+            kept = [mention._replace(fields={name: value for name, value in mention.fields.items() if name != field}) for mention in kept]
+    return [mention for mention in kept if mention.fields or mention.implied], tuple(questions)
+
+
+def _runs(text: str, left: Iterable[tuple[int, int]]) -> tuple[tuple[int, int], ...]:
+    """Merge adjacent unrecognised words, so that `Contoso Mail Suite` is reported once."""
+    found: list[tuple[int, int]] = []
+    for start, end in left:
+        if found and not text[found[-1][1] : start].strip(" -./"):
+            found[-1] = (found[-1][0], end)
+        else:
+            found.append((start, end))
+    return tuple(found)

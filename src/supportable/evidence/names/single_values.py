@@ -1,0 +1,62 @@
+"""Parses text that consists of exactly one value of a given field: yes or no, a number, a date, or one of its names."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+
+from supportable.evidence.names.atoms import joined
+from supportable.evidence.names.index import Index
+from supportable.evidence.names.table import SERIES
+from supportable.facts.fact import ABSENT, Value, _Absent
+from supportable.facts.fields import FIELDS, Field
+from supportable.facts.patterns import lazy_pattern
+
+SingleValue = tuple[Value | _Absent, Mapping[str, Value | _Absent]]
+# `31.12.2026` always has the day first, whereas `12/11/2026` is ambiguous.
+_DAY_FIRST = lazy_pattern(r"([0-9]{1,2})\.([0-9]{1,2})\.([0-9]{4})")
+_UPDATE = lazy_pattern(r"([0-9.]+) ?(?:U|Update) ?([0-9]+)", re.IGNORECASE)
+_WITH_UNIT = {"_ms": "ms", "_percent": "%"}
+
+
+def single_value(text: str, field: Field, names: Index) -> SingleValue | None:
+    """Return the field's value and the facts that it implies, or `None` if the text is not a single value."""
+    written = text.strip()
+    together = joined(written)
+    if field.kind == "boolean":
+        found = _own_name(together, field, names)
+        truth = names.words["truth"].get(together)
+        return found or (None if truth is None else (truth == "yes", {}))
+    if field.kind == "name":
+        return _own_name(together, field, names) or ((ABSENT, {}) if names.words["absent"].get(together) == "none" else None)
+    if together in names.words["absent"] and field.kind != "text":
+        return (ABSENT if field.none_is is None else field.none_is), {}
+    if field.kind == "date":
+        day = _DAY_FIRST.fullmatch(written)
+        written = f"{day[3]}-{day[2]:0>2}-{day[1]:0>2}" if day else written
+    if field.kind == "integer":
+        unit = next((unit for ending, unit in _WITH_UNIT.items() if field.name.endswith(ending)), "")
+        written = written.removesuffix(unit).rstrip()
+    if field.kind == "version":
+        update = _UPDATE.fullmatch(written) if field.name == "nodes.hypervisor_version" else None
+        written = f"{update[1]}{'' if '.' in update[1] else '.0'}.{update[2]}" if update else written
+        if not re.fullmatch(r"[0-9][^\s]*", written):
+            return None
+    try:
+        return field.parse(written), {}
+    except ValueError:
+        return None
+
+
+def _own_name(together: str, field: Field, names: Index) -> SingleValue | None:
+    base = names.same.get(field.name, field.name)
+    for sense in names.values.get(together, ()):
+        if sense[0] in (base, field.name) and (field.kind == "boolean" or sense[1] in (*field.values, "none")):
+            return field.parse(sense[1]), {name: table_value(name, text) for name, text in names.also.get(sense, ()) if text[0] != SERIES}
+    value = next((value for value in field.values if joined(value) == together), None)
+    return None if value is None else (value, {})
+
+
+def table_value(field: str, text: str) -> Value | _Absent:
+    """Parse a value from a vocabulary table. `none` means absent."""
+    return FIELDS[field].parse(text)

@@ -1,0 +1,66 @@
+"""Corrects typos in unrecognised words.
+
+Only long words are corrected, by one inserted, deleted, replaced or swapped letter, and only if exactly one known word matches.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+
+from supportable.evidence.names.atoms import Atom, plain
+from supportable.evidence.names.index import Index
+from supportable.evidence.names.table import list_text, table
+from supportable.facts.vocabulary import per_catalogue
+
+_LONGEST = 40
+"""No known word is longer, and generating a word's variants takes quadratic time."""
+_LETTERS = "abcdefghijklmnopqrstuvwxyz"
+_LONG, _SWAPPED_ONLY = 5, 4
+
+
+def correct_typos(
+    found: Sequence[Atom], left: Sequence[tuple[int, int]], names: Index
+) -> Iterator[tuple[tuple[tuple[str, str], ...], Sequence[Atom]]]:
+    """Yield the corrections and the corrected atoms, if any unrecognised word can be corrected."""
+    changed: list[tuple[str, str]] = []
+    atoms = list(found)
+    for number, atom in enumerate(found):
+        if atom.number or not any(start <= atom.start < end for start, end in left):
+            continue
+        word = _nearest(atom.text, names)
+        if word is not None:
+            changed.append((atom.text, word))
+            atoms[number] = atom._replace(text=word)
+    if changed:
+        yield tuple(changed), atoms
+
+
+def _nearest(text: str, names: Index) -> str | None:
+    """Return the known word that is one typo away, if there is exactly one."""
+    if not _SWAPPED_ONLY <= len(text) <= _LONGEST or text in _vocabulary():
+        return None
+    near = {slip for slip in typo_variants(text) if slip in _vocabulary() or slip in names.heads or slip in names.values}
+    return near.pop() if len(near) == 1 else None
+
+
+def typo_variants(text: str) -> Iterator[str]:
+    """Yield all strings that are one typo away from a lower-case word."""
+    for at in range(len(text)):
+        head, tail = text[:at], text[at:]
+        if len(tail) > 1 and tail[0] != tail[1]:
+            yield head + tail[1] + tail[0] + tail[2:]
+        if len(text) >= _LONG:
+            yield head + tail[1:]
+            yield from (head + letter + tail[1:] for letter in _LETTERS)
+            yield from (head + letter + tail for letter in _LETTERS)
+    if len(text) >= _LONG:
+        yield from (text + letter for letter in _LETTERS)
+
+
+@per_catalogue
+def _vocabulary() -> frozenset[str]:
+    """Return all known words that are long enough for typo correction."""
+    names = (" ".join((name.field, name.value, *name.spellings)) for own in table().values() for name in own.values())
+    text = " ".join(map(plain, (*names, list_text("names/words.yaml"))))
+    return frozenset(word for word in re.findall(r"[a-z]+", text) if len(word) >= _SWAPPED_ONLY)

@@ -1,0 +1,79 @@
+"""Finds where each output starts in a text without prompts or code fences, from each tool's typical first lines.
+
+This runs on every short text, so it compares line prefixes instead of compiling patterns.
+"""
+
+from __future__ import annotations
+
+PASTED_BYTES_MAX = 64 * 1024
+"""The maximum size, in bytes, of a file that is treated as possibly pasted together by hand."""
+
+_OPENINGS = {
+    "status": (b"Cluster name: ", b"Cluster Summary:", b"Stack: ", b"Current DC: "),
+    "pcs config": (b"Cluster Name: ", b"Corosync Nodes:", b"Cluster Properties:"),
+    "crm configure": (b"primitive ", b"property cib-bootstrap-options", b"property $id="),
+    "corosync.conf": (b"totem {", b"nodelist {", b"quorum {"),
+    "quorum": (b"Quorum information",),
+    "links": (b"Printing ring status", b"Printing link status", b"Local node ID "),
+    "pvecm": (b"Cluster information",),
+    "pveversion": (b"proxmox-ve: ", b"pve-manager/"),
+    "patronictl": (b"+ Cluster: ",),
+    "clpstat": (b"========================  CLUSTER STATUS",),
+    "uname": (b"Linux ",),
+    "dmidecode": (b"# dmidecode 2.", b"# dmidecode 3."),
+    "cib": (b"<cib ",),
+    "os-release": (b'NAME="', b'PRETTY_NAME="'),
+    "hostnamectl": (b"Static hostname: ",),
+    "systeminfo": (b"Host Name:  ",),
+    "health checker": (b"Exchange Information",),
+    "table": (b"Name  ", b"Cluster  ", b"ProductVersion  "),
+}
+_EACH_ONCE = (
+    "hostnamectl", "systeminfo", "health checker", "status", "pcs config", "corosync.conf", "os-release", "uname", "dmidecode",
+    "pveversion", "clpstat",
+)  # fmt: skip
+"""Outputs that never repeat an opening line, so that a repetition starts a new output."""
+_ANY = tuple(opening for openings in _OPENINGS.values() for opening in openings)
+
+
+def output_starts(data: bytes, *, known: bool) -> list[int]:
+    """Return the 0-based first line of each output, or an empty list for a single output that is already `known` to a reader.
+
+    >>> output_starts(b"Ours:\\nStack: corosync\\nand\\ntotem {\\n}\\nquorum {\\n}\\n", known=True)
+    [1, 3]
+    """
+    if len(data) > PASTED_BYTES_MAX:
+        return []
+    lines = data.split(b"\n")
+    starts: list[int] = []
+    last, count = "", 0
+    met: set[bytes] = set()
+    for at, line in enumerate(lines):
+        if line.lstrip().startswith(_ANY):
+            kind, opening = next((kind, text) for kind, texts in _OPENINGS.items() for text in texts if line.lstrip().startswith(text))
+            if kind == "uname" and not line.rstrip().endswith(b"GNU/Linux"):
+                continue
+            if kind == "table":
+                if last == "health checker" or not b"".join(lines[at + 1 : at + 2]).lstrip().startswith(b"----"):
+                    continue
+                # Repeated column headers continue the same table.
+                kind = repr(line.split())
+            if (last, kind) == ("pvecm", "quorum"):
+                continue
+            if kind != last or (opening in met and kind in _EACH_ONCE):
+                met = set()
+                starts.append(_first_node(lines, range(starts[-1] if starts else 0, at)) if kind == "crm configure" else at)
+                last, count = kind, count + 1
+            met.add(opening)
+        elif last == "os-release" and line.strip() and not line.startswith(b"#") and not line.partition(b"=")[0].isupper():
+            starts.append(at)
+            last = ""
+    return [] if known and count < 2 else starts
+
+
+def _first_node(lines: list[bytes], above: range) -> int:
+    """Return the first `node` line above a `crm` definition. `node` alone is not an opening, because other tools print it too."""
+    return next(
+        (at for at in above if lines[at].lstrip().startswith(b"node ") and not any(marker in lines[at] for marker in (b"{", b" link "))),
+        above.stop,
+    )

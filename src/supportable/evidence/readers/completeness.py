@@ -1,0 +1,100 @@
+"""Tracks unrecognised lines, so that readers draw no conclusions from incomplete text.
+
+An absence, a count or a complete list depends on what the text does not contain. Readers report these only if every relevant line matches a
+known pattern, because a wrapped, truncated or newer line could change the result.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterable, Iterator
+
+from supportable.errors import Place, UnreadableEvidence
+from supportable.evidence.readers.reader import Found, Hint
+from supportable.facts.fact import ABSENT, Listed, Observation, Source
+
+Line = tuple[int, str]
+"""A 1-based line number and the line's text."""
+
+_COUNTS = (
+    "cluster.fencing_devices",
+    "cluster.links",
+    "cluster.quorum_devices",
+    "workload.database_copies",
+    "workload.fewest_database_copies",
+    "nodes.mounted_databases",
+)
+_Form = re.Pattern[str] | Callable[[str], object]
+
+
+class LineChecker:
+    """Records the first unrecognised line of a text."""
+
+    __slots__ = ("_again", "_file", "_first")
+
+    def __init__(self, file: str, again: str) -> None:
+        self._file = file
+        self._again = again
+        self._first: int | None = None
+
+    def of(self, lines: Iterable[Line], *forms: _Form) -> bool:
+        """Return whether every line is empty or matches one of the patterns. Record the first that does not."""
+        for number, text in lines:
+            words = text.strip()
+            if words and not any(form(words) if callable(form) else form.fullmatch(words) for form in forms):
+                self.doubt(number)
+                return False
+        return True
+
+    def doubt(self, number: int) -> None:
+        """Record an unrecognised line."""
+        self._first = min(number, self._first or number)
+
+    def settle(self) -> None:
+        """Raise `UnreadableEvidence` for the first unrecognised line, if any. Findings yielded earlier are kept."""
+        if self._first is not None:
+            message = "this line was not recognised, so lists, counts and missing settings are treated as unknown"
+            raise UnreadableEvidence(message, Place(self._file, self._first), self._again)
+
+
+def nodes_named(names: Iterable[str], source: Source, *, whole: bool) -> Iterator[Observation | Listed]:
+    """Yield a complete node list if it is `whole` and every node has a name. Otherwise yield the named nodes individually."""
+    once = tuple(dict.fromkeys(names))
+    if whole and once and all(once):
+        yield Listed("nodes", once, source)
+    else:
+        yield from (Observation(field="nodes", value=name, source=source, item=name) for name in once if name)
+
+
+def valid_for_partial_text(found: Iterable[Found]) -> Iterator[Found]:
+    """Yield the findings that remain valid for partial text: no complete lists, counts or absences."""
+    for entry in found:
+        if isinstance(entry, Listed):
+            yield from nodes_named(entry.names, entry.source, whole=False)
+        elif not (isinstance(entry, (Observation, Hint)) and _by_absence(entry)):
+            yield entry
+
+
+def _by_absence(entry: Observation | Hint) -> bool:
+    """Whether a fact was inferred from missing lines."""
+    return entry.value is ABSENT or entry.field in _COUNTS or entry.from_absence
+
+
+def numbered(lines: Iterable[str], first: int = 1) -> list[Line]:
+    """Return lines with their numbers."""
+    return list(enumerate(lines, first))
+
+
+def unbroken(lines: Iterable[str], begins: re.Pattern[str]) -> Iterator[Line]:
+    """Yield the lines that are not wrapped, that is, whose next line is empty or matches `begins`.
+
+    >>> list(unbroken(["OS: Windows 2012", "R2", "Host: a"], re.compile("[A-Z][a-zA-Z]+: ")))
+    [(2, 'R2'), (3, 'Host: a')]
+    """
+    before: Line | None = None
+    for number, line in enumerate(lines, 1):
+        if before is not None and (not line.strip() or begins.match(line)):
+            yield before
+        before = (number, line)
+    if before is not None:
+        yield before

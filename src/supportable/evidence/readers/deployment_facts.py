@@ -1,0 +1,117 @@
+"""Accumulates the facts of a deployment file and detects conflicts between its lines.
+
+A conflict is reported with both lines. Stated values take precedence over implied ones. A node field that is set outside the node list
+applies to every node.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+
+from supportable.errors import Place, Problem
+from supportable.facts.fact import Interpretation, Listed, Observation, Source, Value, _Absent
+from supportable.facts.fields import FIELDS
+from supportable.facts.tuples import NamedTuple
+from supportable.facts.versions import version_key
+
+NAMED_BY = "the vocabulary of the packs"
+
+
+class Line(NamedTuple):
+    """The location of a fact, its key, and the original text if that is not an identifier."""
+
+    place: Place
+    key: str
+    words: str | None = None
+
+    @property
+    def source(self) -> Source:
+        return Source(self.place.file, self.place.line, self.key)
+
+
+class WrittenFacts:
+    """The facts of one file so far."""
+
+    def __init__(self, problems: list[Problem]) -> None:
+        self.problems = problems
+        # After a syntax problem such as a duplicate key, do not report the resulting conflicts as well.
+        self._damaged = bool(problems)
+        self._found: list[Observation | Listed | Interpretation] = []
+        self._first: dict[tuple[str | None, str], tuple[Value | _Absent, Line]] = {}
+        self._implied: list[tuple[str | None, str, Value | _Absent, Line]] = []
+        self._of_all: list[tuple[str, Value | _Absent, Line]] = []
+
+    def add(self, entry: Observation | Listed | Interpretation) -> None:
+        """Record an entry that cannot conflict with other lines."""
+        self._found.append(entry)
+
+    def say(self, field: str, item: str | None, value: Value | _Absent, line: Line) -> None:
+        """Record a field's value. A node field without an `item` applies to all nodes."""
+        if FIELDS[field].listing is None:
+            item = None
+        elif item is None:
+            self._of_all.append((field, value, line))
+            return
+        before = self._first.get((item, field))
+        if before is None:
+            self._first[item, field] = (value, line)
+        elif line.words and _is_finer(field, before[0], value):
+            return
+        elif before[1].words and _is_finer(field, value, before[0]):
+            self._first[item, field] = (value, line)
+            self._found = [
+                entry for entry in self._found if not (isinstance(entry, Observation) and (entry.item, entry.field) == (item, field))
+            ]
+        elif not self._damaged and _comparable(field, before[0]) != _comparable(field, value):
+            self._disagree(field, before, (value, line))
+        place, key, words = line
+        self._found.append(
+            Observation(
+                field=field,
+                value=value,
+                source=Source(place.file, place.line, key),
+                item=item,
+                written=words,
+                named_by=NAMED_BY if words else None,
+            )
+        )
+
+    def imply(self, fields: Mapping[str, Value | _Absent], item: str | None, line: Line) -> None:
+        """Record values that a name implies."""
+        self._implied += [(item, field, value, line) for field, value in fields.items()]
+
+    def observations(self) -> Iterator[Observation | Listed | Interpretation]:
+        """Yield all observations of the file."""
+        if not self._of_all and not self._implied:
+            yield from self._found
+            return
+        nodes = [entry.item for entry in self._found if isinstance(entry, Observation) and entry.field == "nodes"]
+        for field, value, line in self._of_all:
+            if not nodes:
+                hint = "add `nodes:` with one `- name: ...` per machine; values that apply to all nodes can stay where they are"
+                self.problems.append(Problem(f"`{line.words or line.key}` applies to nodes, but the file lists none", line.place, hint))
+            for node in nodes:
+                self.say(field, node, value, line)
+        for item, field, value, line in self._implied:
+            for owner in [None] if FIELDS[field].listing is None else nodes if item is None else [item]:
+                if (owner, field) not in self._first:
+                    self.say(field, owner, value, line)
+        yield from self._found
+
+    def _disagree(self, field: str, before: tuple[Value | _Absent, Line], after: tuple[Value | _Absent, Line]) -> None:
+        # Imported lazily for fast startup: only a mistake needs it.
+        from supportable.evidence.names import name_of
+        from supportable.evidence.names.keys import label
+
+        (first, first_line), (second, line) = before, after
+        what = f"{label(field)}: {name_of(field, second)} here, {name_of(field, first)} on line {first_line.place.line}"
+        self.problems.append(Problem(what, line.place, "these two lines conflict; correct one of them"))
+
+
+def _is_finer(field: str, value: Value | _Absent, named: Value | _Absent) -> bool:
+    """Return whether a version refines the one in a product name, as 10.11.2 refines 10.11."""
+    return FIELDS[field].kind == "version" and isinstance(value, str) and value.startswith(f"{named}.")
+
+
+def _comparable(field: str, value: Value | _Absent) -> object:
+    return version_key(value) or value if FIELDS[field].kind == "version" and isinstance(value, str) else value

@@ -1,0 +1,40 @@
+"""Undoes the typography that blogs and word processors apply to command output.
+
+Unlike `unwrapping.py`, this is never applied to hand-written files, whose dashes and quotation marks are intentional.
+"""
+
+from __future__ import annotations
+
+import re
+from itertools import pairwise
+
+_DASHES = re.compile("(?<![-\u2013\u2014])[-\u2013\u2014]{2,}|\u2014|(?m:^)\u2013(?= )|(?<= )\u2013(?=[a-z])")
+_WIDTHS = str.maketrans({"\u2013": "--", "\u2014": "---"})
+_SIGNS = str.maketrans(
+    {**dict.fromkeys("\u201c\u201d\u201e\u2033", '"'), **dict.fromkeys("\u2018\u2019\u2032", "'"), **dict.fromkeys("\u2011\u2013", "-")}
+)
+
+
+def ascii_punctuation(data: bytes) -> bytes:
+    """Restore straight quotes and hyphens: three for an em dash, and two for an en dash in a ruler line or an option.
+
+    >>> ascii_punctuation("\u2014\u2014- a \u2013 b \u2013full ID=\u201d9\u2033".encode())
+    b'------- a - b --full ID="9"'
+    """
+    text = data.decode("utf-8", "surrogateescape")
+    return _DASHES.sub(lambda run: run[0].translate(_WIDTHS), text).translate(_SIGNS).encode("utf-8", "surrogateescape")
+
+
+def single_spaced(data: bytes) -> tuple[bytes, list[int]] | None:
+    """Return double-spaced text without its empty lines, and each line's original number. Return `None` for other text.
+
+    >>> single_spaced(b"a\\n\\nb\\n\\n\\n\\nc\\n")
+    (b'a\\nb\\n\\nc\\n', [1, 3, 5, 7])
+    """
+    lines = data.split(b"\n")
+    filled = [at for at, line in enumerate(lines) if line.strip()]
+    gaps = [after - at for at, after in pairwise(filled)]
+    if len(gaps) < 2 or gaps.count(1) * 3 > len(gaps):
+        return None
+    kept = sorted({*filled, *(at + 2 for at, gap in zip(filled, gaps, strict=False) if gap > 2)})
+    return b"".join(lines[at] + b"\n" for at in kept), [at + 1 for at in kept]

@@ -1,0 +1,41 @@
+"""Updates a deployment with files that were read later.
+
+This extends `with_newer`: if a file shows an operating system that no policy mentions, the old operating system facts are dropped on every
+node that the file may belong to.
+"""
+
+from __future__ import annotations
+
+from supportable.evidence.read import Reading
+from supportable.facts.deployment import Deployment, Item, item_key, values_of
+from supportable.facts.updating import with_newer
+
+_RELEASE = "nodes.os.release"
+
+
+def with_reading(old: Deployment, reading: Reading) -> Deployment:
+    """Return the deployment after new evidence."""
+    nodes = old.listing("nodes")
+    keys = {item_key("nodes", name) for name in _on_another_system(old, reading)}
+    if keys and nodes.items:
+        items = tuple(_without_system(node) if item_key("nodes", node.name) in keys else node for node in nodes.items)
+        old = old._replace(listings={**old.listings, "nodes": nodes._replace(items=items)})
+    return with_newer(old, reading.deployment)
+
+
+def _on_another_system(old: Deployment, reading: Reading) -> list[str]:
+    """Return the nodes with an unrecognised operating system.
+
+    A file without a host name applies to the new nodes that have no release, or else to all nodes.
+    """
+    without = {node.name: node.fact(_RELEASE).sources for node in reading.deployment.listing("nodes").items if _RELEASE not in node.values}
+    names = [name for name, sources in without.items() if sources]
+    for entry in reading.unrecognised:
+        if entry.field == _RELEASE and (entry.source,) not in without.values():
+            names += [entry.item] if entry.item else list(without) or [node.name for node in old.listing("nodes").items]
+    return names
+
+
+def _without_system(node: Item) -> Item:
+    facts = {name: fact for name, fact in node.facts.items() if not name.startswith("nodes.os.")}
+    return Item(node.name, facts, values_of(facts))

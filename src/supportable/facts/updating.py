@@ -1,0 +1,89 @@
+"""Updates a deployment with newer evidence.
+
+Each new fact replaces the old one, even if the new sources disagree with each other. Other facts are kept, except those derived from old
+facts and those that depend on a changed value, such as the update level of a replaced release.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from supportable.facts.deployment import Deployment, Item, Listing, deployment_of, derive, fact_of, item_key, values_of
+from supportable.facts.derived import IS_LISTED, rules
+from supportable.facts.fact import USER_INPUT, Fact, Known, Observation, Source, Unknown
+
+_UPDATES = ("workload.service_pack", "workload.cumulative_update", "workload.update_rollup")
+_PER_NODE_RELEASE_FIELDS = ("workload.release", *_UPDATES)
+_OF_RELEASE = (*_UPDATES, "workload.build", "workload.version", "workload.extended_support")
+DEPENDENT_FIELDS = {
+    "workload.product": ("workload.release", "workload.edition", "workload.topology", *_OF_RELEASE),
+    "workload.release": _OF_RELEASE,
+    "workload.cumulative_update": ("workload.build",),
+    "cluster.service": ("cluster.version",),
+    "nodes.os.release": ("nodes.os.service_pack", "nodes.os.minor_release", "nodes.os.build", "nodes.os.extended_support"),
+    "nodes.hypervisor": ("nodes.hypervisor_version", "nodes.hypervisor_validated"),
+    "nodes.virtual": ("nodes.hypervisor", "nodes.hypervisor_version"),
+}
+
+
+def with_newer(old: Deployment, new: Deployment) -> Deployment:
+    """Return the old deployment updated with the new one's facts. A complete new list determines which items remain."""
+    listings = {name: _listing(name, old.listing(name), new.listing(name)) for name in {**old.listings, **new.listings}}
+    again = {observation.field for observation in new.unattributed}
+    loose = (*(observation for observation in old.unattributed if observation.field not in again), *new.unattributed)
+    facts = _facts(old.facts, new.facts)
+    if _nodes_with_os_evidence(new) and _nodes_with_os_evidence(old, among=listings["nodes"]) - _nodes_with_os_evidence(new):
+        # The application's release is a deployment-level fact but is read on one node, so it cannot replace what other nodes reported.
+        facts |= {
+            name: _merged_fact(name, old.facts[name], new.facts[name])
+            for name in _PER_NODE_RELEASE_FIELDS
+            if name in old.facts and name in new.facts
+        }
+    return derive(deployment_of(old.name, facts, listings, loose))
+
+
+def _nodes_with_os_evidence(deployment: Deployment, among: Listing | None = None) -> set[str]:
+    """Return the nodes whose operating system was read from a file."""
+    left = {item_key("nodes", node.name) for node in (among or deployment.listing("nodes")).items}
+    read = (
+        item
+        for item in deployment.listing("nodes").items
+        if any(source.file != USER_INPUT for source in item.fact("nodes.os.release").sources)
+    )
+    return left & {item_key("nodes", node.name) for node in read}
+
+
+def _merged_fact(name: str, old: Fact, new: Fact) -> Fact:
+    if not isinstance(old, Known) or not isinstance(new, Known):
+        return old if isinstance(old, Unknown) else new
+    return fact_of([Observation(name, fact.value, (*fact.sources, Source(USER_INPUT))[0]) for fact in (old, new)])
+
+
+def _facts(old: Mapping[str, Fact], new: Mapping[str, Fact]) -> dict[str, Fact]:
+    before, after = values_of(old), values_of(new)
+    changed = [name for name in DEPENDENT_FIELDS if name in before and name in after and before[name] != after[name]]
+    gone = {field for name in changed for field in (name, *DEPENDENT_FIELDS[name])}
+    return {name: fact for name, fact in _stated(old).items() if name not in gone} | _stated(new)
+
+
+def _stated(facts: Mapping[str, Fact]) -> dict[str, Fact]:
+    reasons = (IS_LISTED, *(rule.why for rule in rules()))
+    return {
+        name: fact
+        for name, fact in facts.items()
+        if (fact.sources or not isinstance(fact, Unknown)) and not any((source.place or "").endswith(reasons) for source in fact.sources)
+    }
+
+
+def _listing(name: str, old: Listing, new: Listing) -> Listing:
+    before, after = ({item_key(name, entry.name): entry for entry in listing.items} for listing in (old, new))
+    nothing, items = Item("", {}, {}), []
+    for key, item in (after if new.complete else before | after).items():
+        facts = _facts(before.get(key, nothing).facts, after.get(key, nothing).facts)
+        items.append(Item(item.name, facts, values_of(facts)))
+    if new.complete or new.sources:
+        return new._replace(items=tuple(items))
+    stray = [entry.name for key, entry in after.items() if key not in before]
+    if old.complete and stray:
+        return old._replace(items=tuple(items), complete=False, reason=f"`{stray[0]}` was found but is not in the earlier list")
+    return old._replace(items=tuple(items))

@@ -1,0 +1,155 @@
+"""Count the deployments of a fleet that are affected by each end-of-support date.
+
+A release reaches end of support even if its deployment is already unsupported or undecided, so each distinct release is looked up once, on
+its own.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterable, Iterator, Sequence
+from typing import Any
+
+from supportable.answer.context import context_of
+from supportable.answer.end_dates import NEVER, End, release_name
+from supportable.answer.findings import failures, matrices_of
+from supportable.answer.life_cycles import Ending, LifeCycles, life_cycles_of
+from supportable.answer.parts import Problem
+from supportable.answer.required_questions import Judged, is_life_cycle
+from supportable.facts.deployment import Deployment
+from supportable.facts.fields import FIELDS
+from supportable.facts.truth import Truth
+from supportable.fleet.answered import KEYS_MAX, STATUSES, EndOfSupport, ProblemCount, ranked
+from supportable.fleet.engines.row_codes import distinct_rows
+from supportable.fleet.rows import KEY, absent_column, columns_read, complete_column, deployment_of_row, fields_bought
+from supportable.policy.clauses import matrices_read
+from supportable.policy.compile import FALSE, Compiled
+from supportable.policy.evaluate import evaluate
+from supportable.verdict.judge import Judgement, judge
+
+_NODES = "nodes"
+_LABEL = "|label"
+
+
+class EndOfSupportCounter:
+    """Collects the batches of a fleet, and counts past and upcoming ends of support."""
+
+    def __init__(self, packs: Iterable[Compiled], as_of: str, known: str) -> None:
+        self._packs = [pack for pack in packs if is_life_cycle(pack.pack) and pack.skipped is None]
+        self._days = as_of, known
+        written = [pack.pack for pack in self._packs]
+        fields = sorted({*columns_read(written)[0], *fields_bought(written)} & FIELDS.keys())
+        self._own = [name for name in fields if FIELDS[name].listing == _NODES]
+        self._top = [name for name in fields if FIELDS[name].listing is None]
+        self._cycles: dict[str, LifeCycles] = {}
+        self._counts: Counter[Ending | Problem] = Counter()
+        self._keys: dict[Ending | Problem, list[str]] = {}
+        self._groups: dict[Ending | Problem, Counter[str]] = {}
+
+    def rows_having(self, batch: Any) -> dict[Ending | Problem, Any]:
+        """Return the past and upcoming ends of support in a batch, each with the indices of the affected rows."""
+        import numpy
+        import pyarrow.compute as pc
+
+        found: dict[Ending | Problem, list[Any]] = {}
+        for ending, rows in self._ends_by_row(batch, self._top, batch.num_rows):
+            found.setdefault(ending, []).append(rows)
+        if _NODES in batch.schema.names:
+            nodes = batch.column(_NODES)
+            items, parents = nodes.flatten(), pc.list_parent_indices(nodes).to_numpy(zero_copy_only=False)
+            for ending, rows in self._ends_by_row(items, self._own, len(items)):
+                found.setdefault(ending, []).append(parents[rows])
+        return {ending: numpy.unique(numpy.concatenate(some)) for ending, some in found.items()}
+
+    def take(self, batch: Any) -> None:
+        """Count the rows of a batch."""
+        import pyarrow.compute as pc
+
+        label = next((name for name in batch.schema.names if name.endswith(_LABEL)), None)
+        for ending, rows in self.rows_having(batch).items():
+            self._counts[ending] += len(rows)
+            keys = self._keys.setdefault(ending, [])
+            keys += batch.column(KEY).take(rows[: KEYS_MAX - len(keys)]).to_pylist()
+            if label is not None:
+                groups = pc.value_counts(batch.column(label).take(rows)).to_pylist()
+                self._groups.setdefault(ending, Counter()).update({group["values"]: group["counts"] for group in groups if group["values"]})
+
+    def losses(self, until: str | None = None) -> tuple[EndOfSupport, ...]:
+        """Return the upcoming ends of support, optionally up to a date."""
+        named = sorted(ending for ending in self._counts if isinstance(ending, Ending) and (until is None or ending.day <= until))
+        return tuple(
+            EndOfSupport(ending.day, ending.text, self._counts[ending], tuple(self._keys[ending]), ranked(self._groups.get(ending, {})))
+            for ending in named
+        )
+
+    def ended(self) -> tuple[ProblemCount, ...]:
+        """Return the life cycles that have ended, worst and most frequent first."""
+        found = [
+            ProblemCount(
+                problem.status,
+                problem.text,
+                problem.fix,
+                self._counts[problem],
+                tuple(self._keys[problem]),
+                ranked(self._groups.get(problem, {})),
+                problem.unless,
+            )
+            for problem in self._counts
+            if isinstance(problem, Problem)
+        ]
+        return tuple(sorted(found, key=lambda problem: (STATUSES.index(problem.status), -problem.deployments, problem.text)))
+
+    def _ends_by_row(self, table: Any, fields: Sequence[str], rows: int) -> Iterator[tuple[Ending | Problem, Any]]:
+        """Yield each past or upcoming end of support with its row indices. `table` is a batch or an array of node structs."""
+        import numpy
+
+        schema = table.schema if hasattr(table, "schema") else table.type
+        names = [name for field in fields for name in (field, absent_column(field)) if schema.get_field_index(name) >= 0]
+        if not names or not rows:
+            return
+        columns = [table.column(name) if hasattr(table, "schema") else table.field(name) for name in names]
+        codes, firsts = distinct_rows(columns, rows)
+        values = zip(*(column.take(firsts).to_pylist() for column in columns), strict=True)
+        having: dict[Ending | Problem, list[int]] = {}
+        for code, row in enumerate(values):
+            cycles = self._looked_up(dict(zip(names, row, strict=True)), fields is self._own)
+            every: list[Ending | Problem] = [*cycles.endings, *cycles.ended]
+            for ending in every:
+                having.setdefault(ending, []).append(code)
+        for ending, some in having.items():
+            yield ending, numpy.flatnonzero(numpy.isin(codes, some))
+
+    def _looked_up(self, facts: dict[str, Any], node: bool) -> LifeCycles:
+        known = repr(sorted((name, value) for name, value in facts.items() if value is not None))
+        if known not in self._cycles:
+            # Life-cycle rules for an operating system need a known product, because a product can have its own life cycle.
+            alone = {"workload.product": "other", _NODES: [{"name": "", **facts}], complete_column(_NODES): True}
+            row = {KEY: "", **(alone if node else facts)}
+            deployment = deployment_of_row(row)
+            judgement = Judgement(deployment, judge(deployment, self._packs), *self._days)
+            cycles = life_cycles_of(judgement)
+            self._cycles[known] = cycles._replace(endings=(*cycles.endings, *_extensions(judgement)))
+        return self._cycles[known]
+
+
+def _last_day_sold(selling: Judged, known: Deployment) -> str | None:
+    """Return the last date of any matrix row under which an offer could apply; inventories rarely have the service pack that it needs."""
+    node = next(iter(known.listing(_NODES).items), None)
+    days = [
+        row.dates.until or NEVER
+        for name in matrices_read(selling.clause)
+        for row in matrices_of(selling)[name].rows
+        if row.listed and all(evaluate(cell, known, {}, node).truth is not Truth.FALSE for cell in row.cells if cell is not None)
+    ]
+    return None if NEVER in days else max(days, default=None)
+
+
+def _extensions(judgement: Judgement) -> Iterator[Ending]:
+    """Yield the end dates of extended support that was bought."""
+    ground = context_of(judgement)
+    strict = ground.run(ground.known)
+    for failure in failures(ground.known, [result for result in strict if result.code == FALSE and ground.counts(result)], strict):
+        for selling in (result for result in strict if failure.bought and result.clause.offer is failure.offer):
+            day, release = _last_day_sold(selling, ground.known), release_name(End("", None), failure.judged, ground.known)
+            if day is not None and release is not None and failure.offer is not None:
+                yield Ending(day, f"{release[1]} reaches end of {failure.offer.name}")

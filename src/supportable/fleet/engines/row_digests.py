@@ -1,0 +1,119 @@
+"""Compute a 64-bit digest per row, equal across batches for rows that must get the same answer.
+
+The digest ignores names, node order and facts that nothing reads. It also ignores a value that all nodes share, such as their domain, if
+clauses test only whether they share it.
+"""
+
+from __future__ import annotations
+
+import hashlib
+import re
+from collections import Counter
+from collections.abc import Collection, Sequence
+from typing import Any
+
+from supportable.answer.machines import implies_cluster
+from supportable.facts.conditions import Any as AnyOf
+from supportable.facts.conditions import Same, walk
+from supportable.facts.derived import rules
+from supportable.facts.fields import FIELDS, LISTINGS
+from supportable.facts.scopes import atoms_of
+from supportable.fleet.rows import DOUBTS, absent_column, complete_column, fields_bought
+from supportable.policy.clauses import Pack, fields_in
+from supportable.policy.defaults import defaults
+from supportable.policy.required_questions import node_differences, required_questions
+from supportable.policy.topics import with_topics
+from supportable.policy.versions import fields_of_assumptions
+
+
+class RowDigester:
+    """Computes row digests from the facts that an answer under these packs can depend on or mention."""
+
+    def __init__(self, packs: Sequence[Pack], topics: Collection[str] = ()) -> None:
+        packs = [with_topics(pack, topics) for pack in packs]
+        exact = {name for name, field in FIELDS.items() if field.kind in ("name", "boolean")}
+        exact |= fields_of_assumptions() | fields_bought(packs)
+        exact |= {atom.field for question in required_questions() for atom in atoms_of(question.when)}
+        exact |= {field for rule in rules() for field, _ in rule.when}
+        counted = {name for entry in defaults() for name in entry.values} | {difference.field for difference in node_differences()}
+        compared: set[str] = set()
+        for pack in packs:
+            for clause in pack.clauses:
+                # A `same` clause fails, and so mentions the values, only if they differ.
+                ways = clause.requires.parts if isinstance(clause.requires, AnyOf) else (clause.requires,)
+                own = {way.field for way in ways if isinstance(way, Same)}
+                rest = AnyOf(tuple(way for way in ways if way is not None and not isinstance(way, Same)))
+                # Whether it applies does not depend on the actual values either.
+                asked = (
+                    Counter(condition.field for condition in walk(clause.applies) if isinstance(condition, Same))
+                    if clause.applies
+                    else Counter()
+                )
+                exact |= {*fields_in(rest, pack.matrices), *(Counter(fields_in(clause.applies, pack.matrices)) - asked)}
+                exact |= set(re.findall(r"\{([\w.]+)", f"{clause.failed} {clause.fix}")) - own
+                compared |= own | set(asked)
+        self._compared = {name for name in compared - exact if FIELDS[name].kind == "text"}
+        counted |= exact | compared
+        self._columns = {column for name in (*(counted & FIELDS.keys()), *topics) for column in (name, absent_column(name))}
+        self._columns |= {DOUBTS, *map(complete_column, LISTINGS)}
+
+    def marks(self, batch: Any) -> Any:
+        """Return the digest of each row."""
+        import numpy
+        import pyarrow
+
+        sums = numpy.zeros(batch.num_rows, numpy.uint64)
+        for name, column in zip(batch.schema.names, batch.columns, strict=True):
+            if name in self._columns:
+                sums += _digests(name, column)
+            elif name in FIELDS and implies_cluster(name):
+                # The mere presence of such a fact distinguishes a cluster from a machine.
+                sums += column.is_valid().to_numpy(zero_copy_only=False) * numpy.uint64(_digest(name, None))
+            elif name in LISTINGS and pyarrow.types.is_nested(column.type):
+                sums += self._of_items(name, column) + _digests(name, column.is_valid())
+        return sums
+
+    def _of_items(self, listing: str, column: Any) -> Any:
+        import numpy
+
+        items = column.flatten()
+        sums = numpy.zeros(len(column), numpy.uint64)
+        if not len(items):
+            return sums
+        parents = numpy.repeat(numpy.arange(len(column)), column.value_lengths().fill_null(0).to_numpy(zero_copy_only=False))
+        own = numpy.full(len(items), _digest(listing, None), numpy.uint64)
+        for name in (field.name for field in items.type if field.name in self._columns):
+            digests = _digests(name, items.field(name))
+            if name in self._compared:
+                digests[_shared(digests, parents, len(column))] = _digest(name, None)
+            own += digests
+        # Mix each item's digest (SplitMix64) before summing, or two nodes could swap a fact unnoticed.
+        for shift, factor in ((30, 0xBF58476D1CE4E5B9), (27, 0x94D049BB133111EB), (31, 1)):
+            own = (own ^ (own >> numpy.uint64(shift))) * numpy.uint64(factor)
+        numpy.add.at(sums, parents, own)
+        return sums
+
+
+def _shared(digests: Any, parents: Any, rows: int) -> Any:
+    """Return which items have a value from which no other of their row is known to differ."""
+    import numpy
+
+    highest, differ = numpy.zeros(rows, numpy.uint64), numpy.zeros(rows, bool)
+    numpy.maximum.at(highest, parents, digests)
+    differ[parents[(digests != 0) & (digests != highest[parents])]] = True
+    return (digests != 0) & ~differ[parents]
+
+
+def _digests(name: str, column: Any) -> Any:
+    """Return a number for each cell, 0 for NULL."""
+    import numpy
+
+    if column.null_count == len(column):
+        return numpy.zeros(len(column), numpy.uint64)
+    encoded = column if hasattr(column, "dictionary") else column.dictionary_encode()
+    known = numpy.asarray([*(_digest(name, value) for value in encoded.dictionary.to_pylist()), 0], numpy.uint64)
+    return known[encoded.indices.cast("int64").fill_null(-1).to_numpy(zero_copy_only=False)]
+
+
+def _digest(name: str, value: object) -> int:
+    return int.from_bytes(hashlib.blake2b(repr((name, value)).encode(), digest_size=8).digest())

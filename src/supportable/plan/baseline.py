@@ -1,0 +1,253 @@
+"""Builds the starting point of a plan: the known facts, with assumptions in place of missing ones.
+
+An assumed fact may change to any other usual value at no cost. If only one node of a cluster is known, an identical placeholder
+represents the others.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Iterator
+from typing import NamedTuple
+
+from supportable.answer.consistent_defaults import WithDefaults, apply_defaults
+from supportable.answer.context import Context, are_hosts, context_of
+from supportable.answer.defaults import ASSUMED, UNNAMED, is_assumed
+from supportable.answer.evaluator import SharedCache
+from supportable.answer.findings import failures
+from supportable.answer.identical_nodes import CollapsedNodes
+from supportable.answer.questions import IDENTITY
+from supportable.answer.required_questions import Judged
+from supportable.facts.conditions import All, Condition, conjuncts
+from supportable.facts.deployment import Deployment, Item, deployment_of
+from supportable.facts.derived import is_derived, rules
+from supportable.facts.fact import Known, Value, _Absent
+from supportable.facts.fields import FIELDS
+from supportable.facts.scopes import atoms_of, fits, is_family_test
+from supportable.facts.vocabulary import per_catalogue
+from supportable.plan.cost_model import Model
+from supportable.plan.exceptions import SearchExceptions
+from supportable.plan.future_rules import day_of
+from supportable.plan.procedures import SYSTEM
+from supportable.plan.search_space import Requirements
+from supportable.policy.compile import FALSE, NOT_APPLICABLE, UNKNOWN, UNKNOWN_BUT_HARMLESS, listings_of
+from supportable.policy.defaults import AS_REQUIRED, Default, defaults
+from supportable.policy.products import cluster_service
+from supportable.verdict.deciding import FactRef
+from supportable.verdict.judge import Judgement
+
+ANOTHER = "another node"
+"""The name of the placeholder for the nodes other than the only named one."""
+
+PLACEHOLDER_NODES = frozenset((UNNAMED, ANOTHER))
+"""The names of placeholder nodes."""
+
+
+DefaultSlots = dict[str, list[tuple[FactRef, tuple[Default, ...]]]]
+"""For each field, the slots without a stated value, each with the defaults that apply now or after a change."""
+
+
+class Baseline(NamedTuple):
+    """The starting point of a plan.
+
+    `deployment` has every named node and the assumed values. Nothing is assumed for the `asked` fields. A plan sets the `doubted` ones
+    to their usual value. `first` must be known before planning.
+    """
+
+    ground: Context
+    deployment: Deployment
+    asked: frozenset[str]
+    doubted: frozenset[str]
+    first: tuple[str, ...]
+    ordinary: DefaultSlots
+
+
+def baseline_of(
+    judgement: Judgement, model: Model, wanted: Collection[str] = (), certain: bool = False, *, memory: SharedCache | None = None
+) -> Baseline:
+    """Return the starting point for a judged deployment. Nothing is assumed for the `wanted` fields.
+
+    With `certain`, the plan sets the fields whose assumed values are often wrong.
+    """
+    ground = context_of(judgement)._replace(memory=memory)
+    known = judgement.deployment
+    around = [known.values, *(item.values for item in known.listing("nodes").items)]
+    identity = () if are_hosts(known) else IDENTITY
+    first = tuple(entry.field for entry in identity if not any(entry.field in values for values in around))
+    doubted = frozenset(_doubted(known, model, certain)).difference(wanted)
+    settled = apply_defaults(ground, fixing=True)
+    whole = _spread(known, settled, doubted.union(wanted))
+    return Baseline(
+        ground=ground,
+        deployment=whole,
+        asked=settled.asked.union(wanted, doubted),
+        doubted=doubted,
+        first=first,
+        ordinary=_default_slots(whole),
+    )
+
+
+SETTINGS = ("setting", "cluster-setting", "offline-setting", "update")
+"""The kinds of work that are small enough to do without first checking whether they are needed."""
+
+
+def _doubted(known: Deployment, model: Model, certain: bool) -> Iterator[str]:
+    """Yield the fields whose default is doubtful, because a related field is known to differ from its default.
+
+    For example, a cluster with fencing disabled may have no fencing device.
+    """
+    around = [{**known.values, **item.values} for item in known.listing("nodes").items] or [known.values]
+    for entry in defaults():
+        if not entry.question or any(usual is AS_REQUIRED for usual in entry.values.values()):
+            continue
+        if not any(fits(entry.when, values) for values in around):
+            continue
+        # Only a switch shows intent; an unusual number may have other reasons.
+        switched = [(field, values[field]) for values in around for field in entry.values if isinstance(values.get(field), bool)]
+        odd = any(value not in entry.usual(field) for field, value in switched)
+        for field in entry.values if odd or certain else ():
+            move = model.moves.get(field)
+            if move is not None and move.work in SETTINGS:
+                yield field
+
+
+def _spread(known: Deployment, settled: WithDefaults, wanted: Collection[str]) -> Deployment:
+    """Expand the settled deployment to all named nodes, because the answer keeps only one node of each kind."""
+    nodes = settled.deployment.listing("nodes")
+    kinds = dict(zip(dict.fromkeys(map(_kind, known.listing("nodes").items)), nodes.items, strict=False))
+    items = [kinds[_kind(item)]._replace(name=item.name) for item in known.listing("nodes").items] or list(nodes.items)
+    if isinstance(nodes.items, CollapsedNodes) and len(nodes.items) > len(items):
+        items.append(items[0]._replace(name=ANOTHER))
+    items = [_without(node, wanted) for node in _with_one_system(items)]
+    facts = {field: fact for field, fact in settled.deployment.facts.items() if field not in wanted or field in known.facts}
+    listings = {**settled.deployment.listings, "nodes": nodes._replace(items=tuple(items))}
+    return deployment_of(known.name, facts, listings, known.unattributed)
+
+
+def _with_one_system(items: list[Item]) -> list[Item]:
+    """Give nodes with an unknown operating system that of the others, rather than whichever would make the plan cheapest."""
+    known = {item.values[SYSTEM] for item in items if SYSTEM in item.values}
+    release = known.pop() if len(known) == 1 else None
+    if not isinstance(release, str):
+        return items
+    fact = Known(release, (ASSUMED,))
+    return [
+        item if SYSTEM in item.values else Item(item.name, {**item.facts, SYSTEM: fact}, {**item.values, SYSTEM: release}) for item in items
+    ]
+
+
+def _kind(item: Item) -> object:
+    return frozenset(item.values.items()), frozenset(name for name in item.facts if name not in item.values)
+
+
+def _without(item: Item, wanted: Collection[str]) -> Item:
+    left = [field for field in wanted if field in item.facts and is_assumed(item.facts[field])]
+    if not left:
+        return item
+    return Item(
+        item.name,
+        {field: fact for field, fact in item.facts.items() if field not in left},
+        {field: value for field, value in item.values.items() if field not in left},
+    )
+
+
+def exceptions_of(footing: Baseline, ground: Requirements) -> SearchExceptions:
+    """Return the exceptions for a search: requirements that are already unknown, those lifted by extended support, and assumed slots."""
+    deployment = footing.deployment
+    listings, unknown, lifted = listings_of(deployment), list[int](), list[int]()
+    failed: list[tuple[int, Judged]] = []
+    offers: list[Judged] = []
+    for compiled, places, selling in zip(ground.packs, ground.by_pack, ground.offers, strict=True):
+        pack, codes = compiled.pack, compiled.run(deployment.values, listings).outcomes
+        unknown += [number for place, number in places if codes[place] in (UNKNOWN, UNKNOWN_BUT_HARMLESS)]
+        failed += [(number, Judged(pack.clauses[place], pack, FALSE)) for place, number in places if codes[place] == FALSE]
+        offers += [Judged(pack.clauses[place], pack, codes[place]) for place in selling if codes[place] != NOT_APPLICABLE]
+    for number, judged in failed:
+        if failures(deployment, [judged], [offer for offer in offers if day_of(offer.pack) == day_of(judged.pack)])[0].bought:
+            lifted.append(number)
+    return SearchExceptions(
+        # Requirements on doubted fields must be met.
+        open=frozenset(number for number in unknown if footing.doubted.isdisjoint(ground.requirements[number].fields)),
+        lifted=frozenset(lifted),
+        usual=dict(_usual(footing, ground)),
+        doubted=dict(_doubted_slots(footing, ground)),
+    )
+
+
+def _doubted_slots(footing: Baseline, ground: Requirements) -> Iterator[tuple[FactRef, tuple[Value | _Absent, ...]]]:
+    """Yield the unknown slots that a plan sets to a usual value, with those values."""
+    deployment = footing.deployment
+    for entry in defaults() if footing.doubted else ():
+        for field in [name for name in entry.values if entry.question and name in footing.doubted]:
+            for owner in deployment.listing("nodes").items if FIELDS[field].listing == "nodes" else (deployment,):
+                if field not in owner.facts and ground.reads(field) and fits(entry.when, {**deployment.values, **owner.values}):
+                    yield (field, owner.name if isinstance(owner, Item) else None), entry.usual(field)
+
+
+RELEASES = ("workload.release", "nodes.os.release")
+"""The fields that plans change most often. After such a change, the new release's defaults apply."""
+
+
+def _default_slots(deployment: Deployment) -> DefaultSlots:
+    changing = RELEASES if cluster_service(deployment.values.get("cluster.service")).kept_by_plans else (*RELEASES, "cluster.service")
+    nodes = [(node.name, node.facts, _kind(node), {**deployment.values, **node.values}) for node in deployment.listing("nodes").items]
+    whole = [(None, deployment.facts, None, deployment.values)]
+    found: DefaultSlots = {}
+    for field, entries in _defaults_apart_from(changing).items():
+        fitting: dict[object, tuple[Default, ...]] = {}
+        for name, facts, kind, around in nodes if FIELDS[field].listing == "nodes" else whole:
+            fact = facts.get(field)
+            # A derived fact changes with its inputs, without work of its own.
+            if fact is not None and not is_assumed(fact) and not (field in _derived_fields() and is_derived(field, fact)):
+                continue
+            if kind not in fitting:
+                fitting[kind] = tuple([entry for entry in entries if fits(entry.when, around)])
+            if fitting[kind]:
+                found.setdefault(field, []).append(((field, name), fitting[kind]))
+    return found
+
+
+def _usual(footing: Baseline, ground: Requirements) -> Iterator[tuple[FactRef, tuple[Value | _Absent, ...]]]:
+    """Yield the slots that have a default now or after a change, each with all its usual values."""
+    deployment = footing.deployment
+    for field, slots in footing.ordinary.items():
+        if not ground.reads(field) or field in footing.asked:
+            continue
+        # If nodes must match, another node's value is usual too.
+        owners = deployment.listing("nodes").items if FIELDS[field].listing == "nodes" else (deployment,)
+        others = [other.values[field] for other in owners if field in other.values] if field in ground.compared else []
+        for slot, entries in slots:
+            key = (field, tuple(others), *map(id, entries))
+            if key not in ground.usual:
+                ground.usual[key] = tuple(
+                    dict.fromkeys([*others, *(value for entry in entries for value in _values(entry, field, ground))])
+                )
+            yield slot, ground.usual[key]
+
+
+@per_catalogue
+def _defaults_apart_from(changing: tuple[str, ...]) -> dict[str, list[Default]]:
+    """Return the defaults of each field, ignoring their conditions on the `changing` fields."""
+    found: dict[str, list[Default]] = {}
+    for entry in defaults():
+        for field in (name for name in entry.values if name in FIELDS):
+            found.setdefault(field, []).append(entry._replace(when=_apart_from(changing, entry.when)))
+    return found
+
+
+def _apart_from(changing: Collection[str], when: Condition) -> Condition:
+    """Return a condition without its tests of these fields. A plan stays within a family of releases, so such tests remain."""
+    kept = (part for part in conjuncts(when) if is_family_test(part) or all(atom.field not in changing for atom in atoms_of(part)))
+    return All(tuple(kept))
+
+
+@per_catalogue
+def _derived_fields() -> frozenset[str]:
+    """Return the fields derived from facts that plans change. A machine on a hypervisor stays virtual, even if that breaks a rule."""
+    return frozenset(rule.field for rule in rules() if any(field in (*RELEASES, "cluster.service") for field, _ in rule.when))
+
+
+def _values(entry: Default, field: str, ground: Requirements) -> Iterable[Value | _Absent]:
+    """Return a default's usual values; for `as-required`, the values that the documents name."""
+    if entry.values[field] is AS_REQUIRED:
+        return [value for value in ground.values(field) if not ground.made_up(field, value)]
+    return entry.usual(field)

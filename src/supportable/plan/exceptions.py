@@ -1,0 +1,32 @@
+"""Exceptions to the normal search: requirements that may stay unmet, and slots with assumed values."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from types import MappingProxyType
+from typing import NamedTuple
+
+from supportable.facts.fact import Value, _Absent
+from supportable.verdict.deciding import FactRef
+
+
+class SearchExceptions(NamedTuple):
+    """Exceptions to the normal search.
+
+    `open`: requirements that may stay unknown, because no change can answer what a document leaves open. `lifted`: requirements waived
+    by extended support. `usual`: slots with an assumed value, and the other usual values that they may take at no cost. `doubted`:
+    unknown slots that the plan sets to one of these values instead of checking them.
+    """
+
+    open: frozenset[int] = frozenset()
+    lifted: frozenset[int] = frozenset()
+    usual: Mapping[FactRef, tuple[Value | _Absent, ...]] = MappingProxyType({})
+    doubted: Mapping[FactRef, tuple[Value | _Absent, ...]] = MappingProxyType({})
+
+
+RELEASE_SPECIFIC = frozenset(
+    f"{whose}.{what}"
+    for whose in ("workload", "nodes.os")
+    for what in ("service_pack", "cumulative_update", "update_rollup", "minor_release", "build", "version")
+)
+"""Fields whose numbers are meaningful only within one release."""

@@ -1,0 +1,329 @@
+"""Splits a choice of values into tasks, and evaluates any intermediate deployment.
+
+Clauses test nodes only with "every", "some", "same" and "count". A deployment is therefore determined by its kinds of nodes and their
+total number, and sixteen nodes cost no more to evaluate than three. A fact that the plan only checks is assumed to have the expected
+value from the first step.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from typing import NamedTuple
+
+from supportable.facts.deployment import Deployment, Item, Listing
+from supportable.facts.fact import ABSENT, Absent, Known, Value, _Absent
+from supportable.facts.fields import FIELDS, LISTINGS
+from supportable.plan.changing import Current, changed
+from supportable.plan.cost_model import Move
+from supportable.plan.search_space import Requirements, SearchSpace
+from supportable.policy.clauses import Level
+from supportable.policy.compile import listings_of
+from supportable.verdict.deciding import FactRef
+
+Choice = Mapping[FactRef, Value | _Absent]
+Effects = Mapping[FactRef, Current]
+NodeState = tuple[int, tuple[int, ...]]
+"""The number of a node group, and the progress of each per-node task on it."""
+
+CHANGE, RUN = "changes.change", "changes.validated_by"
+
+
+class Task(NamedTuple):
+    """One task: changing a deployment-wide field, or a field node by node.
+
+    `stations` are the values that it can reach, each with its effects by node (`None`: deployment-wide). The last is the target; the
+    others are detours. `nodes` are those that need it. A `passing` task is only a detour, obsolete once one of `overtaken_by` is done.
+    The tasks in `after` must be done first.
+    """
+
+    number: int
+    field: str
+    move: Move
+    nodes: tuple[str, ...]
+    stations: tuple[Mapping[str | None, Effects], ...]
+    takes_out: bool = False
+    runs: bool = False
+    passing: bool = False
+    overtaken_by: frozenset[int] = frozenset()
+    after: frozenset[int] = frozenset()
+
+    @property
+    def on_nodes(self) -> bool:
+        return bool(self.nodes)
+
+    @property
+    def aim(self) -> int:
+        return 0 if self.passing else len(self.stations)
+
+
+class Records(NamedTuple):
+    """The kinds of change made so far: `open` ones are not yet validated, `run` ones are."""
+
+    open: frozenset[str] = frozenset()
+    run: frozenset[str] = frozenset()
+
+
+class Point(NamedTuple):
+    """A state of the rollout with all nodes online: deployment-wide progress, node counts by state, and recorded changes."""
+
+    whole: tuple[int, ...]
+    nodes: tuple[tuple[NodeState, int], ...]
+    records: Records
+
+    @property
+    def number(self) -> int:
+        return sum(count for _, count in self.nodes)
+
+
+class Violations(NamedTuple):
+    """The numbers of a deployment's unmet requirements, and of the compatibility rules that it would break."""
+
+    in_the_way: tuple[int, ...]
+    broken: tuple[int, ...]
+
+
+class Tasks:
+    """The tasks between a deployment and a choice, and the intermediate deployments that they lead to."""
+
+    def __init__(self, space: SearchSpace, choice: Choice) -> None:
+        self.space = space
+        self.choice = dict(choice)
+        self.looks = {slot: value for slot, value in choice.items() if self._first(slot) is None and not self._changes(slot)}
+        self.base = changed(space.deployment, self.looks) if self.looks else space.deployment
+        ground = space.ground
+        self.telling = ground if ground.level is Level.FULL else Requirements(ground.packs, Level.FULL, ground.named, space.model.rules)
+        self.rules = frozenset(number for _, number in ground.by_rule)
+        self.recording = CHANGE in ground.fields
+        run = space.model.moves.get(RUN)
+        self.run: Value | None = next((value for value in (run.to or ()) if value is not ABSENT), None) if run is not None else None
+        self._seen: dict[object, Violations] = {}
+        self._whole: dict[object, dict[str, Value | _Absent]] = {}
+        self._node: dict[object, Mapping[str, Value | _Absent]] = {}
+        self.judged = 0
+        self.watched: set[int] | None = None
+        self.take(tuple(self._units()))
+
+    def take(self, units: tuple[Task, ...]) -> None:
+        """Replace the tasks, for example with a variant that has detours."""
+        self.units = units
+        self.whole = [unit for unit in units if not unit.on_nodes]
+        self.on_nodes = [unit for unit in units if unit.on_nodes]
+        self.groups = self._groups()
+        self._seen.clear()
+        self._whole.clear()
+        self._node.clear()
+        none = (0,) * len(self.on_nodes)
+        nodes = tuple(((number, none), len(names)) for number, names in enumerate(self.groups))
+        self.start = Point((0,) * len(self.whole), nodes, Records())
+
+    def _first(self, slot: FactRef) -> Current:
+        return self.space.current_value(slot)
+
+    # The tasks.
+
+    def _changes(self, slot: FactRef) -> bool:
+        """Whether an unknown slot is changed, directly or by a reset, rather than checked."""
+        return slot[0] not in LISTINGS and (self.space.is_set_by_plan(slot) or bool(self._resetters(slot)))
+
+    def _resetters(self, slot: FactRef) -> list[FactRef]:
+        """Return the slots of the choice whose change resets this one."""
+        return [by for by in self.choice if by != slot and self._resets(by, slot) and self._own(by)]
+
+    def _resets(self, by: FactRef, slot: FactRef) -> bool:
+        move = self.space.model.moves.get(by[0])
+        if move is None or slot[0] not in move.resets or self.space.latitude.usual.get(slot):
+            return False
+        return by[1] is None or slot[1] is None or by[1] == slot[1] or FIELDS[by[0]].listing != FIELDS[slot[0]].listing
+
+    def _own(self, slot: FactRef) -> bool:
+        if slot[0] in LISTINGS or (self._first(slot) is None and not self.space.is_set_by_plan(slot)):
+            return False
+        return not any(self._resets(by, slot) and self._own(by) for by in self.choice if by != slot)
+
+    def _units(self) -> Iterable[Task]:
+        by_field: dict[tuple[str, object], list[FactRef]] = {}
+        for slot, value in self.choice.items():
+            if self._own(slot) and self._first(slot) != value:
+                # Outside the nodes, one task covers all items that get the same value.
+                by_field.setdefault((slot[0], None if FIELDS[slot[0]].listing == "nodes" else value), []).append(slot)
+        run = self.space.model.moves.get(RUN)
+        numbers: dict[str, set[int]] = {}
+        for number, (field, _) in enumerate(by_field):
+            numbers.setdefault(field, set()).add(number)
+        for number, ((field, _), slots) in enumerate(by_field.items()):
+            move = self.space.move(field) or Move(field, "allowed")
+            effects: dict[str | None, dict[FactRef, Current]] = {}
+            on_nodes = FIELDS[field].listing == "nodes"
+            for slot in slots:
+                own = effects.setdefault(slot[1] if on_nodes else None, {})
+                own.update(self.reset_by(slot))
+                own[slot] = self.choice[slot]
+            names = tuple(name for name in effects if name is not None)
+            work = self.space.model.work[move.work]
+            runs = run is not None and move.work == run.work
+            after = frozenset(earlier for other in move.after if other != field for earlier in numbers.get(other, ()))
+            yield Task(
+                number=number,
+                field=field,
+                move=move,
+                nodes=names,
+                stations=(effects,),
+                takes_out=work.takes_node_out,
+                runs=runs,
+                after=after,
+            )
+
+    def unset(self) -> dict[FactRef, Value | _Absent]:
+        """Return the known values that the work resets and the choice leaves open. They may be restored."""
+        slots = [slot for unit in self.units for own in unit.stations[-1].values() for slot, value in own.items() if value is None]
+        found = {slot: self.base_value(slot) for slot in slots if slot[0] in self.space.ground.fields}
+        return {slot: value for slot, value in found.items() if value is not None}
+
+    def base_value(self, slot: FactRef) -> Current:
+        """Return a slot's initial value, including the values expected from checks."""
+        return self.looks[slot] if slot in self.looks else self._first(slot)
+
+    def reset_by(self, slot: FactRef) -> dict[FactRef, Current]:
+        """Return the slots that changing a slot resets, with their chosen values or `None`."""
+        move = self.space.model.moves.get(slot[0])
+        resets = [] if move is None else self.space.slots_of(move.resets)
+        return {reset: self.choice.get(reset) for reset in resets if self._resets(slot, reset) and reset != slot and not self._own(reset)}
+
+    @property
+    def _asked(self) -> frozenset[str]:
+        return frozenset(self.telling.fields) | {field for field, _ in self.choice}
+
+    # Node groups, and the values of each deployment.
+
+    def _groups(self) -> tuple[tuple[str, ...], ...]:
+        """Group the names of nodes that no clause distinguishes, now or after any task."""
+        fields = [field for field in self._asked if field in FIELDS and FIELDS[field].listing == "nodes"]
+        alike: dict[object, list[str]] = {}
+        for item in self.base.listing("nodes").items:
+            own: dict[str, object] = {}
+            for field in fields:
+                value = item.values.get(field)
+                own[field] = None if value is None else self.telling.apart(field, value)
+            work = [
+                (unit.number, at, field, value)
+                for unit in self.units
+                for at, station in enumerate(unit.stations)
+                for (field, owner), value in {**station.get(item.name, {}), **station.get(None, {})}.items()
+                if owner == item.name
+            ]
+            alike.setdefault((tuple(sorted(own.items(), key=lambda pair: pair[0])), tuple(work)), []).append(item.name)
+        return tuple(map(tuple, alike.values()))
+
+    def effects(self, unit: Task, station: int, name: str | None) -> Effects:
+        """Return the values that a task sets at a station (counted from 1)."""
+        return unit.stations[station - 1].get(name, {}) if station else {}
+
+    def _in_order(self, whole: tuple[int, ...], own: tuple[int, ...], name: str | None) -> Iterable[Effects]:
+        """Yield the effects of the completed tasks. Temporary ones come first, so that later resets override them."""
+        done = [(unit, at, None) for unit, at in zip(self.whole, whole, strict=True) if at]
+        done += [(unit, at, name) for unit, at in zip(self.on_nodes, own, strict=True) if at]  # type: ignore[misc]
+        for unit, at, owner in sorted(done, key=lambda entry: (not entry[0].passing, entry[0].number)):
+            yield self.effects(unit, at, owner)
+
+    def _node_values(self, state: NodeState, whole: tuple[int, ...]) -> Mapping[str, Value | _Absent]:
+        key = (state, whole)
+        if key not in self._node:
+            name = self.groups[state[0]][0]
+            item = next(item for item in self.base.listing("nodes").items if item.name == name)
+            self._node[key] = _with(item.values, self._in_order(whole, state[1], name), name)
+        return self._node[key]
+
+    def look(self, whole: tuple[int, ...], present: frozenset[NodeState], number: int, records: Records) -> Violations:
+        """Evaluate a deployment with `number` nodes in these states."""
+        key = (whole, present, number, records)
+        found = self._seen.get(key)
+        if found is None:
+            numbers = self.space.in_the_way(*self._inputs(whole, present, number, records))
+            broken = tuple(number for number in numbers if number in self.rules)
+            found = self._seen[key] = Violations(tuple(number for number in numbers if number not in self.rules), broken)
+            self.judged += 1
+        if self.watched is not None:
+            self.watched.update(found.in_the_way)
+        return found
+
+    def _inputs(
+        self, whole: tuple[int, ...], present: frozenset[NodeState], number: int, records: Records
+    ) -> tuple[Mapping[str, Value | _Absent], dict[str, tuple[tuple[Mapping[str, Value | _Absent], ...], bool]]]:
+        states = sorted(present)
+        touching = tuple(max((state[1][at] for state in states), default=0) for at in range(len(self.on_nodes)))
+        key = (whole, touching)
+        if key not in self._whole:
+            self._whole[key] = dict(_with(self.base.values, self._on_the_whole(whole, touching), None))
+        listings = {name: listing for name, listing in listings_of(self.base).items() if name != "nodes"}
+        for name in listings:
+            items, complete = listings[name]
+            names = [item.name for item in self.base.listing(name).items]
+            own = (_with(values, self._on_the_whole(whole, touching), item) for item, values in zip(names, items, strict=True))
+            listings[name] = (tuple(own), complete)
+        if records != Records():
+            items, complete = listings.get("changes", ((), False))
+            listings["changes"] = ((*items, *(values for _, values in self.recorded(records))), complete)
+        if "nodes" in self.base.listings:
+            nodes = [self._node_values(state, whole) for state in states]
+            nodes += nodes[:1] * (number - len(nodes))
+            listings["nodes"] = (tuple(nodes), self.base.listing("nodes").complete)
+        return self._whole[key], listings
+
+    def _on_the_whole(self, whole: tuple[int, ...], touching: tuple[int, ...]) -> Iterable[Effects]:
+        yield from self._in_order(whole, (0,) * len(touching), None)
+        for unit, at in zip(self.on_nodes, touching, strict=True):
+            if at:
+                yield from unit.stations[at - 1].values()
+
+    def recorded(self, records: Records) -> list[tuple[str, dict[str, Value | _Absent]]]:
+        """Return the items of `changes` that the rollout has recorded, with their names and values."""
+        found: list[tuple[str, dict[str, Value | _Absent]]] = []
+        for kind in sorted(records.open | records.run):
+            if kind in records.run:
+                found.append((f"{kind}, validated during the rollout", {CHANGE: kind, RUN: self.run or ABSENT}))
+            if kind in records.open:
+                found.append((f"{kind}, during the rollout", {CHANGE: kind, RUN: ABSENT}))
+        return found
+
+    def deployment(self, whole: tuple[int, ...], nodes: Mapping[str, tuple[int, ...]], out: Iterable[str], records: Records) -> Deployment:
+        """Return an intermediate deployment in the form that the reference evaluator reads."""
+        held: dict[FactRef, Current] = {}
+        touching = tuple(max((own[at] for name, own in nodes.items() if name not in out), default=0) for at in range(len(self.on_nodes)))
+        for effects in self._on_the_whole(whole, touching):
+            held.update({slot: value for slot, value in effects.items() if slot[1] not in nodes})
+        for name, own in nodes.items():
+            for effects in self._in_order(whole, own, name):
+                held.update({slot: value for slot, value in effects.items() if slot[1] == name})
+        chosen = {slot: value for slot, value in held.items() if value is not None}
+        made = changed(self.base, chosen, [slot for slot, value in held.items() if value is None])
+        listings = dict(made.listings)
+        left = set(out)
+        if left:
+            found = listings["nodes"]
+            listings["nodes"] = found._replace(items=tuple(item for item in found.items if item.name not in left))
+        if records != Records():
+            found = listings.get("changes", Listing())
+            extra = changed_items(self.recorded(records))
+            listings["changes"] = found._replace(items=(*found.items, *extra))
+        return made._replace(listings=listings)
+
+
+def changed_items(found: Iterable[tuple[str, Mapping[str, Value | _Absent]]]) -> tuple[Item, ...]:
+    """Return items with these values and no sources."""
+    return tuple(
+        Item(name, {field: Absent() if value is ABSENT else Known(value) for field, value in values.items()}, dict(values))
+        for name, values in found
+    )
+
+
+def _with(values: Mapping[str, Value | _Absent], effects: Iterable[Effects], owner: str | None) -> Mapping[str, Value | _Absent]:
+    merged = dict(values)
+    for effect in effects:
+        for (field, whose), value in effect.items():
+            if whose != owner or field in LISTINGS:
+                continue
+            if value is None:
+                merged.pop(field, None)
+            else:
+                merged[field] = value
+    return merged

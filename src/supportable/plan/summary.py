@@ -1,0 +1,227 @@
+"""Builds the summary of a plan that every format shows: the steps, the resulting status, and what to check first.
+
+All text is printable but not escaped. Everything that the plan relies on without evidence is listed as a question or an assumption.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator
+from itertools import count
+from typing import NamedTuple
+
+from supportable.answer.hints import how_to_find
+from supportable.answer.parts import NOT_COVERED, OPEN, Answer, OpenQuestion
+from supportable.answer.required_questions import fields_required
+from supportable.answer.sentences import day_in_words, days_in_words, joined, question_of
+from supportable.evidence.names import issuer_name, name_of
+from supportable.facts.conditions import Is, walk
+from supportable.facts.dates import next_date
+from supportable.pages.words import printable
+from supportable.plan.advice import Advice, Phase
+from supportable.plan.offers import Offer
+from supportable.plan.path.brief import order_of
+from supportable.plan.planned import Planned
+from supportable.plan.step_words import StepSummary, StepWords
+from supportable.plan.steps import ALLOWED, KEPT, Obstacle
+from supportable.plan.words import inside
+from supportable.policy.clauses import Level
+
+__all__ = ["ASSUMPTIONS", "INSTEAD", "PhaseSummary", "PlanSummary", "StepSummary", "offer_words", "summary_of"]
+
+INSTEAD = "Alternatively, postpone the migration with a rolling upgrade on the same servers"
+ASSUMPTIONS = "Assumptions (plan again if one is wrong)"
+
+
+class PhaseSummary(NamedTuple):
+    """Steps under a title that gives their deadline. `instead` is a rolling upgrade that postpones their migration."""
+
+    title: str
+    steps: tuple[StepSummary, ...]
+    instead: tuple[StepSummary, ...] = ()
+
+
+class PlanSummary(NamedTuple):
+    """The summary of a plan, in display order.
+
+    `answer` is the outcome. `order` has one line per rollout stage, if requested. `walls` are the blockers, each with the user's
+    constraint or the release date behind it. `ask` has the questions for the vendor, and `notes` further remarks on how long the result
+    lasts.
+    """
+
+    name: str
+    day: str
+    headline: str
+    answer: str
+    phases: tuple[PhaseSummary, ...]
+    notes: tuple[str, ...]
+    order: tuple[str, ...]
+    on_the_way: str
+    walls: tuple[tuple[str, str], ...]
+    offers: tuple[str, ...]
+    ask: tuple[str, ...]
+    questions: tuple[OpenQuestion, ...]
+    ordinary: tuple[str, ...]
+    minding: tuple[str, ...]
+
+    @property
+    def rollout_caution(self) -> str:
+        """The caution shown above the detailed rollout if another order is advised."""
+        if self.order or not self.on_the_way:
+            return ""
+        return "The rollout below is computed from the rules alone, for comparison. If it differs, follow the order above."
+
+
+def summary_of(planned: Planned) -> PlanSummary:
+    """Return the summary of a plan."""
+    advice, plan = planned.advice, planned.plan
+    assert advice is not None, "a plan of `make` has its advice"
+    last, nodes = advice.last, len(plan.deployment.listing("nodes").items)
+    leading = advice.leading if planned.path is not None else None
+    path = planned.path
+    order, on_the_way = order_of(path, leading.steps, machine=advice.machine) if path is not None and leading is not None else ((), "")
+    return PlanSummary(
+        name=printable(plan.deployment.name),
+        day=days_in_words(planned.as_of, planned.known),
+        headline=printable(advice.before.headline),
+        answer=_answer(planned, advice),
+        phases=tuple(_phases(planned, advice, nodes)),
+        notes=tuple(_notes(planned, advice, nodes)),
+        order=order,
+        on_the_way=on_the_way,
+        walls=tuple(_blockers(planned)),
+        offers=tuple(_offer(offer, advice.before) for offer in advice.offers),
+        ask=tuple(printable(text) for text in last.not_covered),
+        questions=_questions(planned, advice),
+        ordinary=_assumptions(last),
+        minding=tuple(_duties(planned, advice)),
+    )
+
+
+def _questions(planned: Planned, advice: Advice) -> tuple[OpenQuestion, ...]:
+    """Return the questions to check. Known and reset fields are skipped unless the status depends on them."""
+    last, plan = advice.last, planned.plan
+    if plan.first and not last.questions:
+        return tuple(OpenQuestion(question_of(step.field), (step.field,), how_to_find(step.field, plan.deployment)) for step in plan.first)
+    if not advice.phases or last.status == OPEN:
+        return last.questions
+    return tuple(asked for asked in last.questions if not asked.fields or not advice.settled.issuperset(asked.fields))
+
+
+def _answer(planned: Planned, advice: Advice) -> str:
+    plan, level = planned.plan, "full support" if planned.plan.level is Level.FULL else "limited support"
+    whom = f" by {joined([issuer_name(issuer) for issuer in plan.issuers])}" if plan.issuers else ""
+    if plan.first:
+        return "The plan depends on the questions below. Answer them and plan again."
+    if plan.met:
+        open_now = advice.before.status in (OPEN, NOT_COVERED)
+        changed = "No known change is needed" if open_now else "No change is needed"
+        if any(offer.bought for offer in advice.offers):
+            return f"{changed} until {day_in_words(planned.until)}, if extended support meets your needs."
+        return f"{changed}{_until(advice.last)}."
+    if not plan.ways:
+        if not plan.proven:
+            return "The search reached its limit without finding a plan, but one may exist. Use `--keep` to narrow the search."
+        if not plan.core:
+            return "No document applies to this deployment. Use `--issuer NAME` to plan changes that bring it under that vendor's policies."
+        return f"None of the changes that can be planned leads to {level}{whom}. Resolve this first:"
+    return "" if plan.proven else "These steps reach the target. A cheaper plan may exist: the search reached its limit."
+
+
+def _until(answer: Answer) -> str:
+    return f" until {day_in_words(answer.until)}, when {answer.ends or 'support ends'}" if answer.until else ""
+
+
+def _phases(planned: Planned, advice: Advice, nodes: int) -> Iterator[PhaseSummary]:
+    numbers = count(1)
+    words = StepWords(advice.before, planned.model, nodes, machine=advice.machine)
+    for phase in advice.phases:
+        steps = tuple(words.said(done, next(numbers), phase.steps) for done in phase.steps)
+        instead = tuple(words.said(done, at + 1, phase.instead, chr(ord("a") + at)) for at, done in enumerate(phase.instead))
+        yield PhaseSummary(_when(phase, advice), steps, instead)
+
+
+def _notes(planned: Planned, advice: Advice, nodes: int) -> Iterator[str]:
+    last, stopgap = advice.last, advice.stopgap
+    if advice.phases and last.until is not None and last.until < planned.until:
+        ends = printable(last.ends or "support ends")
+        yield f"Plan again before {day_in_words(last.until)}, when {ends}. No documented option lasts much longer."
+    if stopgap is not None:
+        words = StepWords(advice.before, planned.model, nodes, machine=advice.machine)
+        work = "; ".join(inside(words.title(done, stopgap.steps)) for done in stopgap.steps)
+        yield f"As a stopgap: {work}. Result: {words.after(stopgap.after)}."
+
+
+def _when(phase: Phase, advice: Advice) -> str:
+    if phase.by is None:
+        return "Now" if len(advice.phases) > 1 else ""
+    because = printable(phase.because or "support ends")
+    if phase.ends is not None:
+        return f"By {day_in_words(phase.by)}, when this plan expires ({because} on {day_in_words(phase.ends)})"
+    return f"By {day_in_words(phase.by)}, when {because}"
+
+
+def _blockers(planned: Planned) -> Iterator[tuple[str, str]]:
+    """Yield each requirement that cannot be met, with its fix and the reason why the plan cannot apply it."""
+    plan, advice = planned.plan, planned.advice
+    if plan.ways or plan.first or advice is None:
+        return
+    findings = {finding.clause: finding for finding in advice.before.findings}
+    failing = [blocker for blocker in plan.core if blocker.requirement.clause.id in findings]
+    if findings and not failing:
+        # The blocking clauses duplicate findings that the answer attributes to other clauses.
+        yield from ((printable(f"{finding.text} {finding.fix or ''}".strip()), "") for finding in findings.values())
+        return
+    # Current failures are the most informative; the other clauses only exclude workarounds.
+    for blocked in failing or plan.core:
+        clause = blocked.requirement.clause
+        finding = findings.get(clause.id)
+        text = f"{finding.text} {finding.fix or ''}".strip() if finding is not None else clause.says
+        wanted = {value for part in walk(clause.requires or clause.applies) if isinstance(part, Is) for value in part.values}
+        required = fields_required(clause, blocked.requirement.pack)
+        held = (
+            _constraint(obstacle, wanted) for obstacle in blocked.obstacles if obstacle.field in required or obstacle.why in (KEPT, ALLOWED)
+        )
+        yield printable(text), " ".join(dict.fromkeys(filter(None, held)))
+    told = {findings[blocker.requirement.clause.id].text for blocker in failing}
+    for text, fix in {finding.text: finding.fix for finding in findings.values() if finding.text not in told}.items():
+        yield printable(f"Also to fix: {text} {fix or ''}".strip()), ""
+
+
+def _constraint(obstacle: Obstacle, wanted: Collection[object]) -> str:
+    """Explain why a fact cannot change, if a user constraint or a release date is the reason."""
+    if obstacle.why in (KEPT, ALLOWED):
+        return f"You specified `{'--keep' if obstacle.why == KEPT else '--allow'}` for `{obstacle.field}`."
+    if obstacle.later and not set(obstacle.could_be).intersection(wanted):
+        value, day = next((release for release in obstacle.later if release[0] in wanted), obstacle.later[0])
+        return f"{name_of(obstacle.field, value)} is not released until {day_in_words(day)}."
+    return ""
+
+
+def _offer(offer: Offer, before: Answer) -> str:
+    rest = " The other problems remain." if offer.ends is None and len(before.matters) > 1 else ""
+    return offer_words(offer) if offer.bought else f"To buy time: {offer_words(offer)}{rest}"
+
+
+def offer_words(offer: Offer) -> str:
+    """Describe an offer, bought or not, with its dates and what it covers."""
+    vendor = issuer_name(offer.issuer)
+    until = f" until {day_in_words(offer.until)}" if offer.until else ""
+    when = f" from {day_in_words(next_date(offer.ends))}" if offer.ends else ""
+    what = f"{offer.name} for {offer.product}" if offer.product else offer.name
+    covers = offer.covers or f"No known document says what it covers; ask {vendor}."
+    return printable(f"{'You have' if offer.bought else f'{vendor} sells'} {what}{when}{until}. {covers}")
+
+
+def _assumptions(answer: Answer) -> tuple[str, ...]:
+    """Return the assumptions that are not also asked as questions."""
+    return tuple(dict.fromkeys(printable(assumption.text) for assumption in answer.assumed if not assumption.ask))
+
+
+def _duties(planned: Planned, advice: Advice) -> Iterator[str]:
+    """Yield the customer's duties that work on a running cluster triggers. Permanent duties appear only in the details."""
+    steps = [step for phase in advice.phases for step in phase.steps if not step.beside]
+    moves, work = planned.model.moves, planned.model.work
+    if any(step.step.items and step.step.field in moves and work[moves[step.step.field].work].takes_node_out for step in steps):
+        # Several documents of one vendor repeat the same duty.
+        duties = {duty.clause.id.rpartition(".")[2]: duty.clause.says for duty in planned.plan.minding if duty.clause.when}
+        yield from map(printable, duties.values())

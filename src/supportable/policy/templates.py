@@ -1,0 +1,63 @@
+"""Fills sentence templates such as `Support for {workload.release|the product} ended[ on {end}].`
+
+A placeholder lists fields in order of preference, and may end with fallback text. A part in square brackets is dropped if one of its
+placeholders has no value. Elsewhere, a missing value makes the sentence unusable, and the caller shows the rule instead.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable
+
+from supportable.facts.fields import FIELDS
+
+PLACEHOLDERS = ("nodes", "end", "issuer")
+"""The placeholders that are not fields: the failing nodes, the end date, and the issuer."""
+
+_PLACE = re.compile(r"\{([^{}]+)\}")
+_OPTIONAL = re.compile(r"\[([^\[\]]*\{[^\[\]]*)\]")
+_NAME = re.compile(r"[a-z_]+(?:\.[a-z0-9_]+)*|uses\.[a-z0-9-]+")
+
+
+def placeholders_of(text: str) -> list[str]:
+    """Return the names in a template's placeholders, in order.
+
+    >>> placeholders_of("{nodes}: {nodes.os.release|another system}[ until {end}]")
+    ['nodes', 'nodes.os.release', 'end']
+    """
+    return [alternative for place in _PLACE.findall(text) for alternative in place.split("|") if _is_name(alternative, place)]
+
+
+def _is_name(text: str, place: str) -> bool:
+    """Whether an alternative is a name. The last of several may be fallback text."""
+    return bool(_NAME.fullmatch(text)) and ("|" not in place or "." in text or text in PLACEHOLDERS)
+
+
+def unknown_placeholders(text: str) -> list[str]:
+    """Return the unknown placeholders."""
+    return [place for place in placeholders_of(text) if place not in PLACEHOLDERS and place not in FIELDS]
+
+
+def render_template(text: str, value: Callable[[str], str | None], *, capital: bool = True) -> str | None:
+    """Fill a template, or return `None` if a placeholder outside square brackets has no value. `capital` capitalises the result.
+
+    >>> render_template("Support for {workload.release|the product} ended[ on {end}].", lambda place: None)
+    'Support for the product ended.'
+    """
+    missing = False
+
+    def first(place: str) -> str | None:
+        found = (value(alternative) if _is_name(alternative, place) else alternative for alternative in place.split("|"))
+        return next((alternative for alternative in found if alternative is not None), None)
+
+    def part(found: re.Match[str]) -> str:
+        return "" if any(first(place) is None for place in _PLACE.findall(found[1])) else found[1]
+
+    def put(found: re.Match[str]) -> str:
+        nonlocal missing
+        known = first(found[1])
+        missing = missing or known is None
+        return known or ""
+
+    text = _PLACE.sub(put, _OPTIONAL.sub(part, text))
+    return None if missing else text[:1].upper() + text[1:] if capital else text

@@ -1,0 +1,180 @@
+"""Reads the facts in a request (files, pasted text, JSON values, a question, answers), and merges them into existing `Knowledge`."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager
+from functools import partial
+from pathlib import Path
+
+from supportable.ask.reading import deployment_of_words
+from supportable.errors import Place, Problem, SupportableError
+from supportable.evidence.plain_values import Answers, with_answers
+from supportable.evidence.read import Reading
+from supportable.evidence.updating import with_reading
+from supportable.facts.deployment import Deployment, deployment_of, values_of
+from supportable.facts.fact import USER_INPUT, Fact, Source
+from supportable.facts.updating import with_newer
+from supportable.serve.nodes import is_placeholder, matched, named, node_of, with_nodes
+from supportable.serve.refusals import Refusal, with_problems
+from supportable.serve.storage.knowledge import Knowledge, knowledge_from_json
+from supportable.serve.web.calls import MB, Call
+from supportable.serve.web.inputs import Input
+from supportable.serve.work import tasks
+
+EVIDENCE_MAX = 256 * MB
+FILES = Input(
+    "files",
+    "Files",
+    "files",
+    help="Bundles from `supportable collect`, reports, configuration files, or zip and tar archives, up to 256 MB.",
+)
+PASTED = Input("pasted", "Or paste command output", "text")
+FACTS = Input("facts", "Facts", "object", help="Values with the structure of a deployment file.")
+_UNREAD_SHOWN = 30
+_FIELD_HINT = "in a deployment file, put each value under its field name, such as `cluster: {witness: {kind: disk}}`"
+_FILES_HINT = "send the files that `supportable collect` writes on each node, or a deployment file such as `cluster: {service: Pacemaker}`"
+_UNRECOGNISED_PREFIX = "# From your question; it applies until you delete this line: "
+
+
+def sent_knowledge(call: Call) -> tuple[str, Knowledge] | None:
+    """Return how a request provides facts (uploaded, sent, asked) and the facts, or `None` if it provides none."""
+    given = call.given
+    files: list[tuple[str, Path | bytes]] = [(upload.name, upload.path) for upload in given.get("files", ())]
+    files += [("pasted text", given["pasted"].encode())] if given.get("pasted") else []
+    if sum(map(bool, (files, given.get("facts"), given.get("words")))) > 1:
+        raise Refusal(422, "files, facts and words cannot be combined in one request", "send one of them, and add the others afterwards")
+    if files:
+        return "uploaded", read_files(call, files)
+    if given.get("facts"):
+        with within_facts():
+            return "sent", knowledge_from_json(call.console.readers.start(partial(tasks.read_values, given["facts"])).result())
+    if given.get("words"):
+        return "asked", Knowledge(Reading(deployment_of_words(given["words"])._replace(name=tasks.UNNAMED), (), ()))
+    return None
+
+
+@contextmanager
+def within_facts() -> Iterator[None]:
+    """Prefix the JSON pointers of errors with `/facts`, so that they point into the request."""
+    try:
+        yield
+    except SupportableError as error:
+        error.problems = tuple(
+            problem._replace(place=problem.place and Place(f"/facts{problem.place.file}".rstrip("/"))) for problem in error.problems
+        )
+        raise
+
+
+def read_files(call: Call, files: list[tuple[str, Path | bytes]]) -> Knowledge:
+    """Read files in a worker. If none contains facts, reject them with a reason for each."""
+    known = knowledge_from_json(call.console.readers.start(partial(tasks.read_uploads, files)).result())
+    reading = known.reading
+    if has_facts(reading.deployment) or reading.waivers:
+        return known
+    unclear = [words for words in reading.deployment.words if not words.fields]
+    why = [Problem(f"`{words.words}` was not recognised", Place(words.source.file, words.source.line)) for words in unclear]
+    why += [Problem(reason, Place(file)) for file, reason in reading.unread]
+    why += [Problem("it contains no facts", Place(file)) for file in reading.silent if file not in {words.source.file for words in unclear}]
+    first = Problem("no facts were found, so nothing was saved", None, _FIELD_HINT if unclear else _FILES_HINT)
+    raise with_problems(422, [first, *why[:_UNREAD_SHOWN]])
+
+
+def has_facts(deployment: Deployment) -> bool:
+    """Whether a deployment has any fact."""
+    items = [item for listing in deployment.listings.values() for item in listing.items]
+    return bool(_stated_facts(deployment) or deployment.unattributed or any(item.facts or not is_placeholder(item) for item in items))
+
+
+def _stated_facts(deployment: Deployment) -> dict[str, Fact]:
+    """Return the deployment-level facts, except those assumed for a question that mentions no cluster."""
+    return {name: fact for name, fact in deployment.facts.items() if fact.sources != (Source(USER_INPUT, None, "no cluster"),)}
+
+
+def added(old: Knowledge, new: Knowledge, *, machine: str, fewer: bool) -> Knowledge:
+    """Merge new evidence into existing facts. A waiver replaces an earlier one for the same rule."""
+    before, after = old.reading, new.reading
+    # Unrecognised words still apply after new evidence.
+    words = (*(word for word in before.deployment.words if not word.fields), *after.deployment.words)
+    after = after._replace(deployment=named(after.deployment, before.deployment, machine=machine))
+    earlier = matched(before.deployment, after.deployment, fewer=fewer)
+    if after.deployment.facts or len(after.deployment.listing("nodes").items) > 1:
+        earlier = earlier._replace(facts=_stated_facts(earlier))
+    deployment = with_reading(earlier, after)._replace(words=words)
+    again = {file for file, _ in (*after.read, *after.unread)}
+    reading = Reading(
+        deployment=deployment,
+        read=(*after.read, *(entry for entry in before.read if entry[0] not in again)),
+        unread=(*after.unread, *(entry for entry in before.unread if entry.file not in again)),
+        waivers=(
+            *(waiver for waiver in before.waivers if waiver.clause not in {waiver.clause for waiver in after.waivers}),
+            *after.waivers,
+        ),
+        silent=(*after.silent, *(file for file in before.silent if file not in again)),
+    )
+    return Knowledge(reading, old.nobody_knows, new.more_unread)
+
+
+def answered(known: Knowledge, answers: Answers) -> Knowledge:
+    """Apply answers. An answer about nodes is set on those without a value, or on all if every node has one."""
+    if not answers:
+        return known
+    old = known.reading.deployment
+    nodes = old.listing("nodes")
+    said = with_answers(
+        deployment_of(old.name, {}, {"nodes": nodes._replace(items=tuple(node_of(item.name, {}) for item in nodes.items))}), answers
+    )
+    of_all = {name for item in nodes.items[:1] for name in item.values if all(name in item.values for item in nodes.items)}
+    stays = {item.name: set(item.values) - of_all for item in nodes.items}
+    items = tuple(
+        node_of(item.name, {name: fact for name, fact in item.facts.items() if name not in stays.get(item.name, ())})
+        for item in said.listing("nodes").items
+    )
+    deployment = with_newer(old, with_nodes(said, items))._replace(words=old.words)
+    unknown = tuple(name for name, value in {**dict.fromkeys(known.nobody_knows), **answers}.items() if value is None)
+    return known._replace(reading=known.reading._replace(deployment=deployment), nobody_knows=unknown)
+
+
+def renamed(known: Knowledge, name: str) -> Knowledge:
+    """Return the same facts under another deployment name."""
+    return known._replace(reading=known.reading._replace(deployment=known.reading.deployment._replace(name=name)))
+
+
+def for_case(reading: Reading) -> Reading:
+    """Return a reading for a case, which requires at least one source."""
+    return reading._replace(read=reading.read or ((USER_INPUT, "console"),))
+
+
+def to_edit(known: Knowledge, file: str) -> str:
+    """Return a deployment file for editing. Unrecognised words appear as comments, and apply until their line is deleted."""
+    left = [word.words for word in known.reading.deployment.words if not word.fields]
+    return "".join(f"{_UNRECOGNISED_PREFIX}{phrase}\n" for phrase in left) + re.sub(r", then: supportable check .*", ".", file, count=1)
+
+
+def edited(old: Knowledge, written: Knowledge, *, text: str) -> Knowledge:
+    """Replace the facts with those of an edited deployment file. An unchanged fact keeps its source.
+
+    Anything that the file does not show is preserved: waivers, lists other than nodes, disputed facts, and whether a list is partial.
+    """
+    before, after = old.reading.deployment, written.reading.deployment
+    was, nodes = {item.name: item.facts for item in before.listing("nodes").items}, after.listing("nodes")
+    items = tuple(
+        node_of(item.name, _sourced(was.get(item.name, {}), item.facts))
+        for item in nodes.items
+        if was or item.facts or not is_placeholder(item)
+    )
+    words = (*(word for word in before.words if not word.fields and f"{_UNRECOGNISED_PREFIX}{word.words}" in text), *after.words)
+    same_nodes = set(was) == {item.name for item in items} or (not was and all(map(is_placeholder, items)))
+    nodes = (before.listing("nodes") if same_nodes else nodes)._replace(items=items)
+    listings = {
+        **before.listings,
+        **{name: listing for name, listing in {**after.listings, "nodes": nodes}.items() if listing.items or listing.complete},
+    }
+    made = deployment_of(before.name, _sourced(before.facts, after.facts), listings, before.unattributed)
+    return old._replace(reading=old.reading._replace(deployment=made._replace(words=words)))
+
+
+def _sourced(old: Mapping[str, Fact], new: Mapping[str, Fact]) -> dict[str, Fact]:
+    before, after = values_of(old), values_of(new)
+    return {**new, **{name: fact for name, fact in old.items() if before.get(name) == after.get(name)}}

@@ -1,0 +1,38 @@
+"""A thread-safe cache of limited size."""
+
+from __future__ import annotations
+
+from collections import OrderedDict
+from collections.abc import Callable, Hashable
+from threading import Lock
+from typing import Any, Generic, TypeVar
+
+_Value = TypeVar("_Value")
+
+
+class LruCache(Generic[_Value]):
+    """A cache that evicts the least recently used value."""
+
+    def __init__(self, most: int) -> None:
+        self._most, self._lock = most, Lock()
+        self._values: OrderedDict[Hashable, _Value] = OrderedDict()
+
+    def get(self, key: Hashable, make: Callable[[], _Value]) -> _Value:
+        """Return the cached value of a key, computing it once if it is missing."""
+        with self._lock:
+            if key not in self._values:
+                self._values[key] = make()
+                if len(self._values) > self._most:
+                    self._values.popitem(last=False)
+            self._values.move_to_end(key)
+            return self._values[key]
+
+    def take(self, fits: Callable[[Any], bool]) -> list[_Value]:
+        """Remove and return the values whose keys match."""
+        with self._lock:
+            return [self._values.pop(key) for key in list(self._values) if fits(key)]
+
+    def forget(self, key: Hashable) -> None:
+        """Remove a key from the cache."""
+        with self._lock:
+            self._values.pop(key, None)

@@ -1,0 +1,227 @@
+"""Writes the current answer of every system, and records what changed. The queries are in `selection.py`.
+
+A *source* is a fleet or a stored deployment. It has *systems*, and records the date and policies by which they were judged. Systems of one
+source with the same summary share a row of *answers*, which holds their number; *answer_owners* holds it for each owner, and *answer_terms*
+has the values that filters search for. So the cost of a count depends on the number of different answers, not of systems.
+
+Answer ids sort in the order of lists: the worst status first, then by the next end of support. Beside each count, the column `kept` is the
+number of those systems that are fleet rows which were also saved as deployments.
+"""
+
+from __future__ import annotations
+
+import json
+import re
+import time
+from collections import Counter
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from functools import cache
+from hashlib import sha256
+from operator import itemgetter
+from typing import NamedTuple
+
+from supportable.fleet.answers_compared import KINDS
+from supportable.serve import clock
+from supportable.serve.notify import events
+from supportable.serve.notify.answer_changes import change_event
+from supportable.serve.notify.events import Event
+from supportable.serve.notify.reminders import record_reminders
+from supportable.serve.storage.database import Database
+from supportable.serve.storage.folder import LOCAL
+from supportable.serve.storage.sources import Basis, Notes, Source, basis_of
+from supportable.serve.storage.summaries import STATUSES, Summary, change_of, summary_from_json, summary_to_json, term
+
+FOLDED_MAX = 150
+"""Systems are searched and sorted by this many characters of their name: PostgreSQL limits an index entry to 2,704 bytes."""
+NO_OWNER = "(none)"
+"""The stored owner of systems that have none, so that a filter can select them."""
+
+
+class JudgedSystem(NamedTuple):
+    """A system of a source. `answer` is the index of its summary; `facts` is a fleet's row as JSON, and empty for a deployment."""
+
+    key: str
+    name: str
+    owner: str
+    answer: int
+    facts: str = ""
+
+
+class StoreOptions(NamedTuple):
+    """`due` is the first date on which the answers can change. `notify` records events. Sources judged in one pass share a `run`."""
+
+    due: str = ""
+    notify: bool = False
+    run: str = ""
+
+
+class _Row(NamedTuple):
+    answer: str
+    name: str
+    owner: str
+    facts: str
+
+
+_Rows = Mapping[str, _Row]
+_DEFAULT_OPTIONS = StoreOptions()
+_CHANGE_COLUMNS = itemgetter(
+    "tenant", "id", "run", "at", "source", "fleet", "system", "name", "owner", "kind", "cause", "why", "old_status", "new_status"
+)
+
+
+def new_run() -> str:
+    """Return the id of a run. Ids count down, so that the newest run sorts first."""
+    return f"{10**19 - time.time_ns():019}"
+
+
+def system_id(source: Source, key: str) -> str:
+    """Return the id of a system, which is stable for as long as its key is."""
+    return sha256(ascii((source.id, key)).encode()).hexdigest()[:20]
+
+
+def _answer_id(source: Source, summary: Summary) -> str:
+    end = summary.endings[0].day.replace("-", "") if summary.endings else "99999999"
+    name = (summary.product or summary.system).lower()
+    product = "".join(re.sub(other, "", name)[:4].ljust(4, "0") for other in ("[^a-z]", "[^0-9]"))
+    return f"{list(STATUSES).index(summary.status)}{end}{product}{sha256(ascii((source.id, summary)).encode()).hexdigest()[:16]}"
+
+
+def store_answers(
+    database: Database,
+    source: Source,
+    basis: Basis,
+    summaries: Sequence[Summary],
+    systems: Iterable[JudgedSystem],
+    notes: Notes,
+    how: StoreOptions = _DEFAULT_OPTIONS,
+) -> None:
+    """Replace the systems of a source, in the caller's transaction. Only rows that differ are written."""
+    tenant, ids = source.tenant, [_answer_id(source, summary) for summary in summaries]
+    new = {
+        system_id(source, system.key): _Row(ids[system.answer], system.name, term(system.owner) or NO_OWNER, system.facts)
+        for system in systems
+    }
+    used = {row.answer for row in new.values()}
+    answers = {name: summary for name, summary in zip(ids, summaries, strict=True) if name in used}
+    database.begin()
+    before = basis_of(database, source)
+    database.write(
+        """INSERT INTO sources VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT (tenant, id) DO UPDATE SET due = excluded.due,
+        facts = excluded.facts, mapping = excluded.mapping, day = excluded.day, policy = excluded.policy, notes = excluded.notes""",
+        *(tenant, source.id, source.fleet or None, source.deployment or None, *basis, json.dumps(notes), how.due),
+    )
+    rows = database.rows("SELECT id, summary FROM answers WHERE tenant = ? AND source = ?", tenant, source.id)
+    earlier = {name: summary_from_json(text) for name, text in rows}
+    query = """
+        SELECT s.id, s.answer, s.name, s.owner, s.facts FROM answers a CROSS JOIN systems s
+        WHERE a.tenant = ? AND a.source = ? AND s.tenant = a.tenant AND s.answer = a.id"""
+    old = {row[0]: _Row(*row[1:]) for row in database.each(query, tenant, source.id)}
+    if old == new:
+        return
+    _add_answers(database, source, {name: summary for name, summary in answers.items() if name not in earlier})
+    database.write_each(
+        """INSERT INTO systems VALUES (?, ?, ?, ?, ?, ?, ?) ON CONFLICT (tenant, id) DO UPDATE SET
+        answer = excluded.answer, name = excluded.name, folded = excluded.folded, owner = excluded.owner, facts = excluded.facts""",
+        (
+            (tenant, name, row.answer, row.name, row.name.casefold()[:FOLDED_MAX], row.owner, row.facts)
+            for name, row in new.items()
+            if old.get(name) != row
+        ),
+    )
+    database.write_each("DELETE FROM systems WHERE tenant = ? AND id = ?", ((tenant, name) for name in old if name not in new))
+    _store_counts(database, tenant, old.values(), new.values())
+    database.write_each("DELETE FROM answers WHERE tenant = ? AND id = ?", ((tenant, name) for name in earlier if name not in answers))
+    if source.fleet:
+        count_saved_rows(database, tenant)
+    cause, every = "facts" if before is None else _cause(before, basis), earlier | answers
+    changes = _record_changes(database, source, cause, how.run or new_run(), old=old, new=new, summaries=every) if before else []
+    if how.notify and tenant == LOCAL:
+        stage = events.HELD if how.run or cause in ("policy", "day") else events.READY
+        events.record(database, _change_events(database, source, changes, old=old, new=new, summaries=every), stage)
+        record_reminders(database, basis.day, stage, source.id)
+
+
+def stored_summary(database: Database, source: Source) -> Summary:
+    """Return the stored answer of a deployment that has one."""
+    return summary_from_json(database.rows("SELECT summary FROM answers WHERE tenant = ? AND source = ?", source.tenant, source.id)[0][0])
+
+
+def count_saved_rows(database: Database, tenant: str) -> None:
+    """Recount the fleet rows that were saved as deployments. Call it whenever rows, or the origins of deployments, have changed."""
+    query = (
+        "SELECT s.owner, s.answer FROM deployments d CROSS JOIN systems s WHERE d.tenant = ? AND s.tenant = d.tenant AND s.id = d.origin"
+    )
+    kept = [(tenant, owner, answer) for owner, answer in database.rows(query, tenant)]
+    database.write("UPDATE answers SET kept = 0 WHERE tenant = ? AND kept > 0", tenant)
+    database.write("UPDATE answer_owners SET kept = 0 WHERE tenant = ? AND kept > 0", tenant)
+    database.write_each("UPDATE answers SET kept = kept + 1 WHERE tenant = ? AND id = ?", ((tenant, answer) for *_, answer in kept))
+    database.write_each("UPDATE answer_owners SET kept = kept + 1 WHERE tenant = ? AND owner = ? AND answer = ?", kept)
+
+
+def store_plan(database: Database, source: Source, pairs: Iterable[tuple[str, str]]) -> None:
+    """Store which systems the lines of a fleet's latest plan refer to, as pairs of a line and a system."""
+    database.write("DELETE FROM plan_lines WHERE tenant = ? AND fleet = ?", source.tenant, source.fleet)
+    database.write_each("INSERT INTO plan_lines VALUES (?, ?, ?, ?)", ((source.tenant, source.fleet, *pair) for pair in sorted(pairs)))
+
+
+def _add_answers(database: Database, source: Source, answers: Mapping[str, Summary]) -> None:
+    rows = ((source.tenant, name, source.id, source.fleet, summary.status, summary_to_json(summary)) for name, summary in answers.items())
+    database.write_each("INSERT INTO answers VALUES (?, ?, ?, ?, ?, 0, 0, ?)", rows)
+    terms = ((source.tenant, *found, name) for name, summary in answers.items() for found in sorted(summary.terms()))
+    database.write_each("INSERT INTO answer_terms VALUES (?, ?, ?, ?, ?)", terms)
+
+
+def _store_counts(database: Database, tenant: str, old: Iterable[_Row], new: Iterable[_Row]) -> None:
+    """Write how many systems have each answer, in total and by owner."""
+    before, after = (Counter((row.owner, row.answer) for row in rows) for rows in (old, new))
+    database.write_each(
+        "INSERT INTO answer_owners VALUES (?, ?, ?, ?, 0) ON CONFLICT (tenant, owner, answer) DO UPDATE SET systems = excluded.systems",
+        ((tenant, *pair, count) for pair, count in after.items() if before[pair] != count),
+    )
+    gone = ((tenant, *pair) for pair in before if pair not in after)
+    database.write_each("DELETE FROM answer_owners WHERE tenant = ? AND owner = ? AND answer = ?", gone)
+    totals = Counter[str]()
+    for (_, answer), count in after.items():
+        totals[answer] += count
+    changed = ((count, tenant, answer, count) for answer, count in totals.items())
+    database.write_each("UPDATE answers SET systems = ? WHERE tenant = ? AND id = ? AND systems != ?", changed)
+
+
+def _cause(before: Basis, after: Basis) -> str:
+    """Return the first of `facts`, `mapping`, `policy` and `day` that differs."""
+    return next((name for name in ("facts", "mapping", "policy") if getattr(before, name) != getattr(after, name)), "day")
+
+
+def _record_changes(
+    database: Database, source: Source, cause: str, run: str, *, old: _Rows, new: _Rows, summaries: Mapping[str, Summary]
+) -> list[dict[str, str]]:
+    """Record every answer that changed, and return the rows. Nothing else writes them, and this runs in the transaction of the change."""
+    common = {"tenant": source.tenant, "run": run, "at": clock.now(), "source": source.id, "fleet": source.fleet, "cause": cause}
+
+    @cache
+    def change_between(before: str, after: str) -> dict[str, str] | None:
+        was, now = summaries.get(before), summaries.get(after)
+        if before == after or (found := change_of(was, now)) is None:
+            return None
+        return {"kind": found[0], "why": found[1], "old_status": was.status if was else "", "new_status": now.status if now else ""}
+
+    changes = []
+    for system, row in {**old, **new}.items():
+        if change := change_between(old[system].answer if system in old else "", new[system].answer if system in new else ""):
+            change_id = f"{run}{KINDS.index(change['kind'])}{row.name.casefold()[:40]} {system}"
+            changes.append({**common, **change, "id": change_id, "system": system, "name": row.name, "owner": row.owner})
+    if changes:
+        database.write_each("INSERT INTO changes VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)", map(_CHANGE_COLUMNS, changes))
+    return changes
+
+
+def _change_events(
+    database: Database, source: Source, changes: Sequence[dict[str, str]], *, old: _Rows, new: _Rows, summaries: Mapping[str, Summary]
+) -> Iterator[Event]:
+    """Yield the events for changes. Systems that arrive or leave have none, nor has a row that a deployment stands for."""
+    query = "SELECT origin FROM deployments WHERE tenant = ? AND origin != ''"
+    replaced = {row[0] for row in database.rows(query, source.tenant)} if changes and source.fleet else set()
+    for change in changes:
+        was, now = old.get(change["system"]), new.get(change["system"])
+        if was and now and change["system"] not in replaced:
+            yield change_event(source, change, summaries[was.answer] if was.owner == now.owner else None, summaries[now.answer])

@@ -1,0 +1,177 @@
+"""Checks, backs up, restores and moves the data of a console.
+
+A backup is a zip of two SQLite files, whichever database it came from, so it can be checked without a server and restored into either.
+It holds no keys: a revoked token must not come back with it.
+"""
+
+from __future__ import annotations
+
+import os
+import shutil
+import tempfile
+import zipfile
+import zlib
+from collections.abc import Iterator
+from contextlib import closing, contextmanager
+from hashlib import sha256
+from pathlib import Path
+from typing import NamedTuple
+
+from supportable.case.stores.places import open_store
+from supportable.case.stores.store import verify_case
+from supportable.errors import Problem, StoreError, UsageError
+from supportable.files.postgresql import url_shown
+from supportable.files.save import check_places
+from supportable.serve.refusals import with_problems
+from supportable.serve.storage.copying import load_snapshot, require_empty, save_snapshot
+from supportable.serve.storage.database import Database, open_database, open_url, schema_of
+from supportable.serve.storage.folder import CASES, DATABASE, LOCAL, STORE_IN_POSTGRESQL, Folder, locked_folder
+
+NOT_BACKED_UP = ("keys", "replies")
+"""The tables that hold secrets or their digests."""
+
+
+class Contents(NamedTuple):
+    """What a check found intact."""
+
+    schema: int
+    deployments: int
+    fleets: int
+    cases: int
+
+
+def require_console(folder: Folder) -> int:
+    """Return the schema version; refuse a folder or database in which no console has run."""
+    if schema := schema_of(folder.database):
+        return schema
+    hint = f"start `supportable serve`, or specify its {'database with `--database`' if folder.url else 'folder with `--data`'}"
+    raise UsageError(f"no console has data in `{folder.shown}`", None, hint)
+
+
+def with_last_store(folder: Folder) -> Folder:
+    """Return a folder with the case store that its console last ran with."""
+    require_console(folder)
+    with open_database(folder.database) as database:
+        store = database.setting("store")
+    if store == STORE_IN_POSTGRESQL and "://" not in folder.store:
+        raise UsageError("the cases of this console are in PostgreSQL", None, "specify their database with `--store postgresql://...`")
+    return folder if store == STORE_IN_POSTGRESQL else folder._replace(store=store)
+
+
+def check_folder(folder: Folder) -> Contents:
+    """Check the database, the digest of every reading and export, and the hash chain of every case; raise with all problems."""
+    schema = require_console(folder)
+    with open_database(folder.database) as database:
+        damage = [] if folder.url else [f"{DATABASE}: {row[0]}" for row in database.rows("PRAGMA integrity_check") if row[0] != "ok"]
+        damage += _changed_contents(database, "readings", ("deployment", "number"), "known")
+        damage += _changed_contents(database, "fleet_files", ("fleet", "role"), "data")
+        deployments, fleets = database.rows("SELECT (SELECT count(*) FROM deployments), (SELECT count(*) FROM fleets)")[0]
+    with closing(open_store(folder.cases_of(LOCAL))) as store:
+        cases = [row.case for row in store.cases()]
+        damage += [f"case `{case}`: {problem.message}" for case in cases for problem in verify_case(store, case, None, None)]
+    if damage:
+        raise with_problems(503, [*map(Problem, damage), Problem("the data is damaged", None, "restore an earlier backup")])
+    return Contents(schema=schema, deployments=deployments, fleets=fleets, cases=len(cases))
+
+
+def _changed_contents(database: Database, table: str, key: tuple[str, str], column: str) -> Iterator[str]:
+    """Yield a message for each row that does not match its digest. Rows are read one by one, to limit memory and SQLite's locks."""
+    owner, part = key
+    query = f"SELECT digest, {column} FROM {table} WHERE tenant = ? AND {owner} = ? AND {part} = ?"  # noqa: S608 - our own names
+    for row in database.rows(f"SELECT tenant, {owner}, {part} FROM {table}"):  # noqa: S608 - as above
+        for digest, content in database.rows(query, *row):
+            if sha256(content.encode() if isinstance(content, str) else content).hexdigest() != digest:
+                yield f"{owner} `{row[1]}` is not as it was saved"
+
+
+@contextmanager
+def _temporary_folder(below: Path | None) -> Iterator[Folder]:
+    with tempfile.TemporaryDirectory(prefix=".supportable-", dir=below) as path:
+        yield Folder(Path(path))
+
+
+@contextmanager
+def _snapshot(folder: Folder, below: Path | None, *, without: tuple[str, ...] = ()) -> Iterator[Folder]:
+    """Copy the data into a temporary folder, with the cases beside it and some tables emptied."""
+    with _temporary_folder(below) as copy:
+        save_snapshot(folder, copy.path)
+        with open_database(copy.database) as database:
+            for table in without:
+                if database.row("SELECT 1 FROM sqlite_master WHERE name = ?", table):
+                    database.write(f"DELETE FROM {table}")  # noqa: S608 - our own names
+            database.write("DELETE FROM settings WHERE name = 'store'")
+            database.commit()
+        yield copy
+
+
+def save_backup(folder: Folder, target: Path, *, replace: bool = False) -> Contents:
+    """Write a checked backup, completely or not at all."""
+    require_console(folder)
+    check_places([target], replace)
+    with _snapshot(folder, target.parent, without=NOT_BACKED_UP) as copy:
+        contents, written = check_folder(copy), copy.path / "backup.zip"
+        written.touch(0o600)
+        with written.open("wb") as file:
+            with zipfile.ZipFile(file, "w", zipfile.ZIP_DEFLATED) as archive:
+                for name in (DATABASE, CASES):
+                    archive.write(copy.path / name, name)
+            file.flush()
+            os.fsync(file.fileno())
+        written.replace(target)
+    return contents
+
+
+@contextmanager
+def _unpacked(backup: Path, below: Path | None) -> Iterator[Folder]:
+    with _temporary_folder(below) as folder:
+        try:
+            with zipfile.ZipFile(backup) as archive:
+                for name in (DATABASE, CASES):
+                    (folder.path / name).touch(0o600)
+                    with archive.open(name) as source, (folder.path / name).open("wb") as file:
+                        shutil.copyfileobj(source, file)
+                        file.flush()
+                        os.fsync(file.fileno())
+        except (zipfile.BadZipFile, KeyError, zlib.error, EOFError, RuntimeError, ValueError):
+            hint = "specify a file that `supportable serve backup` wrote; nothing was changed"
+            raise StoreError(f"`{backup}` is not a backup of a console, or is damaged", None, hint) from None
+        yield folder
+
+
+def check_backup(backup: Path) -> Contents:
+    """Check a backup as `check_folder` checks live data."""
+    with _unpacked(backup, None) as unpacked:
+        return check_folder(unpacked)
+
+
+def restore_backup(backup: Path, folder: Folder) -> Contents:
+    """Check a backup, and put it into a folder or database without data. Nothing is ever replaced."""
+    if folder.url:
+        with open_url(folder.url) as target:
+            require_empty(target, with_cases=True)
+        with _unpacked(backup, None) as unpacked:
+            contents = check_folder(unpacked)
+            load_snapshot(unpacked.path, folder.url)
+        return contents
+    with locked_folder(folder):
+        if existing := [name for name in (DATABASE, CASES) if (folder.path / name).exists()]:
+            hint = "move the data away, or specify a new folder with `--data`; nothing was changed"
+            raise UsageError(f"`{folder.path}` already has {' and '.join(existing)}", None, hint)
+        with _unpacked(backup, folder.path) as unpacked:
+            contents = check_folder(unpacked)
+            for name in (CASES, DATABASE):
+                (unpacked.path / name).replace(folder.path / name)
+    return contents
+
+
+def move_to_postgresql(folder: Folder, url: str) -> Contents:
+    """Copy a stopped SQLite console, with its keys and cases, into an empty database. The source is not changed."""
+    require_console(folder)
+    # The cases may be in the target already, if the console ran with `--store`.
+    with_cases = "://" not in folder.store or url_shown(folder.store, "the store") != url_shown(url, "the database")
+    with open_url(url) as target:
+        require_empty(target, with_cases=with_cases)
+    with locked_folder(folder, "stop it first: what it saves during the move would be left behind"), _snapshot(folder, None) as copy:
+        contents = check_folder(copy)
+        load_snapshot(copy.path, url, with_cases=with_cases)
+    return contents

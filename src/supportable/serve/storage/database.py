@@ -1,0 +1,195 @@
+"""The console database, in a SQLite file or in PostgreSQL. Both behave alike: see `Database`.
+
+Statements are portable SQL with `?` placeholders. Where the two differ, say what you mean: order every list completely, put NULLS FIRST
+or LAST where a sorted column can be NULL, and use `lower()` with LIKE, which ignores case only in SQLite.
+"""
+
+from __future__ import annotations
+
+import re
+import unicodedata
+from collections.abc import Iterable, Iterator, Sequence
+from contextlib import AbstractContextManager, contextmanager
+from importlib.util import find_spec
+from itertools import chain, count
+from pathlib import Path
+from sqlite3 import Row as Row
+from typing import TYPE_CHECKING, Literal
+
+from supportable.errors import StoreError
+from supportable.files.installation import install_command
+from supportable.serve.storage.schema import STEPS
+from supportable.serve.storage.sqlite import SqliteSession, open_sqlite
+
+if TYPE_CHECKING:
+    from supportable.files.postgresql_pool import Pool
+    from supportable.serve.storage.postgresql import PostgresqlSession
+
+BUSY_S = 20
+POOLS: dict[str, Pool] = {}
+"""The connection pools of a running server, by URL. Commands and workers connect directly."""
+
+_NOT_TEXT = re.compile("[\0\ud800-\udfff]")
+
+
+def storable(values: Iterable[object]) -> list[object]:
+    r"""Return values as both databases can store them: NUL and lone surrogates become U+FFFD, and booleans become integers.
+
+    >>> storable(["a\0", "\ud800é", True, None]) == ["a\ufffd", "\ufffdé", 1, None]
+    True
+    """
+    return [
+        _NOT_TEXT.sub("\ufffd", value)
+        if isinstance(value, str) and ("\0" in value or not value.isascii())
+        else int(value)
+        if isinstance(value, bool)
+        else value
+        for value in values
+    ]
+
+
+class Database:
+    """An open database, for one thread. Reads see what is committed; writes are saved by `commit`. Text sorts by code point."""
+
+    def __init__(self, session: SqliteSession | PostgresqlSession) -> None:
+        self._session = session
+
+    @property
+    def is_shared(self) -> bool:
+        """Whether other servers may be using this database too."""
+        return not isinstance(self._session, SqliteSession)
+
+    def rows(self, query: str, *values: object) -> Sequence[Row]:
+        """Return all rows of a query."""
+        return self._session.rows(query, storable(values))
+
+    def row(self, query: str, *values: object) -> Row | None:
+        """Return the first row of a query."""
+        return next(iter(self.rows(query, *values)), None)
+
+    def each(self, query: str, *values: object) -> Iterator[Row]:
+        """Yield the rows of a large query as they are at one moment; in SQLite, writers wait until the last row is read."""
+        return self._session.each(query, storable(values))
+
+    def begin(self) -> None:
+        """Keep all other writers out until `commit`, also those of other servers. Do slow work before this."""
+        self._session.begin()
+
+    def write(self, statement: str, *values: object) -> int:
+        """Change rows, and return how many."""
+        self.begin()
+        return self._session.write(statement, storable(values))
+
+    def write_each(self, statement: str, rows: Iterable[Sequence[object]]) -> None:
+        """Run a statement once for each row of values."""
+        self.begin()
+        self._session.write_each(statement, map(storable, rows))
+
+    def write_file(self, statement: str, *values: object, file: Path, into: tuple[str, str]) -> None:
+        """Insert a row whose last placeholder is the content of a file; `into` names its table and column."""
+        self.begin()
+        self._session.write_file(statement, storable(values), file, into)
+
+    def buffer_large_write(self) -> None:
+        """Hold a large write in memory until `commit`, so that SQLite's readers wait only for the commit."""
+        self._session.buffer_large_write()
+
+    def commit(self) -> None:
+        """Save what was written."""
+        self._session.commit()
+
+    def roll_back(self) -> None:
+        """Discard what was written."""
+        self._session.roll_back()
+
+    def try_lock(self, name: str) -> bool:
+        """Take a named lock unless another server has it, and return whether it is held. SQLite, with its one server, always grants it.
+
+        It lasts across transactions, until the `open_database` block, the process or the connection ends. Asking again is cheap; after a
+        lost connection it fails like any other use of this object.
+        """
+        return self._session.lock(name, wait=False)
+
+    def lock(self, name: str) -> None:
+        """Wait for a lock like that of `try_lock`. Call it before `begin`, or two servers can deadlock."""
+        self._session.lock(name, wait=True)
+
+    def setting(self, name: str) -> str:
+        """Return a stored setting, such as the `origin` or the case `store` that the console last ran with; empty if it is not set."""
+        return next((str(row[0]) for row in self.rows("SELECT value FROM settings WHERE name = ?", name)), "")
+
+    def set_setting(self, name: str, value: str) -> None:
+        """Write a setting. Backups include settings, so it must not be a secret."""
+        self.write("INSERT INTO settings VALUES (?, ?) ON CONFLICT (name) DO UPDATE SET value = excluded.value", name, value)
+
+    def free_id(self, table: Literal["deployments", "fleets"], tenant: str, *, name: str) -> str:
+        """Return an unused id made from a name; it stays unused until `commit`."""
+        self.begin()
+        letters = unicodedata.normalize("NFKD", name.casefold()).encode("ascii", "ignore").decode()
+        stem = re.sub(r"[^a-z0-9]+", "-", letters)[:60].strip("-") or table[:-1]
+        query = f"SELECT id FROM {table} WHERE tenant = ? AND id >= ? AND id < ?"  # noqa: S608 - one of two names
+        taken = {row[0] for row in self.rows(query, tenant, stem, f"{stem}~")}
+        return next(candidate for candidate in chain([stem], (f"{stem}-{number}" for number in count(2))) if candidate not in taken)
+
+
+def open_session(address: Path | str) -> AbstractContextManager[SqliteSession | PostgresqlSession]:
+    """Open a file or a PostgreSQL URL at the level below `Database`, for migrations and copies."""
+    return open_sqlite(address, BUSY_S) if isinstance(address, Path) else open_url(address)
+
+
+def open_url(url: str) -> AbstractContextManager[PostgresqlSession]:
+    """Open a PostgreSQL database at the level below `Database`."""
+    if url not in POOLS and (missing := [name for name in ("psycopg", "psycopg_pool") if find_spec(name) is None]):
+        hint = f"run `{install_command('server')}`"
+        raise StoreError(f"a database in PostgreSQL needs the package `{missing[0]}`", None, hint)
+    from supportable.serve.storage.postgresql import open_postgresql
+
+    return open_postgresql(url, BUSY_S, POOLS.get(url))
+
+
+@contextmanager
+def open_database(address: Path | str) -> Iterator[Database]:
+    """Open an existing database, and roll back what is not committed when the block ends.
+
+    If the database is busy or unreachable, the block ends with `StoreError`. Catch it outside the block.
+    """
+    with open_session(address) as session:
+        yield Database(session)
+
+
+def known_schema(session: SqliteSession | PostgresqlSession) -> int:
+    """Return the schema version; refuse a database that a later version wrote."""
+    if (version := session.schema()) > len(STEPS):
+        hint = "use the later version of supportable that wrote it; nothing was changed"
+        raise StoreError(f"`{session.shown}` has schema {version}, this program knows schemas up to {len(STEPS)}", None, hint)
+    return version
+
+
+def schema_of(address: Path | str) -> int:
+    """Return the schema version, 0 for a missing or empty database; refuse those of other programs and of later versions."""
+    if isinstance(address, Path) and not address.is_file():
+        return 0
+    with open_session(address) as session:
+        return known_schema(session)
+
+
+def upgrade(address: Path | str) -> Path | None:
+    """Create the tables, or migrate them in one transaction. A SQLite file is copied first: return the copy, if one was made."""
+    if (version := schema_of(address)) == len(STEPS):
+        return None
+    if isinstance(address, str):
+        with open_url(address) as session:
+            # Taken before the transaction begins: inside one, PostgreSQL may not yet see the tables that another server just created.
+            session.lock("writing", wait=True)
+            session.begin()
+            session.migrate(known_schema(session), len(STEPS))
+            session.commit()
+        return None
+    before = address.with_name(f"{address.stem}.schema-{version}.sqlite") if version else None
+    (before or address).touch(0o600)
+    with open_sqlite(address, BUSY_S) as file:
+        if before is not None:
+            with open_sqlite(before, BUSY_S) as copy:
+                file.copy_to(copy)
+        file.migrate(version, len(STEPS))
+    return before

@@ -1,0 +1,134 @@
+"""Keys: sign-in links that work once, the sessions of browsers, and tokens for programs.
+
+Only digests are stored, every key expires, and using one writes nothing.
+"""
+
+# ruff: noqa: S608 - statements are put together from our own pieces; values are always bound
+
+from __future__ import annotations
+
+from datetime import timedelta
+from hashlib import sha256
+from secrets import token_urlsafe
+from typing import NamedTuple
+
+from supportable.errors import UsageError
+from supportable.serve.access.roles import Who
+from supportable.serve.clock import now
+from supportable.serve.storage.database import Database
+
+LINK, BROWSER, TOKEN = "link", "browser", "token"
+LINK_LASTS, BROWSER_LASTS = timedelta(hours=1), timedelta(days=30)
+TOKEN_DAYS, TOKEN_DAYS_MAX = 90, 366
+_SELECT = "SELECT substr(digest, 1, 16), tenant, person, account, name, may, ends_at, owner, deployment, new_deployment FROM keys"
+
+
+class Scope(NamedTuple):
+    """What a token is bound to.
+
+    A `send` token reports to the deployment with the id `deployment`, or to one that its first report creates with the name
+    `new_deployment` for `owner`. Any other token with an `owner` is limited to that owner's systems.
+    """
+
+    owner: str = ""
+    deployment: str = ""
+    new_deployment: str = ""
+
+
+UNBOUND = Scope()
+
+
+class Key(NamedTuple):
+    """A key without its secret; `id` is the beginning of its digest."""
+
+    id: str
+    tenant: str
+    person: str
+    account: str
+    name: str
+    may: str
+    ends_at: str
+    scope: Scope
+
+
+def _digest(secret: str) -> str:
+    return sha256(secret.encode(errors="replace")).hexdigest()
+
+
+def _valid(database: Database, kind: str, condition: str, *values: object) -> list[Key]:
+    rows = database.rows(f"{_SELECT} WHERE kind = ? AND ends_at > ? AND {condition} ORDER BY made_at, digest", kind, now(), *values)
+    return [Key._make((*row[:-3], Scope._make(row[-3:]))) for row in rows]
+
+
+def _make(database: Database, who: Who, *, kind: str, lasts: timedelta, name: str = "", scope: Scope = UNBOUND) -> str:
+    secret = ("sup_" if kind == TOKEN else "") + token_urlsafe(32)
+    database.write("DELETE FROM keys WHERE ends_at <= ?", now())
+    row = {"digest": _digest(secret), "kind": kind, "tenant": who.tenant, "person": who.person, "name": name, "may": who.may}
+    # Empty columns of schema 3 are left out, so that `serve token` and `serve link` work before the server has migrated its data.
+    row |= {
+        "made_at": now(),
+        "ends_at": now(lasts),
+        **{key: value for key, value in {"account": who.account, **scope._asdict()}.items() if value},
+    }
+    database.write(f"INSERT INTO keys ({', '.join(row)}) VALUES ({', '.join('?' * len(row))})", *row.values())
+    return secret
+
+
+def make_link(database: Database, who: Who) -> str:
+    """Return the secret of a link that signs in once."""
+    return _make(database, who, kind=LINK, lasts=LINK_LASTS)
+
+
+def make_session(database: Database, who: Who, lasts: timedelta) -> str:
+    """Return the secret of a browser's cookie."""
+    return _make(database, who, kind=BROWSER, lasts=lasts)
+
+
+def make_token(database: Database, who: Who, *, name: str, days: int, scope: Scope = UNBOUND) -> str:
+    """Return a new token of the kind `who.may`."""
+    if not 1 <= days <= TOKEN_DAYS_MAX:
+        raise UsageError(f"a token cannot last {days} days", None, f"every token expires: give 1 to {TOKEN_DAYS_MAX} days")
+    return _make(database, who, kind=TOKEN, lasts=timedelta(days=days), name=name, scope=scope)
+
+
+def find_key(database: Database, secret: str, *, kind: str) -> Key | None:
+    """Return the key with a secret; `None` if it is unknown, expired or of another kind."""
+    return next(iter(_valid(database, kind, "digest = ?", _digest(secret))), None)
+
+
+def use_link(database: Database, link: str) -> Who | None:
+    """Use up a link, and return whom it signs in. Of two requests at the same moment only one succeeds."""
+    key = find_key(database, link, kind=LINK)
+    return Who(key.tenant, key.person, key.may) if key is not None and end_key(database, link) else None
+
+
+def end_key(database: Database, secret: str) -> bool:
+    """Delete a key; return whether there was one."""
+    return database.write("DELETE FROM keys WHERE digest = ?", _digest(secret)) == 1
+
+
+def tokens_of(database: Database, tenant: str, *, account: str | None = None) -> list[Key]:
+    """Return the valid tokens of an account or, with `None`, of everybody; the oldest first."""
+    return _valid(database, TOKEN, "tenant = ? AND account = coalesce(?, account)", tenant, account)
+
+
+def token_with_id(database: Database, tenant: str, token: str) -> Key | None:
+    """Return a valid token by its id."""
+    found = _valid(database, TOKEN, "digest BETWEEN ? AND ? AND tenant = ?", token, token + "f" * 48, tenant)
+    return next((key for key in found if key.id == token), None)
+
+
+def revoke(database: Database, token: Key) -> None:
+    """Delete a token."""
+    database.write("DELETE FROM keys WHERE digest BETWEEN ? AND ?", token.id, token.id + "f" * 48)
+
+
+def bind_tokens(database: Database, tenant: str, scope: Scope, deployment: str) -> None:
+    """Bind all tokens that wait for the same new deployment to the one that now exists."""
+    waiting = "tenant = ? AND may = 'send' AND deployment = '' AND owner = ? AND new_deployment = ?"
+    database.write(f"UPDATE keys SET deployment = ? WHERE {waiting}", deployment, tenant, scope.owner, scope.new_deployment)
+
+
+def revoke_for_deployment(database: Database, tenant: str, deployment: str) -> None:
+    """Delete the tokens of a deleted deployment, whose id may be given to another."""
+    database.write("DELETE FROM keys WHERE tenant = ? AND deployment = ?", tenant, deployment)

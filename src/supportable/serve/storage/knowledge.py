@@ -1,0 +1,99 @@
+"""Converts what is known about a deployment to the JSON that the database stores, and back.
+
+It has the facts, their sources, the waivers, and the names of the files that were read. The files themselves are not stored, because they
+may contain secrets.
+"""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterable
+from typing import NamedTuple
+
+from supportable.evidence.read import Reading
+from supportable.evidence.waiver import Ending, Waiver
+from supportable.facts.fact import ABSENT, Interpretation, Source, Unread, Unrecognised
+from supportable.facts.snapshot import deployment_from, plain_of
+from supportable.serve.refusals import Refusal
+
+BYTES_MAX = 2_000_000
+ITEMS_MAX = 100
+"""The limit for one list, such as nodes. Deployments are judged in the server's process, so their size bounds its response time."""
+FILES_LISTED = 300
+
+
+class Knowledge(NamedTuple):
+    """A reading, the fields answered with "nobody knows", and the number of unread files beyond those that the reading lists."""
+
+    reading: Reading
+    nobody_knows: tuple[str, ...] = ()
+    more_unread: int = 0
+
+
+def knowledge_to_json(known: Knowledge) -> str:
+    """Return the JSON to store; refuse a deployment that is too large."""
+    reading = known.reading
+    words = [
+        [phrase.words, phrase.text, [[name, None if value is ABSENT else value] for name, value in phrase.fields], phrase.source]
+        for phrase in reading.deployment.words
+    ]
+    plain = {
+        "deployment": plain_of(reading.deployment),
+        "words": words,
+        "read": reading.read,
+        "unread": reading.unread[:FILES_LISTED],
+        "more_unread": known.more_unread + len(reading.unread[FILES_LISTED:]),
+        "silent": reading.silent,
+        "unrecognised": reading.unrecognised[:FILES_LISTED],
+        "waivers": [waiver._asdict() for waiver in reading.waivers],
+        "nobody_knows": known.nobody_knows,
+    }
+    text = json.dumps(plain, separators=(",", ":"))
+    check_size((len(listing.items) for listing in reading.deployment.listings.values()), len(text))
+    return text
+
+
+def check_size(lists: Iterable[int], size_bytes: int = 0) -> None:
+    """Refuse a deployment whose lists are too long, or whose facts are too large."""
+    if size_bytes > BYTES_MAX or max(lists, default=0) > ITEMS_MAX:
+        message = (
+            f"a deployment in the console can have up to {ITEMS_MAX} nodes, changes or contracts, and {BYTES_MAX // 10**6} MB of facts"
+        )
+        raise Refusal(413, message, "send one cluster at a time, or use `supportable check`; upload many clusters as a fleet")
+
+
+def knowledge_from_json(text: str) -> Knowledge:
+    """Parse what `knowledge_to_json` returned."""
+    plain = json.loads(text)
+    words = tuple(
+        Interpretation(
+            words=typed,
+            text=meaning,
+            fields=tuple((name, ABSENT if value is None else value) for name, value in fields),
+            source=Source(*source),
+        )
+        for typed, meaning, fields, source in plain["words"]
+    )
+    waivers = tuple(
+        Waiver(
+            **{
+                **waiver,
+                "ending": Ending(*waiver["ending"]),
+                "deployments": tuple(waiver["deployments"]),
+                "source": Source(*waiver["source"]),
+            }
+        )
+        for waiver in plain["waivers"]
+    )
+    reading = Reading(
+        deployment=deployment_from(plain["deployment"])._replace(words=words),
+        read=tuple((file, reader) for file, reader in plain["read"]),
+        unread=tuple(Unread(*entry) for entry in plain["unread"]),
+        waivers=waivers,
+        silent=tuple(plain["silent"]),
+        unrecognised=tuple(
+            Unrecognised(field=field, reason=reason, source=Source(*source), item=item)
+            for field, reason, source, item in plain.get("unrecognised", ())
+        ),
+    )
+    return Knowledge(reading, tuple(plain["nobody_knows"]), plain["more_unread"])

@@ -1,0 +1,148 @@
+"""The schema of the console database, as the steps that build it. Both databases are built from the same steps.
+
+Steps use the column types TEXT, INTEGER, REAL and BLOB, and no generated ids. Every row of data starts with its tenant.
+"""
+
+from __future__ import annotations
+
+import re
+from typing import NamedTuple
+
+from supportable.serve.storage.schema_access import ACCESS_TABLES
+from supportable.serve.storage.schema_outbox import OUTBOX_TABLES
+
+# `ordinal` is the order of insertion, for which earlier schemas used SQLite's rowid.
+_ORDINALS = """
+    ALTER TABLE deployments ADD COLUMN ordinal INTEGER NOT NULL DEFAULT 0;
+    UPDATE deployments SET ordinal = rowid;
+    CREATE INDEX deployments_in_order ON deployments (ordinal);
+    ALTER TABLE handed_out ADD COLUMN ordinal INTEGER NOT NULL DEFAULT 0;
+    UPDATE handed_out SET ordinal = rowid;
+"""
+
+STEPS: list[str] = [
+    """
+    CREATE TABLE settings (name TEXT NOT NULL PRIMARY KEY, value TEXT NOT NULL);
+    CREATE TABLE keys (
+        digest TEXT NOT NULL PRIMARY KEY, kind TEXT NOT NULL, tenant TEXT NOT NULL, person TEXT NOT NULL, name TEXT NOT NULL,
+        may TEXT NOT NULL, made_at TEXT NOT NULL, ends_at TEXT NOT NULL
+    );
+    CREATE TABLE deployments (
+        tenant TEXT NOT NULL, id TEXT NOT NULL, name TEXT NOT NULL, number INTEGER NOT NULL,
+        PRIMARY KEY (tenant, id), UNIQUE (tenant, name)
+    );
+    CREATE TABLE readings (
+        tenant TEXT NOT NULL, deployment TEXT NOT NULL, number INTEGER NOT NULL, at TEXT NOT NULL, person TEXT NOT NULL,
+        how TEXT NOT NULL, name TEXT NOT NULL, status TEXT NOT NULL, headline TEXT NOT NULL, digest TEXT NOT NULL, known TEXT NOT NULL,
+        PRIMARY KEY (tenant, deployment, number), FOREIGN KEY (tenant, deployment) REFERENCES deployments ON DELETE CASCADE
+    );
+    CREATE TABLE fleets (
+        tenant TEXT NOT NULL, id TEXT NOT NULL, name TEXT NOT NULL, at TEXT NOT NULL, person TEXT NOT NULL, mapping TEXT NOT NULL,
+        looks TEXT NOT NULL, PRIMARY KEY (tenant, id)
+    );
+    CREATE TABLE fleet_files (
+        tenant TEXT NOT NULL, fleet TEXT NOT NULL, role TEXT NOT NULL, name TEXT NOT NULL, digest TEXT NOT NULL, data BLOB NOT NULL,
+        PRIMARY KEY (tenant, fleet, role), FOREIGN KEY (tenant, fleet) REFERENCES fleets ON DELETE CASCADE
+    );
+    CREATE TABLE replies (
+        tenant TEXT NOT NULL, key TEXT NOT NULL, asked TEXT NOT NULL, at TEXT NOT NULL, status INTEGER, headers TEXT, body BLOB,
+        PRIMARY KEY (tenant, key)
+    );
+    CREATE INDEX replies_by_age ON replies (at);
+    CREATE TABLE handed_out (
+        tenant TEXT NOT NULL, case_id TEXT NOT NULL, at TEXT NOT NULL, person TEXT NOT NULL, what TEXT NOT NULL, digest TEXT NOT NULL
+    );
+    CREATE INDEX handed_out_by_case ON handed_out (tenant, case_id);
+    """,
+    # Each system with its current answer; answers.py describes these tables. The server fills them when it starts.
+    """
+    ALTER TABLE deployments ADD COLUMN owner TEXT NOT NULL DEFAULT '';
+    ALTER TABLE deployments ADD COLUMN origin TEXT NOT NULL DEFAULT '';
+    CREATE INDEX deployments_by_origin ON deployments (tenant, origin);
+    CREATE TABLE sources (
+        tenant TEXT NOT NULL, id TEXT NOT NULL, fleet TEXT, deployment TEXT, facts TEXT NOT NULL, mapping TEXT NOT NULL,
+        day TEXT NOT NULL, policy TEXT NOT NULL, notes TEXT NOT NULL, PRIMARY KEY (tenant, id),
+        UNIQUE (tenant, fleet), FOREIGN KEY (tenant, fleet) REFERENCES fleets ON DELETE CASCADE,
+        UNIQUE (tenant, deployment), FOREIGN KEY (tenant, deployment) REFERENCES deployments ON DELETE CASCADE
+    );
+    CREATE TABLE answers (
+        tenant TEXT NOT NULL, id TEXT NOT NULL, source TEXT NOT NULL, fleet TEXT NOT NULL, status TEXT NOT NULL,
+        systems INTEGER NOT NULL, kept INTEGER NOT NULL, summary TEXT NOT NULL,
+        PRIMARY KEY (tenant, id), FOREIGN KEY (tenant, source) REFERENCES sources ON DELETE CASCADE
+    );
+    CREATE INDEX answers_to_count ON answers (tenant, id, status, fleet, systems, kept);
+    CREATE INDEX answers_by_source ON answers (tenant, source);
+    CREATE TABLE answer_terms (
+        tenant TEXT NOT NULL, kind TEXT NOT NULL, day TEXT NOT NULL, term TEXT NOT NULL, answer TEXT NOT NULL,
+        PRIMARY KEY (tenant, kind, day, term, answer), FOREIGN KEY (tenant, answer) REFERENCES answers ON DELETE CASCADE
+    );
+    CREATE INDEX answer_terms_by_answer ON answer_terms (tenant, answer, kind, day, term);
+    CREATE TABLE answer_owners (
+        tenant TEXT NOT NULL, owner TEXT NOT NULL, answer TEXT NOT NULL, systems INTEGER NOT NULL, kept INTEGER NOT NULL,
+        PRIMARY KEY (tenant, owner, answer), FOREIGN KEY (tenant, answer) REFERENCES answers ON DELETE CASCADE
+    );
+    CREATE INDEX answer_owners_by_answer ON answer_owners (tenant, answer, owner, systems, kept);
+    CREATE TABLE systems (
+        tenant TEXT NOT NULL, id TEXT NOT NULL, answer TEXT NOT NULL, name TEXT NOT NULL, folded TEXT NOT NULL, owner TEXT NOT NULL,
+        facts TEXT NOT NULL, PRIMARY KEY (tenant, id), FOREIGN KEY (tenant, answer) REFERENCES answers ON DELETE CASCADE
+    );
+    CREATE INDEX systems_in_order ON systems (tenant, answer, folded, id);
+    CREATE INDEX systems_by_owner ON systems (tenant, owner, answer, folded, id);
+    CREATE INDEX systems_by_name ON systems (tenant, folded, answer, owner, id);
+    CREATE TABLE changes (
+        tenant TEXT NOT NULL, id TEXT NOT NULL, run TEXT NOT NULL, at TEXT NOT NULL, source TEXT NOT NULL, fleet TEXT NOT NULL,
+        system TEXT NOT NULL, name TEXT NOT NULL, owner TEXT NOT NULL, kind TEXT NOT NULL, cause TEXT NOT NULL, why TEXT NOT NULL,
+        old_status TEXT NOT NULL, new_status TEXT NOT NULL,
+        PRIMARY KEY (tenant, id), FOREIGN KEY (tenant, source) REFERENCES sources ON DELETE CASCADE
+    );
+    CREATE INDEX changes_by_run ON changes (tenant, run, kind, system);
+    CREATE INDEX changes_by_source ON changes (tenant, source, at);
+    CREATE INDEX changes_by_system ON changes (tenant, system);
+    CREATE TABLE plan_lines (
+        tenant TEXT NOT NULL, fleet TEXT NOT NULL, line TEXT NOT NULL, system TEXT NOT NULL,
+        PRIMARY KEY (tenant, fleet, line, system), FOREIGN KEY (tenant, fleet) REFERENCES fleets ON DELETE CASCADE
+    );
+    """,
+    _ORDINALS + ACCESS_TABLES + OUTBOX_TABLES,
+]
+"""Step n migrates schema n to schema n + 1; a released step never changes."""
+
+_POSTGRESQL_TYPES = {"TEXT": 'text COLLATE "C"', "INTEGER": "bigint", "REAL": "double precision", "BLOB": "bytea"}
+
+
+def for_postgresql(step: str) -> str:
+    """Return a step in PostgreSQL's dialect. The collation "C" sorts text by code point, as SQLite does.
+
+    Statements that read `rowid` are left out: PostgreSQL's tables are always empty when they run.
+
+    >>> for_postgresql("ALTER TABLE a ADD COLUMN b TEXT; UPDATE a SET b = rowid;")
+    'ALTER TABLE a ADD COLUMN b text COLLATE "C";'
+    """
+    step = re.sub(r"\s*UPDATE [^;]*\browid\b[^;]*;", "", step)
+    return re.sub(r"'[^']*'|\b[A-Z]+\b", lambda word: _POSTGRESQL_TYPES.get(word[0], word[0]), step)
+
+
+def quoted(name: str) -> str:
+    """Return a name as an SQL identifier."""
+    return '"' + name.replace('"', '""') + '"'
+
+
+class Table(NamedTuple):
+    """A table to copy; `schema` is its PostgreSQL schema if that is not the console's."""
+
+    name: str
+    columns: tuple[str, ...]
+    schema: str = ""
+
+    @property
+    def sql_name(self) -> str:
+        return ".".join(quoted(part) for part in (self.schema, self.name) if part)
+
+    @property
+    def query(self) -> str:
+        """The query for all its rows."""
+        return f"SELECT {self.column_list()} FROM {self.sql_name}"  # noqa: S608 - quoted names
+
+    def column_list(self, prefix: str = "") -> str:
+        """Return the columns as a list for a statement."""
+        return ", ".join(prefix + quoted(column) for column in self.columns)

@@ -1,0 +1,292 @@
+"""`Selection`, a filter for systems, and every query that lists or counts systems.
+
+`answers.py` describes the tables. CROSS JOIN fixes the join order for SQLite, which has no statistics; PostgreSQL chooses its own.
+"""
+
+# ruff: noqa: S608 - statements are put together from our own pieces; values are always bound
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterable, Iterator, Sequence
+from functools import lru_cache
+from typing import Any, NamedTuple
+
+from supportable.answer.life_cycles import Ending
+from supportable.serve.storage.database import Database
+from supportable.serve.storage.summaries import END, PROBLEM, PRODUCT, QUESTION, STATUSES, Summary, summary_from_json, term
+
+_LAST = "\U0010ffff"
+_ORDER = "ORDER BY a.id, s.folded, s.id"
+
+
+class Selection(NamedTuple):
+    """The systems of a tenant that match every field that is not empty.
+
+    `owners`, `statuses` and `ids` are `None` for any. `days` is a range of end-of-support dates, and `ending` the text of such an end.
+    `name` is the beginning of a name, with `*` as a wildcard. `change` and `run` select by the record of changes, `plan` by a
+    line of the plan of `fleet`; `kept` leaves out fleets. `common_name` selects nothing: see `narrowed`.
+
+    A row that was saved as a deployment is left out, so that it counts once, unless its `fleet` or `every_row` is asked for.
+    """
+
+    tenant: str
+    owners: tuple[str, ...] | None = None
+    statuses: tuple[str, ...] | None = None
+    ids: tuple[str, ...] | None = None
+    problem: str = ""
+    question: str = ""
+    product: str = ""
+    days: tuple[str, str] | None = None
+    ending: str = ""
+    fleet: str = ""
+    kept: bool = False
+    name: str = ""
+    change: str = ""
+    run: str = ""
+    plan: str = ""
+    common_name: bool = False
+    every_row: bool = False
+
+    @property
+    def includes_saved_rows(self) -> bool:
+        return self.every_row or bool(self.fleet)
+
+    def end_of(self, summary: Summary) -> Ending | None:
+        """Return the first end of support of a selected system that matches the filter."""
+        first, last = self.days or ("", _LAST)
+        return next((ending for ending in summary.endings if first <= ending.day <= last and self.ending in ("", term(ending.text))), None)
+
+
+class System(NamedTuple):
+    """A row of a fleet or a saved deployment, with its answer for `day` under the policies with the digest `policy`."""
+
+    id: str
+    name: str
+    owner: str
+    fleet: str
+    fleet_name: str
+    deployment: str
+    day: str
+    policy: str
+    summary: Summary
+    facts: str
+    place: tuple[str, str, str]
+    """Its sort key in lists."""
+
+    @property
+    def row(self) -> dict[str, Any]:
+        """Its row in the normal form of a fleet; empty for a deployment."""
+        return dict(json.loads(self.facts or "{}"))
+
+    @property
+    def node_names(self) -> list[str]:
+        """The names of the nodes of a row of a fleet, as far as its export has them."""
+        return [str(node["name"]) for node in self.row.get("nodes", ()) if node.get("name")]
+
+
+class Tally(NamedTuple):
+    """A text (with its date, for an end of support), and how many systems of each status have it."""
+
+    day: str
+    text: str
+    statuses: dict[str, int]
+
+    @property
+    def total(self) -> int:
+        return sum(self.statuses.values())
+
+
+class Where:
+    """Conditions that must all hold, with their values."""
+
+    def __init__(self, condition: str, *values: object) -> None:
+        self._conditions, self.values = [condition], list(values)
+
+    def add(self, condition: str, *values: object) -> Where:
+        """Add a condition."""
+        self._conditions.append(condition)
+        self.values += values
+        return self
+
+    def equal(self, **columns: str) -> Where:
+        """Require columns (`a_id` for `a.id`) to have these values; empty values are ignored."""
+        for column, value in columns.items():
+            if value:
+                self.add(f"{column.replace('_', '.', 1)} = ?", value)
+        return self
+
+    def among(self, column: str, values: Sequence[str] | None) -> Where:
+        """Require a column to have one of these values; `None` allows any."""
+        if values is None:
+            return self
+        return self.add(f"{column} IN ({', '.join('?' * len(values))})" if values else "1 = 0", *values)
+
+    def without_saved_rows(self, column: str, chosen: Selection) -> Where:
+        """Exclude fleet rows that were saved as deployments, unless the selection includes them; `column` has the system's id."""
+        if chosen.includes_saved_rows:
+            return self
+        return self.add(f"NOT EXISTS (SELECT 1 FROM deployments d WHERE d.tenant = ? AND d.origin = {column})", chosen.tenant)
+
+    def __str__(self) -> str:
+        return " AND ".join(self._conditions)
+
+
+def _ends(where: Where, chosen: Selection) -> Where:
+    """Add the conditions on an end of support `t`."""
+    return (where.add("t.day BETWEEN ? AND ?", *chosen.days) if chosen.days else where).equal(t_term=chosen.ending)
+
+
+def _answers(chosen: Selection) -> Where:
+    """Return the conditions on an answer `a`."""
+    where = Where("a.tenant = ?", chosen.tenant).among("a.status", chosen.statuses).equal(a_fleet=chosen.fleet)
+    if chosen.kept:
+        where.add("a.fleet = ''")
+    undated = {PROBLEM: chosen.problem, QUESTION: chosen.question, PRODUCT: chosen.product}
+    terms = [_terms(chosen, kind).add("t.day = ''").equal(t_term=text) for kind, text in undated.items() if text]
+    terms += [_ends(_terms(chosen, END), chosen)] if chosen.days or chosen.ending else []
+    for condition in terms:
+        if _systems_first(chosen):
+            where.add(f"EXISTS (SELECT 1 FROM answer_terms t WHERE t.answer = a.id AND {condition})", *condition.values)
+        else:
+            where.add(f"a.id IN (SELECT t.answer FROM answer_terms t WHERE {condition})", *condition.values)
+    return where
+
+
+def _terms(chosen: Selection, kind: str) -> Where:
+    return Where("t.tenant = ? AND t.kind = ?", chosen.tenant, kind)
+
+
+def _systems_first(chosen: Selection) -> bool:
+    """Whether to look up the systems first and then their answers; otherwise answers are scanned in list order."""
+    return chosen.ids is not None or bool(chosen.change or chosen.run or chosen.plan or (chosen.name and not chosen.common_name))
+
+
+def _named(where: Where, name: str) -> Where:
+    beginning, star, _ = (folded := name.casefold()).partition("*")
+    if beginning:
+        where.add("s.folded >= ? AND s.folded < ?", beginning, beginning + _LAST)
+    if star:
+        escaped = folded.replace("!", "!!").replace("%", "!%").replace("_", "!_")
+        where.add("s.folded LIKE ? ESCAPE '!'", escaped.replace("*", "%") + "%")
+    return where
+
+
+def with_name_resolved(database: Database, chosen: Selection, few: int = 300) -> Selection:
+    """Return an equivalent selection that is quick to page through: a name with at most `few` matches becomes their ids, and any other
+    is marked as common.
+    """
+    if not chosen.name or chosen.ids is not None:
+        return chosen
+    where = _named(Where("s.tenant = ?", chosen.tenant), chosen.name)
+    ids = tuple(row[0] for row in database.rows(f"SELECT s.id FROM systems s WHERE {where} LIMIT ?", *where.values, few + 1))
+    return chosen._replace(common_name=True) if len(ids) > few else chosen._replace(name="", ids=ids)
+
+
+def _systems(chosen: Selection) -> tuple[str, Where]:
+    """Return the tables and conditions of the systems `s` with their answers `a`."""
+    where = _answers(chosen).add("s.tenant = a.tenant AND s.answer = a.id").among("s.owner", chosen.owners).among("s.id", chosen.ids)
+    _named(where, chosen.name).without_saved_rows("s.id", chosen)
+    if chosen.change or chosen.run:
+        changes = Where("c.tenant = ?", chosen.tenant).equal(c_kind=chosen.change, c_run=chosen.run)
+        where.add(f"s.id IN (SELECT c.system FROM changes c WHERE {changes})", *changes.values)
+    if chosen.plan:
+        lines = "SELECT p.system FROM plan_lines p WHERE p.tenant = ? AND p.fleet = ? AND p.line = ?"
+        where.add(f"s.id IN ({lines})", chosen.tenant, chosen.fleet, chosen.plan)
+    return "systems s CROSS JOIN answers a" if _systems_first(chosen) else "answers a CROSS JOIN systems s", where
+
+
+def _counted(chosen: Selection, *, by_owner: bool = False) -> tuple[str, Where, str]:
+    """Return the smallest tables that can count a selection, their conditions, and the number of systems that each row represents."""
+    if chosen.name or _systems_first(chosen):
+        return *_systems(chosen), "1"
+    if chosen.owners is None and not by_owner:
+        tables, where, counts = "answers a", _answers(chosen), "a"
+    else:
+        where = _answers(chosen).add("s.tenant = a.tenant AND s.answer = a.id").among("s.owner", chosen.owners)
+        tables, counts = "answers a CROSS JOIN answer_owners s", "s"
+    if chosen.includes_saved_rows:
+        return tables, where, f"{counts}.systems"
+    return tables, where.add(f"{counts}.systems > {counts}.kept"), f"{counts}.systems - {counts}.kept"
+
+
+def _tallies(rows: Iterable[Sequence[Any]]) -> list[Tally]:
+    found: dict[tuple[str, str], dict[str, int]] = {}
+    for day, text, status, count in rows:
+        found.setdefault((day, text), {})[status] = count
+    tallies = (Tally(*key, {status: own[status] for status in STATUSES if status in own}) for key, own in found.items())
+    return sorted(tallies, key=lambda tally: (tally.day, -tally.total, tally.text))
+
+
+def statuses(database: Database, chosen: Selection, *, most: int = 0) -> dict[str, int]:
+    """Count the systems by status, worst first. Systems with a common name are counted individually, up to `most`."""
+    tables, where, weight = _counted(chosen)
+    rows = f"SELECT a.status, {weight} AS systems FROM {tables} WHERE {where}" + (f" LIMIT {most:d}" if most and chosen.common_name else "")
+    found = _tallies(database.rows(f"SELECT '', '', status, sum(systems) FROM ({rows}) counted GROUP BY status", *where.values))
+    return found[0].statuses if found else {}
+
+
+def by_term(database: Database, chosen: Selection, kind: str) -> list[Tally]:
+    """Count the systems by problem, question or product, most frequent first; or by selected end of support, earliest first."""
+    tables, where, weight = _counted(chosen)
+    where.add("t.tenant = a.tenant AND t.answer = a.id AND t.kind = ?", kind)
+    where = _ends(where, chosen) if kind == END else where
+    query = f"SELECT t.day, t.term, a.status, sum({weight}) FROM {tables} CROSS JOIN answer_terms t WHERE {where} GROUP BY 1, 2, 3"
+    return _tallies(database.rows(query, *where.values))
+
+
+def by_owner(database: Database, chosen: Selection) -> list[Tally]:
+    """Count the systems by owner, largest first."""
+    tables, where, weight = _counted(chosen, by_owner=True)
+    return _tallies(database.rows(f"SELECT '', s.owner, a.status, sum({weight}) FROM {tables} WHERE {where} GROUP BY 2, 3", *where.values))
+
+
+def by_fleet(database: Database, chosen: Selection) -> dict[str, dict[str, int]]:
+    """Return the status counts of each fleet by its id; saved deployments are under the empty id."""
+    tables, where, weight = _counted(chosen._replace(every_row=True))
+    rows = database.rows(f"SELECT '', a.fleet, a.status, sum({weight}) FROM {tables} WHERE {where} GROUP BY 2, 3", *where.values)
+    return {tally.text: tally.statuses for tally in _tallies(rows)}
+
+
+def choices(database: Database, chosen: Selection, kind: str, most: int) -> list[str]:
+    """Return, sorted, up to `most` owners (kind `owner`), end-of-support dates, problems or products that the systems have.
+
+    The query skips from one value to the next in an index, so its cost depends only on the number of values.
+    """
+    tables, where, _ = _counted(chosen, by_owner=kind == "owner")
+    if kind == "owner":
+        column, tables = "s.owner", f"{'answer_owners' if 'answer_owners' in tables else 'systems'} s CROSS JOIN answers a"
+        where.add("s.tenant = ?", chosen.tenant)
+    else:
+        column, tables = "t.day" if kind == END else "t.term", f"answer_terms t CROSS JOIN {tables}"
+        where.add("t.tenant = ? AND t.kind = ? AND t.answer = a.id" + ("" if kind == END else " AND t.day = ''"), chosen.tenant, kind)
+    first, following = (
+        f"SELECT {column} FROM {tables} WHERE {where} AND {column} > {previous} ORDER BY {column} LIMIT 1"
+        for previous in ("''", "found.value")
+    )
+    query = f"""
+        WITH RECURSIVE found (value, number) AS (
+            SELECT ({first}), 1 UNION ALL SELECT ({following}), number + 1 FROM found WHERE value IS NOT NULL AND number < ?
+        ) SELECT value FROM found WHERE value > '' ORDER BY number"""
+    return [row[0] for row in database.rows(query, *where.values, *where.values, most)]
+
+
+def systems(database: Database, chosen: Selection, *, after: Sequence[str] = (), limit: int = 0, skip: int = 0) -> Iterator[System]:
+    """Yield systems, worst first and then by their next end of support: all of them, or `limit` of those `after` a position."""
+    tables, where = _systems(chosen)
+    if after:
+        where.add("a.id >= ? AND (a.id, s.folded, s.id) > (?, ?, ?)", after[0], *after)
+    if limit:
+        # Find the ids first, from the indexes alone, so that little has to be sorted.
+        rows = database.rows(f"SELECT s.id FROM {tables} WHERE {where} {_ORDER} LIMIT ? OFFSET ?", *where.values, limit, skip)
+        tables = "systems s CROSS JOIN answers a"
+        where = Where("s.tenant = ? AND a.tenant = s.tenant AND a.id = s.answer", chosen.tenant).among("s.id", [row[0] for row in rows])
+    query = f"""
+        SELECT s.id, s.name, s.owner, a.fleet, coalesce(f.name, ''), coalesce(r.deployment, ''), r.day, r.policy,
+            a.summary, s.facts, a.id, s.folded
+        FROM {tables} CROSS JOIN sources r LEFT JOIN fleets f ON f.tenant = r.tenant AND f.id = r.fleet
+        WHERE {where} AND r.tenant = a.tenant AND r.id = a.source {_ORDER}"""
+    parsed = lru_cache(1)(summary_from_json)
+    for row in (database.rows if limit else database.each)(query, *where.values):
+        *about, text, facts, answer, folded = row
+        yield System._make((*about, parsed(text), facts, (answer, folded, row[0])))

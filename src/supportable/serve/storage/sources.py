@@ -1,0 +1,119 @@
+"""The sources of systems, which are fleets and saved deployments: the inputs of their answers, and which of them are out of date."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Sequence
+from hashlib import sha256
+from pathlib import Path
+from typing import NamedTuple
+
+from supportable.serve.refusals import not_found
+from supportable.serve.storage.database import Database
+
+
+class Basis(NamedTuple):
+    """The inputs of answers: the digests of facts, mapping and policies, and the date."""
+
+    facts: str
+    mapping: str
+    day: str
+    policy: str
+
+
+class Source(NamedTuple):
+    """A fleet or a saved deployment; the other id is empty."""
+
+    tenant: str
+    fleet: str = ""
+    deployment: str = ""
+
+    @property
+    def id(self) -> str:
+        return f"fleets/{self.fleet}" if self.fleet else f"deployments/{self.deployment}"
+
+
+class StoredFleet(NamedTuple):
+    """Where a worker finds a fleet: `files` has the name and digest of each, in the order of their roles."""
+
+    database: Path | str
+    tenant: str
+    id: str
+    export: str
+    files: tuple[tuple[str, str], ...]
+    mapping: str
+
+    @property
+    def source(self) -> Source:
+        return Source(self.tenant, fleet=self.id)
+
+    def basis(self, day: str, policy: str) -> Basis:
+        """Return the inputs of its answers for a date."""
+        return Basis(sha256(ascii(self.files).encode()).hexdigest(), sha256(ascii(self.mapping).encode()).hexdigest(), day, policy)
+
+
+class Notes(NamedTuple):
+    """The noun for the systems of a fleet (cluster, machine), and remarks from reading it, such as skipped rows."""
+
+    noun: str = "system"
+    notes: Sequence[str] = ()
+
+
+class StoredDeployment(NamedTuple):
+    """A deployment with the digest and the text of its last reading."""
+
+    name: str
+    owner: str
+    digest: str
+    known: str
+
+
+def deployment(database: Database, tenant: str, name: str) -> StoredDeployment:
+    """Return a deployment by its id."""
+    query = """
+        SELECT d.name, d.owner, r.digest, r.known FROM deployments d
+        JOIN readings r ON r.tenant = d.tenant AND r.deployment = d.id AND r.number = d.number WHERE d.tenant = ? AND d.id = ?"""
+    if (row := database.row(query, tenant, name)) is None:
+        raise not_found("deployment")
+    return StoredDeployment(*row)
+
+
+def set_owner(database: Database, tenant: str, name: str, owner: str) -> None:
+    """Write the owner of a deployment; its system is updated when its answer is stored."""
+    database.write("UPDATE deployments SET owner = ? WHERE tenant = ? AND id = ?", owner, tenant, name)
+
+
+def deployment_of_system(database: Database, tenant: str, system: str) -> str:
+    """Return the id of the deployment that was created from a row of a fleet, if any."""
+    return next((str(row[0]) for row in database.rows("SELECT id FROM deployments WHERE tenant = ? AND origin = ?", tenant, system)), "")
+
+
+def transfer_origin(database: Database, tenant: str, *, of: str, to: str) -> None:
+    """Make deployment `to` represent the fleet row that deployment `of` was created from, unless it already represents one."""
+    origin = "SELECT origin FROM deployments WHERE tenant = ? AND id = ?"
+    database.write(f"UPDATE deployments SET origin = ({origin}) WHERE tenant = ? AND id = ? AND origin = ''", tenant, of, tenant, to)  # noqa: S608
+
+
+def fleets(database: Database, address: Path | str) -> list[StoredFleet]:
+    """Return the fleets of all tenants; `address` is that of the database."""
+    query = """
+        SELECT f.tenant, f.id, f.mapping, u.role, u.name, u.digest FROM fleets f
+        JOIN fleet_files u ON u.tenant = f.tenant AND u.fleet = f.id ORDER BY f.tenant, f.id, u.role"""
+    found: dict[tuple[str, str, str], dict[str, tuple[str, str]]] = {}
+    for tenant, name, mapping, role, file, digest in database.rows(query):
+        found.setdefault((tenant, name, mapping), {})[role] = (file, digest)
+    return [
+        StoredFleet(address, tenant, name, own["export"][0], tuple(own.values()), mapping) for (tenant, name, mapping), own in found.items()
+    ]
+
+
+def basis_of(database: Database, source: Source) -> Basis | None:
+    """Return the inputs of the stored answers of a source, `None` if it has none yet."""
+    row = database.row("SELECT facts, mapping, day, policy FROM sources WHERE tenant = ? AND id = ?", source.tenant, source.id)
+    return None if row is None else Basis(*row)
+
+
+def notes_of(database: Database, source: Source) -> Notes:
+    """Return the remarks from reading a source."""
+    row = database.row("SELECT notes FROM sources WHERE tenant = ? AND id = ?", source.tenant, source.id)
+    return Notes(*json.loads(row[0])) if row else Notes()

@@ -1,0 +1,152 @@
+"""The summary of an answer: the parts that lists show and filter by, in the form that the database stores."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterable
+from typing import Any, NamedTuple
+
+from supportable.answer.life_cycles import Ending
+from supportable.answer.parts import LIMITED, NOT_COVERED, NOT_SUPPORTED, OPEN, SUPPORTED, Answer, Assumption, OpenQuestion, Problem
+from supportable.evidence.names import name_of
+from supportable.facts.deployment import Deployment
+from supportable.facts.fields import FIELDS
+from supportable.fleet.answered import ENDED, IN_SUPPORT, refined_status
+from supportable.fleet.answers_compared import change_between
+from supportable.pages.status import CONDITIONAL, LABELS, TONES, plain_status, shown_status
+from supportable.policy.products import release_fields
+
+STATUSES = {
+    **{status: LABELS[status] for status in (NOT_SUPPORTED, LIMITED)},
+    ENDED: "Ended, unless extended",
+    **{status: LABELS[status] for status in (OPEN, NOT_COVERED)},
+    IN_SUPPORT: "In support (life cycle only)",
+    **{status: LABELS[status] for status in (CONDITIONAL, SUPPORTED)},
+}
+"""The statuses that lists distinguish, with their labels, the worst first."""
+STATUS_TONES = {**TONES, ENDED: "limited", IN_SUPPORT: "silent"}
+OPEN_STATUSES = (ENDED, OPEN, IN_SUPPORT)
+PROBLEM, QUESTION, PRODUCT, END = "problem", "question", "product", "end"
+TERM_MAX = 500
+_UNNAMED = ("other", "none")
+
+
+class Finding(NamedTuple):
+    """A problem, its fix, and the purchase that would remove it."""
+
+    status: str
+    text: str
+    fix: str | None
+    unless: str | None
+
+    @property
+    def words(self) -> str:
+        """The text, with the purchase that would remove the problem."""
+        return f"{self.text.rstrip('.')}, unless {self.unless}." if self.unless else self.text
+
+
+class Summary(NamedTuple):
+    """`status` is a key of `STATUSES`. `product` and `system` are for display; `products` has every name by which a filter finds it."""
+
+    status: str
+    headline: str
+    conditions: tuple[str, ...]
+    problems: tuple[Finding, ...]
+    questions: tuple[str, ...]
+    not_covered: tuple[str, ...]
+    endings: tuple[Ending, ...]
+    product: str
+    system: str
+    products: tuple[str, ...]
+    nodes: int
+
+    @property
+    def plain_status(self) -> str:
+        """The status that the API reports."""
+        return OPEN if self.status in OPEN_STATUSES else plain_status(self.status)
+
+    def as_answer(self) -> Answer:
+        """Return an answer with the parts that the summary has."""
+        findings = tuple(Problem("", "", *problem, "", "", "", ()) for problem in self.problems)
+        questions = tuple(OpenQuestion(text, (), "") for text in self.questions)
+        assumed = tuple(Assumption(text, (), None, True, "", if_so=text) for text in self.conditions)
+        return Answer(
+            self.plain_status, self.headline, findings=findings, questions=questions, assumed=assumed, not_covered=self.not_covered
+        )
+
+    def terms(self) -> set[tuple[str, str, str]]:
+        """Return the kind, date and text of each value by which filters find it."""
+        asked = self.questions[:1] if self.plain_status == OPEN else ()
+        texts = {PROBLEM: [problem.words for problem in self.problems], QUESTION: (*asked, *self.not_covered), PRODUCT: self.products}
+        undated = {(kind, "", term(text)) for kind, of_kind in texts.items() for text in of_kind}
+        return undated | {(END, ending.day, term(ending.text)) for ending in self.endings}
+
+
+def term(text: str) -> str:
+    """Return text in the normalised form that survives a round trip through a filter in a URL."""
+    return " ".join(text.replace("\0", " ").split())[:TERM_MAX].strip()
+
+
+def listed_status(answer: Answer) -> str:
+    """Return the key of an answer in `STATUSES`."""
+    return refined_status(answer) if answer.status == OPEN else shown_status(answer)
+
+
+def summary_of(answer: Answer, deployment: Deployment, endings: Iterable[Ending]) -> Summary:
+    """Return the summary of an answer. `deployment` includes its derived facts, and `endings` are the end-of-support dates of its
+    releases.
+    """
+    others = [f"{release.name} {name}" for release in release_fields() for name in _names(deployment, release.field)]
+    product, release, systems = (_names(deployment, field) for field in ("workload.product", "workload.release", "nodes.os.release"))
+    platform = (*_names(deployment, "cluster.service"), *_names(deployment, "nodes.hypervisor"))
+    problems = {finding.text: Finding(finding.status, finding.text, finding.fix, finding.unless) for finding in reversed(answer.findings)}
+    return Summary(
+        status=listed_status(answer),
+        headline=answer.headline,
+        conditions=answer.conditions,
+        problems=tuple(problems[text] for text in dict.fromkeys(finding.text for finding in answer.findings)),
+        questions=tuple(question.text for question in answer.questions),
+        not_covered=answer.not_covered,
+        endings=with_end_of_answer(endings, answer),
+        product=", ".join(release or others or product),
+        system=", ".join(systems),
+        products=tuple(dict.fromkeys((*product, *release, *others, *systems, *platform))),
+        nodes=len(deployment.listing("nodes").items),
+    )
+
+
+def with_end_of_answer(endings: Iterable[Ending], answer: Answer) -> tuple[Ending, ...]:
+    """Return the end-of-support dates, and the date until which the answer is valid if that is another one; the earliest first."""
+    found = set(endings)
+    if answer.until and answer.ends and answer.status != NOT_SUPPORTED and answer.until not in {ending.day for ending in found}:
+        found.add(Ending(answer.until, answer.ends))
+    return tuple(sorted(found))
+
+
+def _names(deployment: Deployment, field: str) -> list[str]:
+    listing = FIELDS[field].listing
+    holders = [item.values for item in deployment.listing(listing).items] if listing else [deployment.values]
+    values = {value for holder in holders if isinstance(value := holder.get(field), str) and value not in _UNNAMED}
+    return sorted(name_of(field, value) for value in values)
+
+
+def summary_to_json(summary: Summary) -> str:
+    """Return the stored form of a summary."""
+    return json.dumps(summary._asdict(), separators=(",", ":"))
+
+
+def summary_from_json(text: str) -> Summary:
+    """Parse the stored form of a summary."""
+    plain: dict[str, Any] = {name: tuple(value) if isinstance(value, list) else value for name, value in json.loads(text).items()}
+    problems, endings = tuple(Finding(*fields) for fields in plain["problems"]), tuple(Ending(*fields) for fields in plain["endings"])
+    return Summary(**plain)._replace(problems=problems, endings=endings)
+
+
+def change_of(before: Summary | None, after: Summary | None) -> tuple[str, str] | None:
+    """Return how an answer changed and why, as `fleet diff` reports it. Conditions that appear or disappear count too."""
+    if before is None or after is None:
+        return ("new", after.headline) if after else ("gone", before.headline) if before else None
+    found = change_between(before.as_answer(), after.as_answer())
+    if found is None and before.status != after.status:
+        return {CONDITIONAL: "worse", ENDED: "worse", OPEN: "open"}.get(after.status, "better"), after.headline
+    return found

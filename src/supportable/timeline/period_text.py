@@ -1,0 +1,117 @@
+"""Describes the periods of a timeline, for all formats. The text is printable but not escaped.
+
+A problem is listed in the period in which it starts.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
+
+from supportable.answer.parts import LIMITED, NOT_COVERED, NOT_SUPPORTED, OPEN, SUPPORTED, Answer, Problem
+from supportable.answer.sentences import day_in_words, days_in_words, joined
+from supportable.evidence.names import issuer_name
+from supportable.pages.status import FILLS, shown_status
+from supportable.pages.words import printable
+from supportable.timeline.answers import OverTime, Period
+from supportable.verdict.spans import EACH_DAY
+
+FOOTNOTE = (
+    "Each period shows the result of `check` for those dates, based on the current configuration and the usual assumptions. Vendors may "
+    "change their dates at any time."
+)
+
+REASONS_SHOWN = 3
+
+_STATUS = {
+    SUPPORTED: "supported",
+    LIMITED: "limited support",
+    NOT_SUPPORTED: "not supported",
+    OPEN: "more information needed",
+    NOT_COVERED: "not covered by any document",
+}
+
+
+class PeriodText(NamedTuple):
+    """A period in words: its dates, status, chart state, and changes with their source documents."""
+
+    first: str | None
+    days: str
+    status: str
+    state: str
+    news: tuple[tuple[str, str], ...]
+    now: bool
+
+
+def describe_dates(found: OverTime) -> str:
+    """Describe the date treated as "now" and the date of the policy data."""
+    asked = found.asked
+    if asked.known == EACH_DAY:
+        return f"{day_in_words(asked.as_of)}; each date uses the policy data available at that time"
+    return days_in_words(asked.as_of, asked.known)
+
+
+def describe_periods(periods: Sequence[Period], today: str) -> list[PeriodText]:
+    """Describe consecutive periods."""
+    return [
+        PeriodText(
+            first=period.first,
+            days=_days(period),
+            status=printable(_status(period.answer)),
+            state=FILLS[shown_status(period.answer)],
+            news=tuple((printable(text), printable(source)) for text, source in _news(period.answer, before.answer if before else None)),
+            now=period.has(today),
+        )
+        for before, period in zip((None, *periods), periods, strict=False)
+    ]
+
+
+def _days(period: Period) -> str:
+    first, last = (day and day_in_words(day) for day in (period.first, period.last))
+    if first and last:
+        return first if first == last else f"{first} to {last}"
+    return f"From {first}" if first else f"Until {last}" if last else "On all dates"
+
+
+def _status(answer: Answer) -> str:
+    if answer.status == OPEN and answer.findings:
+        return "depends on your support contract"
+    issuers = answer.involved if answer.status == SUPPORTED else [finding.issuer for finding in _deciding(answer)]
+    label = f"{_STATUS[answer.status]} by {_names(issuers)}" if issuers else _STATUS[answer.status]
+    worse = [finding.issuer for finding in answer.findings if answer.status == LIMITED and finding.status == NOT_SUPPORTED]
+    if worse:
+        return f"{label}; support by {_names(worse)} depends on your support contract"
+    return f"{label}, with conditions" if answer.conditions else label
+
+
+def _names(issuers: Sequence[str]) -> str:
+    return joined([issuer_name(issuer) for issuer in dict.fromkeys(issuers)])
+
+
+def _deciding(answer: Answer) -> list[Problem]:
+    """Return the findings that give an answer its status."""
+    return [finding for finding in answer.findings if finding.unless is None and finding.status == answer.status]
+
+
+def _news(answer: Answer, before: Answer | None) -> Iterator[tuple[str, str]]:
+    """Yield the reason for the status, even if it is not new, then other new problems, then those that ended."""
+    old = {finding.text: finding for finding in before.findings} if before is not None else {}
+    deciding = _deciding(answer)
+    # Each vendor that the status names gets a reason.
+    explained = {finding.issuer for finding in deciding if finding.text not in old or old[finding.text].unless}
+    unchanged = {finding.issuer: finding.text for finding in reversed(deciding) if finding.issuer not in explained}
+    as_before = [(f"Still applies: {text}", "") for text in dict.fromkeys(reversed(unchanged.values()))]
+    yield from () if explained else as_before
+    for text, finding in {finding.text: finding for finding in (*deciding, *answer.findings)}.items():
+        if text not in old or (finding.unless and not old[text].unless):
+            yield (f"{text.rstrip('.')}, unless {finding.unless}." if finding.unless else text), finding.document
+        elif old[text].unless and not finding.unless:
+            yield f"{text} Extended support has also ended.", finding.document
+    yield from as_before if explained else ()
+    waived = [entry for entry in answer.fine if entry.by_waiver]
+    yield from ((entry.text, "") for entry in waived if before is None or entry not in before.fine)
+    staying = {entry.clause for entry in answer.findings} | {entry.clause for entry in waived}
+    texts = {finding.text for finding in answer.findings}
+    yield from ((f"No longer applies: {text}", "") for text, finding in old.items() if finding.clause not in staying and text not in texts)
+    if not answer.findings and answer.status in (OPEN, NOT_COVERED):
+        yield from ((text, "") for text in answer.not_covered[:REASONS_SHOWN] or [question.text for question in answer.questions[:1]])

@@ -1,0 +1,127 @@
+"""What time leaves behind in packs: releases that no table names, revisions that another pack has newer, tables used too widely."""
+
+from __future__ import annotations
+
+import pytest
+
+from authoring.test_release_gaps import life_cycle
+from judgements import clause, document, pack
+from shipped import shipped_packs
+from supportable.authoring.outdated import outdated_flaws
+from supportable.authoring.reading_flaws import tables_without_releases
+from supportable.facts.conditions import Every, InMatrix, Is, Matrix, Row
+from supportable.facts.dates import Dates
+from supportable.facts.truth import FALSE, UNKNOWN
+from supportable.policy.looked_for import LookedFor
+from supportable.policy.upkeep import DocumentSource, Upkeep
+
+DAY = "2026-01-01"
+SYSTEM, RELEASE = "nodes.os.release", "workload.release"
+
+
+def systems(*releases: str, unlisted=UNKNOWN):
+    """A pack with a table of the operating systems on which something is supported."""
+    table = Matrix("systems", (SYSTEM,), tuple(Row(release, (Is(SYSTEM, (release,)),)) for release in releases), unlisted)
+    return pack("vendor", (clause("on-system", requires=Every("nodes", InMatrix("systems"))),))._replace(matrices=(table,), id="own")
+
+
+def found(packs, upkeep=None, shipped=("own", "sql", "old")):
+    """Kind and severity of what is found, by pack."""
+    flaws = outdated_flaws(packs, upkeep or {}, shipped, DAY)
+    return {name: [(flaw.kind, flaw.severity) for flaw in many] for name, many in flaws.items() if many}
+
+
+def test_a_release_in_support_that_no_table_names_is_an_error_in_a_pack_that_ships():
+    """In a user's own pack it is a note; a table that is closed names every release."""
+    cycles = life_cycle("rhel-8", "rhel-9", "rhel-10")
+
+    assert found([cycles, systems("rhel-8", "rhel-9")]) == {"own": [("release in no table", "error")]}
+    assert found([cycles, systems("rhel-8", "rhel-9")], shipped=()) == {"own": [("release in no table", "note")]}
+    assert found([cycles, systems("rhel-8", "rhel-9", "rhel-10")]) == {}
+    assert found([cycles, systems("rhel-8", "rhel-9", unlisted=FALSE)]) == {}
+
+
+def test_a_recorded_search_is_no_flaw():
+    """It excuses the release and the clause that it names, and no other release."""
+    sought = LookedFor("a newer copy", DAY, ((SYSTEM, Is(SYSTEM, ("rhel-10",))),), ("on-system",))
+    cycles = life_cycle("rhel-8", "rhel-9", "rhel-10")
+
+    assert found([cycles, systems("rhel-8", "rhel-9")], {"own": Upkeep(looked_for=(sought,))}) == {}
+    assert found([cycles, systems("rhel-8")], {"own": Upkeep(looked_for=(sought,))}) == {"own": [("release in no table", "error")]}
+
+
+def test_a_release_past_its_end_need_not_be_named():
+    """What has left support on the day is no hole."""
+    cycles = life_cycle("rhel-8", "rhel-9")
+    (table,) = cycles.matrices
+    ended = table._replace(rows=(table.rows[0], table.rows[1]._replace(dates=Dates(until="2025-05-31"))))
+
+    assert found([cycles._replace(matrices=(ended,)), systems("rhel-8")]) == {}
+
+
+@pytest.mark.parametrize("by", ["address", "file"])
+def test_a_document_of_which_another_pack_has_a_newer_revision_is_an_error(by):
+    """The older citation is reported, whether both name the same address or the same file; one pack may cite both."""
+    address = "https://www.vendor.example/en-us/policy/"
+    old = document("DOC1", revision="2020-01-02", address=address)
+    new = document("DOC1", revision="2020-01-02; the text of 2025-03-04 says the same", address="https://vendor.example/policy")
+    upkeep = {}
+    if by == "file":
+        new = new._replace(address="https://github.com/vendor/docs/blob/main/policy.md")
+        upkeep = {"old": Upkeep(kept_in=(DocumentSource("DOC1", "vendor/docs", "policy.md", ""),))}
+    first, second = (pack("vendor", (clause(f"{name}.x"),), (text,))._replace(id=name) for name, text in (("old", old), ("own", new)))
+
+    assert found([first, second], upkeep) == {"old": [("newer revision known", "error")]}
+    assert found([first._replace(documents=(old, new._replace(id="DOC2", address=address)))]) == {}
+
+
+def test_a_pack_whose_revision_is_older_than_what_it_read_is_an_error():
+    """By the revision an update knows what is newer; one that is no day is the author's own count."""
+    read = document("DOC1", retrieved="2025-12-31")
+
+    assert found([pack("vendor", documents=(read,))._replace(id="own", revision="2025-12-30")]) == {
+        "own": [("pack older than its documents", "error")]
+    }
+    assert found([pack("vendor", documents=(read,))._replace(id="own", revision="2025-12-31")]) == {}
+    assert found([pack("vendor", documents=(read,))._replace(id="own", revision="7")]) == {}
+
+
+def sql(*cells: object, answers: tuple[str, ...] = ()):
+    """A pack that says on which systems SQL Server runs; each row has a release or none."""
+    rows = tuple(Row(str(number), (cell, Is(SYSTEM, ("windows-server-2019",)))) for number, cell in enumerate(cells))
+    table = Matrix("sql", (RELEASE, SYSTEM), rows, FALSE)
+    scope = Is("workload.product", ("sql-server",))
+    rule = clause("sql.systems", applies=scope, requires=Every("nodes", InMatrix("sql")))
+    other = clause("sql.all", applies=scope, requires=Every("nodes", Is(SYSTEM, ("windows-server-2019",))), answers=answers)
+    return pack("vendor", (rule, other))._replace(matrices=(table,), id="sql")
+
+
+def test_a_table_that_says_yes_to_a_release_it_does_not_name_is_an_error():
+    """A row without a release would answer for the next one, too; so would a clause that answers the question without asking for it."""
+    named = Is(RELEASE, ("sql-server-2022",))
+    newest = Is(RELEASE, ("sql-server-2025",))
+
+    assert found([sql(named)]) == {}
+    assert found([sql(named, None)]) == {"sql": [("table used beyond what it says", "error")]}
+    assert found([sql(newest, None)]) == {}, "another row names the newest release on this system"
+    assert found([sql(named, answers=("product-on-system",))]) == {"sql": [("table used beyond what it says", "error")]}
+
+
+@pytest.mark.parametrize(
+    "name", ["kb2681562.windows", "sql-linux-installation.platforms", "postgresql-downloads.systems", "mariadb-platforms.systems"]
+)
+def test_a_table_of_systems_that_loses_its_column_of_releases_is_an_error(name):
+    """It would say "A works on B" of all releases together; one that stands beside a table with releases may."""
+
+    def cut(table):
+        kept = [number for number, column in enumerate(table.columns) if column != RELEASE]
+        rows = tuple(row._replace(cells=tuple(row.cells[index] for index in kept)) for row in table.rows)
+        return table._replace(columns=tuple(table.columns[index] for index in kept), rows=rows)
+
+    packs = [
+        own._replace(matrices=tuple(cut(matrix) if matrix.id == name else matrix for matrix in own.matrices)) for own in shipped_packs()
+    ]
+    severity = {pack.id: "error" for pack in packs}
+
+    assert list(tables_without_releases(shipped_packs(), severity)) == []
+    assert any(f"`{name}`" in flaw.message for _, flaw in tables_without_releases(packs, severity))
