@@ -47,7 +47,7 @@ def test_every_way_in_comes_to_the_same_answer(advisor, tmp_path):
 
     assert {answer.judgement.deployment.name for answer in answers} == {"file server"}
     assert {(answer.answer.status, answer.answer.headline, answer.answer.findings[0].clause) for answer in answers} == {
-        ("not-supported", "Not supported by Red Hat: Fencing (STONITH) is switched off", "article-2881341.fencing-enabled")
+        ("not-supported", "Not supported by Red Hat: Fencing (STONITH) is disabled", "article-2881341.fencing-enabled")
     }
 
 

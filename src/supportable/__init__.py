@@ -2,7 +2,7 @@
 
 >>> from supportable import Advisor
 >>> Advisor().ask("RHEL 9 HA cluster without fencing", as_of="2026-12-18").answer.headline
-'Not supported by Red Hat: Fencing (STONITH) is switched off'
+'Not supported by Red Hat: Fencing (STONITH) is disabled'
 
 What one document says, strictly:
 

@@ -169,7 +169,7 @@ def test_fencing_that_is_on_is_no_condition():
     """What remains open is whether it reaches every node."""
     found = answer({"cluster": {"service": "Pacemaker", "stonith": True}, "os": "RHEL 9", "nodes": NODES})
 
-    assert "every node can be fenced" in found.conditions and "fencing is on" not in found.conditions
+    assert "every node can be fenced" in found.conditions and "fencing is enabled" not in found.conditions
 
 
 def test_no_date_comes_from_an_unstated_release():

@@ -25,7 +25,7 @@ def test_the_headline_names_the_first_condition_and_counts_the_others():
     """The other conditions are listed below it."""
     answer = supported_if("fencing is on", "the disks are shared", "the nodes are physical")
 
-    assert answer.headline == "Supported by SUSE, if fencing is on (and 2 more conditions)"
+    assert answer.headline == "Supported by SUSE, if fencing is enabled (and 2 more conditions)"
     assert answer.details == ("Further conditions: the disks are shared; the nodes are physical.",)
 
 

@@ -57,7 +57,7 @@ def test_what_microsoft_refuses_is_never_supported(status, facts):
 
 @pytest.mark.parametrize("facts", USUAL.values(), ids=USUAL)
 def test_what_people_build_is_supported(status, facts):
-    """A file server as the guides describe it is supported with the facts of the question alone."""
+    """A file server as described in the guides is supported with the facts of the question alone."""
     assert status(facts) == "supported"
 
 

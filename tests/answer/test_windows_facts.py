@@ -71,7 +71,7 @@ def test_what_is_a_no_in_words_is_one_by_facts(clause, cluster, more):
 
 
 def test_a_guest_is_supported_no_longer_than_its_host():
-    """On a host that leaves support before its guest, the answer lasts until the host's last day."""
+    """On a host that reaches end of support before its guest, the answer lasts until the host's last day."""
     assert answer({}, {"hypervisor": "hyper-v", "hypervisor_version": "2016"}).until == "2027-01-12"
 
 
@@ -89,7 +89,7 @@ def test_a_san_beside_the_pool_is_supported_with_a_condition():
     beside, pooled = (answer({**POOL, **more}, on_a_san, release="windows-server-2022") for more in ({}, {"san_in_pool": True}))
 
     assert (beside.status, pooled.status) == ("supported", "not-supported")
-    assert "the disks of the SAN stay out of the pool" in beside.headline
+    assert "the SAN disks are not in the pool" in beside.headline
 
 
 HOSTS = {"product": "hyper-v"}

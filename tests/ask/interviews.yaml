@@ -17,7 +17,7 @@ sql-2019-availability-group:
   answers: {workload.product: SQL Server, workload.release: SQL Server 2019, workload.topology: availability group, nodes.os.release: Windows Server 2019, cluster.service: WSFC, nodes.virtual: VMware vSphere, nodes.hypervisor_version: "8.0"}
 sql-2016-on-old-windows:
   status: not-supported
-  answers: {workload.product: SQL Server, workload.release: "2016", workload.topology: failover cluster instance, nodes.os.release: Windows Server 2012 R2, cluster.service: WSFC, nodes.os.extended_support: "no, nothing"}
+  answers: {workload.product: SQL Server, workload.release: "2016", workload.topology: failover cluster instance, nodes.os.release: Windows Server 2012 R2, cluster.service: WSFC, nodes.os.extended_support: "no, none"}
 sql-2022-on-rhel:
   status: supported
   answers: {workload.product: SQL Server, workload.release: "2022", workload.topology: availability group, workload.replicas: 3, nodes.os.release: RHEL 9.4, cluster.service: Pacemaker, cluster.fencing_enabled: "on, and every node can be fenced", nodes.virtual: physical}
@@ -41,7 +41,7 @@ rhel-8-on-vmware:
   answers: {workload.product: another application, nodes.os.release: RHEL 8.10, cluster.service: Pacemaker, cluster.fencing_enabled: "on, and every node can be fenced", nodes.virtual: VMware vSphere, nodes.hypervisor_version: "7.0", cluster.shared_storage: no shared disks}
 rhel-7:
   status: limited
-  answers: {workload.product: another application, nodes.os.release: RHEL 7.9, cluster.service: Pacemaker, nodes.os.extended_support: "no, nothing"}
+  answers: {workload.product: another application, nodes.os.release: RHEL 7.9, cluster.service: Pacemaker, nodes.os.extended_support: "no, none"}
 rhel-9-in-aws:
   status: supported
   answers: {workload.product: another application, nodes.os.release: RHEL 9.4, cluster.service: Pacemaker, cluster.fencing_enabled: "on, and every node can be fenced", nodes.virtual: AWS, cluster.shared_storage: no shared disks}
@@ -50,7 +50,7 @@ sles-15-sap-hana:
   answers: {workload.product: SAP HANA, workload.release: "2.0", workload.topology: "HANA system replication, scale-up", nodes.os.release: SLES 15 SP7, cluster.service: Pacemaker, cluster.fencing_enabled: "on, and every node can be fenced", nodes.virtual: physical, workload.hana_scenario: "no, it serves the takeover alone"}
 sles-15-watchdog-only:
   status: not-supported
-  answers: {workload.product: another application, nodes.os.release: SLES 15 SP6, cluster.service: Pacemaker, cluster.sbd: true, cluster.sbd_devices: the watchdog alone, nodes.os.edition: SLES, nodes.os.extended_support: "no, nothing", nodes.virtual: physical}
+  answers: {workload.product: another application, nodes.os.release: SLES 15 SP6, cluster.service: Pacemaker, cluster.sbd: true, cluster.sbd_devices: watchdog only, nodes.os.edition: SLES, nodes.os.extended_support: "no, none", nodes.virtual: physical}
 sles-12:
   status: supported
   answers: {workload.product: another application, nodes.os.release: SLES 12 SP5, cluster.service: Pacemaker, nodes.os.extended_support: LTSS, cluster.fencing_enabled: "on, and every node can be fenced", nodes.virtual: physical}

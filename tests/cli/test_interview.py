@@ -49,7 +49,7 @@ def test_numbers_names_and_nobody_knows_lead_to_an_answer(talk):
 
     assert advice.answer.status == "not-supported"
     assert "= Red Hat Enterprise Linux 9, minor release 4" in said and "= Pacemaker" in said
-    assert "So far: Not supported by Red Hat: Fencing (STONITH) is switched off" in said
+    assert "So far: Not supported by Red Hat: Fencing (STONITH) is disabled" in said
 
 
 def test_what_is_no_answer_is_asked_again_and_the_last_answer_can_be_taken_back(talk):

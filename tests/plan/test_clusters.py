@@ -13,7 +13,7 @@ NOW, NO_DOCUMENT = None, "No public vendor document"
 
 CHECKED = {
     "exchange-2016": [
-        (NOW, "Build a new cluster on Windows Server 2025 to replace ex1 and ex2", "Credential Guard off"),
+        (NOW, "Build a new cluster on Windows Server 2025 to replace ex1 and ex2", "Disable Credential Guard"),
         (NOW, "Migrate to Exchange Server SE", "move the mailboxes"),
     ],
     "exchange-2019": [
@@ -45,7 +45,7 @@ CHECKED = {
         (NOW, "Migrate to PostgreSQL 18", "logical replication"),
     ],
     "proxmox-7": [
-        (NOW, "Upgrade the hosts to Proxmox VE 8", "none for a jump", "pve7to8", "no quorum"),
+        (NOW, "Upgrade the hosts to Proxmox VE 8", "none for skipping", "pve7to8", "no quorum"),
         (NOW, "Upgrade the hosts to Proxmox VE 9", "8.4", "pve8to9"),
     ],
     "rhel-7": [(NOW, "Build a new cluster on RHEL 10 to replace n1 and n2, and migrate", "no upgrade of cluster members")],

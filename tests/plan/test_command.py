@@ -130,7 +130,7 @@ def test_what_the_days_leave_open_is_asked_and_no_contradiction(capsys):
     code, out, _ = asked(capsys, story / "evidence", *shlex.split((story / "arguments.txt").read_text()))
 
     assert code == 11
-    assert "What is the strongest validation run made after the change?" in out
+    assert "What is the most complete validation run after the change?" in out
 
 
 @pytest.mark.parametrize("wish", [[], ["--want", "cluster.quorum_devices=1"]])

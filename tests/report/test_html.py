@@ -107,7 +107,7 @@ def test_what_is_not_known_and_how_to_get_it():
     page = Page(html.render(undecided())).text
 
     assert page.index("These 2 facts decide the result") < page.index("If it fails")
-    assert "look the complete system up in the catalogue" in page
+    assert "look up the complete system in the catalogue" in page
 
 
 def test_contradictions_errors_and_the_lack_of_packs_are_shown():

@@ -157,7 +157,7 @@ def test_an_administrator_uploads_files_and_fixes_a_problem(page, request):
     page.get_by_label("Files").set_input_files([EXAMPLES / "file-server" / "today.yaml", EXAMPLES / "README.md"])
     page.get_by_label("Name of the deployment").fill(f"files, {request.node.callspec.id}")
     press(page, "Upload and check")
-    expect(page.locator(".answer")).to_contain_text("Fencing (STONITH) is switched off")
+    expect(page.locator(".answer")).to_contain_text("Fencing (STONITH) is disabled")
     press(page, "Settings", "link")
     written = page.get_by_label("Deployment file")
     written.fill(re.sub(r"(fencing\w*): \w+", r"\1: on", written.input_value()))
@@ -175,7 +175,7 @@ def test_an_administrator_uploads_files_and_fixes_a_problem(page, request):
     row = page.locator(".fact").filter(has_text=re.compile(r"^Fencing\s*yes"))
     row.get_by_text("change").click()
     row.get_by_role("button", name="No", exact=True).click()
-    expect(page.locator(".answer-line")).to_contain_text("Fencing (STONITH) is switched off")
+    expect(page.locator(".answer-line")).to_contain_text("Fencing (STONITH) is disabled")
     page.get_by_role("status").get_by_role("button", name="Undo").click()
     expect(page.locator(".answer-line")).to_contain_text("Supported by Red Hat")
 

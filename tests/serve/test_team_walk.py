@@ -72,7 +72,7 @@ def test_fencing_is_switched_off_and_the_owner_is_told(node, request, server, co
                 page.goto(re.search(rf"{team.url}/\S+", mail.text)[0])
                 page.get_by_role("button", name="owner").click()
                 page.wait_for_url(f"{team.url}/deployments/lab")
-                expect(page.locator("main")).to_contain_text("Not supported by Red Hat: Fencing (STONITH) is switched off")
+                expect(page.locator("main")).to_contain_text("Not supported by Red Hat: Fencing (STONITH) is disabled")
                 expect(page.locator("#nodes")).to_contain_text(re.compile(r"node1\d+ \w+ 20\d\d.*node2never", re.DOTALL))
                 page.get_by_role("link", name="History").click()
                 expect(page.get_by_role("row").nth(1)).to_contain_text(
@@ -81,4 +81,4 @@ def test_fencing_is_switched_off_and_the_owner_is_told(node, request, server, co
             with open_database(database) as opened:
                 eventually(lambda: outbox.counts(opened) == {"pending": 0, "sent": 1, "failed": 0}, 30)
 
-    assert mail.to == ["owner@example.com"] and "lab" in mail.subject and "Fencing (STONITH) is switched off" in mail.text
+    assert mail.to == ["owner@example.com"] and "lab" in mail.subject and "Fencing (STONITH) is disabled" in mail.text

@@ -133,7 +133,7 @@ def support_question(field: str, value: Value | _Absent) -> str:
     """Return a fact as the question whether it is supported.
 
     >>> support_question("cluster.geographically_dispersed", True)
-    'Is it supported that nodes of the cluster stand in different sites?'
+    "Is it supported that the cluster's nodes are in different sites?"
     >>> support_question("cluster.sbd_devices", 4), support_question("nodes.dotnet", "4.8")
     ('Is it supported with 4 shared disks that SBD uses?', 'Is it supported with "4.8" as the .NET Framework version?')
     """
@@ -153,7 +153,7 @@ def question_of(field: str) -> str:
     """Return a question for a fact by its meaning.
 
     >>> question_of("nodes.os.build"), question_of("cluster.failback")
-    ("What is the operating system's build?", 'Please check whether groups return to their preferred node by themselves.')
+    ("What is the operating system's build?", 'Please check whether groups return to their preferred node automatically.')
     >>> question_of("nodes")
     'Which machines belong to the cluster?'
     """

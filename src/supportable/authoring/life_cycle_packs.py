@@ -46,9 +46,9 @@ _ENDED = """\
     why: >-
       {why}
 """
-_SOLD = "is sold for this release in these days. It counts only if it was bought."
-_ENDED_WHY = "The data calls this day the end of all support that is not paid for in addition."
-_ENDED_AFTER_WHY = "This is the last day that the data gives for the release; nothing in it says that any help is given later."
+_SOLD = "is sold for this release during this period. It counts only if it was bought."
+_ENDED_WHY = "The data gives this date as the end of all support except paid extensions."
+_ENDED_AFTER_WHY = "This is the last date that the data gives for the release; it mentions no later support."
 
 
 class _Ending(NamedTuple):
@@ -90,11 +90,7 @@ def _endings(life: LifeCycle) -> list[_Ending]:
         rows = tuple(part for row in life.rows for part in _to_last_day(row))
         # Without an announced end date there is nothing to evaluate.
         if any(row.until is not None for row in rows):
-            endings.append(
-                _Ending(
-                    table=after, clause=f"within-{after}", says="not past the last day that the data gives for it", tier="ended", rows=rows
-                )
-            )
+            endings.append(_Ending(table=after, clause=f"within-{after}", says="not past its final end date", tier="ended", rows=rows))
     return endings
 
 
@@ -127,7 +123,7 @@ def _head(name: str, lives: Sequence[LifeCycle], retrieved: str, published: str 
 {LICENCE + chr(10) if any(life.origin != OPENEOX for life in lives) else ""}\
 pack: {_written(name)}
 issuer: {lives[0].product.issuer}
-subject: {_written(f"Life cycle of {titles}, by {_whose(lives[0])}")}
+subject: {_written(f"Life cycle of {titles}, based on {_whose(lives[0])}")}
 life_cycle: true
 revision: "{retrieved}"
 
@@ -135,7 +131,7 @@ tiers:
   - id: within-life-cycle
     label: within its life cycle
     level: full
-    why: The data names a day until which the release is supported, or none, and that day has not passed.
+    why: The release's end-of-support date has not passed, or the data gives none.
 {_tier(_PRODUCT_ALONE) if any(life.product.product_alone for life in lives) else ""}\
 {"".join(_tier(tier) for tier in sorted(after))}\
 {ended if any(ending.tier == "ended" for life in lives for ending in _endings(life)) else ""}
@@ -161,7 +157,7 @@ documents:
 
 
 def _whose(life: LifeCycle) -> str:
-    return "documents of OpenEoX Core 1.0" if life.origin == OPENEOX else "the community data of endoflife.date"
+    return "OpenEoX Core 1.0 documents" if life.origin == OPENEOX else "endoflife.date community data"
 
 
 def _address(life: LifeCycle) -> str:
@@ -173,10 +169,10 @@ def _note(life: LifeCycle) -> str:
         return (
             "The documents name neither product nor issuer. Product and release are those of the file names; who made them was not checked."
         )
-    note = "Kept by a community from the issuer's pages; a day can be wrong, and can change. What is bought in addition does not count."
+    note = "Community-maintained from the vendor's pages; dates can be wrong and can change. Paid extensions do not count."
     note += _and(life.product.note)
     if any(row.known for row in life.rows):
-        note += " Each end counts as known from the oldest commit that has it."
+        note += " Each end date counts as known from the oldest commit that has it."
     if life.left_out:
         note += f" Left out: {', '.join(skipped.cycle for skipped in life.left_out)}."
     return note
@@ -202,7 +198,7 @@ def _matrix(life: LifeCycle, ending: _Ending, retrieved: str) -> str:
         "section: releases",
         f"words: {_written(_WORDS)}",
         "unlisted: unknown",
-        "unlisted_why: The data lists what somebody entered, so a release that is not there may well be supported.",
+        "unlisted_why: The data may be incomplete, so an unlisted release may still be supported.",
         *_rows(life, [(row, None, row.until) for row in ending.rows]),
         *(
             _row(life, row, next_date(row.until or NO_DATE), None, "listed: false")
@@ -222,7 +218,7 @@ def _additions(life: LifeCycle) -> str:
         "section: releases, eoes",
         f"words: {_written(_ADDED_WORDS)}",
         "unlisted: fails",
-        "unlisted_why: The data gives these days only for the releases for which something is sold in addition.",
+        "unlisted_why: The data gives these dates only for releases that have a paid extension.",
         *_rows(life, rows),
     ]
     return "\n".join(lines) + "\n"
@@ -245,7 +241,7 @@ def _beginnings(life: LifeCycle) -> str:
         "section: releases, releaseDate",
         f"words: {_written(_OUT_WORDS)}",
         "unlisted: fails",
-        "unlisted_why: What no row names is out, or is none of these.",
+        "unlisted_why: An unlisted release is already available, or belongs to another product.",
         "after_until: lapses",
         *_rows(life, _not_out(life)),
     ]
@@ -289,7 +285,7 @@ def _clauses(life: LifeCycle, retrieved: str) -> str:
             f"    says: {_written(says)}",
             "    section: releases",
             f"    words: {_written(_WORDS)}",
-            "    why: The data gives the day on which support ends; what the level is after that day, the tier says.",
+            "    why: The data gives the end-of-support date; the tier gives the level after that date.",
             f"    requires: {f'{{{whole}}}' if workload else f'{{every: {{nodes: {{{whole}}}}}}}'}",
             f"    caps: {ending.tier}",
             f"    failed: {_written(_failed(life, ending))}",
@@ -358,7 +354,7 @@ def _failed(life: LifeCycle, ending: _Ending) -> str:
 
 
 def _fix(life: LifeCycle, ending: _Ending) -> str:
-    bought = f", or buy {life.product.addition} as long as it is sold for this one" if ending.table == "releases" and _sells(life) else ""
+    bought = f", or buy {life.product.addition} while it is sold for this release" if ending.table == "releases" and _sells(life) else ""
     return f"Move to a release that is still supported{bought}."
 
 

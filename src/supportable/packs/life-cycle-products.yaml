@@ -19,8 +19,8 @@ products:
     addition: Extended Security Updates
     bought: '{workload.extended_support: extended-security-updates}'
     # sql-docs, docs/sql-server/end-of-support/extended-security-updates-frequently-asked-questions.md, 2026-06-22.
-    limits: It brings critical security updates, and Microsoft takes support cases about these updates alone.
-    note: For SQL Server 2014 Microsoft itself names 8 July 2027 as the last day of Extended Security Updates.
+    limits: It provides critical security updates, and Microsoft accepts support cases only about these updates.
+    note: For SQL Server 2014 Microsoft itself gives 8 July 2027 as the last day of Extended Security Updates.
   - name: windows-server
     issuer: microsoft
     title: Windows Server
@@ -43,9 +43,9 @@ products:
       - '{nodes.os.release: rhel-6, nodes.os.minor_release: {below: 10}}'
       - '{nodes.os.release: rhel-7, nodes.os.minor_release: {below: 9}}'
       - '{nodes.os.release: rhel-8, nodes.os.minor_release: {below: 10}}'
-    limits: It brings selected urgent fixes and troubleshooting, for the last minor release only.
-    way_out: It needs the last minor release.
-    note: It has one day for each major release; which minor releases still get fixes it does not say.
+    limits: It provides selected urgent fixes and troubleshooting, for the last minor release only.
+    way_out: This requires the last minor release.
+    note: It has one date for each major release, and does not say which minor releases still receive fixes.
   - name: sles
     issuer: suse
     title: SUSE Linux Enterprise Server
@@ -62,7 +62,7 @@ products:
     included: 'the extended support that SLES for SAP includes (ESPOS or LTS)'
     note: >-
       SLES for SAP Applications includes three more years for each service pack but the last of its line (SUSE/doc-slesforsap,
-      xml/s4s_about.xml, commit 9e08cd2fadd2): there the addition counts as bought.
+      xml/s4s_about.xml, commit 9e08cd2fadd2): there the extension counts as bought.
   - name: ubuntu
     issuer: canonical
     title: Ubuntu
@@ -71,7 +71,7 @@ products:
     # Ten years in all, says the file's own text; two more are Legacy Support.
     addition_years: 5
     bought: '{nodes.os.extended_support: ubuntu-pro}'
-    note: 'For 24.04 the data counts Legacy Support (2036) as Expanded Security Maintenance; its ten years (2034) are taken.'
+    note: 'For 24.04 the data counts Legacy Support (2036) as Expanded Security Maintenance; its ten years (2034) are used.'
   - name: oracle-linux
     issuer: oracle
     title: Oracle Linux
@@ -83,12 +83,12 @@ products:
     issuer: rocky-linux
     title: Rocky Linux
     release: 'rocky-linux-{cycle}'
-    note: The days are those of major releases. A minor release gets no updates once the next one is out.
+    note: The dates are for major releases. A minor release receives no updates once the next one is available.
   - name: almalinux
     issuer: almalinux
     title: AlmaLinux
     release: 'almalinux-{cycle}'
-    note: The days are those of major releases. A minor release gets no updates once the next one is out.
+    note: The dates are for major releases. A minor release receives no updates once the next one is available.
   - name: centos
     issuer: centos
     title: CentOS Linux
@@ -103,8 +103,8 @@ products:
     title: Debian
     release: 'debian-{cycle}'
     after: long-term-support
-    way_out: Debian LTS, while it lasts, gives free fixes for fewer packages and architectures.
-    note: Extended LTS, which is sold and is no project of Debian, is not in the data.
+    way_out: Debian LTS, while it lasts, provides free fixes for fewer packages and architectures.
+    note: Extended LTS, which is commercial and not a Debian project, is not in the data.
   - name: oracle-database
     issuer: oracle
     title: Oracle Database
@@ -125,7 +125,7 @@ products:
     title: MariaDB
     workload: mariadb
     release: 'mariadb-{cycle}'
-    way_out: The day is that of the community's releases; an Enterprise subscription adds two years or more.
+    way_out: The date applies to the community releases; an Enterprise subscription adds two years or more.
   - name: mysql
     issuer: oracle
     title: MySQL
@@ -139,7 +139,7 @@ products:
 tiers:
   - id: product-alone
     text: |
-      label: a problem of the product alone is supported, one of the product together with this operating system is not
+      label: issues specific to the product are supported, issues involving this operating system are not
       level: limited
       why: >-
         Microsoft's questions and answers on the Fixed Policy (learn.microsoft.com/lifecycle/faq/fixed-policy) say so of a product within its
@@ -149,7 +149,7 @@ tiers:
       label: Sustaining Support
       level: limited
       why: >-
-        It gives help, and no new fixes. The file on MySQL names it for any time after Premier Support, that on Oracle Database as a stage
+        It offers help but no new fixes. The file on MySQL names it for any time after Premier Support, that on Oracle Database as a stage
         without days, that on Oracle Linux for the time after Extended Support. That these two have it as early as MySQL is our reading.
   - id: extended-life-phase
     text: |

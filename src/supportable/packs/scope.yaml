@@ -2,7 +2,7 @@
 products:
   - product: Exchange Server
     packs: [microsoft-exchange-*, microsoft-lifecycle]
-    covers: 2000 to SE; DAGs and older clusters, third-party cluster services, virtualisation, storage, life cycle
+    covers: 2000 to SE; DAGs and older clusters, third-party cluster services, virtualization, storage, life cycle
     lacks: Exchange 2010's planning page; Exchange Online
   - product: SQL Server
     packs: [microsoft-sql-server-*]
@@ -11,7 +11,7 @@ products:
   - product: Windows Server clusters
     packs: [microsoft-failover-clusters, microsoft-windows-clusters]
     covers: hardware, quorum, Storage Spaces Direct, Hyper-V, file servers, Azure Local, third-party components
-    lacks: the Windows Server Catalog; Hyper-V's guests before 2016
+    lacks: the Windows Server Catalog; Hyper-V guests before 2016
   - product: RHEL High Availability
     packs: [red-hat-*]
     covers: fencing, nodes, networks, storage, clouds, SAP, life cycle; mostly from excerpts
@@ -26,7 +26,7 @@ products:
     lacks: shared disks on vSphere 9
   - product: Oracle Database
     packs: [oracle-*]
-    covers: RAC, editions, virtualisation, life cycles (also Oracle Linux and MySQL)
+    covers: RAC, editions, virtualization, life cycles (also Oracle Linux and MySQL)
     lacks: certifications and notes behind Oracle's login
   - product: SAP HANA
     packs: [sap-*]
@@ -42,7 +42,7 @@ products:
     lacks: Galera in virtual machines; other cluster software
   - product: InfoScale, SIOS, EXPRESSCLUSTER, DxEnterprise
     packs: [veritas-*, sios-*, nec-*, dh2i-*]
-    covers: "little: some rows of LifeKeeper for Linux, NEC's setup guides, single pages of the others"
+    covers: "limited: part of the LifeKeeper for Linux matrix, NEC's setup guides, single pages for the others"
     lacks: every full support matrix, and all end dates
   - product: Serviceguard, PRIMECLUSTER
     packs: [hpe-*, fujitsu-*]
@@ -51,10 +51,10 @@ products:
   - product: Proxmox VE, Nutanix, XCP-ng
     packs: [proxmox-*, nutanix-*, xcp-ng-*]
     covers: life cycles; clusters of Proxmox VE hosts
-    lacks: their policies on clusters within guests
+    lacks: their policies on guest clusters
   - product: Azure, AWS, Google Cloud
     packs: [microsoft-linux-clusters-in-azure, aws-*, google-*]
-    covers: Pacemaker and SAP in Azure; shared disks and a few guides of AWS and Google
+    covers: Pacemaker and SAP in Azure; shared disks and a few AWS and Google guides
     lacks: most of AWS's and Google's guides
   - product: Ubuntu, Debian, Rocky Linux, AlmaLinux, CentOS
     packs: [canonical-*, debian-*, rocky-*, almalinux-*, centos-*]

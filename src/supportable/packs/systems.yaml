@@ -1,5 +1,5 @@
 # Typical clusters, each with the facts that a person would name first. `supportable policy coverage --systems` judges them, and
-# `docs/packs.md` shows how they come out. What is not said here is taken for ordinary, as in every answer.
+# `docs/packs.md` shows how they come out. What is not said here is assumed, as in every answer.
 # `day` is the day that a question was about; without it the day is that on which the newest document of the packs was read.
 systems:
   # Exchange Server

@@ -2,7 +2,7 @@
 # Data of endoflife.date, Copyright 2020 endoflife.date contributors, under the MIT licence.
 pack: "almalinux-lifecycle"
 issuer: almalinux
-subject: "Life cycle of AlmaLinux, by the community data of endoflife.date"
+subject: "Life cycle of AlmaLinux, based on endoflife.date community data"
 life_cycle: true
 revision: "2026-12-26"
 
@@ -10,12 +10,12 @@ tiers:
   - id: within-life-cycle
     label: within its life cycle
     level: full
-    why: The data names a day until which the release is supported, or none, and that day has not passed.
+    why: The release's end-of-support date has not passed, or the data gives none.
   - id: ended
     label: past the end of its life cycle
     level: unsupported
     why: >-
-      The data calls this day the end of all support that is not paid for in addition.
+      The data gives this date as the end of all support except paid extensions.
 
 documents:
   - id: endoflife-almalinux
@@ -25,4 +25,4 @@ documents:
     not_before: "2022-05-30"
     retrieved: "2026-12-26"
     confidence: secondary
-    note: "Kept by a community from the issuer's pages; a day can be wrong, and can change. What is bought in addition does not count. The days are those of major releases. A minor release gets no updates once the next one is out. Each end counts as known from the oldest commit that has it."
+    note: "Community-maintained from the vendor's pages; dates can be wrong and can change. Paid extensions do not count. The dates are for major releases. A minor release receives no updates once the next one is available. Each end date counts as known from the oldest commit that has it."

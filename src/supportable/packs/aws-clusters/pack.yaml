@@ -5,11 +5,11 @@ revision: "2026-12-26"
 
 tiers:
   - id: as-described
-    label: as the documents describe it
+    label: as documented
     level: full
-    why: The documents name no grade.
+    why: The documents give no support level.
   - id: not-as-described
-    label: not as the documents describe it; they name no grade
+    label: not as documented; the documents give no support level
     level: limited
     why: The documents advise against it, or describe only another way.
   - id: ruled-out
@@ -28,7 +28,7 @@ documents:
     revision: 2023-06-15, the last text in awsdocs/amazon-ec2-user-guide (e3707c431483), which AWS then emptied
     retrieved: "2026-12-25"
     confidence: part
-    note: "Of June 2023. What it says against Windows and fencing is left out: the later post on SQL Server prevails."
+    note: "Dated June 2023. What it says against Windows and fencing is left out: the later post on SQL Server prevails."
   - id: aws-sql-multi-attach
     title: How to deploy a SQL Server failover cluster with Amazon EBS Multi-Attach on Windows Server
     address: https://aws.amazon.com/blogs/modernizing-with-aws/how-to-deploy-a-sql-server-failover-cluster-with-amazon-ebs-multi-attach-on-windows-server/

@@ -1,6 +1,6 @@
 pack: broadcom-vsphere-clusters
 issuer: broadcom
-subject: Clusters of virtual machines on VMware vSphere, by VMware's and Broadcom's own documents
+subject: Clusters of virtual machines on VMware vSphere, based on VMware and Broadcom documentation
 revision: "2026-12-26"
 
 # Best first. The label is the issuer's own word for the grade; `why` says how the level was chosen.
@@ -10,13 +10,13 @@ tiers:
     level: full
     why: The guides use this word for the configurations that they list.
   - id: not-listed
-    label: not among the versions, limits or options that are listed as supported; the guide names no grade
+    label: not among the versions, limits or options that are listed as supported; the guide gives no support level
     level: limited
-    why: A guide gives an instruction, a limit or an option, and says nothing of support for other clusters.
+    why: A guide gives an instruction, a limit or an option, but does not say whether other clusters are supported.
   - id: helps-to-analyse
     label: assists in problem analysis; reserves the right to request removal
     level: limited
-    why: The third-party policy promises help in finding out whose problem it is, and no support of the other vendor's product.
+    why: The third-party policy promises help with isolating the problem, but no support for the other vendor's product.
   - id: not-supported
     label: not supported
     level: unsupported
@@ -29,7 +29,7 @@ documents:
     address: http://www.vmware.com./support/policies/ThirdParty.html
     revision: undated copy
     confidence: excerpt
-    note: Taken for the earlier text, because the other two agree against it; no copy carries a date.
+    note: Assumed to be the earlier text, because the other two agree against it; no copy is dated.
     retrieved: "2026-11-25"
   - id: third-party-policy-later
     title: Third Party Hardware and Software Support Policy
@@ -45,7 +45,7 @@ documents:
     address: https://www.vmware.com/it/support/policies/thirdparty.html
     revision: undated copy, in Italian
     confidence: excerpt
-    note: A copy in German (ch) says the same. It names vCloud Air where the other two name the ESX Service Console, and is taken for the latest.
+    note: A copy in German (ch) says the same. It names vCloud Air where the other two name the ESX Service Console, and is assumed to be the latest.
     retrieved: "2026-11-25"
   - id: KB326919
     title: "RHEL High Availability Cluster on VMware vSphere 7.x, 8.0: Guidelines for supported configurations"
@@ -80,7 +80,7 @@ documents:
     address: https://docs.vmware.com/it/VMware-vSphere/8.0/vsphere-windows-server-failover/GUID-6BD834AE-69BB-4D0E-B0B6-7E176907E0C7.html
     revision: vSphere 8.0, in Italian
     confidence: part
-    note: Read in Italian, French, German and Japanese, all but the end of the list; the Japanese page of vSphere 7.0 says the same but for growing a shared disk; those of 6.5 (in Korean) and 6.7 have NFS, mixed ESXi, Fault Tolerance, NPIV and Storage Spaces.
+    note: Read in Italian, French, German and Japanese, all but the end of the list; the Japanese page of vSphere 7.0 says the same except for growing a shared disk; those of 6.5 (in Korean) and 6.7 have NFS, mixed ESXi, Fault Tolerance, NPIV and Storage Spaces.
     retrieved: "2026-11-25"
   - id: wsfc-shared-storage
     title: What Shared Storage Configurations are Supported with WSFC?
@@ -106,7 +106,7 @@ documents:
     address: https://docs.vmware.com/de/VMware-vSphere/8.0/vsphere-windows-server-failover/GUID-26F7CA5F-61F2-4789-A24B-D09172BF040C.html
     revision: vSphere 8.0, in German
     confidence: part
-    note: The German text says at least five nodes; that is taken for a slip of translation, and only five are taken as allowed.
+    note: The German text says at least five nodes; that is assumed to be a translation error, and only five are taken as allowed.
     retrieved: "2026-11-25"
   - id: wsfc-multi-writer
     title: "Shared-Disk Clustering on vSphere: Getting Out of the \"Multi-Writer Flag\" Jam"

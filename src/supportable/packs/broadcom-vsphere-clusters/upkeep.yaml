@@ -23,6 +23,6 @@ looked_for:
     day: "2026-12-25"
     about: {cluster.service: mscs, nodes.hypervisor: vmware, cluster.shared_storage: [nfs, vvol, vsan, smb-share]}
     clauses: [wsfc-shared-storage.options]
-  - text: the page "vSphere MSCS Setup Limitations" of vSphere 6.0; those of 5.0 and from 6.5 on rule out overcommitted memory
+  - text: the page "vSphere MSCS Setup Limitations" of vSphere 6.0; those of 5.0 and starting with 6.5 rule out overcommitted memory
     day: "2026-12-25"
     about: {cluster.service: mscs, nodes.hypervisor: vmware, nodes.dynamic_memory: true, cluster.shared_storage: {present: true}}

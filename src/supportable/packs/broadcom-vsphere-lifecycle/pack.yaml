@@ -1,7 +1,7 @@
 # Data of endoflife.date, Copyright 2020 endoflife.date contributors, under the MIT licence.
 pack: broadcom-vsphere-lifecycle
 issuer: broadcom
-subject: Life cycle of VMware vSphere (ESXi), by the community data of endoflife.date
+subject: Life cycle of VMware vSphere (ESXi), based on endoflife.date community data
 life_cycle: true
 revision: "2026-12-18"
 
@@ -9,15 +9,15 @@ tiers:
   - id: general-support
     label: General Support
     level: full
-    why: The phase with fixes and help for everything.
+    why: The phase with fixes and full support.
   - id: technical-guidance
     label: Technical Guidance
     level: limited
-    why: VMware's policy gives help for issues of low severity in this phase, and no fixes, security patches or new guest systems.
+    why: In this phase, VMware's policy provides help with low-severity issues, but no fixes, security patches or new guest operating systems.
   - id: ended
     label: past the end of its life cycle
     level: unsupported
-    why: The data gives no day on which any help is given later.
+    why: The data gives no later date for any kind of support.
 
 documents:
   - id: endoflife-vmware-esxi
@@ -27,4 +27,4 @@ documents:
     published: "2022-10-23"
     retrieved: "2026-12-18"
     confidence: secondary
-    note: Kept by a community from the issuer's pages; a day can be wrong, and can change. Perpetual licences and their support contracts are a matter of their own.
+    note: Community-maintained from the vendor's pages; dates can be wrong and can change. Perpetual licences and their support contracts are not covered here.

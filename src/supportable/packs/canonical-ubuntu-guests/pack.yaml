@@ -7,7 +7,7 @@ tiers:
   - id: covered
     label: covered by Ubuntu Pro
     level: full
-    why: The description names no grade for hypervisors.
+    why: The description gives no support level for hypervisors.
 
 documents:
   - id: ubuntu-pro-description
@@ -17,4 +17,4 @@ documents:
     effective: {from: "2022-10-05"}
     retrieved: "2026-12-25"
     confidence: part
-    note: It binds Canonical towards subscribers, and says nothing of clusters.
+    note: It applies to Canonical's subscribers, and says nothing about clusters.

@@ -5,9 +5,9 @@ revision: "2026-12-25"
 
 tiers:
   - id: as-described
-    label: as the documents describe it
+    label: as documented
     level: full
-    why: The documents name no grade.
+    why: The documents give no support level.
 
 documents:
   - id: paf-readme
@@ -16,4 +16,4 @@ documents:
     revision: commit 9653351a128f
     retrieved: "2026-12-25"
     confidence: part
-    note: Of June 2024. Whether the vendor of the system supports the agent is another matter.
+    note: Dated June 2024. Whether the vendor of the system supports the agent is a separate question.

@@ -2,7 +2,7 @@
 # Data of endoflife.date, Copyright 2020 endoflife.date contributors, under the MIT licence.
 pack: "debian-lifecycle"
 issuer: debian
-subject: "Life cycle of Debian, by the community data of endoflife.date"
+subject: "Life cycle of Debian, based on endoflife.date community data"
 life_cycle: true
 revision: "2026-12-26"
 
@@ -10,7 +10,7 @@ tiers:
   - id: within-life-cycle
     label: within its life cycle
     level: full
-    why: The data names a day until which the release is supported, or none, and that day has not passed.
+    why: The release's end-of-support date has not passed, or the data gives none.
   - id: long-term-support
     label: Debian LTS
     level: limited
@@ -20,7 +20,7 @@ tiers:
     label: past the end of its life cycle
     level: unsupported
     why: >-
-      This is the last day that the data gives for the release; nothing in it says that any help is given later.
+      This is the last date that the data gives for the release; it mentions no later support.
 
 documents:
   - id: endoflife-debian
@@ -30,4 +30,4 @@ documents:
     not_before: "2022-05-30"
     retrieved: "2026-12-26"
     confidence: secondary
-    note: "Kept by a community from the issuer's pages; a day can be wrong, and can change. What is bought in addition does not count. Extended LTS, which is sold and is no project of Debian, is not in the data. Each end counts as known from the oldest commit that has it. Left out: 5, 4, 3.1, 3.0, 2.2, 2.1, 2.0, 1.3, 1.2, 1.1."
+    note: "Community-maintained from the vendor's pages; dates can be wrong and can change. Paid extensions do not count. Extended LTS, which is commercial and not a Debian project, is not in the data. Each end date counts as known from the oldest commit that has it. Left out: 5, 4, 3.1, 3.0, 2.2, 2.1, 2.0, 1.3, 1.2, 1.1."

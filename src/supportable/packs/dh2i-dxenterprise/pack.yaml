@@ -9,9 +9,9 @@ tiers:
     level: full
     why: The guide uses this word.
   - id: not-as-described
-    label: not as the guide describes it
+    label: not as described in the guide
     level: limited
-    why: The guide names the first release with which it can be done, and no grade.
+    why: The guide gives the first release that allows it, but no support level.
 
 documents:
   - id: dxenterprise-guide

@@ -2,6 +2,6 @@
 
 # Looked for and not found. Where one turns up, encode it and take the entry out.
 looked_for:
-  - text: the rest of the list of operating systems in DH2i's "DxEnterprise Admin Guide", a limit of nodes, and the support periods of DxEnterprise
+  - text: the rest of the list of operating systems in DH2i's "DxEnterprise Admin Guide", a node limit, and the support periods of DxEnterprise
     day: "2026-12-26"
     about: {cluster.service: dxenterprise}

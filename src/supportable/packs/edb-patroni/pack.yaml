@@ -5,9 +5,9 @@ revision: "2026-12-25"
 
 tiers:
   - id: as-described
-    label: as the documents describe it
+    label: as documented
     level: full
-    why: The documents name no grade.
+    why: The documents give no support level.
   - id: not-supported
     label: not supported
     level: unsupported
@@ -20,4 +20,4 @@ documents:
     revision: commit 1fc58d202bca
     retrieved: "2026-12-25"
     confidence: full
-    note: It binds EDB's customers alone.
+    note: It applies only to EDB's customers.

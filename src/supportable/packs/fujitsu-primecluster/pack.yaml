@@ -5,17 +5,17 @@ revision: "2026-12-25"
 
 tiers:
   - id: as-described
-    label: as the documents describe it
+    label: as documented
     level: full
-    why: The documents name no grade.
+    why: The documents give no support level.
   - id: not-suitable
     label: not suitable to operate services
     level: limited
-    why: The guide describes such a cluster, and advises against it for operation.
+    why: The guide describes such a cluster, and advises against it in production.
   - id: not-to-be-done
-    label: an operation that the guide rules out; it names no grade
+    label: an operation that the guide rules out; it gives no support level
     level: limited
-    why: The guide does not say what becomes of support.
+    why: The guide does not say how this affects support.
 
 documents:
   - id: primecluster-guide

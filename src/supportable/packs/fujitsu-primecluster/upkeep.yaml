@@ -2,6 +2,6 @@
 
 # Looked for and not found. Where one turns up, encode it and take the entry out.
 looked_for:
-  - text: Fujitsu's list of the systems of PRIMECLUSTER, and its guides after 4.5
+  - text: Fujitsu's list of operating systems for PRIMECLUSTER, and its guides after 4.5
     day: "2026-12-25"
     about: {cluster.service: primecluster}

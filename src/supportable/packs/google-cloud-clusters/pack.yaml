@@ -5,9 +5,9 @@ revision: "2026-12-26"
 
 tiers:
   - id: as-described
-    label: as the documents describe it
+    label: as documented
     level: full
-    why: The documents name no grade.
+    why: The documents give no support level.
   - id: not-possible
     label: cannot be attached
     level: unsupported

@@ -2,6 +2,6 @@
 
 # Looked for and not found. Where one turns up, encode it and take the entry out.
 looked_for:
-  - text: Google's guides to clusters of SQL Server on Compute Engine
+  - text: Google's guides to SQL Server clusters on Compute Engine
     day: "2026-12-25"
     about: {nodes.cloud: google-cloud, workload.product: sql-server}

@@ -11,7 +11,7 @@ tiers:
   - id: not-supported
     label: not supported
     level: unsupported
-    why: The documents use these words without a reservation.
+    why: The documents use these words without qualification.
 
 documents:
   - id: serviceguard-11.19
@@ -20,18 +20,18 @@ documents:
     revision: April 2009
     retrieved: "2026-12-24"
     confidence: excerpt
-    note: Page 27, read at another publisher.
+    note: Page 27, read on a third-party site.
   - id: serviceguard-11.20
     title: Managing HP Serviceguard A.11.20.20 for Linux
     address: http://www.manualshelf.com/manual/hp/hp-serviceguard-for-linux-cluster/managing-hp-serviceguard-a112020-for-linux-march-2014/page-80.html
     revision: March 2014
     retrieved: "2026-12-24"
     confidence: excerpt
-    note: Page 80, read at another publisher.
+    note: Page 80, read on a third-party site.
   - id: serviceguard-11.20.10
     title: Managing HP Serviceguard A.11.20.10 for Linux
     address: http://www.manualshelf.com/manual/hp/hp-serviceguard-for-linux-cluster/managing-hp-serviceguard-a112010-for-linux-december-2012/page-76.html
     revision: December 2012
     retrieved: "2026-12-25"
     confidence: excerpt
-    note: Page 76, read at another publisher.
+    note: Page 76, read on a third-party site.

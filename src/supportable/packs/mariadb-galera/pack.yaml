@@ -7,15 +7,15 @@ tiers:
   - id: supported
     label: supported
     level: full
-    why: The guide describes it without a reservation.
+    why: The guide describes it without qualification.
   - id: not-as-described
     label: none of the variants that the guide describes
     level: limited
-    why: The guide calls an odd number essential for quorum, and names no grade.
+    why: The guide calls an odd number essential for quorum, and gives no support level.
   - id: not-available
     label: not available
     level: unsupported
-    why: The product does not exist there.
+    why: The product is not available on that platform.
 
 documents:
   - id: galera-guide

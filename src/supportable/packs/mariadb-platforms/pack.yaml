@@ -7,11 +7,11 @@ tiers:
   - id: packaged
     label: packages are built
     level: full
-    why: The project delivers its fixes there.
+    why: The project delivers fixes for that platform.
   - id: no-packages
     label: no packages are built
     level: limited
-    why: It may be built from source or come from the vendor of the system, but the project delivers no fixes there.
+    why: It may be built from source or come from the operating system vendor, but the project delivers no fixes for that platform.
 
 documents:
   - id: mariadb-platforms
@@ -20,4 +20,4 @@ documents:
     revision: commit 97b0d93e244b
     retrieved: "2026-12-25"
     confidence: part
-    note: Which release is built for which Linux is taken from constants.py of MariaDB/buildbot (commit be42f31cee7d). MariaDB Enterprise Server has a policy of its own.
+    note: Which release is built for which Linux is taken from constants.py of MariaDB/buildbot (commit be42f31cee7d). MariaDB Enterprise Server has its own policy.

@@ -2,14 +2,14 @@
 
 # Looked for and not found. Where one turns up, encode it and take the entry out.
 looked_for:
-  - text: MariaDB's "Platform Deprecation Policy" in a text after October 2026, when packages for Windows Server 2022 were to end
+  - text: MariaDB's "Platform Deprecation Policy" in a revision after October 2026, when packages for Windows Server 2022 were to end
     day: "2026-12-25"
     about: {workload.product: mariadb, nodes.os.release: [windows-server-2022, windows-server-2025]}
     clauses: [mariadb-platforms.system]
-  - text: MariaDB's word on its server under this cluster software
+  - text: a MariaDB statement on running its server under this cluster software
     day: "2026-12-25"
     about: {workload.product: mariadb, cluster.service: [mscs, veritas-cluster-server, lifekeeper, serviceguard, expresscluster]}
-  - text: MariaDB's word on Galera Cluster in virtual machines and clouds
+  - text: a MariaDB statement on Galera Cluster in virtual machines and clouds
     day: "2026-12-25"
     about: {workload.product: mariadb, nodes.virtual: true}
   - text: Rocky Linux, AlmaLinux, or Debian 11 after June 2026, in MariaDB's "Platform Deprecation Policy"

@@ -1,6 +1,6 @@
 pack: microsoft-exchange-clusters
 issuer: microsoft
-subject: Microsoft Exchange Server on clusters, by Microsoft's own documents
+subject: Microsoft Exchange Server on clusters, based on Microsoft documentation
 revision: "2026-12-26"
 
 # Best first. The label is the issuer's own word for the grade; `why` says how the level was chosen.
@@ -8,21 +8,21 @@ tiers:
   - id: fully-supported
     label: fully supported
     level: full
-    why: KB 810986 uses these words for its best grade.
+    why: KB 810986 uses these words for its highest support level.
     means:
       - {party: support-provider, modality: must, act: help-troubleshoot, when: [case-open, issue-related-to-workload]}
   - id: short-of-fully-supported
-    label: not "fully supported"; the document names no other grade
+    label: not "fully supported"; the document gives no other support level
     level: limited
-    why: KB 810986 says what is fully supported and gives no word for the rest, so "unsupported" is not put into its mouth.
+    why: KB 810986 says what is fully supported. It does not call anything else "unsupported", so this pack does not either.
   - id: requirement-not-met
-    label: a stated requirement is not met; the document names no grade
+    label: a stated requirement is not met; the document gives no support level
     level: limited
-    why: Many documents say must, or give a maximum, without saying what becomes of support; "unsupported" is not put into their mouths.
+    why: Many documents say "must" or give a maximum without saying how this affects support, so this pack does not say "unsupported".
   - id: will-try-to-help
     label: will try to help
     level: limited
-    why: KB 810986 promises an effort with an end condition, neither full support nor a refusal.
+    why: KB 810986 promises an effort up to a stated point, which is neither full support nor a refusal.
   - id: unsupported-with-information
     label: unsupported; troubleshooting information on request, without guarantee
     level: unsupported
@@ -30,11 +30,11 @@ tiers:
   - id: contact-the-provider
     label: contact the provider of the clustering product
     level: unsupported
-    why: KB 810987 sends the customer to the other provider and promises no help of its own.
+    why: KB 810987 refers the customer to the other provider and promises no help from Microsoft.
   - id: not-supported
     label: not supported
     level: unsupported
-    why: The documents use these words without a reservation.
+    why: The documents use these words without qualification.
     means:
       - {party: support-provider, modality: may, act: refuse-help}
       - {party: customer, modality: may, act: change-deployment}
@@ -48,7 +48,7 @@ documents:
     not_before: "2007-11"
     retrieved: "2026-11-23"
     confidence: full
-    note: The copy that was read carries no date; it names Exchange 2007 SP1 and Windows Server 2008, so it is not older than November 2007.
+    note: The copy that was read is undated; it names Exchange 2007 SP1 and Windows Server 2008, so it is not older than November 2007.
   - id: KB309395
     title: The Microsoft support policy for server clusters, the HCL and the Windows Server Catalog
     address: https://support.microsoft.com/kb/309395
@@ -79,7 +79,7 @@ documents:
     revision: undated copy
     retrieved: "2026-11-23"
     confidence: excerpt
-    note: The copy breaks off after the first step for unlisted clusters. KB 810986 is later; it knows Exchange 2007 SP1.
+    note: The copy is truncated after the first step for unlisted clusters. KB 810986 is later; it knows Exchange 2007 SP1.
   - id: KB943984
     title: The Microsoft support policy for Windows Server 2008 or 2008 R2 failover clusters
     procedure: What Microsoft support may ask of a Windows Server 2008 failover cluster
@@ -88,16 +88,16 @@ documents:
     published: "2007-11-09"
     retrieved: "2026-11-23"
     confidence: excerpt
-    note: Revision 1.5 names Windows Server 2008 only; the later copy, which carries no date, adds 2008 R2. Both have lost lists.
+    note: Revision 1.5 names Windows Server 2008 only; the later copy, which is undated, adds 2008 R2. Both have lost lists.
   - id: KB2775067
     title: The Microsoft support policy for Windows Server failover clusters
     procedure: What Microsoft support may ask of a Windows Server failover cluster
     address: https://learn.microsoft.com/troubleshoot/windows-server/high-availability/microsoft-support-policy-failover-clusters
-    revision: "2024-08-15; the text of 2025-01-15 says the same"
+    revision: "2024-08-15; the 2025-01-15 text says the same"
     published: "2024-08-15"
     retrieved: "2026-11-23"
     confidence: full
-    note: An earlier text of about December 2023 says the same of Windows Server 2012 and 2012 R2.
+    note: An earlier text of about December 2023 says the same about Windows Server 2012 and 2012 R2.
   - id: validate-hardware-failover-cluster
     title: Validate hardware for a failover cluster
     address: https://learn.microsoft.com/troubleshoot/windows-server/high-availability/validate-hardware-failover-cluster
@@ -112,11 +112,11 @@ documents:
     published: "2015-01-16"
     retrieved: "2026-11-23"
     confidence: full
-    note: Archived by its issuer.
+    note: Archived by its vendor.
   - id: KB281662
     title: How to use Windows Server cluster nodes as domain controllers
     address: https://learn.microsoft.com/troubleshoot/windows-server/high-availability/use-cluster-nodes-as-domain-controllers
-    revision: "2020-09-08; the text of 2023-12-26 says the same"
+    revision: "2020-09-08; the 2023-12-26 text says the same"
     published: "2020-09-08"
     retrieved: "2026-11-23"
     confidence: full
@@ -130,7 +130,7 @@ documents:
   - id: exchange-and-windows-server-2008-part-2
     title: Exchange Server and Windows Server 2008, part II (team blog)
     address: https://techcommunity.microsoft.com/blog/exchange/exchange-server-and-windows-server-2008-part-ii/587906
-    revision: of 2008-03-05, edited 2008-04-29
+    revision: dated 2008-03-05, edited 2008-04-29
     published: "2008-04-29"
     retrieved: "2026-11-23"
     confidence: excerpt
@@ -194,7 +194,7 @@ documents:
     revision: undated copy
     retrieved: "2026-11-23"
     confidence: excerpt
-    note: The table of maximum sizes was read whole.
+    note: The table of maximum sizes was read in full.
   - id: aa996872
     title: This is a 2-node active/active cluster (Exchange Server Analyzer)
     address: https://technet.microsoft.com/library/aa996872(v=exchg.80).aspx
@@ -258,18 +258,18 @@ documents:
     published: "2009-03-18"
     retrieved: "2026-11-23"
     confidence: excerpt
-    note: The table of quorum models breaks off after its first rows.
+    note: The table of quorum models is truncated after its first rows.
   - id: exchange-setup-mailbox-role-on-cluster
     title: Only the Mailbox role can be installed on a cluster server (Setup readiness check)
     address: https://technet.microsoft.com/library/ms.exch.setupreadiness.clussvcinstalledroleblock(v=EXCHG.150)
-    revision: of 2021-07-14
+    revision: dated 2021-07-14
     published: "2021-07-14"
     retrieved: "2026-11-23"
     confidence: full
   - id: exchange-on-a-domain-controller-blog
     title: Exchange on a DC (page of a vendor engineer)
     address: https://blog.rmilne.ca/2013/07/03/exchange-on-a-dc/
-    revision: of 2013-07-03, updated 2014-08-01
+    revision: dated 2013-07-03, updated 2014-08-01
     published: "2014-08-01"
     retrieved: "2026-11-23"
     confidence: excerpt
@@ -277,56 +277,56 @@ documents:
   - id: exchange-high-availability
     title: High availability and site resilience in Exchange Server
     address: https://learn.microsoft.com/exchange/high-availability/high-availability
-    revision: of 2021-07-14; the text of 2025-04-30 says the same
+    revision: dated 2021-07-14; the 2025-04-30 text says the same
     published: "2021-07-14"
     retrieved: "2026-12-18"
     confidence: part
   - id: exchange-plan-high-availability
     title: Plan for high availability and site resilience
     address: https://learn.microsoft.com/exchange/high-availability/plan-ha
-    revision: of 2021-07-14; the text of 2025-04-30 says the same
+    revision: dated 2021-07-14; the 2025-04-30 text says the same
     published: "2021-07-14"
     retrieved: "2026-12-26"
     confidence: full
   - id: exchange-manage-dags
     title: Manage database availability groups
     address: https://learn.microsoft.com/exchange/high-availability/manage-ha/manage-dags
-    revision: of 2021-07-14; the text of 2025-04-30 says the same
+    revision: dated 2021-07-14; the 2025-04-30 text says the same
     published: "2021-07-14"
     retrieved: "2026-12-18"
     confidence: full
   - id: exchange-database-availability-groups
     title: Database availability groups
     address: https://learn.microsoft.com/exchange/high-availability/database-availability-groups/database-availability-groups
-    revision: of 2021-07-14; the text of 2025-04-30 says the same
+    revision: dated 2021-07-14; the 2025-04-30 text says the same
     published: "2021-07-14"
     retrieved: "2026-12-18"
     confidence: full
   - id: exchange-database-copies
     title: Mailbox database copies in Exchange Server
     address: https://learn.microsoft.com/exchange/high-availability/database-availability-groups/database-copies
-    revision: of 2021-07-14; the text of 2025-04-30 says the same
+    revision: dated 2021-07-14; the 2025-04-30 text says the same
     published: "2021-07-14"
     retrieved: "2026-12-18"
     confidence: full
   - id: exchange-editions-and-versions
     title: Exchange Server editions and versions
     address: https://learn.microsoft.com/exchange/plan-and-deploy/editions-and-versions
-    revision: of 2018-04-19; the text of 2026-02-13 says the same
+    revision: dated 2018-04-19; the 2026-02-13 text says the same
     published: "2018-04-19"
     retrieved: "2026-12-18"
     confidence: full
   - id: exchange-dac-mode
     title: Datacenter Activation Coordination mode
     address: https://learn.microsoft.com/exchange/high-availability/database-availability-groups/dac-mode
-    revision: of 2021-07-14; the text of 2025-04-30 says the same
+    revision: dated 2021-07-14; the 2025-04-30 text says the same
     published: "2021-07-14"
     retrieved: "2026-12-18"
     confidence: part
   - id: exchange-setup-domain-controller
     title: Installing Exchange on a domain controller is not recommended (Setup readiness check)
     address: https://learn.microsoft.com/exchange/plan-and-deploy/deployment-ref/ms-exch-setupreadiness-warninginstallexchangerolesondomaincontroller
-    revision: of 2021-07-14; the text of 2025-07-23 says the same
+    revision: dated 2021-07-14; the 2025-07-23 text says the same
     published: "2021-07-14"
     retrieved: "2026-12-18"
     confidence: full
@@ -337,7 +337,7 @@ documents:
     published: "2021-07-14"
     retrieved: "2026-12-18"
     confidence: part
-    note: The text of 2021 says of Exchange 2019 and all earlier versions what that of 2025 says of Exchange Server.
+    note: The 2021 text says of Exchange 2019 and all earlier versions what that of 2025 says of Exchange Server.
   - id: exchange-azure-witness
     title: Using a Microsoft Azure VM as a DAG witness server
     address: https://github.com/MicrosoftDocs/OfficeDocs-Exchange/blob/52e8b70f9b7aa92a24a4cb16b70229c1b45d583a/Exchange/ExchangeServer/high-availability/manage-ha/azure-vms-as-dag-witness-servers.md
@@ -369,7 +369,7 @@ documents:
     not_before: "2015-10"
     retrieved: "2026-12-26"
     confidence: full
-    note: The revision of commit 0a2d4447ba08, which has a text of its own for Exchange 2010, says the same of the domain.
+    note: The revision of commit 0a2d4447ba08, which has its own text for Exchange 2010, says the same about the domain.
   - id: exchange-2010-new-dag
     title: New-DatabaseAvailabilityGroup
     address: https://github.com/MicrosoftDocs/office-docs-powershell/blob/93336da2bca96c31c0fc8acc52658a30ef8a6c94/exchange/exchange-ps/ExchangePowerShell/New-DatabaseAvailabilityGroup.md

@@ -69,48 +69,48 @@ looked_for:
   - text: the page "Planning for High Availability and Site Resilience" of Exchange 2010
     day: "2026-12-25"
     about: {workload.release: "2010", cluster.geographically_dispersed: true}
-  - text: the page of Exchange 2010 on its editions and their numbers of databases
+  - text: the Exchange 2010 page on editions and their database limits
     day: "2026-12-25"
     about: {workload.release: "2010", nodes.mounted_databases: {above: 5}}
   - text: the announcement that Exchange 2007 SP3 is supported on Windows Server 2008 R2
     day: "2026-12-25"
     about: {workload.release: "2007", nodes.os.release: windows-server-2008-r2}
     clauses: [exchange-2007-help.not-on-windows-2008-r2, exchange-2007-help.later-service-packs]
-  - text: the list of results that count in KB 943984, "The Microsoft support policy for Windows Server 2008 or 2008 R2 failover clusters"
+  - text: the list of accepted results in KB 943984, "The Microsoft support policy for Windows Server 2008 or 2008 R2 failover clusters"
     day: "2026-12-25"
     about: {workload.product: exchange-server, cluster.validation: cancelled}
     clauses: [kb943984.passes-validation]
-  - text: the parts of the guides to clusters of Exchange 2007 and earlier after their beginnings
+  - text: the full text of the cluster guides for Exchange 2007 and earlier (only their beginnings were found)
     day: "2026-12-25"
     about: {workload.release: ["5.5", "2000", "2003", "2007"], cluster.witness.kind: cloud}
-  - text: the parts of the guides to clusters of Exchange 2007 and earlier after their beginnings
+  - text: the full text of the cluster guides for Exchange 2007 and earlier (only their beginnings were found)
     day: "2026-12-25"
     about: {workload.release: ["5.5", "2000", "2003", "2007"], cluster.witness.on_dfs: true}
-  - text: the parts of the guides to clusters of Exchange 2007 and earlier after their beginnings
+  - text: the full text of the cluster guides for Exchange 2007 and earlier (only their beginnings were found)
     day: "2026-12-25"
     about: {workload.release: ["5.5", "2000", "2003", "2007"], cluster.witness.is_member: true}
-  - text: the parts of the guides to clusters of Exchange 2007 and earlier after their beginnings
+  - text: the full text of the cluster guides for Exchange 2007 and earlier (only their beginnings were found)
     day: "2026-12-25"
     about: {workload.release: ["5.5", "2000", "2003", "2007"], cluster.witness.in_domain: false}
-  - text: the parts of the guides to clusters of Exchange 2007 and earlier after their beginnings
+  - text: the full text of the cluster guides for Exchange 2007 and earlier (only their beginnings were found)
     day: "2026-12-25"
     about: {workload.release: ["5.5", "2000", "2003", "2007"], cluster.witness.same_forest: false}
-  - text: the parts of the guides to clusters of Exchange 2007 and earlier after their beginnings
+  - text: the full text of the cluster guides for Exchange 2007 and earlier (only their beginnings were found)
     day: "2026-12-25"
     about: {workload.release: ["5.5", "2000", "2003", "2007"], cluster.witness.os.release: {present: true}}
-  - text: the parts of the guides to clusters of Exchange 2007 and earlier after their beginnings
+  - text: the full text of the cluster guides for Exchange 2007 and earlier (only their beginnings were found)
     day: "2026-12-25"
     about: {workload.release: ["5.5", "2000", "2003", "2007"], cluster.shared_volumes: true}
-  - text: the parts of the guides to clusters of Exchange 2007 and earlier after their beginnings
+  - text: the full text of the cluster guides for Exchange 2007 and earlier (only their beginnings were found)
     day: "2026-12-25"
     about: {workload.release: ["5.5", "2000", "2003", "2007"], cluster.round_trip_ms: {above: 5}}
-  - text: the parts of the guides to clusters of Exchange 2007 and earlier after their beginnings
+  - text: the full text of the cluster guides for Exchange 2007 and earlier (only their beginnings were found)
     day: "2026-12-25"
     about: {workload.release: ["5.5", "2000", "2003", "2007"], cluster.geographically_dispersed: true}
-  - text: the parts of the guides to clusters of Exchange 2007 and earlier after their beginnings
+  - text: the full text of the cluster guides for Exchange 2007 and earlier (only their beginnings were found)
     day: "2026-12-25"
     about: {workload.release: ["5.5", "2000", "2003", "2007"], nodes.cluster_disks: dynamic}
-  - text: the parts of the guides to clusters of Exchange 2007 and earlier after their beginnings
+  - text: the full text of the cluster guides for Exchange 2007 and earlier (only their beginnings were found)
     day: "2026-12-25"
     about: {workload.release: ["5.5", "2000", "2003", "2007"], cluster.workgroup: true}
   - text: the page "Managing Database Availability Groups" of Exchange 2010
@@ -125,19 +125,19 @@ looked_for:
   - text: the page "Managing Database Availability Groups" of Exchange 2010
     day: "2026-12-25"
     about: {workload.release: "2010", cluster.witness.os.release: {present: true}}
-  - text: a sentence on this in "Plan for high availability and site resilience", which asks for member servers of one domain and for no storage of the cluster
+  - text: a statement on this in "Plan for high availability and site resilience", which requires member servers of one domain and no cluster storage
     day: "2026-12-25"
     about: {workload.product: exchange-server, cluster.storage_spaces_direct: true}
-  - text: a sentence on this in "Plan for high availability and site resilience", which asks for member servers of one domain and for no storage of the cluster
+  - text: a statement on this in "Plan for high availability and site resilience", which requires member servers of one domain and no cluster storage
     day: "2026-12-25"
     about: {workload.release: {at_least: "2010"}, cluster.workgroup: true}
-  - text: a sentence on this in "Plan for high availability and site resilience", which asks for member servers of one domain and for no storage of the cluster
+  - text: a statement on this in "Plan for high availability and site resilience", which requires member servers of one domain and no cluster storage
     day: "2026-12-25"
     about: {workload.release: {at_least: "2010"}, cluster.shared_volumes: true}
-  - text: a sentence on cluster validation in "Plan for high availability and site resilience", which names no special hardware requirements
+  - text: a statement on cluster validation in "Plan for high availability and site resilience", which names no special hardware requirements
     day: "2026-12-25"
     about: {workload.release: {at_least: "2010"}, cluster.validation: [failed, cancelled]}
-  - text: the parts of the guides to clusters of Exchange 2007 and earlier after their beginnings
+  - text: the full text of the cluster guides for Exchange 2007 and earlier (only their beginnings were found)
     day: "2026-12-25"
     about: {workload.release: ["5.5", "2000", "2003"]}
     differs: nodes.domain

@@ -1,6 +1,6 @@
 pack: microsoft-exchange-supportability
 issuer: microsoft
-subject: What Microsoft supports Exchange Server on - operating system, directory, .NET Framework, virtualisation, storage, replication
+subject: Supported environments for Exchange Server - operating system, directory, .NET Framework, virtualization, storage, replication
 revision: "2026-12-26"
 
 # Best first. The label is the issuer's own word for the grade; `why` says how the level was chosen.
@@ -8,19 +8,19 @@ tiers:
   - id: supported
     label: supported
     level: full
-    why: The supportability matrix knows "supported" and "not supported" and nothing above the first.
+    why: The supportability matrix has only "supported" and "not supported", and no higher level.
   - id: limited-support
     label: Limited Support
     level: limited
-    why: The page on storage uses these words for SMB 3.0 shares, which it supports under virtual servers alone.
+    why: The storage page uses these words for SMB 3.0 shares, which it supports only for virtual servers.
   - id: requirement-not-met
-    label: a stated requirement is not met; the document names no grade
+    label: a stated requirement is not met; the document gives no support level
     level: limited
-    why: Many documents say must, or what is supported, without a word for the rest; "unsupported" is not put into their mouths.
+    why: Many documents say "must", or say what is supported, without covering other cases, so this pack does not say "unsupported".
   - id: not-supported
     label: not supported
     level: unsupported
-    why: The documents use these words without a reservation.
+    why: The documents use these words without qualification.
 
 documents:
   - id: exchange-supportability-matrix
@@ -45,18 +45,18 @@ documents:
     revision: commit 00e3e644
     retrieved: "2026-11-25"
     confidence: code
-    note: What the issuer's own tool checks, not policy prose.
+    note: What the vendor's own tool checks, not policy prose.
   - id: exchange-roadmap-2024
     title: Exchange Server roadmap update (team blog)
     address: https://techcommunity.microsoft.com/t5/exchange-team-blog/exchange-server-roadmap-update/ba-p/4132742
-    revision: of May 2024
+    revision: dated May 2024
     published: "2024-05"
     retrieved: "2026-11-23"
     confidence: excerpt
   - id: exchange-2013-system-requirements
     title: Exchange 2013 system requirements
     address: https://learn.microsoft.com/exchange/exchange-2013-system-requirements-exchange-2013-help
-    revision: of 2021-07-14
+    revision: dated 2021-07-14
     published: "2021-07-14"
     retrieved: "2026-11-23"
     confidence: part
@@ -64,7 +64,7 @@ documents:
   - id: exchange-system-requirements
     title: Exchange Server system requirements
     address: https://learn.microsoft.com/exchange/plan-and-deploy/system-requirements
-    revision: of 2021-07-14, and that of 2025-10-09 for 2019 and Subscription Edition
+    revision: dated 2021-07-14, and that of 2025-10-09 for 2019 and Subscription Edition
     published: "2021-07-14"
     retrieved: "2026-12-18"
     confidence: full
@@ -78,15 +78,15 @@ documents:
   - id: exchange-virtualization
     title: Exchange Server virtualization
     address: https://learn.microsoft.com/exchange/plan-and-deploy/virtualization
-    revision: of 2021-07-14; the text of 2025-04-30 says the same
+    revision: dated 2021-07-14; the 2025-04-30 text says the same
     published: "2021-07-14"
     retrieved: "2026-12-26"
     confidence: full
-    note: The text of 2025-04-30 is marked as applying to Subscription Edition, too, and goes on naming 2016 and 2019.
+    note: The 2025-04-30 text is marked as applying to Subscription Edition, too, and continues naming 2016 and 2019.
   - id: exchange-storage-configuration
     title: Exchange Server storage configuration options
     address: https://learn.microsoft.com/exchange/plan-and-deploy/deployment-ref/storage-configuration
-    revision: of 2021-07-14; the text of 2025 says the same
+    revision: dated 2021-07-14; the 2025 text says the same
     published: "2021-07-14"
     retrieved: "2026-12-26"
     confidence: full
@@ -94,7 +94,7 @@ documents:
     title: High availability and site resilience, section on the third-party replication API
     procedure: Who supports what when Exchange uses third-party replication
     address: https://learn.microsoft.com/exchange/high-availability/high-availability
-    revision: of 2021-07-14; the text of 2025-04-30 says the same
+    revision: dated 2021-07-14; the 2025-04-30 text says the same
     published: "2021-07-14"
     retrieved: "2026-11-25"
     confidence: part
@@ -147,16 +147,16 @@ documents:
     published: "2021-07-14"
     retrieved: "2026-12-18"
     confidence: full
-    note: The text of 2021-07-14 says the same of the latest update and the one before.
+    note: The 2021-07-14 text says the same about the latest update and the one before.
   - id: exchange-upgrading-blog
     title: Upgrading your organization from current versions to Exchange Server SE (team blog)
     address: https://techcommunity.microsoft.com/t5/exchange-team-blog/upgrading-your-organization-from-current-versions-to-exchange/ba-p/4241305
-    revision: of 2024-10-15, edited 2025-07-04
+    revision: dated 2024-10-15, edited 2025-07-04
     published: "2025-07-04"
     effective: {from: "2025-07-04"}
     retrieved: "2026-12-18"
     confidence: part
-    note: Read in the translation by the issuer's support team in Japan, which abridges. The first edition still counted 2019 CU13 as supported.
+    note: Read in the translation by the vendor's support team in Japan, which abridges. The first edition still counted 2019 CU13 as supported.
   - id: exchange-upgrading-to-subscription-edition
     title: Upgrading to Exchange Server Subscription Edition (SE)
     address: https://learn.microsoft.com/exchange/plan-and-deploy/deploy-new-installations/upgrade-to-exchange-server-se
@@ -167,11 +167,11 @@ documents:
   - id: exchange-2019-cu15
     title: "Released: 2025 H1 Cumulative Update for Exchange Server (team blog)"
     address: https://techcommunity.microsoft.com/blog/exchange/released-2025-h1-cumulative-update-for-exchange-server/4362055
-    revision: "of February 2025, edited 2025-03-04"
+    revision: "dated February 2025, edited 2025-03-04"
     published: "2025-02-13"
     retrieved: "2026-12-25"
     confidence: part
-    note: Read in the translation by the issuer's support team in Japan, which abridges. The days on which updates were released are those of the issuer's page of build numbers; those after June 2021, and the end of 2016 CU22, of its Health Checker.
+    note: Read in the translation by the vendor's support team in Japan, which abridges. The dates on which updates were released are those of the vendor's page of build numbers; those after June 2021, and the end of 2016 CU22, of its Health Checker.
   - id: exchange-install-mailbox-role
     title: Install Exchange Mailbox servers using the Setup wizard
     address: https://github.com/MicrosoftDocs/OfficeDocs-Exchange/blob/52e8b70f9b7aa92a24a4cb16b70229c1b45d583a/Exchange/ExchangeServer/plan-and-deploy/deploy-new-installations/install-mailbox-role.md
@@ -179,7 +179,7 @@ documents:
     published: "2021-07-14"
     retrieved: "2026-12-25"
     confidence: part
-    note: The page of Exchange 2013 says the same of renaming.
+    note: The page of Exchange 2013 says the same about renaming.
   - id: exchange-network-ports
     title: Network ports for clients and mail flow in Exchange
     address: https://github.com/MicrosoftDocs/OfficeDocs-Exchange/blob/52e8b70f9b7aa92a24a4cb16b70229c1b45d583a/Exchange/ExchangeServer/plan-and-deploy/deployment-ref/network-ports.md
@@ -203,7 +203,7 @@ documents:
     published: "2021-07-14"
     retrieved: "2026-12-25"
     confidence: part
-    note: The text of 2025 says the same.
+    note: The 2025 text says the same.
   - id: exchange-setup-domain
     title: The local computer isn't joined to an Active Directory domain
     address: https://github.com/MicrosoftDocs/OfficeDocs-Exchange/blob/52e8b70f9b7aa92a24a4cb16b70229c1b45d583a/Exchange/ExchangeServer/plan-and-deploy/deployment-ref/ms-exch-setupreadiness-computernotpartofdomain.md
@@ -283,7 +283,7 @@ documents:
     not_before: "2004-08-30"
     retrieved: "2026-12-25"
     confidence: excerpt
-    note: The sentence is an update without a date. KB 925822 says the same of Exchange 2007 and 2010.
+    note: The sentence is an update without a date. KB 925822 says the same about Exchange 2007 and 2010.
   - id: exchange-2010-storage
     title: Understanding Storage Configuration (Exchange 2010)
     address: https://learn.microsoft.com/previous-versions/exchange-server/exchange-140/ee832792(v=exchg.140)
@@ -306,7 +306,7 @@ documents:
     published: "2008-08-19"
     retrieved: "2026-12-25"
     confidence: secondary
-    note: The conditions for Exchange 2007 were read in the copy at http://tarrysingh.blogspot.com/2008/08/microsofts-support-policies-of-exchange.html, which breaks off at clustered hosts.
+    note: The conditions for Exchange 2007 were read in the copy at http://tarrysingh.blogspot.com/2008/08/microsofts-support-policies-of-exchange.html, which is truncated at clustered hosts.
   - id: exchange-2010-help-virtualization
     title: "[title not read: Exchange 2010 help, hardware virtualization]"
     address: https://unifiedpeople.ru/exch2010help.en/html/d512a609-b17e-4b00-ae00-bd69d7eff77a.htm
@@ -314,7 +314,7 @@ documents:
     published: "2012-11-13"
     retrieved: "2026-12-25"
     confidence: excerpt
-    note: The copy breaks off before the requirements on storage, snapshots and memory.
+    note: The copy is truncated before the requirements on storage, snapshots and memory.
   - id: exchange-perimeter-blog
     title: Don't put CAS in the Perimeter network! (team blog)
     address: https://techcommunity.microsoft.com/blog/exchange/don039t-put-cas-in-the-perimeter-network/597927
@@ -329,7 +329,7 @@ documents:
     published: "2021-09-24"
     retrieved: "2026-12-25"
     confidence: full
-    note: The text of 2023-12-26 says the same.
+    note: The 2023-12-26 text says the same.
   - id: exchange-supportability-matrix-2009
     title: Exchange Server supportability matrix, the revision up to Exchange 2007 SP2 (copy by a vendor engineer)
     address: http://blogs.technet.com/b/samdrey/archive/2009/09/07/bookmark-matrice-windows-os-domain-exchange.aspx
@@ -343,7 +343,7 @@ documents:
     revision: undated copy
     retrieved: "2026-12-26"
     confidence: secondary
-    note: Support was announced at Ignite in May 2015 (justaucguy.wordpress.com, 2015-06-15); the day was not found, so the rule ends with April.
+    note: Support was announced at Ignite in May 2015 (justaucguy.wordpress.com, 2015-06-15); the date was not found, so the rule ends with April.
   - id: exchange-windows-server-backup
     title: Using Windows Server Backup to back up and restore Exchange data
     address: https://github.com/MicrosoftDocs/OfficeDocs-Exchange/blob/52e8b70f9b7aa92a24a4cb16b70229c1b45d583a/Exchange/ExchangeServer/high-availability/disaster-recovery/windows-server-backup.md

@@ -40,15 +40,15 @@ kept_in:
 
 # What was looked for and not found, and the facts that it would be about.
 looked_for:
-  - text: the row for Subscription Edition on Windows Server 2019 in the table of .NET Framework of the "Exchange Server supportability matrix"
+  - text: the row for Subscription Edition on Windows Server 2019 in the .NET Framework table of the "Exchange Server supportability matrix"
     day: "2026-12-25"
     about: {workload.release: subscription-edition, nodes.os.release: windows-server-2019}
     clauses: [exchange-health-checker.dotnet-subscription-edition-on-2019]
-  - text: a revision of the "Exchange Server supportability matrix" that has Exchange 2019 CU13
+  - text: a revision of the "Exchange Server supportability matrix" that lists Exchange 2019 CU13
     day: "2026-12-25"
     about: {workload.release: "2019", workload.cumulative_update: 13}
     clauses: [exchange-health-checker.dotnet-2019-cu13]
-  - text: a revision of the "Exchange Server supportability matrix" that has Exchange 2010 before SP3
+  - text: a revision of the "Exchange Server supportability matrix" that lists Exchange 2010 before SP3
     day: "2026-12-25"
     about: {workload.release: "2010", workload.service_pack: {at_most: 2}}
   - text: the table of operating systems in a revision of the "Exchange Server supportability matrix" for Exchange 2000 to 2007
@@ -73,37 +73,37 @@ looked_for:
   - text: the part of "Understanding Storage Configuration" (Exchange 2010) after its table of architectures
     day: "2026-12-25"
     about: {workload.release: "2010", nodes.data_deduplicated: true}
-  - text: the requirements on snapshots, memory and disks in the help of Exchange 2010 on hardware virtualization
+  - text: the requirements on snapshots, memory and disks in the Exchange 2010 help on hardware virtualization
     day: "2026-12-25"
     about: {workload.release: "2010", nodes.virtual_machine_snapshots: true}
-  - text: the requirements on snapshots, memory and disks in the help of Exchange 2010 on hardware virtualization
+  - text: the requirements on snapshots, memory and disks in the Exchange 2010 help on hardware virtualization
     day: "2026-12-25"
     about: {workload.release: "2010", nodes.dynamic_memory: true}
-  - text: the requirements on snapshots, memory and disks in the help of Exchange 2010 on hardware virtualization
+  - text: the requirements on snapshots, memory and disks in the Exchange 2010 help on hardware virtualization
     day: "2026-12-25"
     about: {workload.release: "2010", nodes.data_storage: [dynamic-virtual-disk, fixed-virtual-disk-on-smb-3, dynamic-virtual-disk-on-smb-3]}
-  - text: a sentence on Hyper-V Replica in "Exchange Server virtualization"
+  - text: a statement on Hyper-V Replica in "Exchange Server virtualization"
     day: "2026-12-25"
     about: {workload.product: exchange-server, nodes.replicated_by_hypervisor: true}
-  - text: a sentence on installing Exchange on a read-only domain controller in "Exchange Server system requirements"
+  - text: a statement on installing Exchange on a read-only domain controller in "Exchange Server system requirements"
     day: "2026-12-25"
     about: {workload.product: exchange-server, nodes.domain_role: read-only-domain-controller}
   - text: this version of .NET Framework in the table for Exchange 2010 of the "Exchange Server supportability matrix", which ends with 4.5
     day: "2026-12-25"
     about: {workload.release: "2010", nodes.dotnet: {above: "4.5.2"}}
-  - text: the rest of "Storage Technology" (Exchange 2007), and the like for earlier releases
+  - text: the rest of "Storage Technology" (Exchange 2007), and its equivalent for earlier releases
     day: "2026-12-25"
     about: {workload.release: ["5.5", "2000", "2003", "2007"], nodes.data_storage: {none_of: [direct-attached, iscsi, fibre-channel]}}
-  - text: the rest of "Storage Technology" (Exchange 2007), and the like for earlier releases
+  - text: the rest of "Storage Technology" (Exchange 2007), and its equivalent for earlier releases
     day: "2026-12-25"
     about: {workload.release: ["5.5", "2000", "2003", "2007"], nodes.data_compressed: true}
-  - text: the rest of "Storage Technology" (Exchange 2007), and the like for earlier releases
+  - text: the rest of "Storage Technology" (Exchange 2007), and its equivalent for earlier releases
     day: "2026-12-25"
     about: {workload.release: ["5.5", "2000", "2003", "2007"], nodes.data_encrypted_by_efs: true}
-  - text: the rest of "Storage Technology" (Exchange 2007), and the like for earlier releases
+  - text: the rest of "Storage Technology" (Exchange 2007), and its equivalent for earlier releases
     day: "2026-12-25"
     about: {workload.release: ["5.5", "2000", "2003", "2007"], nodes.data_deduplicated: true}
-  - text: the rest of "Storage Technology" (Exchange 2007), and the like for earlier releases
+  - text: the rest of "Storage Technology" (Exchange 2007), and its equivalent for earlier releases
     day: "2026-12-25"
     about: {workload.release: ["5.5", "2000", "2003", "2007"], workload.file_system: {is_not: ntfs}}
   - text: the part of "Understanding Storage Configuration" (Exchange 2010) after its table of architectures
@@ -112,9 +112,9 @@ looked_for:
   - text: this file system in "Exchange Server storage configuration options", which names NTFS and ReFS
     day: "2026-12-25"
     about: {workload.release: {at_least: "2013"}, workload.file_system: [xfs, ext4, other]}
-  - text: a sentence on this cloud in the pages on virtualizing Exchange 2010 and earlier
+  - text: a statement on this cloud in the pages on virtualizing Exchange 2010 and earlier
     day: "2026-12-25"
     about: {workload.release: {at_most: "2010"}, nodes.cloud: {present: true}}
-  - text: the end of "Microsoft Support Policies and Recommendations for Exchange Servers in Hardware Virtualization Environments", whose copy breaks off in the sentence on clustered hosts
+  - text: the end of "Microsoft Support Policies and Recommendations for Exchange Servers in Hardware Virtualization Environments", whose copy ends in the sentence on clustered hosts
     day: "2026-12-25"
     about: {workload.release: "2007", nodes.live_migration: true}

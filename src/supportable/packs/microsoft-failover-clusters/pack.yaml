@@ -1,6 +1,6 @@
 pack: microsoft-failover-clusters
 issuer: microsoft
-subject: Failover clusters of Windows Server, whatever runs on them
+subject: Windows Server failover clusters, for any application
 revision: "2026-12-26"
 
 # Best first.
@@ -8,11 +8,11 @@ tiers:
   - id: supported
     label: supported
     level: full
-    why: The documents use this word for clusters that meet what they ask for.
+    why: The documents use this word for clusters that meet their requirements.
   - id: not-as-asked
-    label: not what the guide asks for; no document names a grade
+    label: does not meet the guide's requirements; no document gives a support level
     level: limited
-    why: A guide says how a cluster is to be, without a word for any other; "unsupported" is not put into its mouth.
+    why: A guide describes the required configuration without covering any other, so this pack does not say "unsupported".
   - id: not-supported
     label: not supported
     level: unsupported
@@ -28,7 +28,8 @@ documents:
     retrieved: "2026-12-26"
     confidence: full
     note: >-
-      The revision of 2019 asks the same, except that no node may be a domain controller and that the nodes share its time zone; both came with the revision of 2025.
+      The 2019 revision asks the same, except that no node may be a domain controller and that the nodes share its time zone; both came with
+      the 2025 revision.
   - id: failover-cluster-support-policy
     title: The Microsoft support policy for Windows Server failover clusters (KB 2775067)
     procedure: What Microsoft support may ask of a Windows Server failover cluster
@@ -37,7 +38,7 @@ documents:
     published: "2023-12-26"
     retrieved: "2026-12-18"
     confidence: full
-    note: The revision of 2023 names Windows Server 2012 and 2012 R2, that of 2025 names 2016, 2019 and 2022, and neither names 2025.
+    note: The 2023 revision names Windows Server 2012 and 2012 R2, that of 2025 names 2016, 2019 and 2022, and neither names 2025.
   - id: cluster-rolling-upgrade
     title: Upgrade the OS of a Windows Server failover cluster by performing a cluster OS rolling upgrade
     address: https://learn.microsoft.com/windows-server/failover-clustering/cluster-operating-system-rolling-upgrade
@@ -91,7 +92,7 @@ documents:
     published: "2017-01-03"
     retrieved: "2026-12-18"
     confidence: full
-    note: Each release has a table of its own, and the row on Storage Spaces Direct says the same in all four.
+    note: Each release has its own table, and the row on Storage Spaces Direct says the same in all four.
   - id: storage-architectures
     title: Failover Clustering Storage Architectures in Windows Server
     address: https://learn.microsoft.com/windows-server/failover-clustering/storage-architectures
@@ -114,7 +115,7 @@ documents:
     published: "2007-11-09"
     retrieved: "2026-11-23"
     confidence: excerpt
-    note: Revision 1.5 names Windows Server 2008 only; the later copy, which carries no date, adds 2008 R2.
+    note: Revision 1.5 names Windows Server 2008 only; the later copy, which is undated, adds 2008 R2.
   - id: stretch-clusters
     title: Configure Stretch Cluster Replication using shared storage in Windows Server
     address: https://learn.microsoft.com/windows-server/storage/storage-replica/stretch-cluster-replication-using-shared-storage
@@ -513,7 +514,7 @@ documents:
     published: "2023-12-26"
     retrieved: "2026-12-25"
     confidence: excerpt
-    note: Its rule speaks of any Windows server; the newest release in its head is Windows Server 2012 R2.
+    note: Its rule refers to any Windows server; the newest release in its head is Windows Server 2012 R2.
   - id: ipv6
     title: Guidance for configuring IPv6 in Windows for advanced users (KB 929852)
     address: https://learn.microsoft.com/troubleshoot/windows-server/networking/configure-ipv6-in-windows
@@ -608,7 +609,7 @@ documents:
     published: "2010-08-02"
     retrieved: "2026-12-25"
     confidence: excerpt
-    note: It speaks of hosts with Windows Server 2008 and 2008 R2; the list of guests of current hosts begins with 2008.
+    note: It refers to hosts with Windows Server 2008 and 2008 R2; the list of guests of current hosts begins with 2008.
   - id: azure-local-validation
     title: Validate an Azure Stack HCI cluster
     address: https://learn.microsoft.com/azure/azure-local/deploy/validate
@@ -646,4 +647,4 @@ documents:
     published: "2026-09-11"
     retrieved: "2026-12-26"
     confidence: full
-    note: The revision of 2024-04-03 calls the feature a preview.
+    note: The 2024-04-03 revision calls the feature a preview.

@@ -243,136 +243,136 @@ kept_in:
 
 # Looked for and not found. Where one turns up, encode it and take the entry out.
 looked_for:
-  - text: a page of Microsoft on cluster sets in Azure Local; only issues and pull requests of its documentation, from 2022, call them not supported
+  - text: Microsoft documentation on cluster sets in Azure Local; only issues and pull requests of its documentation, from 2022, call them not supported
     day: "2026-12-26"
     about: {nodes.os.release: azure-local, uses.cluster-sets: true}
-  - text: Microsoft's list of the guests of Hyper-V in Windows Server 2012 R2 and earlier
+  - text: Microsoft's list of supported Hyper-V guests for Windows Server 2012 R2 and earlier
     day: "2026-12-25"
     about: {nodes.hypervisor: hyper-v, nodes.hypervisor_version: ["2008", "2008 R2", "2012", "2012 R2"], nodes.os.release: {at_least: windows-server-2008}}
-  - text: a page of Microsoft on stretched Storage Spaces Direct that names Windows Server 2025; "Failover Clustering topologies" describes it without a release, and the comparison with Azure Local calls it work in progress
+  - text: Microsoft documentation on stretched Storage Spaces Direct that names Windows Server 2025; "Failover Clustering topologies" describes it without a release, and the comparison with Azure Local calls it work in progress
     day: "2026-12-25"
     about: {nodes.os.release: {at_least: windows-server-2025}, cluster.storage_spaces_direct: true, cluster.geographically_dispersed: true}
     clauses: [storage-replica-faq.no-stretched-pool]
-  - text: a page of Microsoft on clustered print servers after Windows Server 2012 R2, which no longer had that role; "Create a failover cluster" does not list it
+  - text: Microsoft documentation on clustered print servers after Windows Server 2012 R2, which no longer had that role; "Create a failover cluster" does not list it
     day: "2026-12-25"
     about: {workload.product: print-server, cluster.service: mscs, nodes.os.release: {at_least: windows-server-2016}}
     clauses: [create-failover-cluster.roles-of-windows]
   - text: a revision of "How to use Windows Server cluster nodes as domain controllers" (KB 281662) that names Windows Server 2016 or later; it allows a cluster of 2012 with only a read-only domain controller
     day: "2026-12-25"
     about: {workload.product: [file-server, hyper-v, dhcp-server, other], cluster.writable_domain_controller: false, nodes.os.release: {at_least: windows-server-2016}}
-  - text: a page of Microsoft on rolling upgrades of guest clusters with VHD Sets; its guide to rolling upgrades excludes shared .vhdx files
+  - text: Microsoft documentation on rolling upgrades of guest clusters with VHD Sets; its guide to rolling upgrades excludes shared .vhdx files
     day: "2026-12-25"
     about: {cluster.shared_storage: vhd-set, cluster.rolling_upgrade: operating-system}
     clauses: [cluster-rolling-upgrade.no-shared-virtual-disks]
-  - text: a page of Microsoft on how long nodes of Windows Server 2003 may run beside those of another release; KB 288778 allows Windows 2000 during a rolling upgrade
+  - text: Microsoft documentation on how long nodes of Windows Server 2003 may run alongside those of another release; KB 288778 allows Windows 2000 during a rolling upgrade
     day: "2026-12-25"
     about: {cluster.service: mscs, nodes.os.release: {at_most: windows-server-2003-r2}}
     differs: nodes.os.release
-  - text: a page of Microsoft on failover clusters of Windows Server Essentials
+  - text: Microsoft documentation on failover clusters of Windows Server Essentials
     day: "2026-12-25"
     about: {cluster.service: mscs, nodes.os.edition: essentials}
-  - text: a revision of "Deploy Azure Local using local identity with Azure Key Vault" that does not call a system without Active Directory a preview, as that of December 2025 does
+  - text: a revision of "Deploy Azure Local using local identity with Azure Key Vault" that does not call a system without Active Directory a preview, as the December 2025 revision does
     day: "2026-12-25"
     about: {nodes.os.release: azure-local}
     clauses: [workgroup-cluster.workloads]
-  - text: a page of Microsoft on other workloads in a workgroup cluster; "Create a workgroup cluster in Windows Server" names only Hyper-V, file servers and SQL Server
+  - text: Microsoft documentation on other workloads in a workgroup cluster; "Create a workgroup cluster in Windows Server" names only Hyper-V, file servers and SQL Server
     day: "2026-12-25"
     about: {workload.product: [dhcp-server, print-server, other], nodes.domain_role: stand-alone-server, cluster.service: mscs, nodes.os.release: {at_least: windows-server-2016}}
     clauses: [workgroup-cluster.workloads]
-  - text: a page of Microsoft on dynamic disks under another maker's volume manager in clusters of Windows Server 2012 and later
+  - text: Microsoft documentation on dynamic disks under a third-party volume manager in clusters of Windows Server 2012 and later
     day: "2026-12-25"
     about: {nodes.cluster_disks: dynamic, nodes.storage_foundation: true, nodes.os.release: {at_least: windows-server-2012}}
     clauses: [clustering-requirements.no-dynamic-disks]
-  - text: the whole of "The Microsoft support policy for Windows Server 2008 or 2008 R2 failover clusters" (KB 943984), with the results of validation that count
+  - text: the whole of "The Microsoft support policy for Windows Server 2008 or 2008 R2 failover clusters" (KB 943984), with the accepted validation results
     day: "2026-12-25"
     about: {cluster.validation: cancelled, nodes.os.release: [windows-server-2008, windows-server-2008-r2]}
     clauses: [failover-clusters-of-2008.passes-validation]
-  - text: the part on domains of "Step-by-Step Guide to Installing Cluster Service" for Windows 2000
+  - text: the section on domains of "Step-by-Step Guide to Installing Cluster Service" for Windows 2000
     day: "2026-12-25"
     about: {cluster.service: mscs, nodes.os.release: windows-2000}
   - text: a page like "Validate an Azure Stack HCI cluster" for releases after 22H2
     day: "2026-12-25"
     about: {nodes.os.release: azure-local}
     clauses: [azure-local-validation.after-changes]
-  - text: a page of Microsoft on machines of Azure Local as domain controllers; "Prepare Active Directory for Azure Local" does not speak of it
+  - text: Microsoft documentation on Azure Local machines as domain controllers; "Prepare Active Directory for Azure Local" does not mention it
     day: "2026-12-25"
     about: {nodes.os.release: azure-local, nodes.domain_role: [domain-controller, read-only-domain-controller]}
-  - text: a page of Microsoft on Azure Local without a writable domain controller; "Prepare Active Directory for Azure Local" does not speak of it
+  - text: Microsoft documentation on Azure Local without a writable domain controller; "Prepare Active Directory for Azure Local" does not mention it
     day: "2026-12-25"
     about: {nodes.os.release: azure-local, cluster.writable_domain_controller: false}
-  - text: a page of Microsoft on the server of a witness share for Azure Local; "Configure a file share witness for Failover Clustering" names Windows Server only
+  - text: Microsoft documentation on the server of a witness share for Azure Local; "Configure a file share witness for Failover Clustering" names Windows Server only
     day: "2026-12-25"
     about: {nodes.os.release: azure-local, cluster.witness.is_member: true}
-  - text: a page of Microsoft on the server of a witness share for Azure Local; "Configure a file share witness for Failover Clustering" names Windows Server only
+  - text: Microsoft documentation on the server of a witness share for Azure Local; "Configure a file share witness for Failover Clustering" names Windows Server only
     day: "2026-12-25"
     about: {nodes.os.release: azure-local, cluster.witness.in_domain: false}
-  - text: a page of Microsoft on the server of a witness share for Azure Local; "Configure a file share witness for Failover Clustering" names Windows Server only
+  - text: Microsoft documentation on the server of a witness share for Azure Local; "Configure a file share witness for Failover Clustering" names Windows Server only
     day: "2026-12-25"
     about: {nodes.os.release: azure-local, cluster.witness.same_forest: false}
-  - text: a page of Microsoft on the server of a witness share for Azure Local; "Configure a file share witness for Failover Clustering" names Windows Server only
+  - text: Microsoft documentation on the server of a witness share for Azure Local; "Configure a file share witness for Failover Clustering" names Windows Server only
     day: "2026-12-25"
     about: {nodes.os.release: azure-local, cluster.witness.os.release: {present: true}}
-  - text: a page of Microsoft on dynamic disks in Azure Local; "System requirements for Azure Local" does not speak of them
+  - text: Microsoft documentation on dynamic disks in Azure Local; "System requirements for Azure Local" does not mention them
     day: "2026-12-25"
     about: {nodes.os.release: azure-local, nodes.cluster_disks: dynamic}
-  - text: Microsoft's rules for witnesses before Windows Server 2012; of KB 921181, which brought the share to 2003, only the beginning was found
+  - text: Microsoft's rules for witnesses before Windows Server 2012; of KB 921181, which added the file share witness to 2003, only the beginning was found
     day: "2026-12-25"
     about: {nodes.os.release: {at_most: windows-server-2008-r2}, cluster.witness.on_dfs: true}
-  - text: Microsoft's rules for witnesses before Windows Server 2012; of KB 921181, which brought the share to 2003, only the beginning was found
+  - text: Microsoft's rules for witnesses before Windows Server 2012; of KB 921181, which added the file share witness to 2003, only the beginning was found
     day: "2026-12-25"
     about: {nodes.os.release: {at_most: windows-server-2008-r2}, cluster.witness.is_member: true}
-  - text: Microsoft's rules for witnesses before Windows Server 2012; of KB 921181, which brought the share to 2003, only the beginning was found
+  - text: Microsoft's rules for witnesses before Windows Server 2012; of KB 921181, which added the file share witness to 2003, only the beginning was found
     day: "2026-12-25"
     about: {nodes.os.release: {at_most: windows-server-2008-r2}, cluster.witness.in_domain: false}
-  - text: Microsoft's rules for witnesses before Windows Server 2012; of KB 921181, which brought the share to 2003, only the beginning was found
+  - text: Microsoft's rules for witnesses before Windows Server 2012; of KB 921181, which added the file share witness to 2003, only the beginning was found
     day: "2026-12-25"
     about: {nodes.os.release: {at_most: windows-server-2008-r2}, cluster.witness.same_forest: false}
-  - text: Microsoft's rules for witnesses before Windows Server 2012; of KB 921181, which brought the share to 2003, only the beginning was found
+  - text: Microsoft's rules for witnesses before Windows Server 2012; of KB 921181, which added the file share witness to 2003, only the beginning was found
     day: "2026-12-25"
     about: {nodes.os.release: {at_most: windows-server-2008-r2}, cluster.witness.kind: cloud}
-  - text: the part on storage of Microsoft's requirements for clusters before Windows Server 2012, such as "Understanding Requirements for Failover Clusters"
+  - text: the storage section of Microsoft's requirements for clusters before Windows Server 2012, such as "Understanding Requirements for Failover Clusters"
     day: "2026-12-25"
     about: {nodes.os.release: {at_most: windows-server-2008-r2}, nodes.cluster_disks: dynamic}
-  - text: a copy with an address of Microsoft's help on domains for Windows Server 2003; copies without one ask for a single domain
+  - text: a copy, with its URL, of Microsoft's help on domains for Windows Server 2003; copies without a URL require a single domain
     day: "2026-12-25"
     about: {nodes.os.release: [windows-server-2003, windows-server-2003-r2], nodes.domain: {present: true}}
     differs: nodes.domain
-  - text: a page of Microsoft on nodes with x64 beside nodes with Itanium; its pages on 2003 and 2008 speak of 32 beside 64 bits
+  - text: Microsoft documentation on mixing x64 and Itanium nodes; its pages on 2003 and 2008 cover mixing 32-bit and 64-bit
     day: "2026-12-25"
     about: {nodes.os.release: {at_most: windows-server-2008-r2}, nodes.os.architecture: {present: true}}
     differs: nodes.os.architecture
-  - text: a page of Microsoft on clusters of today with other processors than x64; "Failover clustering hardware requirements and storage options" names only 64 bits, for Hyper-V
+  - text: Microsoft documentation on current clusters with processors other than x64; "Failover clustering hardware requirements and storage options" names only 64 bits, for Hyper-V
     day: "2026-12-25"
     about: {nodes.os.release: {at_least: windows-server-2012}, nodes.os.architecture: {is_not: x64}}
-  - text: a page of Microsoft on clusters of today with other processors than x64; "Failover clustering hardware requirements and storage options" names only 64 bits, for Hyper-V
+  - text: Microsoft documentation on current clusters with processors other than x64; "Failover clustering hardware requirements and storage options" names only 64 bits, for Hyper-V
     day: "2026-12-25"
     about: {nodes.os.release: azure-local, nodes.os.architecture: {is_not: x64}}
-  - text: a page of Microsoft on clusters of this edition; the support policy (KB 2775067) names Standard, Datacenter, and Hyper-V Server 2016 and 2019
+  - text: Microsoft documentation on clusters of this edition; the support policy (KB 2775067) names Standard, Datacenter, and Hyper-V Server 2016 and 2019
     day: "2026-12-25"
     about: {nodes.os.release: {at_least: windows-server-2012}, nodes.os.edition: [enterprise, web, hyper-v-server]}
-  - text: a page of Microsoft on clusters of this edition; "Maximum number of supported nodes in a cluster" (KB 288778) lists Enterprise and Datacenter, and Hyper-V Server 2008 R2
+  - text: Microsoft documentation on clusters of this edition; "Maximum number of supported nodes in a cluster" (KB 288778) lists Enterprise and Datacenter, and Hyper-V Server 2008 R2
     day: "2026-12-25"
     about: {nodes.os.release: {at_most: windows-server-2008-r2}, nodes.os.edition: [standard, web, hyper-v-server, datacenter-azure-edition]}
-  - text: Microsoft's support policy for clusters over several sites before Windows Server 2016, whatever runs on them
+  - text: Microsoft's support policy for multi-site clusters before Windows Server 2016, for any application
     day: "2026-12-25"
     about: {nodes.os.release: {below: windows-server-2016}, cluster.geographically_dispersed: true, workload.product: [file-server, hyper-v, dhcp-server, print-server, other]}
-  - text: a page of Microsoft on local or network storage that the nodes do not share; "Failover clustering hardware requirements and storage options" asks for shared storage, SMB 3 or Storage Spaces Direct
+  - text: Microsoft documentation on local or network storage that the nodes do not share; "Failover clustering hardware requirements and storage options" requires shared storage, SMB 3 or Storage Spaces Direct
     day: "2026-12-25"
     about: {workload.product: [hyper-v, file-server], nodes.data_storage: [direct-attached, network-attached]}
-  - text: a page of Microsoft on guest clusters that share disks in this way on this platform; "Failover Clustering Storage Architectures" names iSCSI, Fibre Channel and SMB
+  - text: Microsoft documentation on guest clusters that share disks in this way on this platform; "Failover Clustering Storage Architectures" names iSCSI, Fibre Channel and SMB
     day: "2026-12-25"
     about: {cluster.shared_storage: {present: true, none_of: [in-guest-iscsi, smb-share]}, nodes.hypervisor: {is_not: vmware}, cluster.service: mscs}
-  - text: a page of Microsoft on guest clusters with the shared disks of another maker's platform in this cloud
+  - text: Microsoft documentation on guest clusters with the shared disks of a third-party platform in this cloud
     day: "2026-12-25"
     about: {cluster.shared_storage: {present: true, none_of: [in-guest-iscsi, smb-share]}, nodes.cloud: [aws, google-cloud], cluster.service: mscs}
-  - text: a page of Microsoft on failover clusters in this cloud; its support policy (KB 2775067) names none
+  - text: Microsoft documentation on failover clusters in this cloud; its support policy (KB 2775067) names none
     day: "2026-12-25"
     about: {nodes.cloud: {none_of: [azure, azure-vmware-solution], present: true}, cluster.service: mscs}
-  - text: a page of Microsoft on a functional level that is two releases behind the nodes
+  - text: Microsoft documentation on a functional level that is two releases behind the nodes
     day: "2026-12-25"
     about: {cluster.functional_level: {present: true}}
     clauses: [cluster-rolling-upgrade.no-older-node]
-  - text: a page of Microsoft, or of Pacemaker's makers, on Pacemaker with nodes of Windows
+  - text: documentation from Microsoft or the Pacemaker developers on Pacemaker with Windows nodes
     day: "2026-12-25"
     about: {cluster.service: pacemaker, nodes.os.release: {at_least: windows-nt-4.0}}
   - text: a revision of "Azure Local release information" with the builds after release 2602

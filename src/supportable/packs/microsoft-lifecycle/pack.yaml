@@ -1,6 +1,6 @@
 pack: microsoft-lifecycle
 issuer: microsoft
-subject: The life cycle of Microsoft Exchange Server and of the Windows releases under it
+subject: The life cycle of Microsoft Exchange Server and of the Windows releases that it runs on
 life_cycle: true
 revision: "2026-12-26"
 
@@ -9,22 +9,21 @@ tiers:
     label: currently supported under the Lifecycle Policy
     level: full
     why: >-
-      The questions and answers on the Fixed Policy call a product within its dates currently supported, in the Mainstream and in the
-      Extended phase alike. In the Extended phase there are security updates and paid support, and no design changes; so the phase is
-      told as a recommendation and does not lower the level.
+      The Fixed Policy FAQ calls a product within its dates currently supported, in both the Mainstream and the Extended phase. The Extended
+      phase has security updates and paid support but no design changes, so it is reported as a recommendation and does not lower the level.
   - id: extended-phase
     label: Extended Support, with security updates and paid support only
     level: limited
-    why: It counts only for a deployment that says it relies on mainstream support, which is what the Extended phase lacks.
+    why: It applies only to a deployment that states that it relies on mainstream support, which the Extended phase does not include.
   - id: product-alone
-    label: a problem of the product alone is supported, one of the product together with this operating system is not
+    label: issues specific to the product are supported, issues involving this operating system are not
     level: limited
-    why: The questions and answers on the Fixed Policy say so of a product within its life cycle on an operating system past its own.
+    why: The Fixed Policy FAQ says this of a product that is within its life cycle on an operating system that is not.
     provided: life-cycle-product
   - id: support-ended
     label: end of support
     level: unsupported
-    why: The policy ends support and servicing with the Extended phase. What is sold beyond it has to be bought in addition, and is not counted.
+    why: The policy ends support and servicing with the Extended phase. Any later support must be bought separately and is not counted.
     means:
       - {party: support-provider, modality: may, act: refuse-help}
       - {party: customer, modality: may, act: change-deployment}
@@ -51,7 +50,7 @@ documents:
     retrieved: "2026-11-25"
     confidence: full
     note: >-
-      One file a product, with the end of each service pack; the repository was archived in February 2024. When each day was first
+      One file a product, with the end of each service pack; the repository was archived in February 2024. When each date was first
       announced the files do not say. Their oldest revisions, dated 2020-07-28 and 2020-08-13, have the same ends; the file of Windows
       Server 2022 came with that release, on 2021-08-18. That of Windows Server 2003 R2 is dated 2021-05-26, six years after its end.
   - id: endoflife-msexchange
@@ -62,8 +61,8 @@ documents:
     retrieved: "2026-11-25"
     confidence: secondary
     note: >-
-      Kept by a community from Microsoft's life-cycle pages. It counts from commit 82d25a15e, the oldest with the ends of Exchange 5.5
-      and 2000, which have not changed since.
+      Community-maintained from Microsoft's life-cycle pages. It counts from commit 82d25a15e, the oldest with the ends of Exchange 5.5 and
+      2000, which have not changed since.
   - id: endoflife-windows-server
     title: endoflife.date, Microsoft Windows Server
     address: https://github.com/endoflife-date/endoflife.date/blob/a70eca337600/products/windows-server.md
@@ -72,8 +71,8 @@ documents:
     retrieved: "2026-11-25"
     confidence: secondary
     note: >-
-      Kept by a community from Microsoft's life-cycle pages. It counts from commit b086b7d38, the oldest with the end of Windows 2000.
-      Rows that came or changed later carry the day of their pull request (endoflife-date/endoflife.date, 6148 and 10519).
+      Community-maintained from Microsoft's life-cycle pages. It counts from commit b086b7d38, the oldest with the end of Windows 2000. Rows
+      that came or changed later carry the date of their pull request (endoflife-date/endoflife.date, 6148 and 10519).
   - id: windows-security-updates
     title: Overview of Extended Security Updates for Windows Server
     address: https://learn.microsoft.com/windows-server/get-started/extended-security-updates-overview
@@ -83,7 +82,7 @@ documents:
     confidence: full
     note: >-
       Of Windows Server 2016 it says nothing yet; "Prepare to deliver Extended Security Updates for Windows Server" (Azure Arc, 2026-07-16)
-      does, and the life-cycle pages as read by altrhombus/DataForGeeks (commit 123665a0f818) give the day.
+      does, and the life-cycle pages as read by altrhombus/DataForGeeks (commit 123665a0f818) give the date.
   - id: exchange-security-updates
     title: Announcing Period 2 Exchange 2016/2019 Extended Security Update (ESU) program
     address: https://techcommunity.microsoft.com/blog/exchange/announcing-period-2-exchange-20162019-extended-security-update-esu-program/4511603
@@ -93,7 +92,7 @@ documents:
     confidence: full
     note: >-
       Read in the translation by the vendor's Japanese support team (jpmessaging/blog, commit 4dd9cd7360c1), with the first announcement, of
-      2025-07-17, which says the same of the first period.
+      2025-07-17, which says the same about the first period.
   - id: vinfrastructure-windows-lifecycle
     title: Windows Server lifecycle and end of support
     address: https://vinfrastructure.it/it/2024/05/windows-server-lifecycle-and-end-of-support/
@@ -102,7 +101,7 @@ documents:
     retrieved: "2026-11-25"
     confidence: secondary
     note: >-
-      A blog that lists the days of Microsoft's life-cycle pages; the pages of these old releases were not readable. In 2002 the end of
+      A blog that lists the dates of Microsoft's life-cycle pages; the pages of these old releases were not readable. In 2002 the end of
       Windows NT 4.0 was announced for 2003-12-31, with security fixes to 2004-12-31 (redmondmag.com, 2002-10-16); the later list counts.
   - id: chitpro-2005-10-25
     title: "[title not read: a Microsoft blog on the end of Exchange 5.5]"
@@ -111,7 +110,7 @@ documents:
     published: "2005-10-25"
     retrieved: "2026-11-23"
     confidence: secondary
-    note: https://www.itprotoday.com/email-and-calendaring/support-savvy gives the same day.
+    note: https://www.itprotoday.com/email-and-calendaring/support-savvy gives the same date.
   - id: glo-lifecycle-dates
     title: Microsoft support lifecycle dates
     address: https://glo.systems/blog/blog-news-1/microsoft-support-lifecycle-dates-391
@@ -120,7 +119,7 @@ documents:
     retrieved: "2026-12-25"
     confidence: secondary
     note: >-
-      The oldest dated list that was found with the ends of Exchange 2003 and 2007. It was written on the day on which Mainstream support
+      The oldest dated list that was found with the ends of Exchange 2003 and 2007. It was written on the date on which Mainstream support
       of Exchange 2007 ended, and says so.
   - id: css-exchange-health-checker
     title: Health Checker of microsoft/CSS-Exchange, table of end dates
@@ -133,7 +132,7 @@ documents:
   - id: exchange-build-numbers
     title: Exchange Server build numbers and release dates
     address: https://github.com/x13-me/OfficeDocs-Exchange/blob/316f63a69349c913f7aeed78041a8009a49a120b/Exchange/ExchangeServer/new-features/build-numbers-and-release-dates.md
-    revision: of 2022-04-27, in a fork of the vendor's repository
+    revision: dated 2022-04-27, in a fork of the vendor's repository
     retrieved: "2026-12-25"
     confidence: part
-    note: It counts on every day, for what was not out on a day was known not to be.
+    note: It applies on every date, because it was always known which updates had not been released yet.

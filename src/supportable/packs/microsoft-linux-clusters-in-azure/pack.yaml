@@ -1,6 +1,6 @@
 pack: microsoft-linux-clusters-in-azure
 issuer: microsoft
-subject: Clusters for SAP, and of Pacemaker, on virtual machines of Azure
+subject: SAP and Pacemaker clusters on Azure virtual machines
 revision: "2026-12-26"
 
 tiers:
@@ -9,17 +9,17 @@ tiers:
     level: full
     why: The articles use this word for what Microsoft has documented.
   - id: requirement-not-met
-    label: a stated requirement is not met; the document names no grade
+    label: a stated requirement is not met; the document gives no support level
     level: limited
-    why: Some requirements are stated without saying what becomes of support, so "not supported" is not put into the documents' mouths.
+    why: Some requirements do not say how they affect support, so this pack does not say "not supported".
   - id: by-its-maker
-    label: the cluster software is supported by its maker, not by Microsoft
+    label: the cluster software is supported by its vendor, not by Microsoft
     level: unsupported
-    why: The article lists other cluster software as not supported, by which it means that SAP and Microsoft defer to its maker.
+    why: The article lists other cluster software as not supported, by which it means that SAP and Microsoft defer to its vendor.
   - id: not-supported
     label: not supported
     level: unsupported
-    why: The documents use these words without a reservation.
+    why: The documents use these words without qualification.
 
 documents:
   - id: azure-sap-scenarios
@@ -42,7 +42,7 @@ documents:
     revision: commit 3410b3129c54, text of 2022-02-02
     retrieved: "2026-12-25"
     confidence: full
-    note: The least releases stand in SAP note 1928533, which is not public.
+    note: The minimum releases are listed in SAP note 1928533, which is not public.
   - id: azure-suse-pacemaker
     title: Set up Pacemaker on SUSE Linux Enterprise Server in Azure
     address: https://github.com/MicrosoftDocs/azure-docs/blob/351b658e82a856523f344365af4acba3f2faa7e0/articles/sap/workloads/high-availability-guide-suse-pacemaker.md

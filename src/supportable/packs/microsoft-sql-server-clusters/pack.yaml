@@ -1,6 +1,6 @@
 pack: microsoft-sql-server-clusters
 issuer: microsoft
-subject: Microsoft SQL Server on clusters, by Microsoft's own documents
+subject: Microsoft SQL Server on clusters, based on Microsoft documentation
 revision: "2026-12-26"
 
 # Best first. The label is the issuer's own word for the grade; `why` says how the level was chosen.
@@ -10,9 +10,9 @@ tiers:
     level: full
     why: The documents use this word for the configurations that they describe.
   - id: requirement-not-met
-    label: a stated requirement is not met; the document names no grade
+    label: a stated requirement is not met; the document gives no support level
     level: limited
-    why: The documents say must or should never without saying what becomes of support; "unsupported" is not put into their mouths.
+    why: The documents say "must" or "should never" without saying how this affects support, so this pack does not say "unsupported".
   - id: commercially-reasonable
     label: commercially reasonable support, as for a stand-alone SQL Server
     level: limited
@@ -20,11 +20,11 @@ tiers:
   - id: limited-or-none
     label: limited or no technical support
     level: limited
-    why: KB 956893 and KB 4047326 use these words. The better of the two is taken, because both documents go on to say how such issues are investigated.
+    why: KB 956893 and KB 4047326 use these words. The better of the two is used, because both documents go on to say how such issues are investigated.
   - id: not-supported
     label: not supported
     level: unsupported
-    why: The documents use these words without a reservation.
+    why: The documents use these words without qualification.
 
 documents:
   - id: KB2681562
@@ -33,7 +33,7 @@ documents:
     revision: "2026-08-05"
     published: "2022-05-30"
     confidence: full
-    note: Also read in the revision of 2022-05-30, whose cells say the same of all releases that it has; Windows Server 2025 and SQL Server 2025 came later.
+    note: Also read in the 2022-05-30 revision, whose cells say the same about all releases that it has; Windows Server 2025 and SQL Server 2025 came later.
     retrieved: "2026-12-18"
   - id: KB327518
     title: The Microsoft support policy for clustered configurations of SQL Server with Windows Server
@@ -42,12 +42,12 @@ documents:
     revision: "2023-04-27"
     published: "2023-04-27"
     confidence: full
-    note: Like the other documents of this pack read in the issuer's own repository; also in the revision of 2020-11-09, which says the same but for the wording on other providers.
+    note: Like the other documents of this pack read in the vendor's own repository; also in the 2020-11-09 revision, which says the same except for the wording on other providers.
     retrieved: "2026-11-25"
   - id: KB281662-for-sql-server
     title: How to use Windows Server cluster nodes as domain controllers
     address: https://github.com/MicrosoftDocs/SupportArticles-docs/blob/0b3548f2be6899f3b5c71b24598abda824a4b62a/support/windows-server/high-availability/use-cluster-nodes-as-domain-controllers.md
-    revision: "2020-09-08; the text of 2023-12-26 says the same"
+    revision: "2020-09-08; the 2023-12-26 text says the same"
     published: "2020-09-08"
     confidence: full
     retrieved: "2026-12-25"
@@ -55,7 +55,7 @@ documents:
     title: Microsoft support policy for Windows Server failover clusters
     procedure: What Microsoft support may ask of a failover cluster that runs SQL Server
     address: https://github.com/MicrosoftDocs/SupportArticles-docs/blob/2066b28cb0afe4bb34beb4ffc2dcf10d1ce85c2a/support/windows-server/high-availability/microsoft-support-policy-failover-clusters.md
-    revision: "2024-08-15; the text of 2025-01-15 says the same"
+    revision: "2024-08-15; the 2025-01-15 text says the same"
     published: "2024-08-15"
     confidence: full
     note: The copy names Windows Server 2016 to 2022; KB 327518 points to it for 2012 and 2012 R2, too.
@@ -66,7 +66,7 @@ documents:
     revision: "2022-10-17"
     published: "2016-08-24"
     confidence: full
-    note: Its table of editions by Windows ends with SQL Server 2019 and says the same as KB 2681562. The revision of 2016 is the oldest that was read.
+    note: Its table of editions by Windows ends with SQL Server 2019 and says the same as KB 2681562. The 2016 revision is the oldest that was read.
     retrieved: "2026-12-18"
   - id: failover-cluster-instances
     title: Always On failover cluster instances (SQL Server)
@@ -74,7 +74,7 @@ documents:
     revision: "2025-08-25"
     published: "2017-01-18"
     confidence: full
-    note: Read in a public copy of the issuer's repository (Lall-091/sql-docs, commit 1427888fcc77). It repeats KB 327518; what both say is encoded there. The revision of 2017-01-18 says the same of nodes.
+    note: Read in a public copy of the vendor's repository (Lall-091/sql-docs, commit 1427888fcc77). It repeats KB 327518; what both say is encoded there. The 2017-01-18 revision says the same about nodes.
     retrieved: "2026-12-18"
   - id: availability-groups-prerequisites
     title: Prerequisites, restrictions, and recommendations for Always On availability groups
@@ -82,7 +82,7 @@ documents:
     revision: "2025-08-21"
     published: "2020-07-22"
     confidence: full
-    note: Read in a public copy of the issuer's repository (Lall-091/sql-docs, commit 1427888fcc77). What the revision of 2020-07-22 lacks has a date of its own.
+    note: Read in a public copy of the vendor's repository (Lall-091/sql-docs, commit 1427888fcc77). What the 2020-07-22 revision lacks has its own date.
     retrieved: "2026-12-18"
   - id: domain-independent-availability-groups
     title: Create a domain-independent availability group
@@ -90,7 +90,7 @@ documents:
     revision: "2017-09-25"
     published: "2017-09-25"
     confidence: full
-    note: The revision of 2024-04-25 says the same of domains.
+    note: The 2024-04-25 revision says the same about domains.
     retrieved: "2026-12-18"
   - id: azure-vm-failover-cluster-instances
     title: Failover cluster instances with SQL Server on Azure Virtual Machines
@@ -105,7 +105,7 @@ documents:
     revision: "2025-11-19"
     published: "2019-05-29"
     confidence: full
-    note: The pages of SQL Server 2016 to 2022 say the same of what is encoded; that of 2016 was read in its revision of 2019-05-29, that of 2022 in the one of 2025-11-27.
+    note: The pages of SQL Server 2016 to 2022 say the same about what is encoded; that of 2016 was read in its revision of 2019-05-29, that of 2022 in the one of 2025-11-27.
     retrieved: "2026-12-18"
   - id: sql-server-2022-editions
     title: Editions and supported features of SQL Server 2022
@@ -114,8 +114,9 @@ documents:
     published: "2022-10-13"
     confidence: full
     note: >-
-      Read in a public copy of the issuer's repository (Lall-091/sql-docs, commit 3b188389eee8). The revision of 2022-10-13 allowed an instance as many nodes as Windows has,
-      and Standard and Web edition a contained group of one database; both are gone. SQL Server 2025 has no Web edition, so its own page is silent on it.
+      Read in a public copy of the vendor's repository (Lall-091/sql-docs, commit 3b188389eee8). The 2022-10-13 revision allowed an instance
+      as many nodes as Windows has, and Standard and Web edition a contained group of one database; both are gone. SQL Server 2025 has no
+      Web edition, so its own page is silent about it.
     retrieved: "2026-12-25"
   - id: KB956893
     title: Support policy for Microsoft SQL Server products that are running in a hardware virtualization environment
@@ -124,16 +125,16 @@ documents:
     revision: "2023-07-24"
     published: "2020-11-09"
     confidence: full
-    note: Also read in the revision of 2020-11-09, which says the same but for releases before 2008. A text of the same policy on Linux is KB 4047326.
+    note: Also read in the 2020-11-09 revision, which says the same except for releases before 2008. A text of the same policy on Linux is KB 4047326.
     retrieved: "2026-12-18"
   - id: KB4047326
     title: Technical support policy for Microsoft SQL Server
-    procedure: What Microsoft support does when a SQL Server problem may lie in the platform
+    procedure: What Microsoft support does when a SQL Server problem may be in the platform
     address: https://github.com/MicrosoftDocs/SupportArticles-docs/blob/24367518dea8b6d50d8aa629fbf638349b1ede66/support/sql/database-engine/install/windows/support-policy-sql-server.md
     revision: "2023-06-30"
     published: "2021-12-09"
     confidence: full
-    note: Also read in the revision of 2021-12-09, which says the same of what is encoded.
+    note: Also read in the 2021-12-09 revision, which says the same about what is encoded.
     retrieved: "2026-12-18"
   - id: sql-linux-pacemaker-basics
     title: Pacemaker for availability groups and failover cluster instances on Linux
@@ -141,7 +142,7 @@ documents:
     revision: "2026-09-14"
     published: "2022-12-29"
     confidence: full
-    note: A text of 2022-12-29 says the same of nodes, fencing, hosts and distributions; the note on SLES is new.
+    note: A text of 2022-12-29 says the same about nodes, fencing, hosts and distributions; the note on SLES is new.
     retrieved: "2026-11-25"
   - id: sql-linux-failover-cluster-instances
     title: Failover cluster instances on Linux
@@ -164,8 +165,9 @@ documents:
     published: "2026-05-07"
     confidence: part
     note: >-
-      Its tables of platforms stand in files of their own. That of 2025 was read in the revision of 2026-01-27; for 2017, 2019 and 2022 the tables of "Release information for
-      SQL Server on Linux" (2026-09-15) were taken, which agree with the included files of 2022 and 2023 and with those of 2026-10-08 on updates.
+      Its tables of platforms are in files of their own. That of 2025 was read in the 2026-01-27 revision; for 2017, 2019 and 2022 the
+      tables of "Release information for SQL Server on Linux" (2026-09-15) were taken, which agree with the included files of 2022 and 2023
+      and with those of 2026-10-08 on updates.
     retrieved: "2026-11-25"
   - id: sql-linux-serviceguard
     title: Set up a three node Always On availability group with HPE Serviceguard for Linux
@@ -182,7 +184,7 @@ documents:
     published: "2025-03-28"
     retrieved: "2026-12-24"
     confidence: full
-    note: The pages of SQL Server 2016 to 2022 say the same of domain controllers and of tempdb; that of 2022 in its revision of 2025-03-28.
+    note: The pages of SQL Server 2016 to 2022 say the same about domain controllers and of tempdb; that of 2022 in its revision of 2025-03-28.
   - id: basic-availability-groups
     title: Basic Availability Groups
     address: https://github.com/MicrosoftDocs/sql-docs/blob/0012fba8a0bfa66945bf77c1329dde07e9e582e3/docs/database-engine/availability-groups/windows/basic-availability-groups-always-on-availability-groups.md
@@ -226,7 +228,7 @@ documents:
     published: "2025-10-10"
     retrieved: "2026-12-25"
     confidence: part
-    note: Read in a public copy of the issuer's repository (Lall-091/sql-docs, commit 07ccd5b4c14f).
+    note: Read in a public copy of the vendor's repository (Lall-091/sql-docs, commit 07ccd5b4c14f).
   - id: read-scale-availability-groups
     title: Use read-scale with Always On availability groups
     address: https://learn.microsoft.com/sql/database-engine/availability-groups/windows/read-scale-availability-groups
@@ -234,7 +236,7 @@ documents:
     published: "2023-10-17"
     retrieved: "2026-12-25"
     confidence: full
-    note: Read in a public copy of the issuer's repository (Lall-091/sql-docs, commit cfb6d0e25afc).
+    note: Read in a public copy of the vendor's repository (Lall-091/sql-docs, commit cfb6d0e25afc).
   - id: distributed-availability-groups
     title: Distributed availability groups
     address: https://learn.microsoft.com/sql/database-engine/availability-groups/windows/distributed-availability-groups
@@ -242,7 +244,7 @@ documents:
     published: "2025-05-19"
     retrieved: "2026-12-25"
     confidence: part
-    note: Read in a public copy of the issuer's repository (Lall-091/sql-docs, commit 332245accd0e).
+    note: Read in a public copy of the vendor's repository (Lall-091/sql-docs, commit 332245accd0e).
   - id: contained-availability-groups
     title: What is a contained availability group?
     address: https://learn.microsoft.com/sql/database-engine/availability-groups/windows/contained-availability-groups-overview
@@ -250,7 +252,7 @@ documents:
     published: "2025-05-19"
     retrieved: "2026-12-25"
     confidence: full
-    note: Read in a public copy of the issuer's repository (Lall-091/sql-docs, commit 1d29a6ffc789).
+    note: Read in a public copy of the vendor's repository (Lall-091/sql-docs, commit 1d29a6ffc789).
   - id: availability-groups-backups
     title: Offload supported backups to secondary replicas of an availability group
     address: https://learn.microsoft.com/sql/database-engine/availability-groups/windows/active-secondaries-backup-on-secondary-replicas-always-on-availability-groups
@@ -258,7 +260,7 @@ documents:
     published: "2025-05-19"
     retrieved: "2026-12-25"
     confidence: full
-    note: Read in a public copy of the issuer's repository (Lall-091/sql-docs, commit 332245accd0e).
+    note: Read in a public copy of the vendor's repository (Lall-091/sql-docs, commit 332245accd0e).
   - id: availability-groups-transactions
     title: Transactions - availability groups and database mirroring
     address: https://learn.microsoft.com/sql/database-engine/availability-groups/windows/transactions-always-on-availability-and-database-mirroring
@@ -266,7 +268,7 @@ documents:
     published: "2018-12-11"
     retrieved: "2026-12-25"
     confidence: full
-    note: Read in a public copy of the issuer's repository (Lall-091/sql-docs, commit 74e1ae93d6ed).
+    note: Read in a public copy of the vendor's repository (Lall-091/sql-docs, commit 74e1ae93d6ed).
   - id: availability-groups-upgrades
     title: Upgrade availability group replicas
     address: https://learn.microsoft.com/sql/database-engine/availability-groups/windows/upgrading-always-on-availability-group-replica-instances
@@ -274,7 +276,7 @@ documents:
     published: "2025-08-21"
     retrieved: "2026-12-25"
     confidence: part
-    note: Read in a public copy of the issuer's repository (Lall-091/sql-docs, commit 1427888fcc77).
+    note: Read in a public copy of the vendor's repository (Lall-091/sql-docs, commit 1427888fcc77).
   - id: sql-server-2016-requirements
     title: Hardware and software requirements for SQL Server 2016
     address: https://github.com/MicrosoftDocs/sql-docs/blob/de3cfb33ffb0fc80e5002363e0c371d4cf287a8f/docs/sql-server/install/hardware-and-software-requirements-for-installing-sql-server-2016.md
@@ -354,7 +356,7 @@ documents:
     published: "2025-09-07"
     retrieved: "2026-12-25"
     confidence: full
-    note: Read in a public copy of the issuer's repository (Lall-091/sql-docs, commit 5de013ff4b17).
+    note: Read in a public copy of the vendor's repository (Lall-091/sql-docs, commit 5de013ff4b17).
   - id: sql-server-mirroring
     title: Prerequisites, Restrictions, and Recommendations for Database Mirroring
     address: https://github.com/MicrosoftDocs/sql-docs/blob/00e01244edabb266fbdde9727001a4f3d2272fd4/docs/database-engine/database-mirroring/prerequisites-restrictions-and-recommendations-for-database-mirroring.md
@@ -397,7 +399,7 @@ documents:
     published: "2025-08-20"
     retrieved: "2026-12-25"
     confidence: full
-    note: Read in a public copy of the issuer's repository (Lall-091/sql-docs, commit 0dd1c9a438bd).
+    note: Read in a public copy of the vendor's repository (Lall-091/sql-docs, commit 0dd1c9a438bd).
   - id: sql-server-2014-news
     title: What's New (Database Engine), SQL Server 2014
     address: https://github.com/MicrosoftDocs/sql-docs/blob/1961ab968d58de194e4c881072be77b521b2f95a/docs/2014/database-engine/whats-new-in-sql-server-2016.md
@@ -498,7 +500,7 @@ documents:
     published: "2026-01-29"
     retrieved: "2026-12-25"
     confidence: full
-    note: Before this article each release had a history of its own; the last day that is encoded stands in that of SQL Server 2025 of 2026-01-29.
+    note: Before this article each release had its own history; the last date that is encoded is in that of SQL Server 2025 of 2026-01-29.
   - id: sql-linux-basics
     title: SQL Server availability basics for Linux deployments
     address: https://github.com/MicrosoftDocs/sql-docs/blob/2a2cbfde667ab30fbcfe5e1bc23d9322afe74722/docs/linux/business-continuity/high-availability-basics.md
@@ -529,7 +531,7 @@ documents:
     confidence: full
   - id: KB920925
     title: Detours or similar techniques may cause unexpected behaviors with SQL Server
-    procedure: What Microsoft support does when third-party software runs beside SQL Server
+    procedure: What Microsoft support does when third-party software runs alongside SQL Server
     address: https://github.com/MicrosoftDocs/SupportArticles-docs/blob/2aef80a311616b80703daa4800e8853ae9b2f403/support/sql/general/issue-detours-similar-techniques.md
     revision: "2020-09-03"
     published: "2020-09-03"
@@ -557,7 +559,7 @@ documents:
     published: "2025-08-21"
     retrieved: "2026-12-26"
     confidence: full
-    note: Read in a public copy of the issuer's repository (Lall-091/sql-docs, commit 1427888fcc77).
+    note: Read in a public copy of the vendor's repository (Lall-091/sql-docs, commit 1427888fcc77).
   - id: availability-groups-dtc
     title: Configure distributed transactions for an availability group
     address: https://learn.microsoft.com/sql/database-engine/availability-groups/windows/configure-availability-group-for-distributed-transactions

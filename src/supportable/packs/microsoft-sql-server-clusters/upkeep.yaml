@@ -51,7 +51,7 @@ kept_in:
 
 # What was looked for and not found.
 looked_for:
-  - text: SLES 15 SP5 or later in "Release information for SQL Server on Linux", whose table for SQL Server 2022 ends with SP4 (the quickstart asks for SP6)
+  - text: SLES 15 SP5 or later in "Release information for SQL Server on Linux", whose table for SQL Server 2022 ends with SP4 (the quickstart requires SP6)
     day: "2026-12-25"
     about: {workload.release: sql-server-2022, nodes.os.release: sles-15, nodes.os.service_pack: {at_least: 5}}
     clauses: [sql-linux-installation.platforms]
@@ -59,7 +59,7 @@ looked_for:
     day: "2026-12-25"
     about: {workload.product: sql-server, nodes.os.release: ubuntu-26.04}
     clauses: [sql-linux-installation.platforms]
-  - text: Ubuntu 16.04 in "Release information for SQL Server on Linux" (the tables of 2022 call support there limited since April 2021)
+  - text: Ubuntu 16.04 in "Release information for SQL Server on Linux" (the 2022 tables call support there limited since April 2021)
     day: "2026-12-25"
     about: {workload.product: sql-server, nodes.os.release: ubuntu-16.04}
     clauses: [sql-linux-installation.platforms]
@@ -74,7 +74,7 @@ looked_for:
   - text: this cluster software among the partners in "SQL Server availability basics for Linux deployments", which names DH2i, HPE Serviceguard and Pacemaker
     day: "2026-12-25"
     about: {workload.product: sql-server, cluster.service: [lifekeeper, veritas-cluster-server, expresscluster, autostart, solaris-cluster, powerha, primecluster, oracle-clusterware, patroni, other]}
-  - text: a page of Microsoft on who supports a failover cluster instance under DxEnterprise or Serviceguard (its tutorials are about availability groups)
+  - text: Microsoft documentation on who supports a failover cluster instance under DxEnterprise or Serviceguard (its tutorials are about availability groups)
     day: "2026-12-25"
     about: {workload.topology: failover-cluster-instance, cluster.service: [dxenterprise, serviceguard]}
   - text: Windows Server Essentials in the table of systems of "Before Installing Failover Clustering"
@@ -90,15 +90,15 @@ looked_for:
     day: "2026-12-25"
     about: {workload.release: sql-server-2005, nodes.os.release: {at_least: windows-server-2012}}
     clauses: [kb2681562.windows-releases]
-  - text: a word of Microsoft on which page counts for mount points, KB 327518 or "Before Installing Failover Clustering"; ask for it in writing, or give each disk a drive letter
+  - text: a Microsoft statement on which page applies to mount points, KB 327518 or "Before Installing Failover Clustering"; request one in writing, or give each disk a drive letter
     day: "2026-12-25"
     about: {workload.product: sql-server, cluster.mounted_volumes: true}
     clauses: [kb327518.no-mounted-drives]
-  - text: a word of Microsoft on whether ELS, LTSS or Ubuntu Pro counts as the life cycle of a distribution in "Installation guidance for SQL Server on Linux"
+  - text: a Microsoft statement on whether ELS, LTSS or Ubuntu Pro counts as the life cycle of a distribution in "Installation guidance for SQL Server on Linux"
     day: "2026-12-25"
     about: {workload.product: sql-server, nodes.os.release: [rhel-7, sles-12, sles-15, ubuntu-18.04, ubuntu-20.04]}
     clauses: [sql-linux-installation.general-support]
-  - text: direct-attached disks in "Always On failover cluster instances", which asks for storage that all nodes share (a shared SAS enclosure or Storage Spaces Direct is, the disks of one node are not)
+  - text: direct-attached disks in "Always On failover cluster instances", which requires storage that all nodes share (a shared SAS enclosure or Storage Spaces Direct qualifies, the local disks of one node do not)
     day: "2026-12-25"
     about: {workload.topology: failover-cluster-instance, nodes.data_storage: direct-attached}
   - text: this kind of volume in "Prerequisites, restrictions, and recommendations for Always On availability groups"
@@ -116,16 +116,16 @@ looked_for:
   - text: this file system in "Technical support policy for Microsoft SQL Server", which names NTFS and ReFS for Windows
     day: "2026-12-25"
     about: {workload.product: sql-server, workload.file_system: [xfs, ext4, other]}
-  - text: a witness in "Pacemaker for availability groups and failover cluster instances on Linux", by which Pacemaker has none
+  - text: a witness in "Pacemaker for availability groups and failover cluster instances on Linux", which says that Pacemaker has none
     day: "2026-12-25"
     about: {cluster.service: pacemaker, cluster.witness.kind: [disk, file-share, cloud]}
   - text: '"Features Supported by the Editions of SQL Server 2012", and the same page of earlier releases'
     day: "2026-12-25"
     about: {workload.release: [sql-server-2005, sql-server-2008, sql-server-2008-r2, sql-server-2012], workload.edition: [standard, web, express]}
-  - text: a revision of "The Microsoft support policy for clustered configurations of SQL Server" that has Windows Server 2008 or 2008 R2
+  - text: a revision of "The Microsoft support policy for clustered configurations of SQL Server" that covers Windows Server 2008 or 2008 R2
     day: "2026-12-25"
     about: {workload.release: sql-server-2014, cluster.service: mscs, nodes.os.release: [windows-server-2008, windows-server-2008-r2]}
-  - text: a word of Microsoft on whether "Mixing versions" in "Upgrade availability group replicas" covers cumulative updates; bring all replicas to one build
+  - text: a Microsoft statement on whether "Mixing versions" in "Upgrade availability group replicas" covers cumulative updates; update all replicas to the same build
     day: "2026-12-26"
     about: {workload.topology: availability-group}
     clauses: [availability-groups-upgrades.one-build]

@@ -1,6 +1,6 @@
 pack: microsoft-windows-clusters
 issuer: microsoft
-subject: Third-party parts in Windows clusters and under Microsoft's server products - storage, replication, hypervisors, Forefront
+subject: Third-party components in Windows clusters and under Microsoft's server products - storage, replication, hypervisors, Forefront
 revision: "2026-12-26"
 
 # Best first. The label is the issuer's own word for the grade; `why` says how the level was chosen.
@@ -8,19 +8,19 @@ tiers:
   - id: supported
     label: supported
     level: full
-    why: The documents use this word for what they accept; none of them knows a higher one.
+    why: The documents use this word for what they accept; none has a higher level.
   - id: short-of-fully-supported
-    label: not "fully supported"; the document names no other grade
+    label: not "fully supported"; the document gives no other support level
     level: limited
-    why: KB 958383 says what is fully supported and gives no word for the rest.
+    why: KB 958383 says what is fully supported and gives no level for anything else.
   - id: requirement-not-met
-    label: a stated requirement is not met; the document names no grade
+    label: a stated requirement is not met; the document gives no support level
     level: limited
-    why: A document says must, or under which condition a promise holds, without a word for the rest; "unsupported" is not put into its mouth.
+    why: A document says "must", or gives the condition for a commitment, without covering other cases, so this pack does not say "unsupported".
   - id: will-try-to-help
     label: will try to help
     level: limited
-    why: KB 958383 promises an effort with an end condition, neither full support nor a refusal.
+    why: KB 958383 promises an effort up to a stated point, which is neither full support nor a refusal.
   - id: will-investigate
     label: will investigate potential issues
     level: limited
@@ -28,19 +28,19 @@ tiers:
   - id: commercially-reasonable-efforts
     label: commercially reasonable efforts
     level: limited
-    why: The revisions of 2007 of KB 897615 promise such efforts to customers with Premier support.
+    why: The 2007 revisions of KB 897615 promise such efforts to customers with Premier support.
   - id: reproduced-issues-only
     label: will require that the issue be reproduced independently
     level: limited
-    why: Without Premier support the revisions of 2007 of KB 897615 promise support only for an issue that is shown not to come from the hypervisor.
+    why: Without Premier support, the 2007 revisions of KB 897615 promise support only for an issue that is shown not to come from the hypervisor.
   - id: other-vendor-supports-the-data
     label: the third party vendors provide support for the replicated data
     level: limited
-    why: Part of the support is another vendor's; Microsoft goes on supporting Exchange itself.
+    why: Another vendor provides part of the support; Microsoft continues to support Exchange itself.
   - id: not-supported
     label: not supported
     level: unsupported
-    why: The documents use these words without a reservation.
+    why: The documents use these words without qualification.
 
 documents:
   - id: KB814607
@@ -49,12 +49,12 @@ documents:
     revision: undated copy
     retrieved: "2026-11-23"
     confidence: excerpt
-    note: "Only the beginning was read: which kinds of parts it treats, not the rule of each."
+    note: "Only the beginning was read: which kinds of components it covers, not the rule for each."
   - id: KB841696
     title: Overview of the Microsoft third-party storage software solutions support policy
     procedure: What Microsoft support does when third-party storage software is installed
     address: https://learn.microsoft.com/troubleshoot/windows-server/high-availability/3rd-party-storage-software-solutions-support
-    revision: 2020-09-15; the text of 2023-04-07 says the same
+    revision: 2020-09-15; the 2023-04-07 text says the same
     published: "2020-09-15"
     retrieved: "2026-12-26"
     confidence: full
@@ -86,7 +86,7 @@ documents:
     not_before: "2009-11"
     retrieved: "2026-11-25"
     confidence: excerpt
-    note: Only the beginning was read; the sentences on who supports what stand behind it.
+    note: Only the beginning was read; the sentences on who supports what come later.
   - id: exchange-replication-blog
     title: Multi-site data replication for Exchange Server 2003 (team blog)
     procedure: Who supports what when Exchange 2003 data is replicated between sites
@@ -95,14 +95,14 @@ documents:
     published: "2005-06-15"
     retrieved: "2026-11-25"
     confidence: excerpt
-    note: The issuer's own summary of KB 895847 as it was for Exchange 2000 and 2003.
+    note: The vendor's own summary of KB 895847 as it was for Exchange 2000 and 2003.
   - id: KB897615
     title: Support policy for Microsoft software that runs on non-Microsoft hardware virtualization software
     procedure: What Microsoft support does when its software runs on another vendor's hypervisor
     address: https://learn.microsoft.com/troubleshoot/windows-server/virtualization/software-runs-on-non-microsoft-virtualization-software
-    revision: 2020-10-13; the text of 2023-12-26 says the same
+    revision: 2020-10-13; the 2023-12-26 text says the same
     published: "2020-10-13"
-    note: The text of 2023 also lists Windows Server 2008 and 2008 R2 among its products.
+    note: The 2023 text also lists Windows Server 2008 and 2008 R2 among its products.
     retrieved: "2026-12-26"
     confidence: full
   - id: KB897615-2007

@@ -1,17 +1,17 @@
 pack: nec-expresscluster
 issuer: nec
-subject: EXPRESSCLUSTER X, by NEC's setup guides
+subject: EXPRESSCLUSTER X, based on NEC's setup guides
 revision: "2026-12-26"
 
 tiers:
   - id: as-described
-    label: as NEC's guide describes it
+    label: as described in NEC's guide
     level: full
-    why: The guide names no grade. It shows that the cluster can be built, and promises no support.
+    why: The guide gives no support level. It shows that the cluster can be built, and promises no support.
   - id: not-supported
     label: not supported
     level: unsupported
-    why: The documents use these words without a reservation.
+    why: The documents use these words without qualification.
 
 documents:
   - id: expresscluster-exchange
@@ -33,4 +33,4 @@ documents:
     revision: commit 5c2c6c68dbb9
     retrieved: "2026-12-26"
     confidence: part
-    note: For version 4. The guide for SQL Server 2022 says the same of 5.3.
+    note: For version 4. The guide for SQL Server 2022 says the same about 5.3.

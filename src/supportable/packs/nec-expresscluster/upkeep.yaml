@@ -2,19 +2,19 @@
 
 # Looked for and not found. Where one turns up, encode it and take the entry out.
 looked_for:
-  - text: the system requirements, the limit of nodes and the support periods of EXPRESSCLUSTER X (of NEC's Getting Started Guide only the introduction was readable)
+  - text: the system requirements, the node limit and the support periods of EXPRESSCLUSTER X (of NEC's Getting Started Guide only the introduction was readable)
     day: "2026-12-26"
     about: {cluster.service: expresscluster}
     clauses: [expresscluster-guides.system, expresscluster-guides.database]
-  - text: a setup guide of NEC for this operating system
+  - text: an NEC setup guide for this operating system
     day: "2026-12-26"
     about: {cluster.service: expresscluster, nodes.os.release: rhel-10}
     clauses: [expresscluster-guides.system, expresscluster-guides.database]
-  - text: a setup guide of NEC for this database on Windows Server 2016 or 2019
+  - text: an NEC setup guide for this database on Windows Server 2016 or 2019
     day: "2026-12-26"
     about: {cluster.service: expresscluster, nodes.os.release: [windows-server-2016, windows-server-2019]}
     clauses: [expresscluster-guides.database]
-  - text: a setup guide of NEC for this release of the database that names its operating system
+  - text: an NEC setup guide for this release of the database that names its operating system
     day: "2026-12-26"
     about: {cluster.service: expresscluster, workload.release: [oracle-database-19c, oracle-database-26ai, postgresql-16, postgresql-17, mariadb-11.4, mariadb-11.8, mariadb-12.3]}
     clauses: [expresscluster-guides.database]

@@ -5,9 +5,9 @@ revision: "2026-12-25"
 
 tiers:
   - id: as-described
-    label: as the documents describe it
+    label: as documented
     level: full
-    why: The documents name no grade.
+    why: The documents give no support level.
   - id: not-supported
     label: not supported
     level: unsupported
@@ -20,7 +20,7 @@ documents:
     revision: "2022-12-06"
     retrieved: "2026-12-25"
     confidence: excerpt
-    note: Read at another publisher; no later guide could be read.
+    note: Read on a third-party site; no later guide could be read.
   - id: nutanix-volumes
     title: The Nutanix Bible, Volumes (Block Services)
     address: https://www.nutanixbible.com/11a-book-of-storage-services-volumes.html

@@ -2,6 +2,6 @@
 
 # Looked for and not found. Where one turns up, encode it and take the entry out.
 looked_for:
-  - text: Nutanix's support policy for clusters within guests of AHV
+  - text: Nutanix's support policy for guest clusters on AHV
     day: "2026-12-25"
     about: {nodes.hypervisor: nutanix-ahv, cluster.service: [pacemaker, mscs]}

@@ -1,7 +1,7 @@
 # Data of endoflife.date, Copyright 2020 endoflife.date contributors, under the MIT licence.
 pack: nutanix-aos-lifecycle
 issuer: nutanix
-subject: Life cycle of Nutanix AOS, by the community data of endoflife.date
+subject: Life cycle of Nutanix AOS, based on endoflife.date community data
 life_cycle: true
 revision: "2026-12-25"
 
@@ -9,7 +9,7 @@ tiers:
   - id: within-life-cycle
     label: within its life cycle
     level: full
-    why: The last day of support has not passed, or none is named.
+    why: The end of support has not passed, or none is given.
   - id: past-maintenance
     label: past its End of Maintenance
     level: limited
@@ -17,7 +17,7 @@ tiers:
   - id: ended
     label: past the end of its life cycle
     level: unsupported
-    why: The source calls this day the end of life.
+    why: The source calls this date the end of life.
 
 documents:
   - id: endoflife-nutanix-aos
@@ -26,4 +26,4 @@ documents:
     revision: commit a70eca337600
     retrieved: "2026-12-24"
     confidence: secondary
-    note: Kept by a community from the issuer's pages; a day can be wrong, and can change.
+    note: Community-maintained from the vendor's pages; dates can be wrong and can change.

@@ -9,21 +9,21 @@ tiers:
     level: full
     why: The installation guides use this word for what they list.
   - id: requirement-not-met
-    label: a stated requirement is not met; the guide names no grade
+    label: a stated requirement is not met; the guide gives no support level
     level: limited
-    why: The guide asks for it without saying what becomes of support.
+    why: The guide requires it without saying how this affects support.
   - id: known-issues-only
     label: not certified; support only for issues known on a certified platform, or shown not to come from the cloud
     level: limited
-    why: Oracle helps under a condition on the issue; it says not certified, and unsupported only of RAC.
+    why: Oracle helps only with certain issues; it says "not certified", and "unsupported" only of RAC.
   - id: limited-error-correction
     label: Limited Error Correction
     level: limited
-    why: Only faults of Severity 1 and of security are mended.
+    why: Only Severity 1 and security issues are fixed.
   - id: not-supported
     label: not supported
     level: unsupported
-    why: The documents use these words without a reservation.
+    why: The documents use these words without qualification.
 
 documents:
   - id: oracle-grid-19c
@@ -32,7 +32,7 @@ documents:
     revision: E96272-39, September 2025
     retrieved: "2026-12-24"
     confidence: excerpt
-    note: Read were the list of tables, the checklist of operating systems, the network requirements and the storage options. The table of systems names the guides that its other rows come from.
+    note: "Read: the list of tables, the checklist of operating systems, the network requirements and the storage options. The table of systems names the guides that its other rows come from."
   - id: oracle-26ai-downloads
     title: Oracle AI Database 26ai, downloads for Linux x86-64
     address: https://www.oracle.com/database/technologies/oracle26ai-linux-downloads.html
@@ -102,21 +102,21 @@ documents:
     revision: post of 2020-04-23
     retrieved: "2026-12-25"
     confidence: secondary
-    note: Mike Dietrich's post of 2020-04-15 quotes the same days from Oracle's notes 742060.1 and 161818.1.
+    note: Mike Dietrich's post of 2020-04-15 quotes the same dates from Oracle's notes 742060.1 and 161818.1.
   - id: oracle-grid-12.2
     title: Oracle Grid Infrastructure Installation and Upgrade Guide, 12.2 for Linux
     address: https://docs.oracle.com/en/database/oracle/oracle-database/12.2/cwlin/lot.html
     revision: undated copy
     retrieved: "2026-12-25"
     confidence: excerpt
-    note: Read was the list of tables. The least minor release is that of Oracle Linux 8 in the checklist of the Database Installation Guide.
+    note: The list of tables was read. The minimum minor release is that of Oracle Linux 8 in the checklist of the Database Installation Guide.
   - id: oracle-grid-18c
     title: Oracle Grid Infrastructure Installation and Upgrade Guide, 18c for Linux
     address: https://docs.oracle.com/en/database/oracle/oracle-database/18/cwlin/lot.html
     revision: undated copy
     retrieved: "2026-12-25"
     confidence: excerpt
-    note: Read was the list of tables.
+    note: The list of tables was read.
   - id: oracle-rac-containers
     title: Oracle Real Application Clusters in Linux Containers
     address: https://github.com/oracle/docker-images/blob/d5b0a1f76e20c2d42dd1484d894b727c55b5505e/OracleDatabase/RAC/OracleRealApplicationClusters/docs/README_1.md

@@ -14,16 +14,16 @@ looked_for:
     day: "2026-12-25"
     about: {workload.product: oracle-database, nodes.os.release: [windows-server-2016, windows-server-2019]}
     clauses: [oracle-grid-19c.system]
-  - text: Oracle's word on its database under cluster software other than Oracle Clusterware
+  - text: an Oracle statement on running its database under cluster software other than Oracle Clusterware
     day: "2026-12-25"
     about: {workload.product: oracle-database, cluster.service: [mscs, pacemaker, veritas-cluster-server, lifekeeper, serviceguard, expresscluster, primecluster, powerha]}
-  - text: a support policy of Oracle for clusters of Pacemaker on Oracle Linux
+  - text: an Oracle support policy for Pacemaker clusters on Oracle Linux
     day: "2026-12-25"
     about: {nodes.os.release: {at_least: oracle-linux-6}, cluster.service: pacemaker}
-  - text: this cloud in Oracle's table of certified virtualisation and partitioning technologies
+  - text: this cloud in Oracle's table of certified virtualization and partitioning technologies
     day: "2026-12-25"
     about: {workload.product: oracle-database, nodes.cloud: [openstack, ibm-power-virtual-server, oracle-cloud, other]}
-  - text: the systems of this architecture in Oracle's installation guides (those of x86-64 were read)
+  - text: the operating systems for this architecture in Oracle's installation guides (those of x86-64 were read)
     day: "2026-12-25"
     about: {workload.product: oracle-database, nodes.os.architecture: {present: true, is_not: x64}}
   - text: this system in the installation guides of 12.2 and 18c

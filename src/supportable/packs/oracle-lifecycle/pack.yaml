@@ -2,7 +2,7 @@
 # Data of endoflife.date, Copyright 2020 endoflife.date contributors, under the MIT licence.
 pack: "oracle-lifecycle"
 issuer: oracle
-subject: "Life cycle of Oracle Linux, Oracle Database, MySQL, by the community data of endoflife.date"
+subject: "Life cycle of Oracle Linux, Oracle Database, MySQL, based on endoflife.date community data"
 life_cycle: true
 revision: "2026-12-25"
 
@@ -10,12 +10,12 @@ tiers:
   - id: within-life-cycle
     label: within its life cycle
     level: full
-    why: The data names a day until which the release is supported, or none, and that day has not passed.
+    why: The release's end-of-support date has not passed, or the data gives none.
   - id: sustaining-support
     label: Sustaining Support
     level: limited
     why: >-
-      It gives help, and no new fixes. The file on MySQL names it for any time after Premier Support, that on Oracle Database as a stage
+      It offers help but no new fixes. The file on MySQL names it for any time after Premier Support, that on Oracle Database as a stage
       without days, that on Oracle Linux for the time after Extended Support. That these two have it as early as MySQL is our reading.
 
 documents:
@@ -26,7 +26,7 @@ documents:
     not_before: "2023-01-25"
     retrieved: "2026-12-25"
     confidence: secondary
-    note: "Kept by a community from the issuer's pages; a day can be wrong, and can change. What is bought in addition does not count. Each end counts as known from the oldest commit that has it."
+    note: "Community-maintained from the vendor's pages; dates can be wrong and can change. Paid extensions do not count. Each end date counts as known from the oldest commit that has it."
   - id: endoflife-oracle-database
     title: "endoflife.date, Oracle Database"
     address: https://endoflife.date/oracle-database
@@ -34,7 +34,7 @@ documents:
     not_before: "2023-03-11"
     retrieved: "2026-12-25"
     confidence: secondary
-    note: "Kept by a community from the issuer's pages; a day can be wrong, and can change. What is bought in addition does not count. Each end counts as known from the oldest commit that has it. Left out: 10.1, 9.2, 9.0."
+    note: "Community-maintained from the vendor's pages; dates can be wrong and can change. Paid extensions do not count. Each end date counts as known from the oldest commit that has it. Left out: 10.1, 9.2, 9.0."
   - id: endoflife-mysql
     title: "endoflife.date, MySQL"
     address: https://endoflife.date/mysql
@@ -42,4 +42,4 @@ documents:
     not_before: "2021-05-12"
     retrieved: "2026-12-25"
     confidence: secondary
-    note: "Kept by a community from the issuer's pages; a day can be wrong, and can change. What is bought in addition does not count. Each end counts as known from the oldest commit that has it. Left out: 9.6, 9.5, 9.4, 9.3, 9.2, 9.1, 9.0, 8.3, 8.2, 8.1, 5.5."
+    note: "Community-maintained from the vendor's pages; dates can be wrong and can change. Paid extensions do not count. Each end date counts as known from the oldest commit that has it. Left out: 9.6, 9.5, 9.4, 9.3, 9.2, 9.1, 9.0, 8.3, 8.2, 8.1, 5.5."

@@ -1,6 +1,6 @@
 pack: oracle-virtualisation
 issuer: oracle
-subject: Oracle Database and Oracle Linux in virtual machines, by Oracle's own documents as far as copies were found
+subject: Oracle Database and Oracle Linux in virtual machines, based on the available copies of Oracle documents
 revision: "2026-12-26"
 
 # Best first. The label is the issuer's own word for the grade; `why` says how the level was chosen.
@@ -8,19 +8,19 @@ tiers:
   - id: certified
     label: certified; support as on native hardware
     level: full
-    why: The policy of 2009 promises certified virtualisation support equivalent to native hardware; where no document limits support, this is the best grade that Oracle names.
+    why: The 2009 policy promises certified virtualization support equivalent to native hardware; where no document limits support, this is the highest support level that Oracle names.
   - id: known-or-native-issues
-    label: not certified; support only for issues known on the native system, or shown not to come from the virtualisation
+    label: not certified; support only for issues known on the native system, or shown not to come from the virtualization
     level: limited
-    why: Oracle helps under a condition on the issue, which is neither full support nor a refusal; it says not certified, never unsupported.
+    why: Oracle helps only with certain issues, which is neither full support nor a refusal; it says "not certified", never "unsupported".
   - id: not-supported
     label: not supported
     level: unsupported
-    why: The documents use this word without a reservation.
+    why: The documents use this word without qualification.
   - id: no-requests
     label: service requests are not accepted
     level: unsupported
-    why: Doc 249212.1 accepts requests only from a minimum release on.
+    why: Doc 249212.1 accepts requests only for a minimum release or later.
 
 documents:
   - id: Doc249212.1
@@ -30,7 +30,7 @@ documents:
     revision: undated copy in a forum
     replaced: "2019-10-09"
     confidence: secondary
-    note: "A second copy (liking.site, 2013-08-01) says the same, carries the note \"checked for currency: 10-JUL-2013\" and has lost the release number. The original is behind a login. The day of its replacement is from VMware's blog (blogs.vmware.com/apps/2019/10/oracle-on-vmware-support-policy-changes-oct-9-2019-metalink-note-249212-1.html)."
+    note: "A second copy (liking.site, 2013-08-01) says the same, carries the note \"checked for currency: 10-JUL-2013\" and has lost the release number. The original is behind a login. The date of its replacement is from VMware's blog (blogs.vmware.com/apps/2019/10/oracle-on-vmware-support-policy-changes-oct-9-2019-metalink-note-249212-1.html)."
     retrieved: "2026-11-25"
   - id: oracle-server-virtualisation-2009
     title: Oracle Database Support for Server Virtualization
@@ -46,7 +46,7 @@ documents:
     address: https://linux.oracle.com/hcl_hypervisor_faq.html
     revision: undated copy
     confidence: excerpt
-    note: Read up to the question on modes of virtualisation.
+    note: Read up to the question on modes of virtualization.
     retrieved: "2026-11-25"
   - id: oracle-kvm
     title: Oracle Database certified for Oracle Linux Virtualization
@@ -54,4 +54,4 @@ documents:
     revision: undated copy
     retrieved: "2026-12-25"
     confidence: secondary
-    note: It quotes Oracle's table of certified virtualisation, whose rows for Linux could not be read.
+    note: It quotes Oracle's table of certified virtualization, whose rows for Linux could not be read.

@@ -5,6 +5,6 @@ looked_for:
   - text: Oracle's "Support Position for Oracle Products Running on VMWare" (Doc 249212.1) as revised in October 2019
     day: "2026-12-26"
     about: {workload.product: oracle-database, nodes.hypervisor: vmware}
-  - text: the rows for Linux and Windows in Oracle's table of certified virtualisation and partitioning technologies
+  - text: the rows for Linux and Windows in Oracle's table of certified virtualization and partitioning technologies
     day: "2026-12-25"
     about: {workload.product: oracle-database, nodes.hypervisor: [hyper-v, kvm, xen, nutanix-ahv, proxmox-ve, oracle-linux-kvm, oracle-vm-server, xenserver, xcp-ng]}

@@ -11,11 +11,11 @@ tiers:
   - id: not-compatible
     label: not made compatible
     level: limited
-    why: The release notes name no grade.
+    why: The release notes give no support level.
   - id: requirement-not-met
-    label: a stated requirement is not met; the document names no grade
+    label: a stated requirement is not met; the document gives no support level
     level: limited
-    why: The document asks for it without saying what becomes of support.
+    why: The document requires it without saying how this affects support.
   - id: not-supported
     label: not supported
     level: unsupported

@@ -2,7 +2,7 @@
 # Data of endoflife.date, Copyright 2020 endoflife.date contributors, under the MIT licence.
 pack: "postgresql-lifecycle"
 issuer: postgresql
-subject: "Life cycle of PostgreSQL, by the community data of endoflife.date"
+subject: "Life cycle of PostgreSQL, based on endoflife.date community data"
 life_cycle: true
 revision: "2026-12-25"
 
@@ -10,12 +10,12 @@ tiers:
   - id: within-life-cycle
     label: within its life cycle
     level: full
-    why: The data names a day until which the release is supported, or none, and that day has not passed.
+    why: The release's end-of-support date has not passed, or the data gives none.
   - id: ended
     label: past the end of its life cycle
     level: unsupported
     why: >-
-      The data calls this day the end of all support that is not paid for in addition.
+      The data gives this date as the end of all support except paid extensions.
 
 documents:
   - id: endoflife-postgresql
@@ -25,4 +25,4 @@ documents:
     not_before: "2019-05-30"
     retrieved: "2026-12-25"
     confidence: secondary
-    note: "Kept by a community from the issuer's pages; a day can be wrong, and can change. What is bought in addition does not count. Each end counts as known from the oldest commit that has it. Left out: 9.2, 9.1, 9.0, 8.4, 8.3, 8.2, 8.1, 8.0, 7.4, 7.3, 7.2, 7.1, 7.0, 6.5, 6.4, 6.3."
+    note: "Community-maintained from the vendor's pages; dates can be wrong and can change. Paid extensions do not count. Each end date counts as known from the oldest commit that has it. Left out: 9.2, 9.1, 9.0, 8.4, 8.3, 8.2, 8.1, 8.0, 7.4, 7.3, 7.2, 7.1, 7.0, 6.5, 6.4, 6.3."

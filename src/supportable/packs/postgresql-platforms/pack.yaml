@@ -7,11 +7,11 @@ tiers:
   - id: packaged
     label: packages are built
     level: full
-    why: The project delivers its fixes there.
+    why: The project delivers fixes for that platform.
   - id: no-packages
     label: no packages are built
     level: limited
-    why: It may be built from source or come from the vendor of the system, but the project delivers no fixes there.
+    why: It may be built from source or come from the operating system vendor, but the project delivers no fixes for that platform.
 
 documents:
   - id: postgresql-downloads
@@ -20,4 +20,4 @@ documents:
     revision: commit 53e61696b245
     retrieved: "2026-12-25"
     confidence: part
-    note: The pages on SUSE, Debian, Ubuntu and Windows stand beside it. The releases of RHEL are those of the recipes in pgdg-packaging/pgdg-rpms (commit 40754e06f8ab).
+    note: The pages on SUSE, Debian, Ubuntu and Windows are in the same place. The releases of RHEL are those of the recipes in pgdg-packaging/pgdg-rpms (commit 40754e06f8ab).

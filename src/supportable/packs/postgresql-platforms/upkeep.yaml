@@ -2,6 +2,6 @@
 
 # Looked for and not found. Where one turns up, encode it and take the entry out.
 looked_for:
-  - text: a page of the PostgreSQL project on this cluster software
+  - text: PostgreSQL project documentation on this cluster software
     day: "2026-12-25"
     about: {workload.product: postgresql, cluster.service: [mscs, veritas-cluster-server, lifekeeper, serviceguard, expresscluster]}

@@ -5,13 +5,13 @@ revision: "2026-12-26"
 
 tiers:
   - id: as-described
-    label: as the documents describe it
+    label: as documented
     level: full
-    why: The documents name no grade.
+    why: The documents give no support level.
   - id: requirement-not-met
-    label: a stated requirement is not met; the document names no grade
+    label: a stated requirement is not met; the document gives no support level
     level: limited
-    why: The document asks for it without saying what becomes of support.
+    why: The document requires it without saying how this affects support.
   - id: not-supported
     label: not supported
     level: unsupported
@@ -24,7 +24,7 @@ documents:
     revision: commit e5010dcea566
     retrieved: "2026-12-25"
     confidence: part
-    note: The guide of release 9.1. It is about the hosts, and says nothing of clusters within guests.
+    note: The guide of release 9.1. It is about the hosts, and says nothing about clusters within guests.
   - id: pve-ceph
     title: Proxmox VE Administration Guide, Deploy Hyper-Converged Ceph Cluster
     address: https://github.com/proxmox/pve-docs/blob/e5010dcea566a205770572cfbc5fe0af220d5077/pveceph.adoc

@@ -2,6 +2,6 @@
 
 # Looked for and not found. Where one turns up, encode it and take the entry out.
 looked_for:
-  - text: a statement of Proxmox on clusters within guests (its Administration Guide has none)
+  - text: a Proxmox statement on guest clusters (its Administration Guide has none)
     day: "2026-12-25"
     about: {nodes.hypervisor: proxmox-ve, cluster.service: {present: true}}

@@ -8,11 +8,11 @@ tiers:
   - id: within-life-cycle
     label: within its life cycle
     level: full
-    why: The last day of support has not passed, or none is named.
+    why: The end of support has not passed, or none is given.
   - id: ended
     label: past the end of its life cycle
     level: unsupported
-    why: The source calls this day the end of life.
+    why: The source calls this date the end of life.
 
 documents:
   - id: pve-faq
@@ -21,4 +21,4 @@ documents:
     revision: commit e5010dcea566
     retrieved: "2026-12-24"
     confidence: part
-    note: The manual says nothing of clusters within guests.
+    note: The manual says nothing about clusters within guests.

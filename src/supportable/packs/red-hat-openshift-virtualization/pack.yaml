@@ -1,17 +1,17 @@
 pack: red-hat-openshift-virtualization
 issuer: red-hat
-subject: Windows clusters in guests of OpenShift Virtualization
+subject: Windows guest clusters on OpenShift Virtualization
 revision: "2026-12-25"
 
 tiers:
   - id: as-described
-    label: as the documents describe it
+    label: as documented
     level: full
-    why: The documents name no grade.
+    why: The documents give no support level.
   - id: requirement-not-met
-    label: a stated requirement is not met; the document names no grade
+    label: a stated requirement is not met; the document gives no support level
     level: limited
-    why: The document asks for it without saying what becomes of support.
+    why: The document requires it without saying how this affects support.
 
 documents:
   - id: openshift-shared-lun

@@ -1,6 +1,6 @@
 pack: red-hat-rhel-ha
 issuer: red-hat
-subject: Red Hat Enterprise Linux High Availability clusters, by Red Hat's own support policies
+subject: Red Hat Enterprise Linux High Availability clusters, based on Red Hat's support policies
 revision: "2026-12-26"
 
 # Best first. The label is the issuer's own word for the grade; `why` says how the level was chosen.
@@ -8,17 +8,17 @@ tiers:
   - id: supported
     label: supported by Red Hat
     level: full
-    why: The articles use these words for their best grade.
+    why: The articles use these words for their highest support level.
   - id: requirement-not-met
-    label: a stated requirement is not met; the article names no grade
+    label: a stated requirement is not met; the article gives no support level
     level: limited
-    why: Some sentences say must or expect without saying what becomes of support; "not supported" is not put into their mouths.
+    why: Some sentences say "must" or "expect" without saying how this affects support, so this pack does not say "not supported".
   - id: third-party-part
-    label: the third-party part is not supported; a reproduction without it may be asked for
+    label: the third-party component is not supported; a reproduction without it may be requested
     level: limited
-    why: The kernel guides refuse support for the part and go on to say how Red Hat works on such a system.
+    why: The kernel guides refuse support for the component and go on to say how Red Hat works on such a system.
   - id: nothing-after-live-migration
-    label: no support for what comes or may come from live migration
+    label: no support for issues that are or may be caused by live migration
     level: limited
     why: Article 3131111 refuses support for that, and for nothing else.
   - id: at-discretion
@@ -32,11 +32,11 @@ tiers:
   - id: not-supported
     label: not supported by Red Hat
     level: unsupported
-    why: The articles use these words without a reservation.
+    why: The articles use these words without qualification.
   - id: no-consideration
     label: no support and consideration on any High-Availability-related concern
     level: unsupported
-    why: Article 2881341 goes further than "not supported" and takes away help on unrelated concerns as well.
+    why: Article 2881341 goes further than "not supported" and withdraws help on unrelated concerns as well.
 
 # Red Hat's articles show no date in the copies that were read ("Updated -"); several were read in more than one revision.
 documents:
@@ -46,7 +46,7 @@ documents:
     revision: undated copy
     retrieved: "2026-11-25"
     confidence: excerpt
-    note: The copies break off after the sentence on fence devices; conditions for Pacemaker and cman that follow it were not read.
+    note: The copies are truncated after the sentence on fence devices; conditions for Pacemaker and cman that follow it were not read.
   - id: pcs-manual
     title: pcs(8), pacemaker/corosync configuration system
     address: https://github.com/ClusterLabs/pcs/blob/v0.11.5/pcs/pcs.8.in
@@ -116,7 +116,7 @@ documents:
     revision: undated copy
     retrieved: "2026-11-25"
     confidence: secondary
-    note: Read in a copy of Red Hat's knowledge portal at rhokp.service.nutius.com, not at the address of its issuer; the list of providers' guides was not read.
+    note: Read in a copy of Red Hat's knowledge portal at rhokp.service.nutius.com, not at the address of its vendor; the list of providers' guides was not read.
   - id: article-2800691
     title: Support Policies for RHEL High Availability Clusters - sbd and fence_sbd
     address: https://access.redhat.com/articles/2800691
@@ -130,7 +130,7 @@ documents:
     revision: undated copy of 2025
     retrieved: "2026-11-25"
     confidence: full
-    note: The section was read whole.
+    note: The section was read in full.
   - id: production-scope-of-coverage
     title: Production Support Scope of Coverage
     address: https://access.redhat.com/support/offerings/production/soc
@@ -153,14 +153,14 @@ documents:
     revision: undated copy in Japanese
     retrieved: "2026-11-25"
     confidence: full
-    note: The section was read whole. The French guide of RHEL 9, section 16.2, says the same.
+    note: The section was read in full. The French guide of RHEL 9, section 16.2, says the same.
   - id: rhel-10-kernel-guide
     title: "RHEL 10, Managing, monitoring, and updating the kernel, chapter 8 Applying patches with kernel live patching"
     address: https://docs.redhat.com/en/documentation/red_hat_enterprise_linux/10/html/managing_monitoring_and_updating_the_kernel/applying-patches-with-kernel-live-patching
     revision: undated copy
     retrieved: "2026-11-25"
     confidence: part
-    note: Section 8.2 was read whole. The English guide of RHEL 9 says the same.
+    note: Section 8.2 was read in full. The English guide of RHEL 9 says the same.
   - id: article-121643
     title: How are Red Hat Enterprise Linux Add-ons supported?
     procedure: Who supports RHEL add-ons that were bought through different providers
@@ -194,21 +194,21 @@ documents:
     published: "2013-11-29"
     retrieved: "2026-12-18"
     confidence: excerpt
-    note: The day is that of the oldest copy with this sentence. The configurations that can be supported were not read.
+    note: The date is that of the oldest copy with this sentence. The configurations that can be supported were not read.
   - id: article-2059253
     title: Recommended Practices for Applying Software Updates to a RHEL High Availability or Resilient Storage Cluster
     address: https://access.redhat.com/articles/2059253
     revision: undated copy that names RHEL 9
     retrieved: "2026-12-18"
     confidence: secondary
-    note: Read in a copy at another publisher. The limited exceptions for upgrades between major releases were not read, nor anything on different minor releases.
+    note: Read in a copy on a third-party site. The limited exceptions for upgrades between major releases were not read, nor anything on different minor releases.
   - id: rhel-for-sap-repositories
     title: RHEL for SAP Solutions 8, RHEL for SAP Subscriptions and Repositories
     address: https://docs.redhat.com/en/documentation/red_hat_enterprise_linux_for_sap_solutions/8/html-single/rhel_for_sap_subscriptions_and_repositories/index
     revision: undated copy for RHEL 8
     retrieved: "2026-12-18"
     confidence: excerpt
-    note: The last day of the extended support of each minor release was not read.
+    note: The last date of the extended support of each minor release was not read.
   - id: rhel-10-remote-nodes
     title: RHEL 10, Configuring and managing high availability clusters, The pacemaker_remote service
     address: https://docs.redhat.com/zh-cn/documentation/Red_Hat_Enterprise_Linux/10/html/configuring_and_managing_high_availability_clusters/remote-node-management
@@ -261,7 +261,7 @@ documents:
     revision: undated copy
     retrieved: "2026-12-24"
     confidence: excerpt
-    note: Ends in the conditions for CTDB, of which some deployments are deprecated from RHEL 8.4 on.
+    note: Ends in the conditions for CTDB, of which some deployments are deprecated starting with RHEL 8.4.
   - id: article-3244841
     title: Support Policies for RHEL Resilient Storage - Mounting conditions and procedures for gfs2 filesystems
     address: https://access.redhat.com/articles/3244841
@@ -312,21 +312,21 @@ documents:
     revision: undated copy that names RHEL 9
     retrieved: "2026-12-25"
     confidence: secondary
-    note: Read in a copy at another publisher, up to the sentence on two nodes. It names RHEL 6 to 9.
+    note: Read in a copy on a third-party site, up to the sentence on two nodes. It names RHEL 6 to 9.
   - id: article-7034141
     title: Software-Emulated Watchdog Known Limitations
     address: https://access.redhat.com/articles/7034141
     revision: two undated copies
     retrieved: "2026-12-25"
     confidence: excerpt
-    note: It names no release. The other copy advises against softdog, and is taken for the older, because IBM's guide of 2026 reports the article as supporting it fully.
+    note: It names no release. The other copy advises against softdog, and is assumed to be the older, because IBM's guide of 2026 reports the article as supporting it fully.
   - id: article-3099231
     title: Administrative Procedures for RHEL High Availability clusters - Enabling sbd fencing in RHEL 7 and higher
     address: https://access.redhat.com/articles/3099231
     revision: undated copy
     retrieved: "2026-12-25"
     confidence: secondary
-    note: Read in a copy at another publisher. It is for "RHEL 7 or higher" and does not name RHEL 10.
+    note: Read in a copy on a third-party site. It is for "RHEL 7 or higher" and does not name RHEL 10.
   - id: rhel-8-quorum
     title: RHEL 8, Configuring and managing high availability clusters, Configuring cluster quorum
     address: https://access.redhat.com/documentation/en-us/red_hat_enterprise_linux/8/html/configuring_and_managing_high_availability_clusters/assembly_configuring-cluster-quorum-configuring-and-managing-high-availability-clusters
@@ -367,21 +367,21 @@ documents:
     revision: undated copy that names RHEL 9
     retrieved: "2026-12-25"
     confidence: secondary
-    note: Its beginning was read in a copy at another publisher. It points to the policy "IBM z Systems as a cluster platform", which was not found.
+    note: Its beginning was read in a copy on a third-party site. It points to the policy "IBM z Systems as a cluster platform", which was not found.
   - id: rhel-software-certification
     title: Red Hat Enterprise Linux Software Certification Policy Guide, 1.2 Support responsibilities
     address: https://docs.redhat.com/en/documentation/red_hat_software_certification/2024/html/red_hat_enterprise_linux_software_certification_policy_guide/assembly_introduction_isv-pol-guide
-    revision: the edition of 2024
+    revision: the 2024 edition
     retrieved: "2026-12-26"
     confidence: excerpt
-    note: The copy breaks off in section 1.2. It is written for partners, and leaves the procedure to Red Hat's third-party support policy, which was not found.
+    note: The copy is truncated in section 1.2. It is written for partners, and leaves the procedure to Red Hat's third-party support policy, which was not found.
   - id: rhel-6-redundant-ring
     title: RHEL 6, Cluster Administration, Configuring Redundant Ring Protocol
     address: https://access.redhat.com/documentation/en-US/Red_Hat_Enterprise_Linux/6/html/Cluster_Administration/s1-config-rrp-cli-CA.html
     revision: undated copy
     retrieved: "2026-12-26"
     confidence: excerpt
-    note: Its list of considerations was read whole.
+    note: Its list of considerations was read in full.
   - id: rhel-7-redundant-ring
     title: The Geek Diary, on network redundancy for Pacemaker cluster communication
     address: https://www.thegeekdiary.com/configuring-network-redundancy-for-pacemaker-cluster-communication/

@@ -41,11 +41,11 @@ looked_for:
   - text: Red Hat's policy "Platforms and Architectures for Cluster Nodes" (article 3068791)
     day: "2026-12-25"
     about: {nodes.os.release: [rhel-7, rhel-8, rhel-9, rhel-10], cluster.service: pacemaker, nodes.os.architecture: [arm64, ppc64le, s390x, x86, itanium]}
-  - text: a policy of Red Hat on different minor releases in one cluster
+  - text: a Red Hat policy on different minor releases in one cluster
     day: "2026-12-25"
     about: {nodes.os.release: [rhel-7, rhel-8, rhel-9, rhel-10], cluster.service: pacemaker}
     differs: nodes.os.minor_release
-  - text: a policy of Red Hat on one cluster over several sites for RHEL 8 and later
+  - text: a Red Hat policy on multi-site clusters for RHEL 8 and later
     day: "2026-12-25"
     about: {nodes.os.release: [rhel-8, rhel-9, rhel-10], cluster.geographically_dispersed: true}
     clauses: [article-27136.reviewed-configuration]
@@ -69,10 +69,10 @@ looked_for:
     day: "2026-12-25"
     about: {nodes.os.release: rhel-10, cluster.sbd: true}
     clauses: [article-2941601.diskless-on-two-nodes, article-2941601.watchdog]
-  - text: anybody's support policy for PostgreSQL in a cluster of Pacemaker
+  - text: any support policy for PostgreSQL in a Pacemaker cluster
     day: "2026-12-18"
     about: {workload.product: postgresql, cluster.service: pacemaker}
-  - text: anybody's support policy for MariaDB in a cluster of Pacemaker
+  - text: any support policy for MariaDB in a Pacemaker cluster
     day: "2026-12-22"
     about: {workload.product: mariadb, cluster.service: pacemaker}
   - text: a support matrix of Serviceguard for Linux after 2014
@@ -84,19 +84,19 @@ looked_for:
   - text: a rule on no-quorum-policy among Red Hat's "Support Policies for RHEL High Availability Clusters" (article 2912891)
     day: "2026-12-25"
     about: {nodes.os.release: [rhel-7, rhel-8, rhel-9, rhel-10], cluster.no_quorum_policy: ignore}
-  - text: a rule on addresses by DHCP after RHEL 6 among Red Hat's "Support Policies for RHEL High Availability Clusters" (article 2912891)
+  - text: a rule on DHCP addresses after RHEL 6 among Red Hat's "Support Policies for RHEL High Availability Clusters" (article 2912891)
     day: "2026-12-25"
     about: {nodes.os.release: [rhel-7, rhel-8, rhel-9, rhel-10], nodes.address_by_dhcp: true}
   - text: a policy on this kind of shared disk among Red Hat's "Support Policies for RHEL High Availability Clusters" (article 2912891)
     day: "2026-12-25"
     about: {nodes.os.release: [rhel-7, rhel-8, rhel-9, rhel-10], cluster.shared_storage: [azure-shared-disk, ebs-multi-attach, vhd-set, shared-vhdx]}
-  - text: a witness as Windows has them among Red Hat's "Support Policies for RHEL High Availability Clusters" (article 2912891)
+  - text: a Windows-style witness among Red Hat's "Support Policies for RHEL High Availability Clusters" (article 2912891)
     day: "2026-12-25"
     about: {nodes.os.release: [rhel-7, rhel-8, rhel-9, rhel-10], cluster.witness.kind: {present: true}}
   - text: the cluster stack of RHEL 9 and 10 among Red Hat's "Support Policies for RHEL High Availability Clusters" (article 2912891)
     day: "2026-12-25"
     about: {nodes.os.release: [rhel-9, rhel-10], cluster.stack: {present: true, is_not: corosync}}
-  - text: a list of systems and applications from the maker of this cluster software
+  - text: a list of supported operating systems and applications from the vendor of this cluster software
     day: "2026-12-25"
     about: {cluster.service: [autostart, solaris-cluster, powerha, other]}
   - text: Red Hat's third-party support policy, "How does Red Hat support me when I use non-Red Hat components?"; only the introduction of a Japanese copy was found

@@ -2,7 +2,7 @@
 # Data of endoflife.date, Copyright 2020 endoflife.date contributors, under the MIT licence.
 pack: "red-hat-rhel-lifecycle"
 issuer: red-hat
-subject: "Life cycle of Red Hat Enterprise Linux, by the community data of endoflife.date"
+subject: "Life cycle of Red Hat Enterprise Linux, based on endoflife.date community data"
 life_cycle: true
 revision: "2026-12-25"
 
@@ -10,7 +10,7 @@ tiers:
   - id: within-life-cycle
     label: within its life cycle
     level: full
-    why: The data names a day until which the release is supported, or none, and that day has not passed.
+    why: The release's end-of-support date has not passed, or the data gives none.
   - id: extended-life-phase
     label: Extended Life Phase
     level: limited
@@ -21,7 +21,7 @@ tiers:
     label: past the end of its life cycle
     level: unsupported
     why: >-
-      This is the last day that the data gives for the release; nothing in it says that any help is given later.
+      This is the last date that the data gives for the release; it mentions no later support.
 
 documents:
   - id: endoflife-rhel
@@ -31,4 +31,4 @@ documents:
     not_before: "2021-08-15"
     retrieved: "2026-12-25"
     confidence: secondary
-    note: "Kept by a community from the issuer's pages; a day can be wrong, and can change. What is bought in addition does not count. It has one day for each major release; which minor releases still get fixes it does not say. Each end counts as known from the oldest commit that has it. Left out: 4."
+    note: "Community-maintained from the vendor's pages; dates can be wrong and can change. Paid extensions do not count. It has one date for each major release, and does not say which minor releases still receive fixes. Each end date counts as known from the oldest commit that has it. Left out: 4."

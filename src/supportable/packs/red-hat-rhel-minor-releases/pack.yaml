@@ -1,16 +1,16 @@
 pack: red-hat-rhel-minor-releases
 issuer: red-hat
-subject: Until when each minor release of Red Hat Enterprise Linux gets fixes
+subject: End dates of fixes for each minor release of Red Hat Enterprise Linux
 life_cycle: true
 revision: "2026-12-25"
 
 tiers:
   - id: gets-fixes
-    label: gets fixes
+    label: receives fixes
     level: full
-    why: The data gives days and no grades, so it lowers no verdict unless fixes for the minor release are asked for.
+    why: The data gives dates but no support levels, so it lowers a verdict only if fixes for the minor release are required.
   - id: no-more-fixes
-    label: the minor release gets no more fixes
+    label: the minor release no longer receives fixes
     level: limited
     why: A minor release without fixes still belongs to a major release that is in support.
 
@@ -21,4 +21,4 @@ documents:
     revision: commit 6fb8796f0884, data of 2025-09-12
     retrieved: "2026-12-25"
     confidence: code
-    note: Days after September 2025 were planned then, and may be off by some days. It has no days for Enhanced EUS and Extended Life Cycle Premium. For 8.10 the day of RHEL 8 is taken; its own row ends two weeks earlier.
+    note: Dates after September 2025 were planned then, and may be off by a few days. It has no dates for Enhanced EUS and Extended Life Cycle Premium. For 8.10 the date of RHEL 8 is used; its own row ends two weeks earlier.

@@ -1,6 +1,6 @@
 pack: red-hat-sap-ha
 issuer: red-hat
-subject: SAP HANA and S/4HANA on RHEL High Availability, by Red Hat's own support policies
+subject: SAP HANA and S/4HANA on RHEL High Availability, based on Red Hat's support policies
 revision: "2026-12-26"
 
 # Best first. The label is the issuer's own word for the grade; `why` says how the level was chosen.
@@ -8,11 +8,11 @@ tiers:
   - id: supported
     label: supported by Red Hat
     level: full
-    why: The articles use these words for their best grade.
+    why: The articles use these words for their highest support level.
   - id: other-scenario
-    label: not among the supported scenarios; the guide names no grade
+    label: not among the supported scenarios; the guide gives no support level
     level: limited
-    why: The guide lists what is supported and does not say what becomes of the rest.
+    why: The guide lists what is supported and does not cover other cases.
   - id: no-assistance
     label: no assistance with the management of SAP by the cluster
     level: unsupported
@@ -46,7 +46,7 @@ documents:
     revision: for RHEL 8.4
     retrieved: "2026-12-24"
     confidence: secondary
-    note: Read in a copy at another publisher. Red Hat's guide of RHEL 8 and 9 (sap-ha-solutions) has the same scenarios, without the rows on tenants and on the number of nodes.
+    note: Read in a copy on a third-party site. Red Hat's guide of RHEL 8 and 9 (sap-ha-solutions) has the same scenarios, without the rows on tenants and on the number of nodes.
   - id: hana-cost-optimised
     title: Overview of Automating Cost-Optimized SAP HANA Scale-Up System Replication using the RHEL HA Add-On
     address: https://blogs.sap.com/2022/02/14/overview-of-automating-cost-optimized-sap-hana-scale-up-system-replication-using-the-rhel-ha-add-on/
@@ -79,4 +79,4 @@ documents:
     revision: commit 4c186e7e6a14
     retrieved: "2026-12-25"
     confidence: secondary
-    note: The guide is for Power Virtual Server, and rests on Red Hat's documentation. That sap-hana-ha is Red Hat's package of SAPHanaSR-angi says SAP LinuxLab's role sap_ha_pacemaker_cluster.
+    note: The guide is for Power Virtual Server, and relies on Red Hat's documentation. SAP LinuxLab's role sap_ha_pacemaker_cluster says that sap-hana-ha is Red Hat's package of SAPHanaSR-angi.

@@ -2,7 +2,7 @@
 
 # Looked for and not found. Where one turns up, encode it and take the entry out.
 looked_for:
-  - text: a guide of Red Hat to SAP HANA clusters on RHEL 10
+  - text: a Red Hat guide to SAP HANA clusters on RHEL 10
     day: "2026-12-25"
     about: {nodes.os.release: rhel-10, workload.product: sap-hana}
     clauses: [sap-hana-ha-guide.systems, course-rh445.scale-up-size]
@@ -14,11 +14,11 @@ looked_for:
     day: "2026-12-25"
     about: {nodes.os.release: [rhel-8, rhel-9], workload.product: sap-hana}
     clauses: [course-rh445.scale-up-size]
-  - text: a guide of Red Hat to SAPHanaSR-angi (sap-hana-ha) before RHEL 9.4
+  - text: a Red Hat guide to SAPHanaSR-angi (sap-hana-ha) before RHEL 9.4
     day: "2026-12-25"
     about: {nodes.os.release: rhel-9, workload.hana_agents: sap-hana-sr-angi}
     clauses: [powervs-sap-hana-ha.angi]
-  - text: a guide of Red Hat to SAPHanaSR-angi (sap-hana-ha) before RHEL 9.4
+  - text: a Red Hat guide to SAPHanaSR-angi (sap-hana-ha) before RHEL 9.4
     day: "2026-12-25"
     about: {nodes.os.release: [rhel-7, rhel-8], workload.hana_agents: sap-hana-sr-angi}
   - text: a cost-optimised scale-out in Red Hat's policy "Management of SAP HANA in a Cluster" (article 3397471)

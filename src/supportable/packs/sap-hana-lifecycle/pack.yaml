@@ -28,11 +28,11 @@ documents:
     revision: reported on 2026-10-05
     retrieved: "2026-12-25"
     confidence: secondary
-    note: The slides were not opened. The days are those that a third party's digest ("SAP HANA in 2026", of 2026-10-05) reports from them, and for SPS 08 from hanadba.com. SAP Note 2378962 decides, and needs a login.
+    note: The slides were not opened. The dates are those that a third party's digest ("SAP HANA in 2026", of 2026-10-05) reports from them, and for SPS 08 from hanadba.com. SAP Note 2378962 decides, and needs a login.
   - id: hana-2-sps-04
     title: SAP arrête le support de Hana 1.0
     address: https://www.lemondeinformatique.fr/actualites/lire-sap-arrete-le-support-de-hana-10-maj-83422.html
     revision: undated copy in French, of June 2021
     retrieved: "2026-12-25"
     confidence: secondary
-    note: The trade press. The copy has no title; it is taken from the address. It has the same day for SAP HANA 1.0.
+    note: The trade press. The copy has no title; it is taken from the address. It has the same date for SAP HANA 1.0.

@@ -11,7 +11,7 @@ tiers:
   - id: not-supported
     label: not supported
     level: unsupported
-    why: SAP supports HANA on the systems of its list alone.
+    why: SAP supports HANA only on the operating systems that it lists.
 
 documents:
   - id: hana-systems
@@ -20,14 +20,14 @@ documents:
     revision: commit 438d3906754e
     retrieved: "2026-12-25"
     confidence: code
-    note: The files on other releases stand beside it. They follow SAP Note 2235581, which needs a login. That only SLES and RHEL can be used says "Understand HANA SPS and supported Operating Systems" (wiki.scn.sap.com).
+    note: The files on other releases are in the same place. They follow SAP Note 2235581, which needs a login. "Understand HANA SPS and supported Operating Systems" (wiki.scn.sap.com) says that only SLES and RHEL can be used.
   - id: hana-repositories
     title: RHEL for SAP Subscriptions and Repositories, 3.2 SAP HANA
     address: https://docs.redhat.com/ja/documentation/red_hat_enterprise_linux_for_sap_solutions/9/html/rhel_for_sap_subscriptions_and_repositories/con_hana_rhel-for-sap-subscriptions-and-repositories-9
     revision: undated copy in Japanese, for RHEL 9
     retrieved: "2026-12-25"
     confidence: secondary
-    note: Red Hat's word on SAP's product; SAP's own notes need a login.
+    note: Red Hat's statement on SAP's product; SAP's own notes need a login.
   - id: hana-virtualized
     title: SAP HANA virtualized - Overview
     address: https://wiki.scn.sap.com/wiki/display/SAPHANA/SAP+HANA+virtualized+-+Overview

@@ -13,7 +13,7 @@ looked_for:
     day: "2026-12-25"
     about: {workload.product: sap-hana, nodes.os.architecture: [x86, itanium, arm64]}
     clauses: [hana-repositories.architecture]
-  - text: SAP Note 1788665 on virtualised SAP HANA, which needs a login, and the SAP HANA Hardware Directory
+  - text: SAP Note 1788665 on virtualized SAP HANA, which needs a login, and the SAP HANA Hardware Directory
     day: "2026-12-25"
     about: {workload.product: sap-hana, nodes.virtual: true}
     clauses: [hana-virtualized.platform]

@@ -9,9 +9,9 @@ tiers:
     level: full
     why: The kernel has passed the certification tests of SIOS.
   - id: not-certified
-    label: not certified, or not as the guide asks
+    label: not certified, or does not meet the guide's requirements
     level: limited
-    why: The guide names no grade.
+    why: The guide gives no support level.
   - id: not-supported
     label: not supported
     level: unsupported

@@ -1,6 +1,6 @@
 pack: suse-sap-ha
 issuer: suse
-subject: SAP HANA, S/4HANA and NetWeaver on SUSE Linux Enterprise High Availability, by SUSE's own support statement
+subject: SAP HANA, S/4HANA and NetWeaver on SUSE Linux Enterprise High Availability, based on SUSE's support statement
 revision: "2026-12-26"
 
 # Best first. The label is the issuer's own word for the grade; `why` says how the level was chosen.
@@ -8,23 +8,23 @@ tiers:
   - id: supported
     label: Supported, with a published configuration guide
     level: full
-    why: The document's best grade.
+    why: The document's highest support level.
   - id: undocumented
     label: Supported, but undocumented
     level: full
-    why: SUSE accepts bug reports and mends the code; only the configuration guide is missing.
+    why: SUSE accepts bug reports and fixes the code; only the configuration guide is missing.
   - id: with-a-proof
     label: Supported with consulting PoC
     level: limited
-    why: For what the document does not mention, it asks for a proof of concept with SUSE first.
+    why: For what the document does not mention, it requires a proof of concept with SUSE first.
   - id: requirement-not-met
-    label: a stated requirement is not met; the guide names no grade
+    label: a stated requirement is not met; the guide gives no support level
     level: limited
-    why: The guides say what is needed, and not what becomes of support without it.
+    why: The guides state requirements without saying how they affect support.
   - id: non-supported
     label: Non-supported
     level: unsupported
-    why: The document uses these words without a reservation.
+    why: The document uses these words without qualification.
 
 documents:
   - id: sap-ha-support
@@ -82,7 +82,7 @@ documents:
     published: "2022-02-28"
     retrieved: "2026-12-26"
     confidence: part
-    note: The day is that of its first commit.
+    note: The date is that of its first commit.
   - id: hana-scale-out-guide
     title: SAP HANA System Replication Scale-Out - Performance-Optimized Scenario with SAPHanaSR-angi
     address: https://github.com/SUSE/suse-best-practices/blob/9e01e751ac5a0d5d29597ee9eefa59a433f2e617/adoc/SLES4SAP-hana-angi-scaleout-perfopt-15.adoc
@@ -90,7 +90,7 @@ documents:
     published: "2024-05-27"
     retrieved: "2026-12-26"
     confidence: part
-    note: The day is that of its first commit. The guide for the classic agents has the same prerequisites.
+    note: The date is that of its first commit. The guide for the classic agents has the same prerequisites.
   - id: hana-classic-scale-out-guide
     title: SAP HANA System Replication Scale-Out - Performance Optimized Scenario (SLES for SAP 15)
     address: https://github.com/SUSE/suse-best-practices/blob/9e01e751ac5a0d5d29597ee9eefa59a433f2e617/adoc/SLES4SAP-hana-scaleOut-PerfOpt-15.adoc
@@ -104,4 +104,4 @@ documents:
     published: "2022-02-28"
     retrieved: "2026-12-26"
     confidence: part
-    note: The day is that of its first commit.
+    note: The date is that of its first commit.

@@ -5,9 +5,9 @@ looked_for:
     day: "2026-12-26"
     about: {nodes.os.release: [sles-15, sles-16], workload.product: [sap-s4hana, sap-netweaver]}
     clauses: [sap-ha-support.two-or-three-nodes]
-  - text: a statement of SUSE on clusters of SAP's central services on SLES without the edition for SAP
+  - text: a SUSE statement on clusters of SAP's central services on SLES other than SLES for SAP Applications
     day: "2026-12-25"
     about: {nodes.os.release: [sles-12, sles-15, sles-16], workload.product: [sap-s4hana, sap-netweaver], nodes.os.edition: standard, cluster.service: pacemaker}
-  - text: SLES 12 in "Supported High Availability Solutions by SLES for SAP Applications", which leaves it to single guides
+  - text: SLES 12 in "Supported High Availability Solutions by SLES for SAP Applications", which refers to individual guides
     day: "2026-12-25"
     about: {nodes.os.release: sles-12, workload.product: [sap-hana, sap-s4hana, sap-netweaver]}

@@ -1,6 +1,6 @@
 pack: suse-sle-ha
 issuer: suse
-subject: SUSE Linux Enterprise High Availability clusters, by SUSE's own documents
+subject: SUSE Linux Enterprise High Availability clusters, based on SUSE documentation
 revision: "2026-12-26"
 
 # Best first. The label is the issuer's own word for the grade; `why` says how the level was chosen.
@@ -8,19 +8,19 @@ tiers:
   - id: supported
     label: supported
     level: full
-    why: The guides speak of "a supported cluster setup".
+    why: The guides refer to "a supported cluster setup".
   - id: requirement-not-met
-    label: a stated requirement is not met; the guide names no grade
+    label: a stated requirement is not met; the guide gives no support level
     level: limited
-    why: Some requirements are stated without saying what becomes of support; "not supported" is not put into the guides' mouths.
+    why: Some requirements do not say how they affect support, so this pack does not say "not supported".
   - id: nothing-after-live-migration
-    label: no support for what may come from live migration
+    label: no support for issues that may be caused by live migration
     level: limited
-    why: The article takes back support for incidents that may come from it, and for nothing else.
+    why: The article withdraws support only for incidents that it may have caused.
   - id: not-supported
     label: not supported
     level: unsupported
-    why: The documents use these words, or make a condition of "supported", without a reservation.
+    why: The documents use these words, or set a condition for "supported", without qualification.
 
 documents:
   - id: sle-ha-15-requirements
@@ -29,14 +29,14 @@ documents:
     revision: 15 SP6
     retrieved: "2026-11-25"
     confidence: excerpt
-    note: The copies of 15 SP1, SP4, SP5 and SP6 say the same; all break off in the paragraph on node fencing.
+    note: The copies of 15 SP1, SP4, SP5 and SP6 say the same; all are truncated in the paragraph on node fencing.
   - id: sle-ha-12-requirements
     title: "SLE HA 12 SP5, Administration Guide, 2 System Requirements and Recommendations"
     address: https://documentation.suse.com/sle-ha/12-SP5/html/SLE-HA-all/cha-ha-requirements.html
     revision: 12 SP5
     retrieved: "2026-11-25"
     confidence: excerpt
-    note: Breaks off in the paragraph on node fencing.
+    note: Truncated in the paragraph on node fencing.
   - id: sle-ha-11-requirements
     title: "SLE HA 11 SP2, High Availability Guide, System Requirements"
     address: http://suse.internetx.de/sle-11hae-sp2/suse/noarch/sle-ha-manuals_en-11-0.17.1.noarch.rpm:usr/share/doc/manual/sle-ha-manuals_en/manual/cha.ha.requirements.html
@@ -58,7 +58,7 @@ documents:
     published: "2025-10-31"
     retrieved: "2026-11-25"
     confidence: excerpt
-    note: A draft, by its own words.
+    note: Marked as a draft.
   - id: trento-check-205AF7
     title: "Trento check 205AF7, fencing enabled"
     address: https://github.com/trento-project/checks/blob/028624daa41842122cd87fea7078fe9bd2e7a30a/checks/205AF7.yaml
@@ -72,7 +72,7 @@ documents:
     revision: 12 SP1
     retrieved: "2026-11-25"
     confidence: secondary
-    note: Read in a copy of the guide at another publisher.
+    note: Read in a copy of the guide on a third-party site.
   - id: soliddriver-joint-support
     title: "SUSE SolidDriver Program, Joint Support Agreements"
     procedure: What SUSE support does when a third-party kernel module is loaded
@@ -80,7 +80,7 @@ documents:
     revision: undated copy
     retrieved: "2026-11-25"
     confidence: excerpt
-    note: Breaks off in its last sentence, on modules without a flag.
+    note: Truncated in its last sentence, on modules without a flag.
   - id: kernel-module-support
     title: "SUSE documentation, topic Support of kernel modules"
     address: https://github.com/SUSE/doc-modular/blob/9b2687668172f7af491aa679b7ff72e01b78da5a/concepts/kernel-support.xml
@@ -94,7 +94,7 @@ documents:
     published: "2020-06-15"
     retrieved: "2026-12-18"
     confidence: part
-    note: The day is that of the first edition with SBD without disk together with QDevice. The chapters of 15 to 15 SP6 name only more than two nodes in one place, and QDevice in another.
+    note: The date is that of the first edition with SBD without disk together with QDevice. The chapters of 15 to 15 SP6 name only more than two nodes in one place, and QDevice in another.
   - id: sle-ha-12-sbd
     title: "SLE HA 12 SP5, Administration Guide, Storage Protection and SBD"
     address: https://github.com/SUSE/doc-sleha/blob/708fad516222ec1b5f44ae43849e2290c8fa07e2/xml/ha_storage_protection.xml
@@ -117,7 +117,7 @@ documents:
     published: "2015-06-25"
     retrieved: "2026-12-18"
     confidence: full
-    note: The edition of 12 SP5 says the same. The day is that of the first edition with the week for a rolling upgrade.
+    note: The edition of 12 SP5 says the same. The date is that of the first edition with the week for a rolling upgrade.
   - id: doc-sleha-concepts
     title: "SLE HA 15, Administration Guide, Product overview"
     address: https://github.com/SUSE/doc-sleha/blob/f2c4725d7a945d21880167d810a09878f0b909f1/xml/ha_concepts.xml
@@ -125,7 +125,7 @@ documents:
     published: "2015-06-25"
     retrieved: "2026-12-18"
     confidence: part
-    note: The day is that of the first edition that describes metro clusters. The edition of 12 SP5 says the same of sites and storage.
+    note: The date is that of the first edition that describes metro clusters. The edition of 12 SP5 says the same about sites and storage.
   - id: kb-000020918
     title: Supportability and Challenges for Live Migration of VMs in a SUSE HA Cluster Environment
     address: https://www.suse.com/support/kb/doc/?id=000020918
@@ -147,7 +147,7 @@ documents:
     published: "2025-10-30"
     retrieved: "2026-12-18"
     confidence: full
-    note: It describes a minimal setup and gives no greatest number of nodes.
+    note: It describes a minimal setup and gives no maximum number of nodes.
   - id: ha-16-concepts
     title: SLE HA 16, Core concepts
     address: https://github.com/SUSE/doc-modular/blob/e60867e1c765e75f309a56a5b04c27409131f5bc/concepts/ha-core-concepts.xml
@@ -246,7 +246,7 @@ documents:
     revision: commit e60867e1c765
     retrieved: "2026-12-25"
     confidence: full
-    note: It speaks of 16.0, and plans more paths for later versions.
+    note: It refers to 16.0, and plans more paths for later versions.
   - id: sles-16-virtualisation
     title: SLES 16, Virtualization limits and support
     address: https://github.com/SUSE/doc-modular/blob/e60867e1c765e75f309a56a5b04c27409131f5bc/references/virtualization-support.xml

@@ -43,7 +43,7 @@ looked_for:
     day: "2026-12-25"
     about: {nodes.os.release: [sles-15, sles-16], nodes.hypervisor: [openshift-virtualization, proxmox-ve, red-hat-virtualization, virtualbox, xcp-ng]}
     clauses: [sles-15-virtualisation.hosts]
-  - text: a limit of SUSE for the latency between the sites of one cluster
+  - text: a SUSE limit on the latency between the sites of one cluster
     day: "2026-12-25"
     about: {nodes.os.release: [sles-12, sles-15, sles-16], cluster.round_trip_ms: {at_least: 5}}
   - text: the architectures in the release notes of SUSE Linux Enterprise High Availability
@@ -66,7 +66,7 @@ looked_for:
   - text: a second quorum device in SUSE's "QDevice and QNetd"
     day: "2026-12-25"
     about: {nodes.os.release: [sles-15, sles-16], cluster.quorum_devices: {at_least: 2}}
-  - text: a rule on this transport of corosync in SUSE's guides to SLE High Availability
+  - text: a rule on this corosync transport in SUSE's guides to SLE High Availability
     day: "2026-12-25"
     about: {nodes.os.release: [sles-12, sles-15, sles-16], cluster.transport: {present: true}}
   - text: a rule on SCTP under corosync in SUSE's guides to SLE High Availability
@@ -87,10 +87,10 @@ looked_for:
   - text: a rule on nodes that no device can fence in SUSE's guides to SLE High Availability
     day: "2026-12-25"
     about: {nodes.os.release: sles-16, nodes.fencing_device: false}
-  - text: a grade for addresses by DHCP (static ones are recommended) in SUSE's guides to SLE High Availability
+  - text: a support level for DHCP addresses (static ones are recommended) in SUSE's guides to SLE High Availability
     day: "2026-12-25"
     about: {nodes.os.release: [sles-12, sles-15, sles-16], nodes.address_by_dhcp: true}
-  - text: a rule on live patches of third parties in SUSE's guides to SLE High Availability
+  - text: a rule on third-party live patches in SUSE's guides to SLE High Availability
     day: "2026-12-25"
     about: {nodes.os.release: [sles-12, sles-15, sles-16], nodes.third_party_live_patch: true}
   - text: a rule on two nodes on one host in SUSE's guides to SLE High Availability
@@ -99,6 +99,6 @@ looked_for:
   - text: this kind of shared disk in SUSE's guides to SLE High Availability
     day: "2026-12-25"
     about: {nodes.os.release: [sles-12, sles-15, sles-16], cluster.shared_storage: {present: true}}
-  - text: a witness as Windows has them in SUSE's guides to SLE High Availability
+  - text: a Windows-style witness in SUSE's guides to SLE High Availability
     day: "2026-12-25"
     about: {nodes.os.release: [sles-12, sles-15, sles-16], cluster.witness.kind: {present: true}}

@@ -5,13 +5,13 @@ revision: "2026-12-26"
 
 tiers:
   - id: as-described
-    label: as the guides describe it
+    label: as described in the guides
     level: full
-    why: The guides name no grade.
+    why: The guides give no support level.
   - id: requirement-not-met
-    label: a stated requirement is not met; the guide names no grade
+    label: a stated requirement is not met; the guide gives no support level
     level: limited
-    why: The guide asks for it without saying what becomes of support.
+    why: The guide requires it without saying how this affects support.
 
 documents:
   - id: vcs-4.1-cluster
@@ -20,7 +20,7 @@ documents:
     revision: "4.1"
     retrieved: "2026-12-26"
     confidence: excerpt
-    note: One page of the edition for HP-UX, read at another publisher.
+    note: One page of the edition for HP-UX, read on a third-party site.
   - id: sfcfs-5.0-fencing
     title: Storage Foundation Cluster File System 5.0 Administrator's Guide, I/O fencing
     address: https://sort.veritas.com/public/documents/sf/5.0/solaris/html/sfcfs_admin/ag_ch_fencing_sfcfs2.html

@@ -8,11 +8,11 @@ tiers:
   - id: within-life-cycle
     label: within its life cycle
     level: full
-    why: The last day of support has not passed.
+    why: The end of support has not passed.
   - id: ended
     label: past the end of its life cycle
     level: unsupported
-    why: The source calls this day the end of support.
+    why: The source calls this date the end of support.
 
 documents:
   - id: endoflife-xcp-ng
@@ -21,4 +21,4 @@ documents:
     revision: commit fc40a424215f
     retrieved: "2026-12-26"
     confidence: part
-    note: Releases before 7.4 are judged by its day. For 8.2 endoflife.date still has 2025-06-25, the end that was first announced.
+    note: Releases before 7.4 are evaluated with its date. For 8.2 endoflife.date still has 2025-06-25, the end that was first announced.

@@ -4,7 +4,7 @@ document: endoflife-almalinux
 section: releases, releaseDate
 words: "[the day on which each release came out]"
 unlisted: fails
-unlisted_why: What no row names is out, or is none of these.
+unlisted_why: An unlisted release is already available, or belongs to another product.
 after_until: lapses
 columns: [nodes.os.release]
 rows:

@@ -5,7 +5,7 @@ applies: {some: {nodes: {nodes.cloud: aws}}}
 clauses:
   - id: ebs-multi-attach.limits
     kind: statement
-    says: EBS Multi-Attach shares an io1 or io2 volume among up to 16 Nitro instances of one availability zone; it is no boot volume.
+    says: EBS Multi-Attach shares an io1 or io2 volume among up to 16 Nitro instances of one availability zone; it cannot be a boot volume.
     section: Considerations and limitations
     words: multiple instances that are in the same Availability Zone
     asked:
@@ -27,14 +27,14 @@ clauses:
 
   - id: ebs-multi-attach.one-zone
     kind: requirement
-    says: Instances that share a volume of EBS stand in one availability zone.
+    says: Instances that share an EBS volume are in one availability zone.
     section: Considerations and limitations
     words: multiple instances that are in the same Availability Zone
     level_words: can be attached to up to 16 Linux instances
     applies: {all: [{cluster.shared_storage: ebs-multi-attach}, {count: {nodes: {at_most: 2}}}]}
     requires: {cluster.geographically_dispersed: false}
     caps: not-possible
-    failed: An EBS volume is shared beyond its availability zone.
+    failed: An EBS volume is shared across availability zones.
     fix: Keep the nodes in one zone, or use FSx.
     why: The sentence that limits the number of instances also limits them to one zone. More nodes than two may share a volume in each zone, and replicate between them.
     asked:
@@ -57,14 +57,14 @@ clauses:
 
   - id: ebs-multi-attach.sixteen
     kind: requirement
-    says: At most 16 instances share a volume of EBS.
+    says: At most 16 instances share an EBS volume.
     section: Considerations and limitations
     words: can be attached to up to 16 Linux instances
     applies: {cluster.shared_storage: ebs-multi-attach, cluster.geographically_dispersed: false}
     requires: {count: {nodes: {at_most: 16}}}
     caps: not-possible
     failed: More than 16 instances share an EBS volume.
-    fix: Use at most 16.
+    fix: Use at most 16 instances.
     why: The guide gives the number.
     asked:
       - EBS Multi-Attach maximum attachments

@@ -17,7 +17,7 @@ parts:
         applies: {count: {nodes: {above: 16}}}
         caps: not-possible
         failed: More than 16 instances share an EBS volume.
-        fix: Use at most 16.
+        fix: Use at most 16 instances.
         examples:
           fails: [{nodes: [{}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}]}]
           not-applicable: [{nodes: [{}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}]}]
@@ -25,7 +25,7 @@ parts:
         uses: multi-attach-volumes
         applies: {any: [{uses: availability-zones}, {uses: several-regions}]}
         caps: not-possible
-        failed: An EBS volume is shared beyond its availability zone.
+        failed: An EBS volume is shared across availability zones.
         fix: Keep the nodes in one zone, or use FSx.
         examples:
           fails: [{uses: {availability-zones: true}}, {uses: {several-regions: true}}]
@@ -36,7 +36,7 @@ parts:
     rules:
       - uses: multi-attach-local-file-system
         caps: not-as-described
-        failed: XFS and ext4 are not safe on a volume that several instances use at once.
+        failed: XFS and ext4 are not safe on a volume that several instances use at the same time.
         fix: Use a cluster file system.
 
   - of: aws-sql-multi-attach.io2
@@ -47,7 +47,7 @@ parts:
         - {cluster: {service: veritas-cluster-server}, nodes: [{cloud: aws}]}
         - {cluster: {service: mscs}, nodes: [{cloud: openstack}]}
     rules:
-      - {uses: multi-attach-volumes, provided: the volumes are io2 and all nodes stand in one zone}
+      - {uses: multi-attach-volumes, provided: the volumes are io2 and all nodes are in one zone}
       - {uses: ebs-io1, caps: not-as-described, failed: "Windows clusters need NVMe reservations, which AWS names for io2 volumes only.", fix: Use io2.}
   - of: aws-sql-multi-attach.ontap
     example: {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{cloud: aws}]}

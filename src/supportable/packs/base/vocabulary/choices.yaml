@@ -12,7 +12,7 @@ choices:
       - {text: Azure, facts: {nodes.cloud: azure}}
       - {text: AWS, facts: {nodes.cloud: aws}}
       - {text: Google Cloud, facts: {nodes.cloud: google-cloud}}
-      - {text: "virtual, on something else", facts: {nodes.virtual: true, nodes.hypervisor: other}}
+      - {text: "virtual, on another platform", facts: {nodes.virtual: true, nodes.hypervisor: other}}
     rank: 10
 
   - field: cluster.fencing_enabled
@@ -27,7 +27,7 @@ choices:
       - {text: one shared disk, facts: {cluster.sbd_devices: 1}}
       - {text: two shared disks, facts: {cluster.sbd_devices: 2}}
       - {text: three shared disks, facts: {cluster.sbd_devices: 3}}
-      - {text: the watchdog alone, facts: {cluster.sbd_devices: 0}}
+      - {text: watchdog only, facts: {cluster.sbd_devices: 0}}
     rank: 10
 
   - field: workload.product

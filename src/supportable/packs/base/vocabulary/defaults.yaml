@@ -1,18 +1,18 @@
 # What is assumed where nobody gave a fact.
 
 defaults:
-  - says: no application that has support rules of its own
+  - says: no application with its own support rules
     assume: {workload.product: other}
     question: Which application runs on the cluster, such as a database or a mail server?
-    if_so: no application with support rules of its own runs there
-    why: Most Pacemaker and Windows clusters run none of the applications judged here; where one runs, its vendor is involved and its rules decide.
+    if_so: it runs no application with its own support rules
+    why: Most Pacemaker and Windows clusters run none of the applications covered here. If one does run, its vendor's rules apply.
     source: our estimate
     rank: 10
 
   - says: virtual machines in the cloud
     when: {nodes.cloud: {present: true}}
     assume: {nodes.virtual: true}
-    why: Who has a physical machine of a cloud says so.
+    why: Users of bare-metal cloud machines usually say so.
     source: our estimate
     rank: 10
 
@@ -20,28 +20,28 @@ defaults:
     assume: {nodes.virtual: false}
     question: Are the machines physical or virtual, and on which hypervisor or in which cloud?
     if_so: the machines are physical
-    why: A question about two products leaves the machines open, and says so when they matter. Most clusters of today are virtual, so this one is asked first.
+    why: A question about two products rarely mentions the machines. Most current clusters are virtual, so this is asked first.
     source: our estimate
     rank: 10
 
-  - says: KVM under Linux machines of AWS, Google Cloud, Alibaba Cloud and IBM Cloud
+  - says: Linux machines in AWS, Google Cloud, Alibaba Cloud and IBM Cloud run on KVM
     when: {nodes.os.release: {family: [rhel, sles, ubuntu, oracle-linux, rocky-linux, almalinux, centos, centos-stream, debian]}, nodes.cloud: [aws, google-cloud, alibaba-cloud, ibm-cloud]}
     assume: {nodes.hypervisor: kvm}
-    why: Their current machines run on it. Vendors list the cloud, not what is below it.
+    why: Their current machines run on it. Vendors list the cloud, not the underlying hypervisor.
     source: our estimate
     rank: 50
 
   - says: no public cloud
     when: {nodes.virtual: true}
     assume: {nodes.cloud: none}
-    why: Who runs a cluster in a cloud says which; the firmware of the machine names it, too.
+    why: Users usually name the cloud, and the machine's firmware also identifies it.
     source: our estimate
     rank: 70
 
-  - says: all nodes stand in one site
+  - says: all nodes are in one site
     when: {cluster.service: [mscs, pacemaker, veritas-cluster-server, red-hat-cluster-suite]}
     assume: {cluster.geographically_dispersed: false}
-    why: Clusters over two sites are few, and their owners know.
+    why: Multi-site clusters are rare, and their owners usually say so.
     source: our estimate
     rank: 70
 
@@ -49,7 +49,7 @@ defaults:
     assume: {nodes.os.service_pack: as-required}
     question: Which service pack of the operating system is installed?
     if_so: the operating system's updates are current
-    why: Who names a release without its update means a current one. Old updates are common on real machines, so it is asked.
+    why: A release without an update level usually means a current one. Old updates are common on real machines, so this is asked.
     source: our estimate
     rank: 90
 
@@ -57,7 +57,7 @@ defaults:
     assume: {nodes.os.minor_release: as-required}
     question: Which minor release of the operating system is installed?
     if_so: the operating system's updates are current
-    why: Who names a release without its update means a current one. Old updates are common on real machines, so it is asked.
+    why: A release without an update level usually means a current one. Old updates are common on real machines, so this is asked.
     source: our estimate
     rank: 90
 
@@ -65,7 +65,7 @@ defaults:
     assume: {workload.service_pack: as-required}
     question: Which service pack of the application is installed?
     if_so: the application's updates are current
-    why: Who names a release without its update means a current one. Old updates are common on real machines, so it is asked.
+    why: A release without an update level usually means a current one. Old updates are common on real machines, so this is asked.
     source: our estimate
     rank: 90
 
@@ -73,7 +73,7 @@ defaults:
     assume: {workload.cumulative_update: as-required}
     question: Which cumulative update of the application is installed?
     if_so: the application's updates are current
-    why: Who names a release without its update means a current one. Old updates are common on real machines, so it is asked.
+    why: A release without an update level usually means a current one. Old updates are common on real machines, so this is asked.
     source: our estimate
     rank: 90
 
@@ -81,21 +81,21 @@ defaults:
     assume: {workload.update_rollup: as-required}
     question: Which update rollup of the application is installed?
     if_so: the application's updates are current
-    why: Who names a release without its update means a current one. Old updates are common on real machines, so it is asked.
+    why: A release without an update level usually means a current one. Old updates are common on real machines, so this is asked.
     source: our estimate
     rank: 90
 
   - says: a build of the application that is not known to be current
     builds: [workload.version, workload.build, nodes.workload_build]
     ask_for: [workload.service_pack, workload.cumulative_update, workload.update_rollup]
-    why: Who names a build means that one, and it may be old.
+    why: A stated build is taken as given, and may be old.
     source: our estimate
     rank: 90
 
   - says: a build of the operating system that is not known to be current
     builds: [nodes.os.build, nodes.corosync_version, nodes.qdevice_version, nodes.cman_version]
     ask_for: [nodes.os.service_pack, nodes.os.minor_release]
-    why: Who names a build means that one, and it may be old. These packages come with the system's updates.
+    why: A stated build is taken as given, and may be old. These packages come with operating system updates.
     source: our estimate
     rank: 90
 
@@ -103,7 +103,7 @@ defaults:
     when: {cluster.service: [pacemaker, red-hat-cluster-suite]}
     builds: [cluster.version, nodes.cluster_stack_version]
     ask_for: [nodes.os.service_pack, nodes.os.minor_release]
-    why: It comes with the system's updates.
+    why: It comes with operating system updates.
     source: our estimate
     rank: 90
 
@@ -126,11 +126,11 @@ defaults:
     assume: {cluster.shared_storage: none}
     question: Do the virtual machines share disks, and how?
     if_so: the virtual machines share no disks
-    why: Pacemaker clusters in virtual machines mostly replicate in the application or by DRBD. Those that share disks are bound to a short list.
+    why: Pacemaker clusters in virtual machines mostly replicate in the application or by DRBD. Only a few ways of sharing disks are supported.
     source: our estimate
     rank: 150
 
-  - says: nodes are not moved to another host while they run
+  - says: nodes are not live-migrated to another host
     when: {nodes.virtual: true}
     assume: {nodes.live_migration: false}
     why: Guides for clusters of virtual machines advise against it for active nodes.
@@ -147,21 +147,21 @@ defaults:
   - says: SBD is in use
     when: {cluster.service: pacemaker, cluster.sbd_devices: {present: true}}
     assume: {cluster.sbd: [true, false]}
-    why: Who describes its disks or its watchdog uses it.
+    why: If its disks or watchdog are described, it is in use.
     source: our estimate
     rank: 230
 
   - says: SBD is in use
     when: {cluster.service: pacemaker, cluster.sbd_disk_plain: {present: true}}
     assume: {cluster.sbd: [true, false]}
-    why: Who describes its disks or its watchdog uses it.
+    why: If its disks or watchdog are described, it is in use.
     source: our estimate
     rank: 230
 
   - says: SBD is in use
     when: {cluster.service: pacemaker, cluster.watchdog_fencing: true}
     assume: {cluster.sbd: [true, false]}
-    why: Who describes its disks or its watchdog uses it.
+    why: If its disks or watchdog are described, it is in use.
     source: our estimate
     rank: 230
 
@@ -190,49 +190,49 @@ defaults:
   - says: a watchdog for SBD on every node
     when: {cluster.service: pacemaker, cluster.sbd: true}
     assume: {nodes.watchdog: as-required}
-    why: Every guide sets one up before SBD, if only softdog.
+    why: Every guide sets one up before SBD, at least softdog.
     source: our estimate
     rank: 250
 
   - says: a watchdog for SBD on every node
     when: {cluster.service: pacemaker, cluster.sbd_devices: {present: true}}
     assume: {nodes.watchdog: as-required}
-    why: Every guide sets one up before SBD, if only softdog.
+    why: Every guide sets one up before SBD, at least softdog.
     source: our estimate
     rank: 250
 
   - says: a watchdog for SBD on every node
     when: {cluster.service: pacemaker, cluster.sbd_disk_plain: {present: true}}
     assume: {nodes.watchdog: as-required}
-    why: Every guide sets one up before SBD, if only softdog.
+    why: Every guide sets one up before SBD, at least softdog.
     source: our estimate
     rank: 250
 
   - says: a watchdog for SBD on every node
     when: {cluster.service: pacemaker, cluster.watchdog_fencing: true}
     assume: {nodes.watchdog: as-required}
-    why: Every guide sets one up before SBD, if only softdog.
+    why: Every guide sets one up before SBD, at least softdog.
     source: our estimate
     rank: 250
 
   - says: a watchdog for SBD on every node
     when: {cluster.service: pacemaker, cluster.fencing_devices: 0}
     assume: {nodes.watchdog: as-required}
-    why: Every guide sets one up before SBD, if only softdog.
+    why: Every guide sets one up before SBD, at least softdog.
     source: our estimate
     rank: 250
 
   - says: a watchdog for SBD on every node
     when: {cluster.service: pacemaker, nodes.fencing_device: false}
     assume: {nodes.watchdog: as-required}
-    why: Every guide sets one up before SBD, if only softdog.
+    why: Every guide sets one up before SBD, at least softdog.
     source: our estimate
     rank: 250
 
-  - says: no witness as Windows has them
+  - says: no Windows-style witness
     when: {cluster.service: pacemaker, cluster.witness.kind: {present: true}}
     assume: {cluster.witness.kind: none}
-    why: The third vote of corosync is a quorum device.
+    why: Corosync uses a quorum device as the third vote.
     source: SLE HA 15, Administration Guide, QDevice and QNetd
     rank: 270
 
@@ -242,11 +242,11 @@ defaults:
       cluster.shared_storage: [rdm-physical, vmdk-multi-writer]
       nodes.virtual_machine_snapshots: {present: true}
     assume: {nodes.virtual_machine_snapshots: false}
-    why: vSphere makes none of such disks.
+    why: vSphere cannot take snapshots of such disks.
     source: our estimate
     rank: 320
 
-  - says: fencing reaches every node
+  - says: every node can be fenced
     when: {cluster.service: [pacemaker, red-hat-cluster-suite], cluster.fencing_enabled: true}
     assume: {nodes.fencing_device: true, cluster.fencing_devices: 1}
     question: Does every node have a fencing device?
@@ -255,30 +255,30 @@ defaults:
     source: message of crm_verify; our estimate
     rank: 340
 
-  - says: fencing is on and reaches every node
+  - says: fencing is enabled and every node can be fenced
     when: {cluster.service: [pacemaker, red-hat-cluster-suite]}
     assume: {cluster.fencing_enabled: true, cluster.fencing_devices: 1, nodes.fencing_device: true}
-    question: Is fencing (STONITH) switched on, and can every node be fenced?
-    if_so: fencing is on
-    why: On by default, and without a device Pacemaker then starts no resource ("Resource start-up disabled since no STONITH resources have been defined"). Many turn it off, and lose all support by it, so it is asked.
+    question: Is fencing (STONITH) enabled, and can every node be fenced?
+    if_so: fencing is enabled
+    why: Enabled by default, and without a device Pacemaker then starts no resource ("Resource start-up disabled since no STONITH resources have been defined"). Many users disable it and so lose all support, so this is asked.
     source: product default (pacemaker-schedulerd(7), stonith-enabled); message of crm_verify
     rank: 340
 
-  - says: nodes that are not seen at the start are fenced
+  - says: nodes that are not seen at startup are fenced
     when: {cluster.service: pacemaker}
     assume: {cluster.startup_fencing: true}
-    why: On by default; without it a cluster may start twice.
+    why: Enabled by default; without it a cluster may start twice.
     source: product default (pacemaker-schedulerd(7), startup-fencing)
     rank: 340
 
-  - says: the loss of quorum is not ignored
+  - says: loss of quorum is not ignored
     when: {cluster.service: pacemaker, nodes.os.release: [sles-12, sles-15, sles-16, rhel-7, rhel-8, rhel-9, rhel-10]}
     assume: {cluster.no_quorum_policy: [stop, freeze, suicide, demote, fence]}
-    why: By default a part of the cluster without quorum stops its resources.
+    why: By default a cluster partition without quorum stops its resources.
     source: product default (SLE HA 15, Administration Guide, Global option no-quorum-policy)
     rank: 340
 
-  - says: corosync as the distribution sets it up
+  - says: the distribution's default corosync configuration
     when: {cluster.service: pacemaker}
     assume:
       cluster.knet_transport: none
@@ -292,11 +292,11 @@ defaults:
       nodes.qdevice_version: as-required
       nodes.cman_version: as-required
       nodes.cluster_stack_version: as-required
-    why: The vendors' limits lie far from the defaults (token 300 s, 8 links), and the packages come with the release. A second network path is estimated, not a default.
+    why: The vendors' limits are far from the defaults (token 300 s, 8 links), and the packages come with the release. A second network path is estimated, not a default.
     source: product defaults; links by our estimate
     rank: 370
 
-  - says: no quorum device, SBD or GFS2 but what is named
+  - says: no quorum device, SBD or GFS2 unless stated
     when: {cluster.service: pacemaker}
     assume:
       cluster.quorum_devices: 0
@@ -306,50 +306,50 @@ defaults:
       cluster.resilient_storage: false
       cluster.disaster_recovery_site: false
     admits_exceptions: true
-    why: Each is set up by hand. SBD is common on SLES and counts as fencing there.
+    why: Each is set up manually. SBD is common on SLES and counts as fencing there.
     source: our estimate
     rank: 370
 
   - says: SBD uses a shared disk
     when: {cluster.sbd: true}
     assume: {cluster.sbd_devices: [1, 2, 3]}
-    question: Does SBD use a shared disk, or the watchdog alone?
+    question: Does SBD use a shared disk, or only the watchdog?
     if_so: SBD uses a shared disk
     why: The guides start with a disk; without one, two nodes need a quorum device, so it is asked.
     source: our estimate
     rank: 370
 
-  - says: IBM's own hypervisor under Power Virtual Server
+  - says: Power Virtual Server runs on IBM's hypervisor
     when: {nodes.cloud: ibm-power-virtual-server}
     assume: {nodes.hypervisor: other}
-    why: Red Hat lists the cloud, not what is below it.
+    why: Red Hat lists the cloud, not the underlying hypervisor.
     source: our estimate
     rank: 410
 
-  - says: the latency of a local network
+  - says: local network latency
     when: {cluster.resilient_storage: true, cluster.geographically_dispersed: false}
     assume: {cluster.round_trip_ms: as-required}
     why: Within one site a message takes less than a millisecond.
     source: our estimate
     rank: 430
 
-  - says: SBD's disks are plain shared disks
+  - says: the SBD disks are plain shared disks
     when: {cluster.sbd: true}
     assume: {cluster.sbd_disk_plain: true}
-    why: Every guide sets SBD up on a small LUN of its own.
+    why: Every guide sets SBD up on its own small LUN.
     source: our estimate
     rank: 510
 
   - says: only the distribution's kernel modules and live patches
     when: {nodes.os.release: {family: [rhel, sles]}}
     assume: {nodes.third_party_live_patch: false, nodes.kernel_module_support: supported, nodes.address_by_dhcp: false}
-    why: Nothing else is installed until somebody does it.
+    why: Nothing else is installed by default.
     source: product defaults
     rank: 610
 
-  - says: no upgrade is under way
+  - says: no upgrade is in progress
     assume: {cluster.rolling_upgrade: none}
-    why: An upgrade from node to node lasts days; whoever asks during one says so.
+    why: A rolling upgrade takes only days, and users usually mention one that is in progress.
     source: our estimate
     rank: 610
 

@@ -14,22 +14,22 @@ listings:
     meaning: the machines of the cluster, by name
     question: Which machines belong to the cluster?
     collect:
-      - {how: "name every node: `Get-ClusterNode`, the cluster's own configuration", platform: windows}
+      - {how: "list every node: `Get-ClusterNode`, the cluster's own configuration", platform: windows}
       - "`nodes:` in a deployment file"
   contracts:
-    meaning: the support relationships the customer holds, one item a contract
+    meaning: the customer's support relationships, one item per contract
     question: Which support contracts do you hold?
     collect: ask the customer; write `contracts:` in a deployment file
   changes:
-    meaning: changes made to the cluster since its last complete validation, one item a change
+    meaning: changes made to the cluster since its last complete validation, one item per change
     question: What was changed since the cluster was last validated?
     collect: "ask the administrator; write `changes:` (or `changes: none`) in a deployment file"
   components:
-    meaning: the parts that a catalogue of hardware or certified components is asked about, one item a part
-    question: Which parts is the hardware made of?
-    collect: take stock of the parts; write `components:` in a deployment file
+    meaning: the components to look up in a catalogue of hardware or certified components, one item per component
+    question: Which components does the hardware consist of?
+    collect: take an inventory of the components; write `components:` in a deployment file
   third_party:
-    meaning: other makers' software on the nodes, such as storage software or a virus scanner, one item a product
+    meaning: third-party software on the nodes, such as storage or antivirus software, one item per product
     question: Which third-party software runs on the nodes?
     collect: the lists of installed programs and drivers; write `third_party:` in a deployment file
 
@@ -39,7 +39,7 @@ fields:
     meaning: the clustered application
     label: product
     keys: [name, application, app, software, workload, Produkt, Anwendung, Programm]
-    collect: name it in a deployment file, or add the application's own export
+    collect: specify it in a deployment file, or add an export from the application
     values: []
   workload.release:
     kind: name
@@ -71,9 +71,9 @@ fields:
     values: []
   workload.extended_support:
     kind: name
-    meaning: what was bought (or is included) for the time after the end of the product's support; `none` when nothing was
-    question: Did you buy support for the time after the end of the product's support?
-    collect: ask the customer, or whoever buys the licences
+    meaning: the extended support that was bought (or is included) for the product; `none` if there is none
+    question: Did you buy extended support for the product?
+    collect: ask the customer or the licence purchaser
     values: []
   workload.service_pack:
     kind: integer
@@ -101,7 +101,7 @@ fields:
     none_is: 0
   workload.build:
     kind: version
-    meaning: the product's build as the directory records it
+    meaning: the product's build as recorded in the directory
     collect:
       how: "Exchange Management Shell: `Get-ExchangeServer | Export-Clixml`"
       platform: windows
@@ -116,21 +116,21 @@ fields:
       - how: "Exchange Management Shell: `Get-MailboxServer | Export-Clixml`, or msExchClusterStorageType"
         platform: windows
         when: {workload.product: exchange-server}
-      - ask the database's administrator
+      - ask the database administrator
       - {how: "Oracle Database: `show parameter cluster_database`", when: {workload.product: oracle-database}}
     values: []
   replication.mechanism:
     kind: name
-    meaning: what replicates the workload's data; `none` when nothing does
+    meaning: what replicates the application's data; `none` if nothing does
     collect:
       - ask the administrator
       - {how: "`Get-DatabaseAvailabilityGroup` (ThirdPartyReplication)", platform: windows, when: {workload.product: exchange-server}}
     values: []
   replication.timing:
     kind: name
-    meaning: "when the host sees a replicated write as done: after both ends have it (synchronous) or after its own (asynchronous)"
+    meaning: "when the host sees a replicated write as complete: after both sides have it (synchronous) or after the local write (asynchronous)"
     question: Is the replication synchronous or asynchronous?
-    collect: ask the maker of the replication
+    collect: ask the replication vendor
     values: [synchronous, asynchronous]
   workload.version:
     kind: version
@@ -159,14 +159,14 @@ fields:
       - {id: other, name: another file system}
   workload.production:
     kind: boolean
-    meaning: whether the deployment serves production
+    meaning: whether the deployment is used in production
     label: production
     keys: [productive, Produktion, produktiv, in production]
-    question: Does the cluster serve production, not only tests or development?
+    question: Is the cluster used in production, not only for testing or development?
     collect: ask the customer
   cluster.service:
     kind: name
-    meaning: the cluster service that moves the workload between nodes; `none` for no cluster
+    meaning: the cluster service that moves the application between nodes; `none` for no cluster
     label: cluster service
     keys: [software, cluster software, cluster product, product, type, manager, cluster manager, solution, stack name, Clustersoftware,
       Clusterdienst, Dienst, Typ, technology]
@@ -201,17 +201,17 @@ fields:
     collect: {how: "`main.cf`", read_by: veritas-main-cf}
   cluster.geographically_dispersed:
     kind: boolean
-    meaning: whether nodes of the cluster stand in different sites
+    meaning: whether the cluster's nodes are in different sites
     label: nodes in different sites
     keys: [stretched, stretch cluster, stretched cluster, multi-site, multisite, geo cluster, geographically dispersed, mehrere Standorte,
       Standortübergreifend, metro cluster]
-    question: Do the nodes stand in more than one site?
+    question: Are the nodes in more than one site?
   cluster.witness.kind:
     kind: name
-    meaning: what votes beside the nodes of a Windows cluster; `none` when nothing does
+    meaning: the witness of a Windows cluster; `none` if it has none
     label: witness
     keys: [kind, type, witness kind, witness type]
-    question: "Does the cluster have a witness: a disk, a file share, one in the cloud?"
+    question: "Does the cluster have a witness (disk, file share or cloud)?"
     collect: {how: "`Get-ClusterQuorum` (QuorumResource)", platform: windows}
     values:
       - {id: disk, name: disk witness, aliases: [disk, quorum disk, Datenträgerzeuge, witness disk]}
@@ -220,15 +220,15 @@ fields:
     feature: true
   cluster.rolling_upgrade:
     kind: name
-    meaning: what is upgraded at this time on one node after the other; `none` outside an upgrade
-    question: Is the cluster being upgraded at this time, one node after the other?
+    meaning: the rolling upgrade in progress; `none` if there is none
+    question: Is a rolling upgrade of the cluster in progress?
     values:
       - {id: operating-system, name: rolling upgrade of the operating system, aliases: [operating system, OS, Betriebssystem]}
       - workload
   cluster.round_trip_ms:
     kind: integer
     meaning: round-trip network latency between the two farthest nodes, in milliseconds
-    question: How many milliseconds does a message between the farthest nodes take, there and back?
+    question: What is the round-trip latency between the farthest nodes, in milliseconds?
     collect: measure it between the nodes
   cluster.witness.is_member:
     kind: boolean
@@ -243,7 +243,7 @@ fields:
     meaning: whether the cluster fences failed nodes
     label: fencing
     keys: [stonith, stonith enabled, fencing, fencing enabled, fenced, STONITH/fencing, Fencing aktiv]
-    question: Is fencing (STONITH) switched on?
+    question: Is fencing (STONITH) enabled?
     collect:
       - {how: "`cibadmin --query`", platform: linux, read_by: pacemaker-cib}
       - how: with cman, FENCE_JOIN in `/etc/sysconfig/cman`
@@ -264,7 +264,7 @@ fields:
     defaulted: true
   cluster.shared_storage:
     kind: name
-    meaning: how the nodes that are virtual machines share disks; `none` when they share none
+    meaning: how the virtual nodes share disks; `none` if they share none
     label: shared disks
     keys: [shared disks, shared storage, disks, storage, gemeinsamer Speicher]
     question: Do the nodes share disks, and how?
@@ -278,10 +278,10 @@ fields:
     collect: the hosts of the virtual machines, and the anti-affinity rules
   cluster.fencing_devices:
     kind: integer
-    meaning: configured fencing devices, without those that only serve tests
+    meaning: configured fencing devices, excluding test devices
     label: fencing devices
     keys: [stonith devices, number of fencing devices, fence devices, Fencing-Geräte]
-    question: How many fencing devices are configured, not counting those for tests?
+    question: How many fencing devices are configured, excluding test devices?
     collect: {how: "`cibadmin --query`", platform: linux, read_by: pacemaker-cib}
   cluster.sbd:
     kind: boolean
@@ -295,19 +295,19 @@ fields:
     feature: true
   cluster.sbd_devices:
     kind: integer
-    meaning: shared disks that SBD uses; `none` is 0 (SBD without disk)
-    label: disks of SBD
-    keys: [SBD devices, SBD disks]
+    meaning: shared disks that SBD uses; `none` is 0 (diskless SBD)
+    label: SBD disks
+    keys: [SBD devices, disks of SBD]
     question: How many shared disks does SBD use?
     collect: {how: SBD_DEVICE in `/etc/sysconfig/sbd`, platform: linux}
     none_is: 0
   cluster.sbd_disk_plain:
     kind: boolean
-    meaning: whether SBD's disks serve nothing else and lie outside LVM, DRBD and RAID run by the nodes
+    meaning: whether the SBD disks are dedicated and outside any LVM, DRBD or RAID that the nodes run
     collect: "`lsblk` on a node, for the disks of SBD_DEVICE"
   cluster.startup_fencing:
     kind: boolean
-    meaning: whether the cluster fences nodes that it does not see when it starts
+    meaning: whether the cluster fences nodes that it does not see at startup
     collect: {how: "`cibadmin --query` (startup-fencing)", platform: linux, read_by: pacemaker-cib}
     defaulted: true
   cluster.watchdog_fencing:
@@ -328,7 +328,7 @@ fields:
     defaulted: true
   cluster.have_quorum:
     kind: boolean
-    meaning: whether the cluster had quorum when the evidence was made
+    meaning: whether the cluster had quorum when the evidence was collected
     collect:
       - {how: "`crm_mon --output-as=xml`", platform: linux, read_by: crm-mon}
       - {how: "`cibadmin --query`", platform: linux, read_by: pacemaker-cib}
@@ -354,7 +354,7 @@ fields:
     feature: true
   cluster.knet_transport:
     kind: name
-    meaning: the protocol under knet links; `none` when it is not set
+    meaning: the protocol of the knet links; `none` if it is not set
     collect: {how: "`knet_transport` in `/etc/corosync/corosync.conf`", platform: linux, read_by: corosync-conf}
     values: [udp, sctp]
   cluster.links:
@@ -368,11 +368,11 @@ fields:
       - {how: "`/etc/corosync/corosync.conf`", platform: linux, read_by: corosync-conf}
   cluster.links_on_different_networks:
     kind: boolean
-    meaning: whether each corosync link has a network of its own
+    meaning: whether each corosync link has its own network
     collect: {how: compare the addresses of the links in `/etc/corosync/corosync.conf`, platform: linux, read_by: corosync-conf}
   cluster.link_redundancy:
     kind: name
-    meaning: what makes a link of the cluster redundant below corosync; `none` when nothing does
+    meaning: what makes a cluster link redundant below corosync; `none` if nothing does
     collect:
       how: "`ls /proc/net/bonding` and `teamdctl DEVICE state` on the nodes; for the infrastructure, ask the administrator"
       platform: linux
@@ -429,16 +429,16 @@ fields:
       - {how: "`/etc/corosync/corosync.conf`", platform: linux, read_by: corosync-conf}
   cluster.resilient_storage:
     kind: boolean
-    meaning: "whether the cluster uses DLM or what is built on it: GFS2, OCFS2, clvmd, lvmlockd, cmirror"
+    meaning: "whether the cluster uses DLM or a component built on it: GFS2, OCFS2, clvmd, lvmlockd, cmirror"
     label: cluster file system or DLM
     keys: [resilient storage, GFS2, DLM]
     collect: {how: "`cibadmin --query`, and `dlm_tool ls` on a node", platform: linux, read_by: pacemaker-cib}
   hardware.vendor:
     kind: text
-    meaning: who made the machines
-    label: maker of the hardware
-    keys: [manufacturer, make, Hersteller]
-    question: Who made the machines?
+    meaning: the manufacturer of the machines
+    label: hardware manufacturer
+    keys: [manufacturer, make, Hersteller, maker of the hardware]
+    question: Who is the manufacturer of the machines?
     collect: {how: "`Get-CimInstance Win32_ComputerSystem | Export-Clixml`", platform: windows}
   hardware.model:
     kind: text
@@ -461,13 +461,13 @@ fields:
     meaning: the operating system edition
     label: edition of the operating system
     keys: [OS edition, Edition]
-    question: Which edition of the system is it?
+    question: Which edition of the operating system is it?
     collect: {how: "`Get-CimInstance Win32_OperatingSystem | Export-Clixml` (OperatingSystemSKU, OSProductSuite)", platform: windows}
     values: []
   nodes.os.extended_support:
     kind: name
-    meaning: what was bought (or is included) for the time after the end of the operating system's support; `none` when nothing was
-    question: Did you buy support for the time after the end of the system's support?
+    meaning: the extended support that was bought (or is included) for the operating system; `none` if there is none
+    question: Did you buy extended support for the operating system?
     collect:
       - ask the customer
       - how: "`subscription-manager repos --list-enabled`, `SUSEConnect --status`, `pro status`"
@@ -479,14 +479,14 @@ fields:
     meaning: the minor release of RHEL or another Linux (4 for RHEL 8.4)
     label: minor release
     keys: [minor, minor version, update, Minor]
-    question: Which minor release of the system do the nodes run?
+    question: Which minor release of the operating system do the nodes run?
     collect: {how: "`cat /etc/redhat-release`", platform: linux}
   nodes.os.service_pack:
     kind: integer
-    meaning: the operating system's service pack, or the minor release of SLES 16; `none` is 0
+    meaning: the operating system's service pack; for SLES 16, the minor release; `none` is 0
     label: service pack of the operating system
     keys: [SP, Service Pack, OS service pack]
-    question: Which service pack of the system do the nodes have?
+    question: Which service pack of the operating system do the nodes have?
     collect:
       - {how: "`Get-CimInstance Win32_OperatingSystem` (ServicePackMajorVersion)", platform: windows}
       - {how: "`cat /etc/os-release`", platform: linux}
@@ -538,7 +538,7 @@ fields:
           physikalisch, Blech, Hardware, nicht virtuell, nicht virtualisiert]
   nodes.hypervisor:
     kind: name
-    meaning: the hypervisor under a virtual machine
+    meaning: the hypervisor that runs the virtual machine
     label: hypervisor
     keys: [virtualization, virtualisation, virtualization platform, virtualisation platform, host platform, Virtualisierung,
       Virtualisierungsplattform, hosted on, VM platform]
@@ -555,10 +555,10 @@ fields:
         implies: {nodes.virtual: false}
   nodes.virtual_machine_snapshots:
     kind: boolean
-    meaning: whether snapshots of the virtual machine are made
-    question: Are snapshots or checkpoints made of the virtual machines?
+    meaning: whether snapshots of the virtual machine are taken
+    question: Are snapshots or checkpoints of the virtual machines taken?
     collect:
-      - ask the hypervisor's administrator
+      - ask the hypervisor administrator
       - {how: "Hyper-V: `Get-VMSnapshot`", platform: windows, when: {nodes.hypervisor: [hyper-v, azure-local]}}
     feature: true
   nodes.dynamic_memory:
@@ -566,14 +566,14 @@ fields:
     meaning: whether the host may change or over-commit the memory of the virtual machine
     question: Do the virtual machines use dynamic or overcommitted memory?
     collect:
-      - ask the hypervisor's administrator
+      - ask the hypervisor administrator
       - {how: "Hyper-V: `Get-VMMemory`", platform: windows, when: {nodes.hypervisor: [hyper-v, azure-local]}}
     feature: true
   nodes.saved_state:
     kind: boolean
     meaning: whether the virtual machine saves its state to disk, and starts from it, when it is moved or stopped
     collect:
-      - ask the hypervisor's administrator
+      - ask the hypervisor administrator
       - {how: "Hyper-V: `Get-VM` (AutomaticStopAction)", platform: windows, when: {nodes.hypervisor: [hyper-v, azure-local]}}
   nodes.virtual_processors:
     kind: integer
@@ -581,7 +581,7 @@ fields:
     collect: {how: "`Get-CimInstance Win32_ComputerSystem` (NumberOfLogicalProcessors)", platform: windows}
   nodes.data_storage:
     kind: name
-    meaning: what the databases and logs of the workload lie on, as the machine sees it
+    meaning: the storage of the application's databases and logs, as the machine sees it
     label: storage of the databases
     keys: [storage, data disks, disks, Speicher]
     question: On what kind of storage are the databases and logs?
@@ -603,9 +603,9 @@ fields:
       - network-attached-as-block
   nodes.hypervisor_host:
     kind: boolean
-    meaning: whether the machine is a host of the hypervisor, not one of its guests
+    meaning: whether the machine is a hypervisor host, not a guest
     label: hypervisor host
-    collect: name the hypervisor as the operating system in a deployment file
+    collect: specify the hypervisor as the operating system in a deployment file
   nodes.hypervisor_version:
     kind: version
     meaning: the hypervisor's version (7.0.3 for vSphere 7.0 Update 3, the year for Hyper-V)
@@ -614,13 +614,13 @@ fields:
     question: Which version of the hypervisor is it?
     collect:
       - {how: "`vmware -l` on the host of the virtual machine", when: {nodes.hypervisor: vmware}}
-      - {how: "`pveversion` on a host of Proxmox VE", when: {nodes.hypervisor: proxmox-ve}}
+      - {how: "`pveversion` on a Proxmox VE host", when: {nodes.hypervisor: proxmox-ve}}
   nodes.cloud:
     kind: name
-    meaning: the cloud whose instance the machine is; `none` for a machine outside clouds
+    meaning: the cloud in which the machine runs; `none` for a machine outside any cloud
     label: cloud
     keys: [cloud provider, provider, hosting, Cloud-Anbieter]
-    question: In which cloud do the machines run, if in any?
+    question: In which cloud, if any, do the machines run?
     collect: {how: "`virt-what`, or `dmidecode -s system-manufacturer`", platform: linux}
     values: []
     names:
@@ -631,17 +631,17 @@ fields:
     kind: boolean
     meaning: whether the virtual machine may be migrated live while it is an active member
     question: Are the virtual machines moved between hosts while they run (vMotion, live migration)?
-    collect: "ask the administrator of the virtualisation (for VMware: DRS and vMotion)"
+    collect: "ask the virtualization administrator (for VMware: DRS and vMotion)"
   nodes.virtualisation_certified:
     kind: boolean
-    meaning: whether the workload's vendor lists the virtualisation technology with this system as certified
-    question: Does the database's maker list this virtualisation as certified?
-    collect: look it up in the workload vendor's list of certified virtualisation technologies
+    meaning: whether the application vendor lists the virtualization technology as certified with this operating system
+    question: Does the database vendor list this virtualization technology as certified?
+    collect: look it up in the application vendor's list of certified virtualization technologies
   nodes.guest_listed:
     kind: boolean
-    meaning: whether the operating system's vendor lists the pair of guest system and hypervisor
-    question: Does the system's vendor list this hypervisor for this release?
-    collect: look the pair up in the hardware compatibility list of the operating system's vendor
+    meaning: whether the operating system vendor lists this combination of guest system and hypervisor
+    question: Does the operating system vendor list this hypervisor for this release?
+    collect: look up the combination in the operating system vendor's hardware compatibility list
   nodes.workload_build:
     kind: version
     meaning: the build of the product's files on the machine
@@ -665,7 +665,7 @@ fields:
     collect: the validation report's inventory, or `mpclaim -v`
   nodes.hba:
     kind: text
-    meaning: the host bus adapters towards the cluster's storage, with driver and firmware versions
+    meaning: the host bus adapters for the cluster's storage, with driver and firmware versions
     collect: the validation report's inventory
   nodes.fencing_device:
     kind: boolean
@@ -691,7 +691,7 @@ fields:
     collect: "`nmcli -f ipv4.method connection show NAME`, or BOOTPROTO in the interface's configuration"
   nodes.third_party_live_patch:
     kind: boolean
-    meaning: whether a live patch is loaded that the operating system's vendor did not ship
+    meaning: whether a live patch is loaded that the operating system vendor did not ship
     collect: {how: "`ls /sys/kernel/livepatch`, compared with `rpm -qa 'kpatch-patch*' 'kernel-livepatch*'`", platform: linux}
   nodes.watchdog:
     kind: name
@@ -706,9 +706,9 @@ fields:
     collect: {how: "`rpm -q pacemaker` or `dpkg -s pacemaker`", platform: linux}
   contracts.party:
     kind: name
-    meaning: who the support relationship is with
-    label: other side of the contract
-    keys: [with, vendor, partner, Vertragspartner]
+    meaning: the other party of the support relationship
+    label: contract party
+    keys: [with, vendor, partner, Vertragspartner, other side of the contract]
     question: Who is the support contract with?
     collect: ask the customer
     values:
@@ -719,7 +719,7 @@ fields:
       - {id: hypervisor-vendor, name: maker of the hypervisor, aliases: [hypervisor vendor, virtualisation vendor]}
   contracts.until:
     kind: date
-    meaning: the day the contract ends
+    meaning: the end date of the contract
     label: end of the contract
     keys: [ends, end, end date, expires, expiry, valid until, bis, Ende, gültig bis, Laufzeitende]
     collect: ask the customer
@@ -735,30 +735,30 @@ fields:
       replication-software-major, network-firmware-or-hardware-changed, restored-from-backup, other]
   changes.made_on:
     kind: date
-    meaning: the day of the change
+    meaning: the date of the change
     collect: ask the administrator, or the change record
   components.kind:
     kind: name
-    meaning: what the part is
-    question: What kind of part is it?
-    collect: take stock of the parts
+    meaning: the kind of component
+    question: What kind of component is it?
+    collect: take an inventory of the components
     values: [server, storage-array, host-bus-adapter, network-adapter, switch, multipath-software, driver, agent, other]
   components.vendor:
     kind: text
-    meaning: who made the part, as its maker or the system writes it
-    question: Who made the part?
-    collect: {how: "the part's own report: `Get-CimInstance`, `dmidecode`, `multipath -ll`, the array's console", platform: windows}
+    meaning: the component's manufacturer, as reported by the manufacturer or the system
+    question: Who is the manufacturer of the component?
+    collect: {how: "the component's own report: `Get-CimInstance`, `dmidecode`, `multipath -ll`, the array's console", platform: windows}
   components.model:
     kind: text
-    meaning: the model of the part, as its maker or the system writes it
-    collect: the part's own report, as for its vendor
+    meaning: the component's model, as reported by the manufacturer or the system
+    collect: the component's own report, as for its vendor
   components.firmware:
     kind: version
-    meaning: the version of the part's firmware, or of software its own version
-    collect: the part's own report, as for its vendor
+    meaning: the component's firmware version, or its own version if it is software
+    collect: the component's own report, as for its vendor
   components.driver:
     kind: version
-    meaning: the version of the driver in use for the part
+    meaning: the version of the driver in use for the component
     collect:
       - {how: "`driverquery /v`", platform: windows}
       - {how: "`modinfo`", platform: linux}
@@ -766,13 +766,13 @@ fields:
   third_party.kind:
     kind: text
     meaning: the kind of third-party component, such as storage software, kernel module, antivirus or backup agent
-    collect: needed only for a product that the packs do not know
+    collect: needed only for a product that is not in the packs
   third_party.product:
     kind: text
     meaning: the name of the third-party product
     collect: the list of installed programs or drivers of a node
   third_party.maker:
     kind: text
-    meaning: who makes and supports the third-party product
+    meaning: the vendor that makes and supports the third-party product
     question: Who makes the third-party product?
     collect: the list of installed programs or drivers of a node

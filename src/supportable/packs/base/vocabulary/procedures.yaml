@@ -2,7 +2,7 @@
 
 procedures:
   - field: cluster.service
-    how: Form the cluster on nodes without the old cluster software, set the workload up there, and move its data.
+    how: Create the cluster on nodes without the old cluster software, set up the application there, and move its data.
     beside: true
     source: our own advice
     no_vendor_document: true
@@ -10,13 +10,13 @@ procedures:
 
   - field: nodes.domain_role
     before: {nodes.domain_role: domain-controller}
-    how: Hand its role to another machine before.
+    how: Transfer its role to another machine first.
     source: our own advice
     no_vendor_document: true
     rank: 30
 
   - field: cluster.fencing_devices
-    how: "Trying a device restarts the node: move its services away before."
+    how: "Testing a device restarts the node, so move its services to another node first."
     source: our own advice
     no_vendor_document: true
     rank: 10

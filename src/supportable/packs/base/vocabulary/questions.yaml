@@ -5,27 +5,27 @@ questions:
   - id: life-cycle-product
     when: {workload.product: [exchange-server, sql-server, oracle-database, postgresql, mariadb]}
     text: Is {workload.release|the product} still within its life cycle?
-    why: Every vendor ends all other support with it.
+    why: Every vendor ends all other support when the life cycle ends.
     reads: [workload.release]
     life_cycle: true
     fine: "{workload.release} is in support[ until {end}]."
-    ends: "{workload.release} leaves support"
+    ends: "{workload.release} reaches end of support"
     rank: 10
 
   - id: life-cycle-system
     text: Is {nodes.os.release|the operating system} still within its life cycle?
-    why: Every vendor ends all other support with it.
+    why: Every vendor ends all other support when the life cycle ends.
     reads: [nodes.os.release]
     life_cycle: true
     fine: "{nodes.os.release} is in support[ until {end}]."
-    ends: "{nodes.os.release} leaves support"
+    ends: "{nodes.os.release} reaches end of support"
     system: true
     rank: 10
 
   - id: life-cycle-hypervisor
     when: {nodes.virtual: true, nodes.hypervisor_host: true, nodes.os.release: none}
     text: Is {nodes.hypervisor}[ {nodes.hypervisor_version}] still within its life cycle?
-    why: Every vendor ends all other support with it.
+    why: Every vendor ends all other support when the life cycle ends.
     reads: [nodes.hypervisor_version]
     life_cycle: true
     fine: "{nodes.hypervisor} {nodes.hypervisor_version} is in support[ until {end}]."
@@ -34,7 +34,7 @@ questions:
   - id: product-on-system
     when: {workload.product: [exchange-server, sql-server, oracle-database, postgresql, mariadb, sap-hana, mysql]}
     text: Does {workload.release|this release of the product} run on {nodes.os.release|this operating system}?
-    why: The question asked most. A list of systems for all releases of a product together does not answer it.
+    why: This is the most common question. A combined list of operating systems for all releases of a product does not answer it.
     requires: [workload.release, nodes.os.release]
     life_cycle: false
     fine: "{workload.release} is supported on {nodes.os.release}."
@@ -53,7 +53,7 @@ questions:
   - id: cluster-service
     when: {workload.product: [exchange-server, sql-server], nodes.os.release: {family: windows}, cluster.service: {present: true}}
     text: Is {workload.product|the product} supported on {cluster.service|this cluster software}?
-    why: A product's vendor answers for the cluster software that it knows.
+    why: A product's vendor is responsible only for the cluster software that it lists.
     reads: [cluster.service]
     life_cycle: false
     fine: "{workload.product} is supported on {cluster.service}."
@@ -62,7 +62,7 @@ questions:
   - id: cluster-service
     when: {workload.product: [oracle-database, postgresql, mariadb], cluster.service: {present: true}}
     text: Is {workload.product|the product} supported on {cluster.service|this cluster software}?
-    why: That a database runs on a system says nothing of the cluster software there.
+    why: Support for a database on an operating system does not imply support for the cluster software there.
     requires: [cluster.service, workload.product]
     life_cycle: false
     rank: 30
@@ -71,18 +71,18 @@ questions:
     when:
       workload.product: [other, file-server, hyper-v, dhcp-server, print-server, mysql, sap-s4hana, sap-netweaver, sap-hana]
       cluster.service: {none_of: [mscs, pacemaker, red-hat-cluster-suite, none]}
-    text: Does the maker of {cluster.service|the cluster software} support it on {nodes.os.release|this system}?
-    why: The vendor of a system answers for its own cluster software only.
+    text: Does the vendor of {cluster.service|the cluster software} support it on {nodes.os.release|this system}?
+    why: An operating system vendor is responsible only for its own cluster software.
     requires: [cluster.service, nodes.os.release]
     life_cycle: false
     rank: 30
 
   - id: fencing
     when: {cluster.service: [pacemaker, red-hat-cluster-suite]}
-    text: What does the vendor of {nodes.os.release|this system} ask of fencing in such a cluster?
+    text: What fencing does the vendor of {nodes.os.release|this system} require in such a cluster?
     why: Red Hat and SUSE refuse all support without it.
     reads_any: [cluster.fencing_enabled, cluster.fencing_devices]
-    fine: Fencing is as {issuer} asks for.
+    fine: Fencing meets {issuer}'s requirements.
     system: true
     rank: 90
 
@@ -107,7 +107,7 @@ not_covered:
   - field: cluster.quorum_devices
     text: Is a quorum device supported here?
   - field: cluster.round_trip_ms
-    text: Is it supported with {value} between the farthest nodes, there and back?
+    text: Is it supported with a round trip of {value} between the farthest nodes?
   - field: workload.cluster_mode
     text: Is it supported to run the cluster {value}?
   - field: cluster.rolling_upgrade
@@ -117,16 +117,16 @@ not_covered:
     text: May the networks between the nodes be routed?
   - field: cluster.within_hypervisor_limits
     value: false
-    text: Is it supported with more nodes than the hypervisor's vendor allows?
+    text: Is it supported with more nodes than the hypervisor vendor allows?
   - field: cluster.listed_by_hypervisor_vendor
     value: false
-    text: Is it supported although the hypervisor's vendor does not list this cluster software?
+    text: Is it supported although the hypervisor vendor does not list this cluster software?
   - field: cluster.fencing_enabled
     value: false
     text: Is it supported without fencing?
   - field: nodes.listed_by_hypervisor_vendor
     value: false
-    text: Is it supported although the hypervisor's vendor does not list this guest system?
+    text: Is it supported although the hypervisor vendor does not list this guest system?
   - field: nodes.guest_listed
     value: false
-    text: Is it supported although the system's vendor does not list this hypervisor?
+    text: Is it supported although the operating system vendor does not list this hypervisor?

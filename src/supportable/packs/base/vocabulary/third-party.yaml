@@ -1,10 +1,10 @@
-# The kinds of third-party component, and the products whose makers have no pack.
+# The kinds of third-party component, and the products whose vendors have no pack.
 
 fields:
   nodes.third_party_kernel_module:
     kind: boolean
-    meaning: whether a kernel module or driver that the system's vendor does not ship is loaded
-    question: Is a third party's kernel module or driver loaded?
+    meaning: whether a kernel module or driver is loaded that the operating system vendor does not ship
+    question: Is a third-party kernel module or driver loaded?
     collect:
       - {how: "`lsmod` and `modinfo`", platform: linux}
       - {how: "`driverquery`", platform: windows}
@@ -80,7 +80,7 @@ third_party_products:
      maker: IBM}
   - {id: dxenterprise, name: DH2i DxEnterprise, kinds: cluster-service, fact: {cluster.service: dxenterprise},
      maker: DH2i}
-  # Pacemaker, KVM and Xen are supported by whoever ships the system.
+  # Pacemaker, KVM and Xen are supported by the vendor that ships the operating system.
   - {id: pacemaker, name: Pacemaker, kinds: cluster-service, fact: {cluster.service: pacemaker},
      shipped_by: [red-hat, suse, canonical]}
   - {id: pacemaker-of-red-hat, name: Pacemaker, kinds: cluster-service, fact: {cluster.service: pacemaker},
@@ -107,7 +107,7 @@ third_party_products:
   - {id: encryptionizer, name: NetLib Encryptionizer, kinds: kernel-module, maker: NetLib, aliases: [Encryptionizer]}
   # From Veeam's user guides.
   - {id: veeam-agent, name: Veeam Agent, kinds: backup-agent, maker: Veeam, aliases: [Veeam Agent for Microsoft Windows, Veeam Agent for Linux]}
-  # It has changed owners, so no maker is named.
+  # It has changed owners, so no vendor is named.
   - {id: double-take, name: Double-Take, kinds: storage-software, aliases: [Double-Take Availability], implies: {replication.mechanism: third-party}}
 
 phrases:

@@ -6,7 +6,7 @@ applies: {all: [{cluster.service: {present: true, is_not: mscs}, cluster.shared_
 clauses:
   - id: kb1034165.cluster-aware
     kind: statement
-    says: Virtual machines may share a VMDK by the multi-writer flag where cluster-aware software keeps their writes consistent.
+    says: Virtual machines may share a VMDK with the multi-writer flag where cluster-aware software keeps their writes consistent.
     section: Details
     words: use this option to disable the protection for certain cluster-aware applications
     yields_to:

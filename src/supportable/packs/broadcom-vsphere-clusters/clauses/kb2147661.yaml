@@ -11,13 +11,13 @@ applies:
 clauses:
   - id: kb2147661.versions
     kind: requirement
-    says: On vSphere 6.x each virtual machine runs a release of Windows Server that the table names, on the version of vSphere it names.
+    says: On vSphere 6.x each virtual machine runs a release of Windows Server that the table lists, on the listed version of vSphere.
     section: Table 1
     words: Table 1 shows supported versions of Windows OS and VMware vSphere
     requires: {every: {nodes: {any: [{nodes.hypervisor: {is_not: vmware}}, {in_matrix: kb2147661.versions}]}}}
     caps: not-supported
-    failed: "This release of Windows Server is not listed for clusters on the vSphere under it[: {nodes.os.release} on vSphere {nodes.hypervisor_version}]."
-    fix: Upgrade the hosts, or look the pair up in Broadcom's guide for clusters on vSphere 6.x.
+    failed: "This release of Windows Server is not listed for clusters on this vSphere release[: {nodes.os.release} on vSphere {nodes.hypervisor_version}]."
+    fix: Upgrade the hosts, or look up the combination in Broadcom's guide for clusters on vSphere 6.x.
     why: The table is the list of supported versions.
     asked:
       - WSFC guest OS matrix for ESXi 6.5 and 6.7
@@ -70,7 +70,7 @@ clauses:
     requires: {count: {nodes: {at_most: 5}}}
     caps: not-supported
     failed: The cluster has more nodes with shared disks than are listed for vSphere 6.x.
-    fix: Take nodes out until the number is within the table of Broadcom's guide (five).
+    fix: Remove nodes until the cluster is within the limit in Broadcom's guide (five).
     why: Five is the most that the document calls supported.
     asked:
       - MSCS node limit ESXi 6.7
@@ -99,7 +99,7 @@ clauses:
 
   - id: kb2147661.clusters-without-shared-disks
     kind: statement
-    says: Solutions that share no disks, such as availability groups, need no special storage configuration, and the guide is not for them.
+    says: Solutions that share no disks, such as availability groups, need no special storage configuration, and the guide does not apply to them.
     section: vSphere Version Support for WSFC
     words: This KB should not be used for such configurations
     asked:

@@ -11,14 +11,14 @@ applies:
 clauses:
   - id: kb313230.versions
     kind: requirement
-    says: On vSphere 7.x each virtual machine runs a release of Windows Server that the table names, on the minimum version of vSphere it names.
+    says: On vSphere 7.x each virtual machine runs a release of Windows Server that the table lists, on the listed minimum version of vSphere.
     section: Table 1
     words: "[Table 1 shows the supported versions]"
     requires: {every: {nodes: {any: [{nodes.hypervisor: {is_not: vmware}}, {nodes.listed_by_hypervisor_vendor: true}]}}}
     caps: not-supported
-    failed: "This release of Windows Server is not listed for clusters on the vSphere under it[: {nodes.os.release} on vSphere {nodes.hypervisor_version}]."
-    fix: Upgrade the hosts, or look the pair up in Broadcom's guide for clusters on vSphere 7.x.
-    why: The table is the list of supported versions. The copies that were read end before it, so look the pair up in Table 1 of the article.
+    failed: "This release of Windows Server is not listed for clusters on this vSphere release[: {nodes.os.release} on vSphere {nodes.hypervisor_version}]."
+    fix: Upgrade the hosts, or look up the combination in Broadcom's guide for clusters on vSphere 7.x.
+    why: The table is the list of supported versions. The copies that were read end before it, so look up the combination in Table 1 of the article.
     asked:
       - WSFC guest OS matrix for ESXi 7.0
       - Is a Windows Server 2022 failover cluster supported on vSphere 7?
@@ -65,7 +65,7 @@ clauses:
   - id: kb313230.see-microsoft
     kind: include
     documents: [KB2775067]
-    says: What is configured in the guest conforms to Microsoft's own support policy.
+    says: The guest configuration conforms to Microsoft's own support policy.
     section: introduction
     words: conform to Microsoft’s supportability as it relates to the in-guest configuration
     stance: required

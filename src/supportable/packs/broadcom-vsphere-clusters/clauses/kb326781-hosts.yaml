@@ -12,7 +12,7 @@ clauses:
     applies: {cluster.shared_storage: vsan, cluster.nodes_share_host: false}
     requires: {count: {nodes: {at_most: 8}}}
     caps: not-supported
-    failed: More than eight hosts share multi-writer disks of vSAN.
+    failed: More than eight hosts share vSAN multi-writer disks.
     fix: Use at most eight nodes.
     why: Eight hosts are the maximum of the product in this mode.
     asked:

@@ -12,7 +12,7 @@ clauses:
     applies: {cluster.shared_storage: {present: true, is_not: in-guest-iscsi}}
     requires: {every: {nodes: {any: [{nodes.hypervisor: {is_not: vmware}}, {in_matrix: kb326919.versions}]}}}
     caps: not-supported
-    failed: "This release of RHEL is not listed for clusters with shared disks on the vSphere under it[: {nodes.os.release} on vSphere {nodes.hypervisor_version}]."
+    failed: "This release of RHEL is not listed for clusters with shared disks on this vSphere release[: {nodes.os.release} on vSphere {nodes.hypervisor_version}]."
     fix: Use RHEL 7.9, 8.2 or later or 9 on vSphere 7.0 Update 3 or later.
     why: The table is the list of supported versions.
     asked:
@@ -62,12 +62,12 @@ clauses:
     requires: {count: {nodes: {at_most: 5}}}
     caps: not-supported
     failed: More than five nodes share disks.
-    fix: Take nodes out until five are left, or do without shared disks.
+    fix: Reduce the cluster to five nodes, or do not use shared disks.
     why: Five is the most that the document calls supported.
     yields_to:
       - clause: kb326781.eight-hosts
         rule: narrower-subject
-        why: vSAN has an article of its own, which allows eight hosts.
+        why: vSAN has its own article, which allows eight hosts.
     asked:
       - RHEL HA node limit on VMware
       - Can I have six Pacemaker VMs sharing RDMs on vSphere?
@@ -105,7 +105,7 @@ clauses:
     yields_to:
       - clause: kb433580.multi-writer
         rule: narrower-subject
-        why: vSAN has an article of its own, which names Red Hat's clusters as supported.
+        why: vSAN has its own article, which names Red Hat's clusters as supported.
     asked:
       - RHEL HA on vSphere, pRDM or VMDK?
       - Can a Pacemaker cluster on VMware use virtual mode RDMs?
@@ -131,7 +131,7 @@ clauses:
 
   - id: kb326919.in-guest-storage
     kind: statement
-    says: The tables are about disks that vSphere presents; they say nothing of storage that a guest reaches by its own initiator.
+    says: The tables are about disks that vSphere presents; they say nothing about storage that a guest reaches by its own initiator.
     section: Storage Configuration
     words: The vSphere options for presenting shared storage to a VM
     applies: {cluster.shared_storage: in-guest-iscsi}
@@ -143,14 +143,14 @@ clauses:
 
   - id: kb326919.bus-sharing
     kind: requirement
-    says: The controller of the shared disks has physical bus sharing.
+    says: The shared disk controller has physical bus sharing.
     section: Table 2
     words: SCSI bus sharing Physical
     level_words: Supported storage configuration options
     applies: {cluster.shared_storage: rdm-physical}
     requires: {cluster.scsi_bus_sharing: physical}
     caps: not-supported
-    failed: The controller of the shared disks does not have physical bus sharing.
+    failed: The shared disk controller does not use physical bus sharing.
     fix: Set SCSI bus sharing to Physical for this controller in each virtual machine.
     why: Table 2 gives the supported options and has this one alone.
     asked:
@@ -175,14 +175,14 @@ clauses:
 
   - id: kb326919.controller
     kind: requirement
-    says: The controller of the shared disks is VMware Paravirtual.
+    says: The shared disk controller is VMware Paravirtual.
     section: Table 2
     words: vSCSI Controller type VMware Paravirtual (PVSCSI)
     level_words: Supported storage configuration options
     applies: {cluster.shared_storage: rdm-physical}
     requires: {cluster.shared_disk_controller: pvscsi}
     caps: not-supported
-    failed: The controller of the shared disks is not VMware Paravirtual.
+    failed: The shared disk controller is not VMware Paravirtual.
     fix: Connect the shared disks to a controller of type VMware Paravirtual in each virtual machine.
     why: Table 2 gives the supported options and has this one alone.
     asked:
@@ -207,15 +207,15 @@ clauses:
 
   - id: kb326919.reservations-at-power-off
     kind: requirement
-    says: Each controller of shared disks keeps its reservations at power off.
+    says: Each shared disk controller keeps its reservations at power off.
     section: Virtual SCSI Controllers, 1
     words: Set scsiX.releaseResvOnPowerOff to value FALSE for each SCSI controller
     applies: {cluster.shared_storage: rdm-physical}
     requires: {cluster.release_reservation_on_power_off: false}
     caps: not-listed
-    failed: A controller of shared disks gives its reservations up at power off.
-    fix: Set `scsiX.releaseResvOnPowerOff` to `FALSE` for each controller of shared disks.
-    why: The guide tells to set it and does not say what a cluster without the setting is.
+    failed: A shared disk controller releases its reservations at power off.
+    fix: Set `scsiX.releaseResvOnPowerOff` to `FALSE` for each shared disk controller.
+    why: The guide says to set it, but not whether a cluster without the setting is supported.
     asked:
       - SCSI-3 persistent reservations when a RHEL VM powers off
       - Must the virtual SCSI controller retain reservations after shutdown on vSphere?
@@ -257,7 +257,7 @@ clauses:
 
   - id: kb326919.in-short
     kind: statement
-    says: A cluster of RHEL with shared disks has at most five nodes and raw device mappings in physical mode on a Paravirtual controller; in production its nodes should not all run on one host.
+    says: A RHEL cluster with shared disks has at most five nodes and raw device mappings in physical mode on a Paravirtual controller; in production its nodes should not all run on one host.
     section: Tables 1 and 2
     words: Supported storage configuration options
     stance: required
@@ -269,7 +269,7 @@ clauses:
 
   - id: kb326919.protocols
     kind: statement
-    says: The raw device mappings of a cluster of RHEL may lie on Fibre Channel, FCoE or iSCSI.
+    says: The raw device mappings of a RHEL cluster may be on Fibre Channel, FCoE or iSCSI.
     section: Table 2
     words: FC, FCoE, iSCSI
     applies: {cluster.shared_storage: rdm-physical}
@@ -295,7 +295,7 @@ clauses:
   - id: kb326919.see-red-hat
     kind: include
     documents: [article-3131271]
-    says: What is configured in the guest conforms to Red Hat's own support policies.
+    says: The guest configuration conforms to Red Hat's own support policies.
     section: introduction
     words: conform to Red Hat’s supportability as it relates to the in-guest configuration
     stance: required

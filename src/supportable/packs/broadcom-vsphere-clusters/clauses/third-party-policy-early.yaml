@@ -10,18 +10,18 @@ applies:
 clauses:
   - id: third-party-policy-early.listed
     kind: requirement
-    says: A guide of VMware lists this cluster software.
+    says: A VMware guide lists this cluster software.
     section: "[the only section]"
     words: Unless explicitly supported in VMware's Compatibility Guides
     requires: {cluster.listed_by_hypervisor_vendor: true}
     caps: helps-to-analyse
-    failed: VMware lists this cluster software in none of its guides, and helps with the analysis only.
-    fix: Look the product up in VMware's compatibility guides, and keep a support contract with its maker.
+    failed: VMware does not list this cluster software in any guide, and helps only with problem analysis.
+    fix: Look up the product in VMware's compatibility guides, and keep a support contract with its vendor.
     why: What is not listed gets help in problem analysis and no more; the text does not call it unsupported.
     yields_to:
       - clause: third-party-policy-latest.certified
         rule: supersedes
-        why: The texts carry no date; the other two copies agree against the early one, so the early one is taken for superseded.
+        why: The texts carry no date; the other two copies agree against the early one, so the early one is assumed to be superseded.
     stance: limited
     asked:
       - unlisted clustering software on VMware
@@ -83,14 +83,14 @@ clauses:
     says: reaches out to the other vendor through TSANet or a cooperative agreement when it cannot identify the root cause or reasonably suspects the other product
     section: "[the only section]"
     words: we will reach out to third party vendors
-    why: The text says will; the language has no weaker word for a plain promise.
+    why: The text says "will"; the language has no weaker word for a plain promise.
     yields_to:
       - clause: third-party-policy-later.reach-out
         rule: supersedes
         why: The later copies tie TSANet to supported configurations.
       - clause: third-party-policy-latest.reach-out
         rule: supersedes
-        why: The latest copy seen asks for a certified configuration and a reasonable suspicion.
+        why: The latest copy seen requires a certified configuration and a reasonable suspicion.
     asked:
       - VMware TSANet collaboration, early policy
       - Under the old policy, would VMware contact the other vendor for me?

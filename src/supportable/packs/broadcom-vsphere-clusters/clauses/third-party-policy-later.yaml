@@ -41,7 +41,7 @@ clauses:
     says: reaches out to the other vendor when it cannot identify the root cause or reasonably suspects the other product; through TSANet only for supported configurations
     section: "[the only section]"
     words: GSS will reach out to third-party vendors
-    why: The text says will; the language has no weaker word for a plain promise.
+    why: The text says "will"; the language has no weaker word for a plain promise.
     yields_to:
       - clause: third-party-policy-latest.reach-out
         rule: supersedes

@@ -15,8 +15,8 @@ clauses:
     words: "[the configuration is certified or published in the product documentation]"
     requires: {cluster.listed_by_hypervisor_vendor: true}
     caps: helps-to-analyse
-    failed: This configuration is neither certified nor published as supported by VMware, which helps with the analysis only.
-    fix: Look the configuration up in Broadcom's compatibility guides, and keep a support contract with the maker of the cluster software.
+    failed: This configuration is neither certified nor published as supported by VMware, which helps only with problem analysis.
+    fix: Look up the configuration in Broadcom's compatibility guides, and keep a support contract with the cluster software vendor.
     why: Without a listing the customer is left with help in problem analysis and a request of the customer's own to the other vendor; the text does not call it unsupported.
     stance: limited
     asked:
@@ -51,7 +51,7 @@ clauses:
     says: assists in problem analysis to find out whether the issue is related to the other vendor's product
     section: "[the only section]"
     words: "[assists customers in problem analysis to determine whether it is related]"
-    why: The text says assists; all three copies have this sentence.
+    why: The text says "assists"; all three copies have this sentence.
     asked:
       - VMware troubleshooting help with third-party products
       - Will Broadcom help determine whether another vendor's software causes the fault?
@@ -75,7 +75,7 @@ clauses:
     says: contacts the other vendor through TSANet or a cooperative agreement on a reasonable suspicion, if the configuration is certified or published as supported
     section: "[the only section]"
     words: "[contacts the vendor through TSANet or CSA if the configuration is certified]"
-    why: The text says will; the language has no weaker word for a plain promise.
+    why: The text says "will"; the language has no weaker word for a plain promise.
     asked:
       - Broadcom joint case with another vendor, current policy
       - Will VMware contact Microsoft or Red Hat directly if our setup is certified?

@@ -4,7 +4,7 @@ document: wsfc-across-hosts
 clauses:
   - id: wsfc-across-hosts.five-nodes
     kind: statement
-    says: On vSphere 6 to 8 at most five nodes share disks, of whichever kind.
+    says: On vSphere 6 to 8 at most five nodes share disks, of any kind.
     section: note below the figure
     words: systems support up to five nodes (virtual machines)
     applies: {all: [{cluster.service: mscs}, {count: {nodes: {at_least: 6}}}, {some: {nodes: {nodes.hypervisor: vmware, nodes.hypervisor_version: {at_least: "6.0", below: "9.0"}}}}]}

@@ -13,7 +13,7 @@ clauses:
     caps: not-supported
     why: Five is the most that the document calls supported.
     failed: More than five nodes share disks.
-    fix: Take nodes out until five are left, or do without shared disks.
+    fix: Reduce the cluster to five nodes, or do not use shared disks.
     asked:
       - WSFC node limit ESXi 7
       - Can I run six failover cluster VMs with shared storage on vSphere 7.0?
@@ -44,7 +44,7 @@ clauses:
     caps: not-supported
     why: Five is the most that the document calls supported.
     failed: More than five nodes share disks.
-    fix: Take nodes out until five are left, or do without shared disks.
+    fix: Reduce the cluster to five nodes, or do not use shared disks.
     asked:
       - WSFC node limit ESXi 8
       - Can I run six failover cluster VMs with shared storage on vSphere 8.0?
@@ -67,7 +67,7 @@ clauses:
 
   - id: wsfc-across-hosts.protocols
     kind: statement
-    says: Raw device mappings and virtual volumes may lie on Fibre Channel, FCoE or iSCSI; clustered VMDKs on Fibre Channel only, and from vSphere 8.0 Update 3 on also on NVMe over TCP.
+    says: Raw device mappings and virtual volumes may be on Fibre Channel, FCoE or iSCSI; clustered VMDKs only on Fibre Channel or, with vSphere 8.0 Update 3 and later, NVMe over TCP.
     section: note above the figure
     words: they must be on FC SAN only
     applies: {some: {nodes: {nodes.hypervisor: vmware, nodes.hypervisor_version: {at_least: "7.0", below: "9.0"}}}}

@@ -5,13 +5,13 @@ applies: {all: [{cluster.service: mscs}, {some: {nodes: {nodes.hypervisor: vmwar
 clauses:
   - id: wsfc-clustered-vmdk.nvme-controller
     kind: requirement
-    says: Clustered VMDKs hang on a virtual NVMe controller only from vSphere 8.0 Update 2 and Windows Server 2022 on.
+    says: Clustered VMDKs are attached to a virtual NVMe controller only starting with vSphere 8.0 Update 2 and Windows Server 2022.
     section: opening
     words: "[8.0 U2 supports virtual NVMe adapters with Windows Server 2022 or later]"
     applies: {cluster.shared_storage: vmdk-clustered, cluster.shared_disk_controller: nvme}
     requires: {every: {nodes: {nodes.hypervisor_version: {at_least: "8.0.2"}, nodes.os.release: {at_least: windows-server-2022}}}}
     caps: not-supported
-    failed: Clustered VMDKs hang on a virtual NVMe controller, which needs vSphere 8.0 Update 2 and Windows Server 2022.
+    failed: Clustered VMDKs are attached to a virtual NVMe controller, which needs vSphere 8.0 Update 2 and Windows Server 2022.
     fix: Use a VMware Paravirtual controller.
     why: The page names the releases with which this became supported.
     asked:

@@ -16,7 +16,7 @@ clauses:
     requires: {cluster.nodes_share_host: false}
     caps: not-supported
     failed: Two nodes may run on the same host.
-    fix: Keep the nodes on different hosts with an anti-affinity rule of DRS.
+    fix: Keep the nodes on different hosts with a DRS anti-affinity rule.
     why: The page says that it is not supported.
     asked:
       - clustered VMDK cluster in a box
@@ -60,7 +60,7 @@ clauses:
 
   - id: wsfc-clustered-vmdk-limits.datastores
     kind: statement
-    says: Clustered VMDKs lie on no VMFS 5 and on no spanned datastore, and have sectors of 512 bytes.
+    says: Clustered VMDKs are not on VMFS 5 or on a spanned datastore, and have 512-byte sectors.
     section: "[list of limitations]"
     words: "[VMFS5 and earlier is not supported]"
     applies: {cluster.shared_storage: vmdk-clustered}

@@ -84,7 +84,7 @@ clauses:
     applies: {cluster.shared_storage: rdm-virtual}
     requires: {not: {some: {nodes: {nodes.live_migration: true}}}}
     caps: not-supported
-    failed: Running nodes with raw device mappings in virtual mode are moved.
+    failed: Running nodes with raw device mappings in virtual mode are migrated.
     fix: Use mappings in physical mode.
     why: The page lists it under what is not supported.
     asked:

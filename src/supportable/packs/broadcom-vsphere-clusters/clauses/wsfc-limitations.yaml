@@ -10,15 +10,15 @@ applies:
 clauses:
   - id: wsfc-limitations.no-nfs
     kind: requirement
-    says: The shared disks lie on no NFS datastore.
+    says: The shared disks are not on an NFS datastore.
     section: "[list of what is not supported]"
     words: "[VMDKs on an NFS datastore as shared disk resource]"
     level_words: "[listed among the environments and functions that are not supported]"
     applies: {some: {nodes: {nodes.hypervisor: vmware}}}
     requires: {cluster.shared_storage: {is_not: nfs}}
     caps: not-supported
-    failed: The cluster's shared disks lie on an NFS datastore.
-    fix: Move them to a datastore or a mapping that supports clusters of Windows Server.
+    failed: The cluster's shared disks are on an NFS datastore.
+    fix: Move them to a datastore or a mapping that supports Windows Server clusters.
     why: The page lists it under what is not supported.
     asked:
       - WSFC shared VMDK on NFS
@@ -58,8 +58,8 @@ clauses:
     requires: {same: nodes.hypervisor_version}
     caps: not-supported
     failed: "The nodes run on different versions of ESXi[: {nodes.hypervisor_version}]."
-    fix: Bring the hosts to one version.
-    why: The page lists it under what is not supported. Beside physical nodes, which have no version of ESXi, only a mix of vSphere 8 with an older release is found.
+    fix: Update the hosts to the same version.
+    why: The page lists it under what is not supported. Alongside physical nodes, which have no version of ESXi, only a mix of vSphere 8 with an older release is found.
     asked:
       - mixed ESXi versions under WSFC
       - Can one cluster node run on ESXi 7 and the other on ESXi 8?
@@ -133,7 +133,7 @@ clauses:
     party: customer
     modality: must-not
     act: protect-a-node-by-fault-tolerance
-    says: must not protect a node by vSphere Fault Tolerance
+    says: must not protect a node with vSphere Fault Tolerance
     section: "[list of what is not supported]"
     words: vSphere Fault Tolerance (FT)
     applies: {some: {nodes: {nodes.hypervisor: vmware}}}

@@ -5,14 +5,14 @@ applies: {all: [{cluster.service: mscs}, {some: {nodes: {nodes.hypervisor: vmwar
 clauses:
   - id: wsfc-multi-writer.never
     kind: requirement
-    says: A Windows cluster shares no VMDK by the multi-writer flag.
+    says: A Windows cluster does not share a VMDK with the multi-writer flag.
     section: opening
     words: never been recommended nor supported for use with Windows Server Failover Cluster
     applies: {cluster.shared_storage: vmdk-multi-writer}
     requires: never
     caps: not-supported
     why: The post calls it unsupported and dangerous, for every release.
-    failed: The nodes share disks by the multi-writer flag.
+    failed: The nodes share disks with the multi-writer flag.
     fix: Use clustered VMDKs, virtual volumes or raw device mappings in physical mode.
     asked:
       - multi-writer flag for WSFC

@@ -19,7 +19,7 @@ clauses:
     requires: {every: {nodes: {any: [{nodes.hypervisor: {is_not: vmware}}, {in_matrix: wsfc-shared-storage.options}]}}}
     caps: not-supported
     failed: Disks are shared in a way that vSphere does not support for this cluster[ ({cluster.shared_storage})].
-    fix: Use raw device mappings in physical mode, from vSphere 7.0 on also clustered VMDKs.
+    fix: Use raw device mappings in physical mode, or clustered VMDKs on vSphere 7.0 or later.
     why: The page says which kinds are supported with which kind of cluster; the copy ends before its table, so that the kinds it does not name in the text are left open. Consult the table of the page, and Table 2 of KB 313472.
     asked:
       - WSFC shared storage options on vSphere
@@ -71,15 +71,15 @@ clauses:
 
   - id: wsfc-shared-storage.no-production-on-one-host
     kind: requirement
-    says: A cluster whose nodes all run on one host serves no production.
+    says: A cluster whose nodes all run on one host is not used in production.
     section: Differences between Physical compatibility RDMs and Virtual compatibility RDMs
     words: Do not use cluster-in-a-box configuration for a production deployment
     applies: {all: [{cluster.nodes_share_host: true}, {count: {nodes: {at_most: 2}}}, {not: {some: {nodes: {nodes.virtual: false}}}}]}
     requires: {workload.production: false}
     caps: not-listed
-    failed: VMware advises against all nodes on one host, and rules it out for production.
-    fix: Keep the nodes on different hosts with an anti-affinity rule of DRS.
-    why: The page and the articles for vSphere 6 to 8 forbid it and name no grade. Of three nodes or more, two on one host are not all.
+    failed: VMware advises against running all nodes on one host, and rules it out for production.
+    fix: Keep the nodes on different hosts with a DRS anti-affinity rule.
+    why: The page and the articles for vSphere 6 to 8 forbid it and give no support level. With three or more nodes, two on one host do not count as all.
     asked:
       - cluster in a box for production
       - Does VMware support a live WSFC with every VM on a single ESXi server?

@@ -16,7 +16,7 @@ clauses:
     requires: {cluster.nodes_share_host: false}
     caps: not-supported
     failed: Two nodes may run on the same host.
-    fix: Keep the nodes on different hosts with an anti-affinity rule of DRS.
+    fix: Keep the nodes on different hosts with a DRS anti-affinity rule.
     why: The page says that it is not supported.
     asked:
       - vVols cluster in a box
@@ -44,7 +44,7 @@ clauses:
 
   - id: wsfc-vvol.no-physical-nodes
     kind: requirement
-    says: On virtual volumes all nodes are virtual machines; a physical node beside them (N+1) is not supported.
+    says: On virtual volumes all nodes are virtual machines; a physical node alongside them (N+1) is not supported.
     section: "[list of what is supported]"
     words: "[N+1 configurations are not supported]"
     applies: {cluster.shared_storage: vvol}
@@ -76,13 +76,13 @@ clauses:
 
   - id: wsfc-vvol.nvme-controller
     kind: requirement
-    says: Shared virtual volumes hang on a virtual NVMe controller only from vSphere 8.0 Update 3 on.
+    says: Shared virtual volumes are attached to a virtual NVMe controller only starting with vSphere 8.0 Update 3.
     section: "[list]"
     words: "[support for virtual NVMe adapters is added with vSphere 8.0 U3]"
     applies: {cluster.shared_storage: vvol, cluster.shared_disk_controller: nvme}
     requires: {every: {nodes: {nodes.hypervisor_version: {at_least: "8.0.3"}}}}
     caps: not-supported
-    failed: Shared virtual volumes hang on a virtual NVMe controller, which needs vSphere 8.0 Update 3.
+    failed: Shared virtual volumes are attached to a virtual NVMe controller, which needs vSphere 8.0 Update 3.
     fix: Use a VMware Paravirtual controller, or update the hosts.
     why: The page names the release with which this became supported.
     asked:

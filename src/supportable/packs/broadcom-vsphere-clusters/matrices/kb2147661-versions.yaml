@@ -4,7 +4,7 @@ document: KB2147661
 section: Table 1
 words: Windows Server Version, Minimum vSphere version
 unlisted: fails
-unlisted_why: The table was read whole; it shows the versions that are supported and were qualified.
+unlisted_why: The table was read in full; it shows the versions that are supported and were qualified.
 columns: [nodes.os.release, nodes.hypervisor_version]
 rows:
   - {id: "2019", nodes.os.release: windows-server-2019, nodes.hypervisor_version: {at_least: "6.7.3"}}

@@ -40,7 +40,7 @@ parts:
         - {cluster: {service: mscs}, nodes: [{hypervisor: hyper-v}, {hypervisor: vmware, hypervisor_version: "0.0.1"}, {hypervisor: vmware, hypervisor_version: "0.0.1"}, {hypervisor: vmware, hypervisor_version: "0.0.1"}, {hypervisor: vmware, hypervisor_version: "0.0.1"}, {hypervisor: vmware, hypervisor_version: "0.0.1"}]}
         - {cluster: {service: mscs}, nodes: [{hypervisor: hyper-v}, {hypervisor: vmware, hypervisor_version: "9.0"}, {hypervisor: vmware, hypervisor_version: "9.0"}, {hypervisor: vmware, hypervisor_version: "9.0"}, {hypervisor: vmware, hypervisor_version: "9.0"}, {hypervisor: vmware, hypervisor_version: "9.0"}]}
     rules:
-      - {uses: vsphere-shared-disks, caps: not-supported, failed: More than five nodes share disks., fix: "Take nodes out until five are left, or do without shared disks."}
+      - {uses: vsphere-shared-disks, caps: not-supported, failed: More than five nodes share disks., fix: "Reduce the cluster to five nodes, or do not use shared disks."}
   - of: wsfc-across-hosts.protocols
     example: {cluster: {service: mscs, shared_storage: rdm-physical}, nodes: [{hypervisor: vmware, hypervisor_version: "7.0"}]}
     examples:
@@ -56,7 +56,7 @@ parts:
     rules:
       - uses: vmdk-datastore-on-ip-or-fcoe
         caps: not-supported
-        failed: Clustered VMDKs need a datastore on Fibre Channel, or from vSphere 8.0 Update 3 on NVMe over TCP.
+        failed: Clustered VMDKs need a datastore on Fibre Channel or, with vSphere 8.0 Update 3 and later, on NVMe over TCP.
         fix: On iSCSI or FCoE use virtual volumes, or raw device mappings in physical mode.
       - uses: nvme-over-tcp
         applies: {cluster.shared_storage: vmdk-clustered, some: {nodes: {nodes.hypervisor_version: {at_least: "8"}, nodes.os.release: {at_least: windows-server-2022}}}}
@@ -76,7 +76,7 @@ parts:
   - of: wsfc-limitations.no-fault-tolerance
     example: {cluster: {service: mscs, shared_storage: rdm-physical}, nodes: [{hypervisor_version: "6.5", hypervisor: vmware}]}
     rules:
-      - {uses: fault-tolerance, caps: not-supported, failed: A node is protected by vSphere Fault Tolerance., fix: Switch it off for the nodes of the cluster.}
+      - {uses: fault-tolerance, caps: not-supported, failed: A node is protected by vSphere Fault Tolerance., fix: Disable it for the nodes of the cluster.}
   - of: wsfc-limitations.no-hot-add
     example: {cluster: {service: mscs, shared_storage: rdm-physical}, nodes: [{hypervisor_version: "7.0", hypervisor: vmware}]}
     examples:
@@ -91,7 +91,7 @@ parts:
         - {cluster: {service: mscs, shared_storage: rdm-physical}, nodes: [{hypervisor_version: "6.5"}]}
         - {cluster: {service: mscs, shared_storage: rdm-physical}, nodes: [{hypervisor_version: "7.0", hypervisor: hyper-v}]}
     rules:
-      - {uses: hot-adding-hardware, caps: not-supported, failed: Hardware is added to a running node., fix: Move the roles away and shut the node down first.}
+      - {uses: hot-adding-hardware, caps: not-supported, failed: Hardware is added to a running node., fix: Move the roles to another node and shut the node down first.}
   - of: wsfc-limitations.no-suspend
     example: {cluster: {service: mscs, shared_storage: rdm-physical}, nodes: [{hypervisor_version: "7.0", hypervisor: vmware}]}
     rules:
@@ -99,7 +99,7 @@ parts:
   - of: wsfc-limitations.no-npiv-or-overcommitment
     example: {cluster: {service: mscs, shared_storage: rdm-physical}, nodes: [{hypervisor_version: "6.5", hypervisor: vmware}]}
     rules:
-      - {uses: npiv, caps: not-supported, failed: NPIV is ruled out under a Windows cluster., fix: Do without NPIV.}
+      - {uses: npiv, caps: not-supported, failed: NPIV is ruled out under a Windows cluster., fix: Do not use NPIV.}
       - {uses: overcommitted-memory, caps: not-supported, failed: Overcommitted memory is ruled out under a Windows cluster., fix: Reserve the memory of the nodes.}
   - of: wsfc-limitations.in-short
     example: {cluster: {service: mscs}, nodes: [{hypervisor: vmware}]}
@@ -125,7 +125,7 @@ parts:
   - of: wsfc-limitations.one-version-of-esxi
     example: {cluster: {service: mscs, shared_storage: rdm-physical}, nodes: [{hypervisor_version: "6.5", hypervisor: vmware}]}
     rules:
-      - {uses: different-esxi-versions, caps: not-supported, failed: The hosts of the nodes run different versions of ESXi., fix: Bring them to one version.}
+      - {uses: different-esxi-versions, caps: not-supported, failed: The hosts of the nodes run different versions of ESXi., fix: Update them to the same version.}
       - {uses: same-esxi-version}
   - of: wsfc-limitations.growing-a-shared-disk
     example: {cluster: {service: mscs, shared_storage: rdm-physical}, nodes: [{hypervisor_version: "7.0", hypervisor: vmware}]}
@@ -149,7 +149,7 @@ parts:
       - uses: growing-shared-disks-online
         applies: {not: {cluster.shared_storage: vvol, some: {nodes: {nodes.hypervisor_version: ["8", "8.0"]}}}}
         caps: not-supported
-        failed: A shared disk is grown while the nodes run.
+        failed: A shared disk is extended while the nodes are running.
         fix: Shut the nodes down first, or use virtual volumes on vSphere 8.0 Update 2 or later.
         examples:
           fails:
@@ -184,7 +184,7 @@ parts:
         requires: {uses.vmotion-network-gbit: {at_least: 10}}
         caps: not-supported
         failed: Nodes are moved by vMotion over less than 10 Gbit/s.
-        fix: Give vMotion a network of 10 Gbit/s.
+        fix: Give vMotion a 10 Gbit/s network.
         examples:
           holds: [{uses: {vmotion-network-gbit: 10}}, {uses: {vmotion-network-gbit: 11}}]
           fails: [{uses: {vmotion-network-gbit: 0}}]
@@ -193,11 +193,11 @@ parts:
     example: {cluster: {service: mscs, shared_storage: vmdk-clustered}, nodes: [{hypervisor: vmware, hypervisor_version: "6.0"}]}
     rules:
       - {uses: storage-migration, caps: not-supported, failed: Clustered VMDKs are moved while their nodes run., fix: Shut the nodes down to move their disks.}
-      - {uses: cloning-nodes, caps: not-supported, failed: Nodes with clustered VMDKs are cloned., fix: Install new nodes anew.}
+      - {uses: cloning-nodes, caps: not-supported, failed: Nodes with clustered VMDKs are cloned., fix: Install new nodes from scratch.}
   - of: wsfc-clustered-vmdk-limits.datastores
     example: {cluster: {service: mscs, shared_storage: vmdk-clustered}, nodes: [{hypervisor: vmware, hypervisor_version: "6.0"}]}
     rules:
-      - {uses: vmfs-version, requires: {uses.vmfs-version: {at_least: 6}}, caps: not-supported, failed: "Clustered VMDKs lie on VMFS {uses.vmfs-version}.", fix: Use VMFS 6.,
+      - {uses: vmfs-version, requires: {uses.vmfs-version: {at_least: 6}}, caps: not-supported, failed: "Clustered VMDKs are on VMFS {uses.vmfs-version}.", fix: Use VMFS 6.,
          examples: {holds: [{uses: {vmfs-version: 6}}, {uses: {vmfs-version: 7}}], fails: [{uses: {vmfs-version: 0}}]}}
-      - {uses: spanned-datastore, caps: not-supported, failed: Clustered VMDKs lie on a spanned datastore., fix: Use a datastore on one LUN.}
-      - {uses: native-4k-datastore, caps: not-supported, failed: Clustered VMDKs lie on 4K sectors., fix: Use a LUN with sectors of 512 bytes.}
+      - {uses: spanned-datastore, caps: not-supported, failed: Clustered VMDKs are on a spanned datastore., fix: Use a datastore on one LUN.}
+      - {uses: native-4k-datastore, caps: not-supported, failed: Clustered VMDKs are on a disk with 4K sectors., fix: Use a LUN with sectors of 512 bytes.}

@@ -14,14 +14,14 @@ parts:
       - uses: vsphere-shared-disks
         applies: {count: {nodes: {at_least: 6}}}
         caps: not-supported
-        failed: More than five nodes share disks of vSphere.
+        failed: More than five nodes share vSphere disks.
         fix: Use at most five nodes.
         examples:
           fails: [{nodes: [{}, {}, {}, {}, {}, {}]}, {nodes: [{}, {}, {}, {}, {}, {}, {}]}]
-      - {uses: production-on-one-host, provided: "you accept that Broadcom advises against all nodes on one host"}
+      - {uses: production-on-one-host, provided: "you accept that Broadcom advises against running all nodes on one host"}
       - uses: lsi-for-shared-disks
         caps: not-supported
-        failed: The controller of the shared disks is not VMware Paravirtual.
+        failed: The shared disk controller is not VMware Paravirtual.
         fix: Attach them to a Paravirtual controller.
   - of: kb326919.protocols
     example: {cluster: {service: pacemaker, shared_storage: rdm-physical}, nodes: [{hypervisor: vmware, os: {release: rhel-5}}]}
@@ -38,5 +38,5 @@ parts:
     rules:
       - uses: multi-writer-disk-operations
         caps: not-supported
-        failed: Multi-writer disks allow no snapshots, cloning, suspending, Storage vMotion, Changed Block Tracking or growing online.
-        fix: Make the shared disks independent and persistent, and shut the nodes down to move or grow them.
+        failed: Multi-writer disks allow no snapshots, cloning, suspending, Storage vMotion, Changed Block Tracking or online extension.
+        fix: Make the shared disks independent and persistent, and shut the nodes down to move or extend them.

@@ -5,41 +5,41 @@ defaults:
   - says: the virtual machines share disks
     when: {nodes.hypervisor: vmware, cluster.service: mscs, nodes.hypervisor_version: {at_least: "9"}}
     assume: {cluster.shared_storage: [rdm-physical, vmdk-clustered, vvol, vsan]}
-    why: Most roles move their disks from node to node. Of availability groups, which share none, that is known.
+    why: Most roles move their disks from node to node. Availability groups are known to share none.
     source: our estimate
     rank: 100
 
   - says: shared disks on a SCSI controller
     when: {nodes.hypervisor: vmware, cluster.service: mscs, cluster.shared_storage: [vmdk-clustered, vvol]}
     assume: {cluster.shared_disk_controller: [pvscsi, lsi-logic-sas]}
-    why: Virtual NVMe controllers serve clusters only since vSphere 8.0 Update 2.
+    why: Clusters can use virtual NVMe controllers only since vSphere 8.0 Update 2.
     source: Clustered VMDK support for WSFC
     rank: 120
 
-  - says: controllers of shared disks as Broadcom describes them
+  - says: shared disk controllers are configured as Broadcom describes
     when: {nodes.hypervisor: vmware, cluster.service: pacemaker, cluster.shared_storage: rdm-physical}
     assume: {cluster.shared_disk_controller: pvscsi}
     question: Are the shared disks on a Paravirtual controller?
-    if_so: the controller of the shared disks is set as Broadcom describes
-    why: Inventories never hold these, and most clusters were built by the guide.
+    if_so: the shared disk controller is configured as Broadcom describes
+    why: Inventories never record these, and most clusters were built according to the guide.
     source: KB326919
     rank: 120
 
-  - says: controllers of shared disks as Broadcom describes them
+  - says: shared disk controllers are configured as Broadcom describes
     when: {nodes.hypervisor: vmware, cluster.service: pacemaker, cluster.shared_storage: rdm-physical}
     assume: {cluster.scsi_bus_sharing: physical}
     question: Is SCSI bus sharing set to physical?
-    if_so: the controller of the shared disks is set as Broadcom describes
-    why: Inventories never hold these, and most clusters were built by the guide.
+    if_so: the shared disk controller is configured as Broadcom describes
+    why: Inventories never record these, and most clusters were built according to the guide.
     source: KB326919
     rank: 120
 
-  - says: controllers of shared disks as Broadcom describes them
+  - says: shared disk controllers are configured as Broadcom describes
     when: {nodes.hypervisor: vmware, cluster.service: pacemaker, cluster.shared_storage: rdm-physical}
     assume: {cluster.release_reservation_on_power_off: false}
     question: Is `releaseResvOnPowerOff` set to FALSE?
-    if_so: the controller of the shared disks is set as Broadcom describes
-    why: Inventories never hold these, and most clusters were built by the guide.
+    if_so: the shared disk controller is configured as Broadcom describes
+    why: Inventories never record these, and most clusters were built according to the guide.
     source: KB326919
     rank: 120
 
@@ -53,14 +53,14 @@ defaults:
   - says: no suspended nodes
     when: {nodes.hypervisor: vmware, cluster.service: {present: true, is_not: mscs}}
     assume: {nodes.saved_state: false}
-    why: A suspended node has failed for the others.
+    why: The other nodes treat a suspended node as failed.
     source: our estimate
     rank: 120
 
-  - says: disks of vSAN are shared in multi-writer mode
+  - says: vSAN disks are shared in multi-writer mode
     when: {nodes.hypervisor: vmware, cluster.service: pacemaker}
     assume: {cluster.scsi_bus_sharing: as-required}
-    why: Most clusters were built by the guide.
+    why: Most clusters were built according to the guide.
     source: KB433580
     rank: 125
 
@@ -74,7 +74,7 @@ defaults:
   - says: no Storage Spaces on raw device mappings
     when: {cluster.shared_storage: rdm-physical}
     assume: {cluster.storage_spaces: false}
-    why: The guides rule them out, also where physical nodes stand beside the virtual ones.
+    why: The guides rule them out, even if the cluster also has physical nodes.
     source: vSphere WSFC Setup Limitations
     rank: 120
 
@@ -90,8 +90,8 @@ defaults:
     when: {nodes.hypervisor: vmware, cluster.storage_spaces_direct: true}
     assume: {cluster.shared_storage: as-required}
     question: Do the virtual machines share disks, and how?
-    if_so: the vendors list the way disks are shared
-    why: Inventories never hold it, and most clusters were built by the vendors' guides.
+    if_so: the vendors list the disk sharing method
+    why: Inventories never record it, and most clusters were built according to the vendors' guides.
     source: our estimate
     rank: 120
 
@@ -99,8 +99,8 @@ defaults:
     when: {nodes.hypervisor: vmware, nodes.cloud: azure-vmware-solution}
     assume: {cluster.shared_storage: as-required}
     question: Do the virtual machines share disks, and how?
-    if_so: the vendors list the way disks are shared
-    why: Inventories never hold it, and most clusters were built by the vendors' guides.
+    if_so: the vendors list the disk sharing method
+    why: Inventories never record it, and most clusters were built according to the vendors' guides.
     source: our estimate
     rank: 120
 
@@ -111,8 +111,8 @@ defaults:
       workload.product: [file-server, dhcp-server, print-server, other]
     assume: {cluster.shared_storage: rdm-physical}
     question: Do the virtual machines share disks, and how?
-    if_so: the vendors list the way disks are shared
-    why: Inventories never hold it, and most clusters were built by the vendors' guides.
+    if_so: the vendors list the disk sharing method
+    why: Inventories never record it, and most clusters were built according to the vendors' guides.
     source: our estimate
     rank: 120
 
@@ -123,8 +123,8 @@ defaults:
       workload.topology: failover-cluster-instance
     assume: {cluster.shared_storage: rdm-physical}
     question: Do the virtual machines share disks, and how?
-    if_so: the vendors list the way disks are shared
-    why: Inventories never hold it, and most clusters were built by the vendors' guides.
+    if_so: the vendors list the disk sharing method
+    why: Inventories never record it, and most clusters were built according to the vendors' guides.
     source: our estimate
     rank: 120
 
@@ -132,12 +132,12 @@ defaults:
     when: {nodes.hypervisor: vmware}
     assume: {cluster.shared_storage: as-required}
     question: Do the virtual machines share disks, and how?
-    if_so: the vendors list the way disks are shared
-    why: Inventories never hold it, and most clusters were built by the vendors' guides.
+    if_so: the vendors list the disk sharing method
+    why: Inventories never record it, and most clusters were built according to the vendors' guides.
     source: our estimate
     rank: 120
 
-  - says: a release of vSphere in support
+  - says: a supported release of vSphere
     when: {nodes.hypervisor: vmware}
     assume: {nodes.hypervisor_version: as-required}
     question: Which version of vSphere is it?
@@ -146,31 +146,31 @@ defaults:
     source: our estimate
     rank: 120
 
-  - says: a guest that VMware lists for this vSphere
+  - says: a guest operating system that VMware lists for this vSphere release
     when: {nodes.hypervisor: vmware}
     assume: {nodes.listed_by_hypervisor_vendor: true, cluster.storage_spaces: false}
-    why: Most clusters were built by the vendors' guides.
+    why: Most clusters were built according to the vendors' guides.
     source: our estimate
     rank: 120
 
-  - says: a cluster as the guides describe it
+  - says: the cluster is configured as the guides describe
     when:
       cluster.service: mscs
       cluster.scsi_bus_sharing: {present: true}
       nodes.hypervisor: vmware
       cluster.shared_storage: [rdm-physical, vmdk-clustered, vvol, vsan]
     assume: {cluster.scsi_bus_sharing: physical}
-    why: Nodes on different hosts share disks so.
+    why: This is how nodes on different hosts share disks.
     source: our estimate
     rank: 190
 
-  - says: a cluster as the guides describe it
+  - says: the cluster is configured as the guides describe
     when:
       cluster.service: mscs
       cluster.shared_disk_controller: {present: true}
       nodes.hypervisor: vmware
       cluster.shared_storage: [rdm-physical, vmdk-clustered, vvol, vsan]
     assume: {cluster.shared_disk_controller: [pvscsi, lsi-logic-sas]}
-    why: Nodes on different hosts share disks so.
+    why: This is how nodes on different hosts share disks.
     source: our estimate
     rank: 190

@@ -10,26 +10,26 @@ fields:
       - other
   cluster.scsi_bus_sharing:
     kind: name
-    meaning: the bus sharing of the controller of the shared disks; `none` when it is off
-    question: To what is SCSI bus sharing set on the controller of the shared disks?
+    meaning: the bus sharing mode of the shared disk controller; `none` if it is off
+    question: What is the SCSI bus sharing mode of the shared disk controller?
     collect: "the settings of each virtual machine: SCSI controller, bus sharing"
     values: [physical, virtual]
   cluster.release_reservation_on_power_off:
     kind: boolean
-    meaning: whether a controller of shared disks gives reservations up at power off
+    meaning: whether a shared disk controller releases its reservations at power off
     collect: "`scsiX.releaseResvOnPowerOff` in each virtual machine's configuration file (.vmx)"
   cluster.listed_by_hypervisor_vendor:
     kind: boolean
-    meaning: whether a compatibility or interoperability guide of the hypervisor's vendor lists the cluster service on this system
-    question: Does a guide of the hypervisor's vendor list this cluster software?
-    collect: look the product up in the hypervisor vendor's guides
+    meaning: whether a compatibility or interoperability guide of the hypervisor vendor lists the cluster service on this system
+    question: Does a guide from the hypervisor vendor list this cluster software?
+    collect: look up the product in the hypervisor vendor's guides
   cluster.within_hypervisor_limits:
     kind: boolean
-    meaning: whether the cluster has at most as many nodes as the hypervisor vendor's guide allows
-    question: Does the hypervisor's vendor allow this many nodes?
-    collect: count the nodes and look the maximum up in the guide; for Windows clusters on vSphere, Table 1 of KB 313472 (8.x) or KB 313230 (7.x)
+    meaning: whether the number of nodes is within the limit in the hypervisor vendor's guide
+    question: Does the hypervisor vendor allow this many nodes?
+    collect: count the nodes and look up the maximum in the guide; for Windows clusters on vSphere, Table 1 of KB 313472 (8.x) or KB 313230 (7.x)
   nodes.listed_by_hypervisor_vendor:
     kind: boolean
     meaning: whether the hypervisor vendor's guide lists the guest's operating system with this version of the hypervisor
-    question: Does the hypervisor's vendor list this guest system for this version?
-    collect: look the pair up in the guide; for Windows clusters on vSphere, Table 1 of KB 313472 (8.x) or KB 313230 (7.x)
+    question: Does the hypervisor vendor list this guest system for this version?
+    collect: look up the combination in the guide; for Windows clusters on vSphere, Table 1 of KB 313472 (8.x) or KB 313230 (7.x)

@@ -12,7 +12,7 @@ procedures:
 
   - field: nodes.hypervisor_version
     before: {nodes.hypervisor: vmware}
-    how: Back up, and look up the path and your plug-ins in the interoperability matrix. Upgrade vCenter first, then the hosts, then VMware Tools and the virtual machines.
+    how: Back up, and check the upgrade path and your plug-ins in the interoperability matrix. Upgrade vCenter first, then the hosts, then VMware Tools and the virtual machines.
     order: Upgrade vCenter before the hosts.
     source: VMware, vSphere 7.0, VMware ESXi Upgrade, Overview of vSphere Upgrade Tasks; undated
     address: https://docs.vmware.com/en/VMware-vSphere/7.0/com.vmware.esxi.upgrade.doc/GUID-7AFB6672-0B0B-4902-B254-EE6AE81993B2.html
@@ -23,7 +23,7 @@ upgrade_paths:
     before: {nodes.hypervisor: vmware, nodes.hypervisor_version: {below: "6"}}
     after: {nodes.hypervisor_version: {at_least: "6.7"}}
     via: {nodes.hypervisor_version: "6.0"}
-    why: Old releases reach 6.7 through 6.0 or 6.5.
+    why: Older releases must be upgraded to 6.0 or 6.5 before 6.7.
     source: VMware, vSphere 7.0, Host Profiles, Upgrade Support Matrix; undated
     address: https://docs.vmware.com/en/VMware-vSphere/7.0/com.vmware.vsphere.hostprofiles.doc/GUID-EABA9E1C-CE6A-4D95-B813-DDBEA72E050B.html
 
@@ -31,7 +31,7 @@ upgrade_paths:
     before: {nodes.hypervisor: vmware, nodes.hypervisor_version: {below: "6.5"}}
     after: {nodes.hypervisor_version: {at_least: "7"}}
     via: {nodes.hypervisor_version: "6.7"}
-    why: Releases before 6.5 reach 7.0 through 6.5 or 6.7.
+    why: Releases before 6.5 must be upgraded to 6.5 or 6.7 before 7.0.
     source: VMware, vSphere 7.0, Host Profiles, Upgrade Support Matrix; undated
     address: https://docs.vmware.com/en/VMware-vSphere/7.0/com.vmware.vsphere.hostprofiles.doc/GUID-EABA9E1C-CE6A-4D95-B813-DDBEA72E050B.html
 
@@ -39,7 +39,7 @@ upgrade_paths:
     before: {nodes.hypervisor: vmware, nodes.hypervisor_version: {below: "6.7"}}
     after: {nodes.hypervisor_version: {at_least: "8"}}
     via: {nodes.hypervisor_version: "7.0"}
-    why: Hosts go directly to 8.0 from 6.7 and 7.0.
+    why: Hosts can be upgraded directly to 8.0 from 6.7 and 7.0.
     source: LeonX, a guide to upgrading VMware hosts that cites Broadcom's documentation, 2026-03-03; a secondary source
     address: https://www.leonx.com.tr/en/blog/ankara-vmware-host-upgrade-nasil-yapilir-rehberi-2026
     no_vendor_document: true

@@ -4,7 +4,7 @@ document: endoflife-vmware-esxi
 clauses:
   - id: endoflife-vmware-esxi.older-than-5
     kind: requirement
-    says: There is still help for releases before vSphere 5.
+    says: Support is still available for releases before vSphere 5.
     section: releases, technicalGuidance
     words: "[the day its support ends, as the data says]"
     applies: {some: {nodes: {nodes.hypervisor: vmware, nodes.hypervisor_version: {below: "5"}}}}
@@ -12,8 +12,8 @@ clauses:
     requires: never
     caps: ended
     failed: All support for releases before vSphere 5 has ended.
-    fix: "Upgrade the hosts to a release in General Support: 8.0 has it until October 2027, 9.1 until August 2028."
-    why: The data begins with 5.0. On the day after the end of 5.0 no older release had any help left.
+    fix: "Upgrade the hosts to a release in General Support: 8.0 until October 2027, 9.1 until August 2028."
+    why: The data begins with 5.0. On the date after the end of 5.0 no older release had any help left.
     asked:
       - ESX 4.1 end of life
       - Is vSphere 4 still supported by VMware?
@@ -37,7 +37,7 @@ clauses:
     requires: {in_matrix: endoflife-vmware-esxi.general-support-5.1}
     caps: technical-guidance
     failed: "General Support for vSphere 5.0 and 5.1 ended[ on {end}]."
-    fix: "Upgrade the hosts to a release in General Support: 8.0 has it until October 2027, 9.1 until August 2028."
+    fix: "Upgrade the hosts to a release in General Support: 8.0 until October 2027, 9.1 until August 2028."
     asked:
       - What is the ESXi 5.1 EOGS date?
       - Is vSphere 5.0 still in general support?
@@ -58,14 +58,14 @@ clauses:
 
   - id: endoflife-vmware-esxi.technical-guidance-of-5.1
     kind: requirement
-    says: There is still help for vSphere 5.0 and 5.1.
+    says: Support is still available for vSphere 5.0 and 5.1.
     section: releases, technicalGuidance
     words: "[the day its support ends, as the data says]"
     applies: {some: {nodes: {nodes.hypervisor: vmware, nodes.hypervisor_version: {at_least: "5", below: "5.5"}}}}
     requires: {in_matrix: endoflife-vmware-esxi.technical-guidance-5.1}
     caps: ended
     failed: "All support for vSphere 5.0 and 5.1 ended[ on {end}]."
-    fix: "Upgrade the hosts to a release in General Support: 8.0 has it until October 2027, 9.1 until August 2028."
+    fix: "Upgrade the hosts to a release in General Support: 8.0 until October 2027, 9.1 until August 2028."
     asked:
       - ESXi 5.0 end of technical guidance
       - Is vSphere 5.1 completely end of life?
@@ -93,7 +93,7 @@ clauses:
     requires: {in_matrix: endoflife-vmware-esxi.general-support-5.5}
     caps: technical-guidance
     failed: "General Support for vSphere 5.5 ended[ on {end}]."
-    fix: "Upgrade the hosts to a release in General Support: 8.0 has it until October 2027, 9.1 until August 2028."
+    fix: "Upgrade the hosts to a release in General Support: 8.0 until October 2027, 9.1 until August 2028."
     asked:
       - What is the ESXi 5.5 EOGS date?
       - Is vSphere 5.5 still in general support?
@@ -114,14 +114,14 @@ clauses:
 
   - id: endoflife-vmware-esxi.technical-guidance-of-5.5
     kind: requirement
-    says: There is still help for vSphere 5.5.
+    says: Support is still available for vSphere 5.5.
     section: releases, technicalGuidance
     words: "[the day its support ends, as the data says]"
     applies: {some: {nodes: {nodes.hypervisor: vmware, nodes.hypervisor_version: {at_least: "5.5", below: "6"}}}}
     requires: {in_matrix: endoflife-vmware-esxi.technical-guidance-5.5}
     caps: ended
     failed: "All support for vSphere 5.5 ended[ on {end}]."
-    fix: "Upgrade the hosts to a release in General Support: 8.0 has it until October 2027, 9.1 until August 2028."
+    fix: "Upgrade the hosts to a release in General Support: 8.0 until October 2027, 9.1 until August 2028."
     asked:
       - ESXi 5.5 end of technical guidance
       - Is vSphere 5.5 completely end of life?
@@ -149,7 +149,7 @@ clauses:
     requires: {in_matrix: endoflife-vmware-esxi.general-support-6.0}
     caps: technical-guidance
     failed: "General Support for vSphere 6.0 ended[ on {end}]."
-    fix: "Upgrade the hosts to a release in General Support: 8.0 has it until October 2027, 9.1 until August 2028."
+    fix: "Upgrade the hosts to a release in General Support: 8.0 until October 2027, 9.1 until August 2028."
     asked:
       - What is the ESXi 6.0 EOGS date?
       - Is vSphere 6.0 still in general support?
@@ -170,14 +170,14 @@ clauses:
 
   - id: endoflife-vmware-esxi.technical-guidance-of-6.0
     kind: requirement
-    says: There is still help for vSphere 6.0.
+    says: Support is still available for vSphere 6.0.
     section: releases, technicalGuidance
     words: "[the day its support ends, as the data says]"
     applies: {some: {nodes: {nodes.hypervisor: vmware, nodes.hypervisor_version: {at_least: "6", below: "6.5"}}}}
     requires: {in_matrix: endoflife-vmware-esxi.technical-guidance-6.0}
     caps: ended
     failed: "All support for vSphere 6.0 ended[ on {end}]."
-    fix: "Upgrade the hosts to a release in General Support: 8.0 has it until October 2027, 9.1 until August 2028."
+    fix: "Upgrade the hosts to a release in General Support: 8.0 until October 2027, 9.1 until August 2028."
     asked:
       - ESXi 6.0 end of technical guidance
       - Is vSphere 6.0 completely end of life?
@@ -205,7 +205,7 @@ clauses:
     requires: {in_matrix: endoflife-vmware-esxi.general-support-6.7}
     caps: technical-guidance
     failed: "General Support for vSphere 6.5 and 6.7 ended[ on {end}]."
-    fix: "Upgrade the hosts to a release in General Support: 8.0 has it until October 2027, 9.1 until August 2028."
+    fix: "Upgrade the hosts to a release in General Support: 8.0 until October 2027, 9.1 until August 2028."
     asked:
       - What is the ESXi 6.7 EOGS date?
       - Is vSphere 6.5 still in general support?
@@ -226,14 +226,14 @@ clauses:
 
   - id: endoflife-vmware-esxi.technical-guidance-of-6.7
     kind: requirement
-    says: There is still help for vSphere 6.5 and 6.7.
+    says: Support is still available for vSphere 6.5 and 6.7.
     section: releases, technicalGuidance
     words: "[the day its support ends, as the data says]"
     applies: {some: {nodes: {nodes.hypervisor: vmware, nodes.hypervisor_version: {at_least: "6.5", below: "7"}}}}
     requires: {in_matrix: endoflife-vmware-esxi.technical-guidance-6.7}
     caps: ended
     failed: "All support for vSphere 6.5 and 6.7 ended[ on {end}]."
-    fix: "Upgrade the hosts to a release in General Support: 8.0 has it until October 2027, 9.1 until August 2028."
+    fix: "Upgrade the hosts to a release in General Support: 8.0 until October 2027, 9.1 until August 2028."
     asked:
       - ESXi 6.5 end of technical guidance
       - Is vSphere 6.7 completely end of life?
@@ -261,7 +261,7 @@ clauses:
     requires: {in_matrix: endoflife-vmware-esxi.general-support-7.0}
     caps: technical-guidance
     failed: "General Support for vSphere 7.0 ended[ on {end}]."
-    fix: "Upgrade the hosts to a release in General Support: 8.0 has it until October 2027, 9.1 until August 2028."
+    fix: "Upgrade the hosts to a release in General Support: 8.0 until October 2027, 9.1 until August 2028."
     asked:
       - What is the ESXi 7 EOGS date?
       - Is vSphere 7.0 still in general support?
@@ -282,14 +282,14 @@ clauses:
 
   - id: endoflife-vmware-esxi.technical-guidance-of-7.0
     kind: requirement
-    says: There is still help for vSphere 7.0.
+    says: Support is still available for vSphere 7.0.
     section: releases, technicalGuidance
     words: "[the day its support ends, as the data says]"
     applies: {some: {nodes: {nodes.hypervisor: vmware, nodes.hypervisor_version: {at_least: "7", below: "8"}}}}
     requires: {in_matrix: endoflife-vmware-esxi.technical-guidance-7.0}
     caps: ended
     failed: "All support for vSphere 7.0 ended[ on {end}]."
-    fix: "Upgrade the hosts to a release in General Support: 8.0 has it until October 2027, 9.1 until August 2028."
+    fix: "Upgrade the hosts to a release in General Support: 8.0 until October 2027, 9.1 until August 2028."
     asked:
       - ESXi 7 end of technical guidance
       - Is vSphere 7.0 completely end of life?
@@ -317,7 +317,7 @@ clauses:
     requires: {in_matrix: endoflife-vmware-esxi.general-support-8.0}
     caps: technical-guidance
     failed: "General Support for vSphere 8.0 ended[ on {end}]."
-    fix: "Upgrade the hosts to a release in General Support: 9.1 has it until August 2028."
+    fix: "Upgrade the hosts to a release in General Support: 9.1 until August 2028."
     asked:
       - What is the ESXi 8 EOGS date?
       - Is vSphere 8.0 still in general support?
@@ -338,14 +338,14 @@ clauses:
 
   - id: endoflife-vmware-esxi.technical-guidance-of-8.0
     kind: requirement
-    says: There is still help for vSphere 8.0.
+    says: Support is still available for vSphere 8.0.
     section: releases, technicalGuidance
     words: "[the day its support ends, as the data says]"
     applies: {some: {nodes: {nodes.hypervisor: vmware, nodes.hypervisor_version: {at_least: "8", below: "9"}}}}
     requires: {in_matrix: endoflife-vmware-esxi.technical-guidance-8.0}
     caps: ended
     failed: "All support for vSphere 8.0 ended[ on {end}]."
-    fix: "Upgrade the hosts to a release in General Support: 9.1 has it until August 2028."
+    fix: "Upgrade the hosts to a release in General Support: 9.1 until August 2028."
     asked:
       - ESXi 8 end of technical guidance
       - Will vSphere 8.0 be completely end of life soon?
@@ -373,7 +373,7 @@ clauses:
     requires: {in_matrix: endoflife-vmware-esxi.general-support-9.0}
     caps: technical-guidance
     failed: "General Support for vSphere 9.0 ended[ on {end}]."
-    fix: "Upgrade the hosts to a release in General Support: 9.1 has it until August 2028."
+    fix: "Upgrade the hosts to a release in General Support: 9.1 until August 2028."
     asked:
       - What is the ESX 9.0 EOGS date?
       - Is vSphere 9.0 in general support?
@@ -394,14 +394,14 @@ clauses:
 
   - id: endoflife-vmware-esxi.technical-guidance-of-9.0
     kind: requirement
-    says: There is still help for vSphere 9.0.
+    says: Support is still available for vSphere 9.0.
     section: releases, technicalGuidance
     words: "[the day its support ends, as the data says]"
     applies: {some: {nodes: {nodes.hypervisor: vmware, nodes.hypervisor_version: {at_least: "9", below: "9.1"}}}}
     requires: {in_matrix: endoflife-vmware-esxi.technical-guidance-9.0}
     caps: ended
     failed: "All support for vSphere 9.0 ended[ on {end}]."
-    fix: "Upgrade the hosts to a release in General Support: 9.1 has it until August 2028."
+    fix: "Upgrade the hosts to a release in General Support: 9.1 until August 2028."
     asked:
       - ESX 9.0 end of technical guidance
       - Does vSphere 9.0 have an end of life date?
@@ -450,7 +450,7 @@ clauses:
 
   - id: endoflife-vmware-esxi.technical-guidance-of-9.1
     kind: requirement
-    says: There is still help for vSphere 9.1.
+    says: Support is still available for vSphere 9.1.
     section: releases, technicalGuidance
     words: "[the day its support ends, as the data says]"
     applies: {some: {nodes: {nodes.hypervisor: vmware, nodes.hypervisor_version: {at_least: "9.1", below: "9.2"}}}}
@@ -477,7 +477,7 @@ clauses:
         - {as_of: "2029-08-13", nodes: [{virtual: true, hypervisor: vmware, hypervisor_version: "9.0.2"}]}
   - id: endoflife-vmware-esxi.no-such-release
     kind: statement
-    says: From 7.0 on, the releases of vSphere with a known life cycle are 7.0, 8.0, 9.0 and 9.1.
+    says: Starting with 7.0, the releases of vSphere with a known life cycle are 7.0, 8.0, 9.0 and 9.1.
     section: releases
     words: "[one entry for each release]"
     applies:

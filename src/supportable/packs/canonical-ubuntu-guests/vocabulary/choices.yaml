@@ -4,5 +4,5 @@ choices:
   - field: nodes.os.extended_support
     when: {nodes.os.release: {family: ubuntu}}
     values: [none, ubuntu-pro]
-    none: no, nothing
+    none: no, none
     rank: 40

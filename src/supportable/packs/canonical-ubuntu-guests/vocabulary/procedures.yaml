@@ -4,7 +4,7 @@ procedures:
   - field: nodes.os.release
     before: {nodes.os.release: {family: ubuntu}}
     title: Upgrade {nodes} to {value}
-    how: Back up and fully update each node, then run `do-release-upgrade`. Canonical's guide says nothing of clusters, so try it on a copy first.
+    how: Back up and fully update each node, then run `do-release-upgrade`. Canonical's guide does not cover clusters, so test it on a copy first.
     source: Canonical, Ubuntu Server documentation, How to upgrade your Ubuntu release; undated
     address: https://github.com/canonical/ubuntu-server-documentation/blob/65c643b8858b80e762d956c40d25828b5bc71a85/how-to/software/upgrade-your-release.md
     rank: 50
@@ -12,6 +12,6 @@ procedures:
 upgrade_paths:
   - field: nodes.os.release
     before: {nodes.os.release: {family: ubuntu}}
-    why: Ubuntu is upgraded from one LTS release to the next only.
+    why: Ubuntu can be upgraded only from one LTS release to the next.
     source: Canonical, Ubuntu Server documentation, How to upgrade your Ubuntu release; undated
     address: https://github.com/canonical/ubuntu-server-documentation/blob/65c643b8858b80e762d956c40d25828b5bc71a85/how-to/software/upgrade-your-release.md

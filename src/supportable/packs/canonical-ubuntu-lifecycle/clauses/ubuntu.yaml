@@ -7,11 +7,11 @@ clauses:
     says: "Every node runs a release of Ubuntu that is within its life cycle."
     section: releases
     words: "[the day its support ends, as the data says]"
-    why: The data gives the day on which support ends; what the level is after that day, the tier says.
+    why: The data gives the end-of-support date; the tier gives the level after that date.
     requires: {every: {nodes: {in_matrix: endoflife-ubuntu.releases}}}
     caps: ended
     failed: "Support for {nodes.os.release}[ {nodes.os.service_pack}] ended[ on {end}]."
-    fix: "Move to a release that is still supported, or buy Expanded Security Maintenance as long as it is sold for this one."
+    fix: "Move to a release that is still supported, or buy Expanded Security Maintenance while it is sold for this release."
     asked:
       - "Ubuntu end of life date"
       - "Is our old Ubuntu version still supported, or EOL?"
@@ -52,7 +52,7 @@ clauses:
         - {known: "2026-05-04", nodes: [{name: A, os: {release: none}}], as_of: "2031-04-30"}
   - id: endoflife-ubuntu.additions
     kind: statement
-    says: "Expanded Security Maintenance is sold for this release in these days. It counts only if it was bought."
+    says: "Expanded Security Maintenance is sold for this release during this period. It counts only if it was bought."
     section: releases, eoes
     words: "[the day on which what is sold in addition ends]"
     applies: {some: {nodes: {in_matrix: endoflife-ubuntu.additions}}}

@@ -4,7 +4,7 @@ document: endoflife-ubuntu
 section: releases, eoes
 words: "[the day on which what is sold in addition ends]"
 unlisted: fails
-unlisted_why: The data gives these days only for the releases for which something is sold in addition.
+unlisted_why: The data gives these dates only for releases that have a paid extension.
 columns: [nodes.os.release]
 rows:
   - {id: "26.04", nodes.os.release: "ubuntu-26.04", from: "2031-05-01", until: "2036-04-30", published: "2026-05-04"}

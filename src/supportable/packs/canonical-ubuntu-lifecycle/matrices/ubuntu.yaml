@@ -4,7 +4,7 @@ document: endoflife-ubuntu
 section: releases
 words: "[the day its support ends, as the data says]"
 unlisted: unknown
-unlisted_why: The data lists what somebody entered, so a release that is not there may well be supported.
+unlisted_why: The data may be incomplete, so an unlisted release may still be supported.
 columns: [nodes.os.release]
 rows:
   - {id: "26.04", nodes.os.release: "ubuntu-26.04", until: "2031-04-30", published: "2026-05-04"}

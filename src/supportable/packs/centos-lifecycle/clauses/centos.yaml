@@ -7,7 +7,7 @@ clauses:
     says: "Every node runs a release of CentOS Linux that is within its life cycle."
     section: releases
     words: "[the day its support ends, as the data says]"
-    why: The data gives the day on which support ends; what the level is after that day, the tier says.
+    why: The data gives the end-of-support date; the tier gives the level after that date.
     requires: {every: {nodes: {in_matrix: endoflife-centos.releases}}}
     caps: ended
     failed: "Support for {nodes.os.release}[ {nodes.os.service_pack}] ended[ on {end}]."

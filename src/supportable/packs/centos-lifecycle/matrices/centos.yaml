@@ -4,7 +4,7 @@ document: endoflife-centos
 section: releases
 words: "[the day its support ends, as the data says]"
 unlisted: unknown
-unlisted_why: The data lists what somebody entered, so a release that is not there may well be supported.
+unlisted_why: The data may be incomplete, so an unlisted release may still be supported.
 columns: [nodes.os.release]
 rows:
   - {id: "8", nodes.os.release: "centos-8", until: "2021-12-31", published: "2020-12-09"}

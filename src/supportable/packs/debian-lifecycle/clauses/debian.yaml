@@ -7,11 +7,11 @@ clauses:
     says: "Every node runs a release of Debian that is within its life cycle."
     section: releases
     words: "[the day its support ends, as the data says]"
-    why: The data gives the day on which support ends; what the level is after that day, the tier says.
+    why: The data gives the end-of-support date; the tier gives the level after that date.
     requires: {every: {nodes: {in_matrix: endoflife-debian.releases}}}
     caps: long-term-support
     failed: "Support for {nodes.os.release}[ {nodes.os.service_pack}] ended[ on {end}]."
-    fix: "Move to a release that is still supported. Debian LTS, while it lasts, gives free fixes for fewer packages and architectures."
+    fix: "Move to a release that is still supported. Debian LTS, while it lasts, provides free fixes for fewer packages and architectures."
     asked:
       - "Debian end of life date"
       - "Is our old Debian version still supported, or EOL?"
@@ -60,10 +60,10 @@ clauses:
         - {known: "2026-06-19", nodes: [{name: A, os: {release: none}}], as_of: "2028-08-09"}
   - id: endoflife-debian.within-long-term-support
     kind: requirement
-    says: "Every node runs a release of Debian that is not past the last day that the data gives for it."
+    says: "Every node runs a release of Debian that is not past its final end date."
     section: releases
     words: "[the day its support ends, as the data says]"
-    why: The data gives the day on which support ends; what the level is after that day, the tier says.
+    why: The data gives the end-of-support date; the tier gives the level after that date.
     requires: {every: {nodes: {in_matrix: endoflife-debian.long-term-support}}}
     caps: ended
     failed: "All support for {nodes.os.release}[ {nodes.os.service_pack}] ended[ on {end}]."

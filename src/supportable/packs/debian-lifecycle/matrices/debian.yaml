@@ -4,7 +4,7 @@ document: endoflife-debian
 section: releases
 words: "[the day its support ends, as the data says]"
 unlisted: unknown
-unlisted_why: The data lists what somebody entered, so a release that is not there may well be supported.
+unlisted_why: The data may be incomplete, so an unlisted release may still be supported.
 columns: [nodes.os.release]
 rows:
   - {id: "13", nodes.os.release: "debian-13", until: "2028-08-09", published: "2025-08-11"}

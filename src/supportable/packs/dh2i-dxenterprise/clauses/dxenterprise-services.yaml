@@ -5,7 +5,7 @@ applies: {cluster.service: dxenterprise}
 clauses:
   - id: dxenterprise-services.any-service
     kind: statement
-    says: DxEnterprise monitors, starts and stops any Windows service and fails it over; it does not look after the service's configuration or data.
+    says: DxEnterprise monitors, starts and stops any Windows service and fails it over; it does not manage the service's configuration or data.
     section: Support Policy for Windows Services on DxEnterprise
     words: start/stop orchestration for any Windows services
     stance: allowed

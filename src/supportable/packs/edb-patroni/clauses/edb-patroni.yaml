@@ -17,7 +17,7 @@ clauses:
 
   - id: edb-patroni.etcd
     kind: statement
-    says: For production EDB recommends three nodes of etcd on other hosts than PostgreSQL, a watchdog and two HAProxy servers.
+    says: For production EDB recommends three etcd nodes on hosts separate from PostgreSQL, a watchdog and two HAProxy servers.
     section: Etcd; Watchdog; HAProxy
     words: Etcd nodes should be installed independently from the Postgres nodes
     stance: advice

@@ -14,7 +14,7 @@ parts:
         requires: {count: {nodes: {at_least: 3, at_most: 3}}}
         caps: not-supported
         failed: Patroni does not run as one primary with two replicas.
-        fix: Build it so, or ask the Patroni community for help.
+        fix: Use that topology, or ask the Patroni community for help.
         examples:
           holds: [{nodes: [{}, {}, {}]}]
           fails: [{nodes: [{}]}, {nodes: [{}, {}, {}, {}]}]
@@ -23,7 +23,7 @@ parts:
         requires: {uses.patroni-replicas: 2}
         caps: not-supported
         failed: The primary does not have exactly two replicas.
-        fix: Give it two, or ask the Patroni community for help.
+        fix: Use two replicas, or ask the Patroni community for help.
         examples:
           holds: [{uses: {patroni-replicas: 2}}]
           fails: [{uses: {patroni-replicas: 0}}]
@@ -36,7 +36,7 @@ parts:
         uses: [edb-support, logical-replication]
         caps: not-supported
         failed: EDB supports Patroni with physical streaming replication only.
-        fix: Replicate physically, or ask the Patroni community for help.
+        fix: Use physical replication, or ask the Patroni community for help.
   - of: edb-patroni.databases
     example: {cluster: {service: patroni}, workload: {product: postgresql}}
     rules:

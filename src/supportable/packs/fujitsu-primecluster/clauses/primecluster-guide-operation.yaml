@@ -17,7 +17,7 @@ clauses:
 
   - id: primecluster-guide.one-host
     kind: statement
-    says: Guests of PRIMECLUSTER that all run on one host stop with it, and are not suitable for operation.
+    says: PRIMECLUSTER guests that all run on one host stop with it, and are not suitable for production.
     section: "2.2.1 Virtual Machine Function"
     words: this is not suitable to operate services
     applies: {cluster.version: ["4.4", "4.5"]}

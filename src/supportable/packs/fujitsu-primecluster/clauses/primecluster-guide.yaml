@@ -5,7 +5,7 @@ applies: {all: [{cluster.service: primecluster}, {some: {nodes: {nodes.hyperviso
 clauses:
   - id: primecluster-guide.guests
     kind: statement
-    says: PRIMECLUSTER 4.4 and 4.5 cluster guests of KVM and VMware; all on one host they are not suitable for operation.
+    says: PRIMECLUSTER 4.4 and 4.5 cluster guests of KVM and VMware; all on one host they are not suitable for production.
     section: "2.2.1 Virtual Machine Function"
     words: PRIMECLUSTER can build the cluster system between multiple guest OSes
     applies: {cluster.version: ["4.4", "4.5"], cluster.nodes_share_host: false}
@@ -17,15 +17,15 @@ clauses:
 
   - id: primecluster-guide.different-hosts
     kind: requirement
-    says: The guests of PRIMECLUSTER do not all run on one host.
+    says: The PRIMECLUSTER guests do not all run on one host.
     section: "2.2.1 Virtual Machine Function"
     words: this is not suitable to operate services
     applies: {all: [{cluster.version: ["4.4", "4.5"]}, {count: {nodes: {at_most: 2}}}]}
     requires: {cluster.nodes_share_host: false}
     caps: not-suitable
-    failed: The guests of PRIMECLUSTER run on one host, which is not suitable for operation.
+    failed: The PRIMECLUSTER guests run on one host, which is not suitable for production.
     fix: Keep them on different hosts.
-    why: The guide says so. Of three nodes or more, two on one host are not all.
+    why: The guide says so. With three or more nodes, two on one host do not count as all.
     asked:
       - PRIMECLUSTER VM anti-affinity
       - Do PRIMECLUSTER nodes need separate ESXi hosts?

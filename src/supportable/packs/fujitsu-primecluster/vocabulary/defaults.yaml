@@ -4,6 +4,6 @@ defaults:
   - says: guests that are not suspended
     when: {cluster.service: primecluster, nodes.virtual: true}
     assume: {nodes.saved_state: false}
-    why: A node that is suspended has failed for the others.
+    why: The other nodes treat a suspended node as failed.
     source: our estimate
     rank: 550

@@ -5,7 +5,7 @@ parts:
     examples:
       holds: [{nodes: [{cloud: openstack}, {cloud: google-cloud}]}]
     rules:
-      - {uses: hyperdisk-multi-writer, provided: the type of disk and of machine allow multi-writer mode}
+      - {uses: hyperdisk-multi-writer, provided: the disk type and machine type allow multi-writer mode}
   - of: gce-shared-disks.persistent-disk
     example: {nodes: [{cloud: google-cloud}]}
     rules:
@@ -24,7 +24,7 @@ parts:
          examples: {holds: [{uses: {hyperdisk-multi-writer: true}}]}}
       - {uses: one-availability-zone, applies: {uses: hyperdisk-multi-writer},
          examples: {holds: [{uses: {hyperdisk-multi-writer: true}}]}}
-      - {id: zonal, uses: [zonal-shared-disk, availability-zones], caps: not-possible, failed: A zonal disk is shared beyond its zone., fix: Use a regional disk.}
+      - {id: zonal, uses: [zonal-shared-disk, availability-zones], caps: not-possible, failed: A zonal disk is shared across zones., fix: Use a regional disk.}
   - of: gce-hana-scale-out.zones
     example: {workload: {product: sap-hana, topology: scale-out-system-replication}, cluster: {service: pacemaker}, nodes: [{cloud: google-cloud, os: {release: rhel-7}}]}
     examples:

@@ -5,7 +5,7 @@ applies: {cluster.service: serviceguard, cluster.version: {at_least: "11.20.20",
 clauses:
   - id: serviceguard-11.20.guests
     kind: statement
-    says: Guests of VMware and of the KVM of RHEL 6 may be nodes of Serviceguard, also beside physical ones.
+    says: Guests of VMware and of the KVM of RHEL 6 may be Serviceguard nodes, also alongside physical ones.
     section: "4.2 Using Serviceguard with Virtual Machines"
     words: supports using VMWare and KVM guests as cluster nodes
     stance: allowed

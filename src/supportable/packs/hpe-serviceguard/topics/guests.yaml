@@ -11,7 +11,7 @@ parts:
         - {cluster: {service: serviceguard, version: "11.20.20"}, nodes: [{hypervisor: vmware}]}
         - {cluster: {service: serviceguard, version: "11.20.10"}, nodes: [{hypervisor: hyper-v}]}
     rules:
-      - {uses: serviceguard-on-esx-hosts, caps: not-supported, failed: Serviceguard is to run on the ESX host., fix: Run it in the guests.}
+      - {uses: serviceguard-on-esx-hosts, caps: not-supported, failed: Serviceguard would run on the ESX host., fix: Run it in the guests.}
   - of: serviceguard-11.20.guests
     example: {cluster: {service: serviceguard, version: "11.20.20"}}
     examples:

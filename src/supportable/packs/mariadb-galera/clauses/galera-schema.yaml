@@ -15,7 +15,7 @@ clauses:
 
   - id: galera-schema.rolling
     kind: statement
-    says: A rolling schema upgrade (RSU) changes one Galera node at a time, by hand; writes that need the new schema can fail on the others.
+    says: A rolling schema upgrade (RSU) changes one Galera node at a time, manually; writes that need the new schema can fail on the others.
     section: Rolling Schema Upgrade (RSU)
     words: apply the same change to the other nodes one by one
     stance: allowed

@@ -16,7 +16,7 @@ clauses:
 
   - id: galera-variants.arbitrator
     kind: statement
-    says: Two nodes of Galera fail over by themselves only with an arbitrator (garbd) on a third machine.
+    says: Two Galera nodes fail over automatically only with an arbitrator (garbd) on a third machine.
     section: Two-Node Cluster with a Galera Arbitrator
     words: a standard 2-node setup with no automatic failover capability
     stance: required

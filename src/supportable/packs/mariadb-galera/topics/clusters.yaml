@@ -14,11 +14,11 @@ parts:
         examples:
           holds: [{nodes: [{}, {}, {}]}]
           fails: [{nodes: [{}, {}]}]
-      - {uses: galera-automatic-failover, provided: "its members, an arbitrator included, are odd in number"}
+      - {uses: galera-automatic-failover, provided: "it has an odd number of members, including any arbitrator"}
   - of: galera-variants.arbitrator
     example: {workload: {product: mariadb, topology: galera-cluster}}
     rules:
-      - {uses: galera-arbitrator, provided: the arbitrator has a machine of its own and makes the number of members odd}
+      - {uses: galera-arbitrator, provided: the arbitrator has its own machine and makes the number of members odd}
       - id: beside-odd
         uses: galera-arbitrator
         requires: {any: [{count: {nodes: even}}, {cluster.quorum_devices: 2}]}
@@ -33,9 +33,9 @@ parts:
     rules:
       - uses: galera-two-sites
         caps: not-as-described
-        failed: Galera stands at two sites, and its quorum needs an odd number.
+        failed: Galera runs at two sites, and its quorum needs an odd number.
         fix: Put a node or an arbitrator at a third site.
-      - {uses: galera-over-wan, provided: nodes and sites are odd in number}
+      - {uses: galera-over-wan, provided: the numbers of nodes and sites are odd}
   - of: galera-guide.innodb
     example: {workload: {product: mariadb, topology: galera-cluster}}
     rules:
@@ -51,7 +51,7 @@ parts:
       - uses: tables-without-primary-key
         caps: not-as-described
         failed: Galera does not support DELETE on tables without a primary key.
-        fix: Give every table one.
+        fix: Give every table a primary key.
   - of: galera-limitations.locks
     example: {workload: {product: mariadb, topology: galera-cluster}}
     rules:
@@ -91,7 +91,7 @@ parts:
   - of: galera-schema.rolling
     example: {workload: {product: mariadb, topology: galera-cluster}}
     rules:
-      - {uses: galera-rolling-schema-upgrade, provided: "you repeat the change on every node, and no write needs it before"}
+      - {uses: galera-rolling-schema-upgrade, provided: "you repeat the change on every node, and no write depends on it until then"}
   - of: galera-schema.non-blocking
     example: {workload: {product: mariadb, topology: galera-cluster}}
     rules:

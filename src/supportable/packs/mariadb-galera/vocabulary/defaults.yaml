@@ -4,15 +4,15 @@ defaults:
   - says: an odd number of members
     when: {workload.topology: galera-cluster}
     assume: {cluster.quorum_devices: as-required}
-    question: Does an arbitrator (garbd) stand beside an even number of nodes?
-    if_so: its members, an arbitrator included, are odd in number
-    why: Most have three nodes; of two or four, many lack the arbitrator.
+    question: With an even number of nodes, is there also an arbitrator (garbd)?
+    if_so: it has an odd number of members, including any arbitrator
+    why: Most have three nodes; many with two or four have no arbitrator.
     source: our estimate
     rank: 480
 
-  - says: no Corosync beside Galera
+  - says: no Corosync with Galera
     when: {workload.topology: galera-cluster, cluster.service: other}
     assume: {cluster.stack: none}
-    why: Galera brings its own messaging.
+    why: Galera has its own messaging.
     source: our estimate
     rank: 480

@@ -5,7 +5,7 @@ procedures:
     before: {workload.product: mariadb, workload.topology: galera-cluster}
     title: Upgrade to {value}
     how: "Back up, and make gcache large enough to avoid a full state transfer. One node at a time: drain and stop it, replace the packages, start it, and run `mariadb-upgrade --skip-write-binlog`."
-    order: Upgrade one node at a time, and all of them before the next release.
+    order: Upgrade one node at a time, and finish all nodes before the next release.
     work: update
     source: MariaDB, Upgrading Galera Cluster, a guide for each release; undated
     address: https://mariadb.com/docs/galera-cluster/galera-management/upgrading-galera-cluster/
@@ -43,6 +43,6 @@ procedure_notes:
   - field: workload.release
     before: {workload.topology: galera-cluster}
     after: {workload.release: mariadb-12.3}
-    says: Install the package `mariadb-server-galera` too, which no longer comes with the server.
+    says: Also install the package `mariadb-server-galera`, which is no longer included with the server.
     source: MariaDB, Upgrading from MariaDB 11.8 to MariaDB 12.3 with Galera Cluster; undated
     address: https://github.com/mariadb-corporation/mariadb-docs/blob/30311cfad659530d8ab71b02ebf642ef078318a4/galera-cluster/galera-management/upgrading-galera-cluster/upgrading-from-mariadb-10.11-to-mariadb-11.4-with-galera-cluster-2.md

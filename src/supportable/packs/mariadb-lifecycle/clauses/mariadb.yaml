@@ -7,11 +7,11 @@ clauses:
     says: "The release of MariaDB is within its life cycle."
     section: releases
     words: "[the day its support ends, as the data says]"
-    why: The data gives the day on which support ends; what the level is after that day, the tier says.
+    why: The data gives the end-of-support date; the tier gives the level after that date.
     requires: {in_matrix: endoflife-mariadb.releases}
     caps: ended
     failed: "Support for {workload.release}[ ({workload.service_pack})] ended[ on {end}]."
-    fix: "Move to a release that is still supported. The day is that of the community's releases; an Enterprise subscription adds two years or more."
+    fix: "Move to a release that is still supported. The date applies to the community releases; an Enterprise subscription adds two years or more."
     asked:
       - "MariaDB end of life date"
       - "Is our old MariaDB version still supported, or EOL?"

@@ -4,7 +4,7 @@ document: endoflife-mariadb
 section: releases
 words: "[the day its support ends, as the data says]"
 unlisted: unknown
-unlisted_why: The data lists what somebody entered, so a release that is not there may well be supported.
+unlisted_why: The data may be incomplete, so an unlisted release may still be supported.
 columns: [workload.release]
 rows:
   - {id: "12.3", workload.release: "mariadb-12.3", until: "2029-06-12", published: "2026-08-12"}

@@ -11,7 +11,7 @@ clauses:
     requires: {every: {nodes: {in_matrix: mariadb-platforms.systems}}}
     caps: no-packages
     failed: The MariaDB project no longer builds packages for {nodes.os.release}.
-    fix: Move to a newer system.
+    fix: Move to a newer operating system.
     why: The policy deprecates a platform by ending its packages.
     asked:
       - MariaDB supported operating systems

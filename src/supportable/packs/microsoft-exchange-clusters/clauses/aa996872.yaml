@@ -12,7 +12,7 @@ clauses:
     requires: {count: {nodes: {at_most: 2}}}
     caps: not-supported
     failed: The cluster is active/active and does not have two nodes.
-    fix: Run fewer Exchange virtual servers than there are nodes (active/passive), or keep to two nodes.
+    fix: Run fewer Exchange virtual servers than there are nodes (active/passive), or use only two nodes.
     why: The page says that no larger active/active cluster can be created.
     asked:
       - Exchange active/active node limit per cluster
@@ -42,7 +42,7 @@ clauses:
     requires: {workload.within_scaling_limits: true}
     caps: not-supported
     failed: The active/active cluster carries more load than Microsoft supports.
-    fix: Make it active/passive, or move mailboxes away until each node is within the limits.
+    fix: Make it active/passive, or move mailboxes to other servers until each node is within the limits.
     why: The sentence supports only clusters within the limits. The limits themselves are missing from the copies that were read, so the comparison is left to whoever reports the fact.
     asked:
       - Exchange active/active scalability limits per node

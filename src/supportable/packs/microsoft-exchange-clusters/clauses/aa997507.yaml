@@ -11,8 +11,8 @@ clauses:
     requires: {every: {nodes: {nodes.front_end_server: false}}}
     caps: requirement-not-met
     failed: "A front-end server is a node of the cluster[: {nodes}]."
-    fix: Take it out of the cluster and balance the front-end servers by Network Load Balancing.
-    why: The excerpt rules it out and does not name a grade.
+    fix: Remove it from the cluster, and use Network Load Balancing for the front-end servers.
+    why: The excerpt rules it out and gives no support level.
     stance: not-allowed
     asked:
       - Cluster Exchange 2003 front-end servers

@@ -5,7 +5,7 @@ applies: {workload.product: exchange-server, workload.release: "2003", cluster.s
 clauses:
   - id: aa998107.no-failback
     kind: recommendation
-    says: Groups should not fail back by themselves.
+    says: Groups should not fail back automatically.
     section: recommended settings
     words: "[paraphrase: Prevent Failback is the recommended setting]"
     requires: {cluster.failback: false}

@@ -45,7 +45,7 @@ clauses:
             - {every: {nodes: {nodes.mounted_databases: {at_most: 50}}}}
     caps: not-supported
     failed: "A server has more databases than its edition of Exchange supports[: {nodes}]."
-    fix: Keep to 5 databases a server with the Standard Edition and 50 with the Enterprise Edition.
+    fix: Use at most 5 databases per server with the Standard Edition and 50 with the Enterprise Edition.
     why: It is a maximum of the product.
     asked:
       - Exchange 2007 maximum databases per edition

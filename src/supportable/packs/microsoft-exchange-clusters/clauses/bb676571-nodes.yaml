@@ -6,7 +6,7 @@ applies: {workload.product: exchange-server, workload.release: "2007", cluster.s
 clauses:
   - id: bb676571.eight-nodes
     kind: requirement
-    says: A cluster of Exchange 2007 has at most eight nodes, also on Windows Server 2008.
+    says: An Exchange 2007 cluster has at most eight nodes, even on Windows Server 2008.
     section: Failover cluster features supported by Exchange 2007 SP1
     words: 8-node clusters only for SCCs
     level_words: "[the maximum of nodes, in the table of supported cluster features]"
@@ -14,8 +14,8 @@ clauses:
     requires: {count: {nodes: {at_most: 8}}}
     caps: not-supported
     why: It is a maximum of the product.
-    failed: The cluster of Exchange 2007 has more than eight nodes.
-    fix: Divide the nodes between two clusters.
+    failed: The Exchange 2007 cluster has more than eight nodes.
+    fix: Split the nodes between two clusters.
     asked:
       - Exchange 2007 maximum cluster nodes
       - Can an SCC have 16 nodes on Windows 2008?
@@ -43,9 +43,9 @@ clauses:
     applies: {workload.topology: cluster-continuous-replication}
     requires: {count: {nodes: {at_most: 3}}}
     caps: requirement-not-met
-    why: The table names no grade. It supports a majority of nodes, which takes a third one; no field says which nodes run Exchange.
-    failed: Cluster continuous replication has two nodes, and this cluster has more.
-    fix: Make a cluster for each pair of nodes.
+    why: The table gives no support level. It supports a majority of nodes, which takes a third one; no field says which nodes run Exchange.
+    failed: Cluster continuous replication supports two nodes, and this cluster has more.
+    fix: Create a cluster for each pair of nodes.
     asked:
       - Exchange 2007 CCR node limit
       - Can Exchange 2007 CCR have three nodes?

@@ -47,7 +47,7 @@ clauses:
 
   - id: bb676571.sites-on-windows-2008
     kind: statement
-    says: With SP1 and Windows Server 2008 the nodes may stand in the subnets of different sites.
+    says: With SP1 and Windows Server 2008 the nodes may be in the subnets of different sites.
     section: opening
     words: Multiple subnet failover clusters
     applies: {cluster.geographically_dispersed: true, some: {nodes: {nodes.os.release: windows-server-2008}}}

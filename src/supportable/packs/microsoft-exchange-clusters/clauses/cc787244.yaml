@@ -12,7 +12,7 @@ clauses:
     requires: {count: {nodes: {at_most: 2}}}
     caps: not-supported
     failed: The cluster has more than the two nodes that this Windows supports.
-    fix: Take nodes out until two are left, or use an edition of Windows for larger clusters.
+    fix: Reduce the cluster to two nodes, or use an edition of Windows for larger clusters.
     why: It is a maximum of the product.
     asked:
       - Windows 2000 Advanced Server node limit
@@ -44,7 +44,7 @@ clauses:
     requires: {count: {nodes: {at_most: 4}}}
     caps: not-supported
     failed: The cluster has more than the four nodes that Windows 2000 Datacenter Server supports.
-    fix: Take nodes out until four are left.
+    fix: Reduce the cluster to four nodes.
     why: It is a maximum of the product.
     asked:
       - Windows 2000 Datacenter maximum nodes
@@ -75,7 +75,7 @@ clauses:
     requires: {count: {nodes: {at_most: 8}}}
     caps: not-supported
     failed: The cluster has more than the eight nodes that Windows Server 2003 supports.
-    fix: Take nodes out until eight are left.
+    fix: Reduce the cluster to eight nodes.
     why: It is a maximum of the product.
     asked:
       - Windows Server 2003 cluster node limit
@@ -110,8 +110,8 @@ clauses:
         - {every: {nodes: {nodes.os.architecture: [x64, itanium]}}}
     caps: requirement-not-met
     failed: 32-bit and 64-bit nodes are mixed in one cluster.
-    fix: Use nodes of one kind and put the others into a cluster of their own.
-    why: The document says must and names no grade for a mixed cluster. It does not speak of two kinds of 64-bit nodes.
+    fix: Use nodes of one architecture and put the others into their own cluster.
+    why: The document says "must" and gives no support level for a mixed cluster. It does not mention two kinds of 64-bit nodes.
     asked:
       - Mix x86 and x64 cluster nodes
       - Can a 64-bit server join a 32-bit Windows cluster?
@@ -134,7 +134,7 @@ clauses:
 
   - id: cc787244.nodes-need-not-be-identical
     kind: statement
-    says: The qualification of the hardware does not ask for identical servers.
+    says: The qualification of the hardware does not require identical servers.
     section: Is it necessary that the servers in a Server cluster be identical?
     words: does not require that all the servers in a qualified cluster
     applies: {some: {nodes: {nodes.os.release: [windows-server-2003, windows-server-2003-r2]}}}

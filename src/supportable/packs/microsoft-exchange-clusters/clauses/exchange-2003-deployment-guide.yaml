@@ -13,7 +13,7 @@ clauses:
     caps: requirement-not-met
     failed: Windows 2000 runs without Service Pack 4[ on {nodes}].
     fix: Install Service Pack 4 of Windows 2000 on every node.
-    why: The document calls it required and names no grade; KB 810986 lists the pair without naming a service pack of Windows.
+    why: The document calls it required and gives no support level; KB 810986 lists the pair without naming a service pack of Windows.
     asked:
       - Windows 2000 service pack for an Exchange 2003 cluster
       - Is Win2k SP3 enough for clustered Exchange 2003?
@@ -42,9 +42,9 @@ clauses:
     words: The MSDTC must be running on one of the nodes
     requires: {cluster.msdtc: {present: true}}
     caps: requirement-not-met
-    failed: The Distributed Transaction Coordinator (MSDTC) runs on no node.
+    failed: The Distributed Transaction Coordinator (MSDTC) is not running on any node.
     fix: Create its clustered resource in the default cluster group and bring it online.
-    why: The document says must and names no grade.
+    why: The document says "must" and gives no support level.
     asked:
       - MSDTC for Exchange 2003 cluster
       - Does clustered Exchange need a DTC resource?
@@ -92,7 +92,7 @@ clauses:
     words: Installation drive cannot be the cluster shared drive
     requires: {every: {nodes: {nodes.workload_on_shared_drive: false}}}
     caps: not-supported
-    failed: "Exchange's program files lie on a shared disk of the cluster[: {nodes}]."
+    failed: "Exchange's program files are on a shared cluster disk[: {nodes}]."
     fix: Install Exchange on a local drive, with the same letter on every node.
     why: The guide says "cannot".
     stance: not-allowed
@@ -122,7 +122,7 @@ clauses:
     caps: requirement-not-met
     failed: "Exchange is installed on different drive letters[: {nodes.workload_drive}]."
     fix: Install it on the same drive letter on every node.
-    why: The document says must and names no grade.
+    why: The document says "must" and gives no support level.
     asked:
       - Same Exchange install drive letter on every node
       - "Can Exchange 2003 be on C: on one node and D: on another?"

@@ -6,15 +6,15 @@ applies: {workload.product: exchange-server, workload.release: "2007", workload.
 clauses:
   - id: exchange-2007-help.later-service-packs
     kind: requirement
-    says: Exchange 2007 Enterprise with SP2 or SP3 runs in clusters on the Windows on which SP1 does.
+    says: Exchange 2007 Enterprise with SP2 or SP3 runs in clusters on the same Windows releases as SP1.
     section: title and "Applies to"
     words: Installing a Single Copy Cluster on Windows Server 2008
     requires: {every: {nodes: {any: [{nodes.os.release: windows-server-2008-r2, in_matrix: exchange-2007-help.later-service-packs-on-2008-r2}, {in_matrix: exchange-2007-help.later-service-packs}]}}}
     answers: [product-on-system]
     caps: requirement-not-met
-    failed: "This edition of {workload.release}, or the Windows under it, is not the one that a cluster needs[: {nodes.os.release}]."
+    failed: "This edition of {workload.release}, or of the Windows that it runs on, is not the one that a cluster needs[: {nodes.os.release}]."
     fix: Use the Enterprise Edition of Exchange, on Windows Server 2003 Enterprise or Datacenter Edition or on Windows Server 2008.
-    why: KB 810986 is older than these service packs; this page is for SP1 to SP3 and names no grade for other systems, so the level is limited, not unsupported. Windows Server 2008 R2 is disputed for SP3, and left open.
+    why: KB 810986 is older than these service packs; this page is for SP1 to SP3 and gives no support level for other systems, so the level is limited, not unsupported. Windows Server 2008 R2 is disputed for SP3, and left open.
     stance: information
     asked:
       - Exchange 2007 SP3 cluster operating systems

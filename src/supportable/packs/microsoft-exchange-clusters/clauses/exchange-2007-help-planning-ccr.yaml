@@ -12,7 +12,7 @@ clauses:
     caps: requirement-not-met
     failed: A storage group does not hold exactly one database.
     fix: Give each database a storage group of its own.
-    why: The document says must and names no grade.
+    why: The document says "must" and gives no support level.
     asked:
       - CCR databases per storage group
       - Can I put two mailbox stores in one SG with CCR?
@@ -40,7 +40,7 @@ clauses:
     caps: requirement-not-met
     failed: "A node is not a member server of a domain[: {nodes}]."
     fix: Run Exchange on member servers of one domain and keep domain controllers outside the cluster.
-    why: The part that was read says must and names no grade; for domain controllers KB 898634 does.
+    why: The part that was read says "must" and gives no support level; for domain controllers KB 898634 does.
     asked:
       - Exchange 2007 CCR nodes domain membership
       - Can an Exchange 2007 CCR node be a DC?
@@ -68,7 +68,7 @@ clauses:
     caps: requirement-not-met
     failed: "The nodes belong to different domains[: {nodes.domain}]."
     fix: Build the cluster from nodes of one domain.
-    why: The part that was read says must and names no grade.
+    why: The part that was read says "must" and gives no support level.
     asked:
       - CCR nodes in different AD domains
       - Can the passive CCR node be in a child domain?
@@ -92,7 +92,7 @@ clauses:
     party: customer
     modality: must
     act: provide-dns
-    says: runs DNS; without dynamic updates, makes a host record for each clustered mailbox server and one for the cluster
+    says: runs DNS; without dynamic updates, creates a host record for each clustered mailbox server and one for the cluster
     section: General Requirements for Cluster Continuous Replication
     words: Domain Name System (DNS) must be running
     asked:

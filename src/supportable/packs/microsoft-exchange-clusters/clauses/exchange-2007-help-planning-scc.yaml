@@ -12,7 +12,7 @@ clauses:
     caps: not-supported
     failed: "A node is a domain controller[: {nodes}]."
     fix: Run Exchange on member servers of one domain and keep domain controllers outside the cluster.
-    why: The document uses these words without a reservation.
+    why: The document uses these words without qualification.
     asked:
       - Exchange 2007 SCC nodes domain membership
       - Can an Exchange 2007 SCC node be a domain controller?
@@ -39,9 +39,9 @@ clauses:
     words: All cluster nodes must be member servers
     requires: {every: {nodes: {nodes.domain_role: {is_not: stand-alone-server}}}}
     caps: requirement-not-met
-    failed: "A node of the cluster belongs to no domain[: {nodes}]."
+    failed: "A cluster node is not in a domain[: {nodes}]."
     fix: Join all nodes to one domain.
-    why: The document says must and names no grade for a workgroup.
+    why: The document says "must" and gives no support level for a workgroup.
     asked:
       - May Exchange 2007 SCC servers be workgroup machines?
       - Does a single copy cluster need domain-joined nodes?
@@ -89,13 +89,13 @@ clauses:
 
   - id: exchange-2007-scc.same-site
     kind: requirement
-    says: All nodes of a single copy cluster must stand in the same Active Directory site.
+    says: All nodes of a single copy cluster must be in the same Active Directory site.
     section: General Requirements for Single Copy Clusters
     words: must be member servers in the same Active Directory domain and site
     level_words: Exchange 2007 is not supported on nodes
     requires: {same: nodes.ad_site}
     caps: not-supported
-    failed: "The nodes stand in different Active Directory sites[: {nodes.ad_site}]."
+    failed: "The nodes are in different Active Directory sites[: {nodes.ad_site}]."
     fix: Assign the subnets of all nodes to one site.
     why: The document says "not supported" of nodes in different sites. Cluster continuous replication and database availability groups have no such rule.
     asked:
@@ -136,7 +136,7 @@ clauses:
     party: customer
     modality: must
     act: provide-dns
-    says: runs DNS; without dynamic updates, makes a host record for each clustered mailbox server and one for the cluster
+    says: runs DNS; without dynamic updates, creates a host record for each clustered mailbox server and one for the cluster
     section: General Requirements for Single Copy Clusters
     words: Make sure that you are running Domain Name System (DNS)
     asked:

@@ -5,14 +5,14 @@ applies: {workload.product: exchange-server, workload.release: "2010", workload.
 clauses:
   - id: exchange-2010-dag.same-domain
     kind: requirement
-    says: All members of a database availability group of Exchange 2010 belong to the same domain.
+    says: All members of an Exchange 2010 database availability group belong to the same domain.
     section: Synopsis
     words: in the same Active Directory domain as all other Mailbox servers
     requires: {same: nodes.domain}
     caps: requirement-not-met
     failed: The members of the DAG belong to different domains.
     fix: Build the DAG from servers of one domain.
-    why: The page says must, and names no grade.
+    why: The page says "must", and gives no support level.
     asked:
       - Exchange 2010 DAG across domains
       - Can Exchange 2010 DAG members be in parent and child domains?
@@ -33,14 +33,14 @@ clauses:
 
   - id: exchange-2010-dag.in-a-domain
     kind: requirement
-    says: No member of a database availability group of Exchange 2010 stands in a workgroup.
+    says: No member of an Exchange 2010 database availability group is in a workgroup.
     section: Synopsis
     words: in the same Active Directory domain as all other Mailbox servers
     requires: {every: {nodes: {nodes.domain_role: {is_not: stand-alone-server}}}}
     caps: requirement-not-met
-    failed: A member of the DAG belongs to no domain.
+    failed: A member of the DAG is not in a domain.
     fix: Build the DAG from servers of one domain.
-    why: The page says must, and names no grade.
+    why: The page says "must", and gives no support level.
     asked:
       - Exchange 2010 DAG in a workgroup
       - Can a non-domain-joined server be in a 2010 DAG?

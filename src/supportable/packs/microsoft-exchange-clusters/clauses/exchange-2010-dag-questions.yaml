@@ -5,7 +5,7 @@ applies: {workload.product: exchange-server, workload.release: "2010", workload.
 clauses:
   - id: exchange-2010-dag.sixteen-members
     kind: requirement
-    says: A database availability group of Exchange 2010 has at most 16 members.
+    says: An Exchange 2010 database availability group has at most 16 members.
     section: opening
     words: A DAG is a group of up to 16 Mailbox servers
     requires: {count: {nodes: {at_most: 16}}}

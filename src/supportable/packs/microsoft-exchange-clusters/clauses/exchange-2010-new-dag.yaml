@@ -5,14 +5,14 @@ applies: {workload.product: exchange-server, workload.release: "2010", workload.
 clauses:
   - id: exchange-2010-dag.witness-is-no-member
     kind: requirement
-    says: The witness server of a group of Exchange 2010 cannot be one of its members.
+    says: The witness server of an Exchange 2010 group cannot be one of its members.
     section: Parameters, WitnessServer
     words: The specified server can't be a member of the DAG
     # `none` stands for no witness server.
     requires: {cluster.witness.is_member: {is_not: true}}
     caps: not-supported
     failed: The witness server is a member of the DAG.
-    fix: Name a server outside it with `Set-DatabaseAvailabilityGroup`.
+    fix: Specify a server outside the DAG with `Set-DatabaseAvailabilityGroup`.
     why: The page says "can't".
     stance: not-allowed
     asked:
@@ -36,14 +36,14 @@ clauses:
 
   - id: exchange-2010-dag.witness-server
     kind: requirement
-    says: A group of Exchange 2010 with an even number of members has a directory on a witness server as its witness.
+    says: An Exchange 2010 group with an even number of members has a directory on a witness server as its witness.
     section: Description
     words: each DAG is configured with a witness server and witness directory
     requires: {any: [{cluster.witness.kind: file-share}, {count: {nodes: odd}}]}
     caps: requirement-not-met
     failed: The DAG has an even number of members and no witness server.
-    fix: Name one with `Set-DatabaseAvailabilityGroup`.
-    why: The page says how each group is configured, and names no grade.
+    fix: Specify one with `Set-DatabaseAvailabilityGroup`.
+    why: The page says how each group is configured, and gives no support level.
     asked:
       - Exchange 2010 two-node DAG FSW
       - Does a four-member 2010 DAG need a file share witness?

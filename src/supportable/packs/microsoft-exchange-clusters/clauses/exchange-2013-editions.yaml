@@ -5,7 +5,7 @@ applies: {workload.product: exchange-server, workload.release: "2013"}
 clauses:
   - id: exchange-2013-editions.mounted-databases
     kind: requirement
-    says: A server of Exchange 2013 mounts at most 5 databases with the Standard Edition; with the Enterprise Edition 100, before CU2 50.
+    says: An Exchange 2013 server mounts at most 5 databases with the Standard Edition; with the Enterprise Edition 100 (50 before CU2).
     section: opening
     words: Standard Edition is limited to 5 mounted databases per server
     level_words: "[a maximum of mounted databases for each edition]"
@@ -16,7 +16,7 @@ clauses:
         - all: [{workload.edition: enterprise, workload.cumulative_update: {at_least: 2}}, {every: {nodes: {nodes.mounted_databases: {at_most: 100}}}}]
     caps: not-supported
     failed: "A server mounts more databases than its edition of Exchange allows[: {nodes}]."
-    fix: Keep to 5 mounted databases a server with the Standard Edition and 100 with the Enterprise Edition.
+    fix: Mount at most 5 databases per server with the Standard Edition and 100 with the Enterprise Edition.
     why: It is a maximum of the product.
     asked:
       - Exchange 2013 database limit per edition

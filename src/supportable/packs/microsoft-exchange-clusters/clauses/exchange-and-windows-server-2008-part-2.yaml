@@ -14,8 +14,8 @@ clauses:
     requires: {workload.release: "2007", workload.service_pack: {at_least: 1}}
     caps: not-supported
     failed: This version of Exchange is not supported on Windows Server 2008.
-    fix: Install Exchange 2007 with Service Pack 1 or later on servers that were set up anew with Windows Server 2008.
-    why: The post goes on that no other version is supported there. It speaks of every server, clustered or not.
+    fix: Install Exchange 2007 with Service Pack 1 or later on servers with a clean installation of Windows Server 2008.
+    why: The post adds that no other version is supported there. It refers to every server, clustered or not.
     asked:
       - Exchange 2003 on Windows Server 2008
       - Can Exchange 2007 RTM be installed on Windows 2008?

@@ -5,7 +5,7 @@ applies: {workload.product: exchange-server, workload.release: {at_least: "2013"
 clauses:
   - id: exchange-azure-witness.domain-controller
     kind: statement
-    says: A witness share on a domain controller is possible, and not recommended, for it raises privileges without need.
+    says: A witness share on a domain controller is possible but not recommended, because it raises privileges unnecessarily.
     section: Microsoft Azure file server witness
     words: it is not a recommended configuration
     stance: advice
@@ -17,7 +17,7 @@ clauses:
 
   - id: exchange-azure-witness.virtual-machine
     kind: statement
-    says: A file server in an Azure virtual machine may be the witness, reached from both data centres by VPN.
+    says: A file server in an Azure virtual machine may be the witness, reached from both data centres over VPN.
     section: opening
     words: This configuration requires a multi-site VPN
     effective: {from: "2015-01-01"}

@@ -34,7 +34,7 @@ clauses:
 
   - id: exchange-dac-mode.off-with-third-party-replication
     kind: recommendation
-    says: With third-party replication the mode should stay off unless the maker of the replication asks for it.
+    says: With third-party replication the mode should stay off unless the replication vendor asks for it.
     section: opening
     words: "[paraphrase: not for third-party replication unless its vendor says so]"
     applies: {replication.mechanism: third-party-api}

@@ -12,7 +12,7 @@ clauses:
     requires: {same: nodes.workload_release}
     caps: not-supported
     failed: "Different releases of Exchange are members of one DAG[: {nodes.workload_release}]."
-    fix: Make a DAG for each release and move the mailboxes to the newer one.
+    fix: Create a DAG for each release and move the mailboxes to the newer one.
     why: The page says "can't". Its example mixes Exchange 2013 and 2016, so the release is meant and not the build.
     asked:
       - Mixed Exchange versions in a DAG
@@ -48,7 +48,7 @@ clauses:
 
   - id: exchange-dag.kinds-of-members
     kind: statement
-    says: A group may mix physical and virtual members; from Exchange 2013 SP1 on Windows Server 2012 R2 on it needs no IP address or administrative access point.
+    says: A group may mix physical and virtual members; with Exchange 2013 SP1 or later on Windows Server 2012 R2 or later, it needs no IP address or administrative access point.
     section: Database availability group lifecycle
     words: contains a combination of physical Mailbox servers and virtualized Mailbox servers
     stance: allowed
@@ -60,7 +60,7 @@ clauses:
 
   - id: exchange-dag.third-party-mode
     kind: statement
-    says: Third-party replication mode is chosen when a DAG is created, and cannot be switched off.
+    says: Third-party replication mode is chosen when a DAG is created, and cannot be disabled.
     section: Database availability group lifecycle
     words: After this mode is enabled, it can't be disabled
     asked:

@@ -17,7 +17,7 @@ clauses:
             - {every: {nodes: {nodes.mounted_databases: {at_most: 100}}}}
     caps: not-supported
     failed: "A server mounts more databases than its edition of Exchange allows[: {nodes}]."
-    fix: Keep to 5 mounted databases a server with the Standard Edition and 100 with the Enterprise Edition.
+    fix: Mount at most 5 databases per server with the Standard Edition and 100 with the Enterprise Edition.
     why: It is a maximum of the product.
     asked:
       - Exchange Standard vs Enterprise database limit

@@ -5,14 +5,14 @@ applies: {workload.product: exchange-server, workload.release: {at_least: "2010"
 clauses:
   - id: exchange-high-availability.only-as-dag
     kind: requirement
-    says: From Exchange 2010 on there is no clustered mailbox server; the database availability group is the only form of high availability.
+    says: Starting with Exchange 2010, there is no clustered mailbox server; the database availability group is the only form of high availability.
     section: opening
     words: "[paraphrase: clustered mailbox servers are gone, the DAG is what remains]"
     requires: {workload.topology: database-availability-group}
     caps: requirement-not-met
     failed: Exchange runs on a failover cluster, but not in a database availability group (DAG).
-    fix: Create a DAG (`New-DatabaseAvailabilityGroup`) and add the servers to it; it makes a cluster of its own.
-    why: The document describes the one form that exists and does not name a grade for another one.
+    fix: Create a DAG (`New-DatabaseAvailabilityGroup`) and add the servers to it; it creates its own cluster.
+    why: The document describes the one form that exists and gives no support level for another one.
     asked:
       - Exchange 2016 traditional failover cluster
       - Are CCR and SCC still available in Exchange 2010 and later?

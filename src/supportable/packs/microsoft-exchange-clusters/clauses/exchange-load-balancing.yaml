@@ -5,7 +5,7 @@ applies: {workload.product: exchange-server, workload.release: {at_least: "2013"
 clauses:
   - id: exchange-load-balancing.no-nlb
     kind: statement
-    says: Windows Network Load Balancing (NLB) cannot run on a member of a DAG; load balancers of other makers serve instead.
+    says: Windows Network Load Balancing (NLB) cannot run on a member of a DAG; third-party load balancers are used instead.
     section: Load balancing options in Exchange Server
     words: Windows NLB is not an option when using DAGs
     asked:
@@ -16,7 +16,7 @@ clauses:
 
   - id: exchange-load-balancing.round-robin
     kind: statement
-    says: DNS round robin may serve in place of a load balancer; it does not watch the health of services.
+    says: DNS round robin may be used instead of a load balancer; it does not monitor the health of services.
     section: Load balancing options in Exchange Server
     words: DNS round robin distributes that traffic to your Mailbox servers
     asked:

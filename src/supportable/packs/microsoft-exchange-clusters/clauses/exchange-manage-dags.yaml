@@ -13,7 +13,7 @@ clauses:
     requires: {count: {nodes: {at_most: 16}}}
     caps: not-supported
     failed: The DAG has more than 16 members.
-    fix: Take members out (`Remove-DatabaseAvailabilityGroupServer`), or make a second DAG.
+    fix: Remove members (`Remove-DatabaseAvailabilityGroupServer`), or create a second DAG.
     why: It is a maximum of the product.
     asked:
       - Exchange DAG maximum members count
@@ -38,15 +38,15 @@ clauses:
 
   - id: exchange-manage-dags.cluster-for-the-dag-alone
     kind: requirement
-    says: The failover cluster under a database availability group serves nothing else; any other use is not supported.
+    says: The failover cluster under a database availability group is used for nothing else; any other use is not supported.
     section: Creating DAGs
     words: failover cluster for purposes other than the DAG isn't supported
     applies: {workload.release: ["2013", "2016", "2019", subscription-edition]}
     requires: {cluster.used_only_by_dag: true}
     caps: not-supported
-    failed: The DAG's failover cluster serves something else, too.
-    fix: Move the other applications to a cluster of their own.
-    why: The document uses these words without a reservation.
+    failed: The DAG's failover cluster is also used for something else.
+    fix: Move the other applications to their own cluster.
+    why: The document uses these words without qualification.
     stance: not-allowed
     asked:
       - Other roles on the DAG cluster
@@ -79,7 +79,7 @@ clauses:
     requires: {cluster.witness.is_member: {is_not: true}}
     caps: not-supported
     failed: The witness server is a member of the DAG itself.
-    fix: "Name a server outside the DAG: `Set-DatabaseAvailabilityGroup DAG -WitnessServer SERVER`."
+    fix: "Specify a server outside the DAG: `Set-DatabaseAvailabilityGroup DAG -WitnessServer SERVER`."
     why: The page says "can't".
     stance: not-allowed
     asked:
@@ -114,8 +114,8 @@ clauses:
     requires: {cluster.witness.same_forest: {is_not: false}}
     caps: requirement-not-met
     failed: The witness server is not in the Active Directory forest of the DAG.
-    fix: "Name a server of the same forest: `Set-DatabaseAvailabilityGroup DAG -WitnessServer SERVER`."
-    why: The document calls it a requirement and names no grade.
+    fix: "Specify a server in the same forest: `Set-DatabaseAvailabilityGroup DAG -WitnessServer SERVER`."
+    why: The document calls it a requirement and gives no support level.
     asked:
       - DAG witness in another forest
       - Can the Exchange FSW be a workgroup server?
@@ -149,8 +149,8 @@ clauses:
     requires: {any: [{cluster.witness.os.release: none}, {cluster.witness.os.release: {at_least: windows-server-2008}}]}
     caps: requirement-not-met
     failed: "The witness server does not run Windows Server 2008 or later."
-    fix: "Name a server with a current Windows Server: `Set-DatabaseAvailabilityGroup DAG -WitnessServer SERVER`."
-    why: The document calls it a requirement and names no grade.
+    fix: "Specify a server with a current Windows Server: `Set-DatabaseAvailabilityGroup DAG -WitnessServer SERVER`."
+    why: The document calls it a requirement and gives no support level.
     asked:
       - Exchange DAG witness operating system
       - Can a Synology NAS or Linux Samba share be the Exchange FSW?
@@ -185,8 +185,8 @@ clauses:
     requires: {cluster.witness.on_dfs: {is_not: true}}
     caps: not-supported
     failed: The witness directory is on a DFS share.
-    fix: "Name a folder of a single server: `Set-DatabaseAvailabilityGroup DAG -WitnessServer SERVER -WitnessDirectory FOLDER`."
-    why: The document uses these words without a reservation.
+    fix: "Specify a folder on a single server: `Set-DatabaseAvailabilityGroup DAG -WitnessServer SERVER -WitnessDirectory FOLDER`."
+    why: The document uses these words without qualification.
     stance: not-allowed
     asked:
       - Exchange DAG FSW on DFS
@@ -235,8 +235,8 @@ clauses:
     requires: {any: [{cluster.witness.kind: {present: true}}, {count: {nodes: odd}}]}
     caps: requirement-not-met
     failed: The DAG has an even number of members and no witness server.
-    fix: "Name a witness server: `Set-DatabaseAvailabilityGroup NAME -WitnessServer SERVER`."
-    why: The page has a witness in every group and uses it where the number of members is even; it names no grade for a group without one.
+    fix: "Specify a witness server: `Set-DatabaseAvailabilityGroup NAME -WitnessServer SERVER`."
+    why: The page has a witness in every group and uses it where the number of members is even; it gives no support level for a group without one.
     asked:
       - Exchange Two-node DAG without FSW
       - Does a four-member Exchange DAG need a witness?
@@ -263,7 +263,7 @@ clauses:
 
   - id: exchange-manage-dags.quorum-by-member-count
     kind: statement
-    says: With an odd number of members the quorum is node majority without a witness, with an even number node and file share majority with one; Exchange switches by itself.
+    says: With an odd number of members the quorum is node majority without a witness, with an even number node and file share majority with one; Exchange switches automatically.
     section: Specifying a witness server and witness directory during DAG creation
     words: the quorum is automatically changed to a Node and File Share Majority
     applies: {workload.release: ["2013", "2016", "2019", subscription-edition]}
@@ -288,12 +288,12 @@ clauses:
 
   - id: exchange-manage-dags.same-updates
     kind: statement
-    says: Members have the same cumulative and security update, except for the short time in which one after the other is updated.
+    says: Members have the same cumulative and security update, except briefly during a rolling update.
     section: Installing updates on DAG members (the text of 2025-04-30)
     words: "[the same updates on all members, outside a rolling update]"
     applies: {workload.release: ["2016", "2019", subscription-edition]}
     effective: {from: "2025-04-30"}
-    why: The revision of 2021 does not have it.
+    why: The 2021 revision does not have it.
     stance: required
     asked:
       - Mixed CU levels in a DAG
@@ -348,9 +348,9 @@ clauses:
     applies: {workload.release: {at_least: "2013"}}
     requires: {cluster.witness.kind: {is_not: disk}}
     caps: requirement-not-met
-    failed: The DAG has a disk as its witness; Exchange knows only a file share.
-    fix: Name a witness server with `Set-DatabaseAvailabilityGroup`, which corrects the quorum, too.
-    why: The page calls node majority, with or without a file share, the proper models, and names no grade for another.
+    failed: The DAG uses a disk witness; Exchange supports only a file share witness.
+    fix: Specify a witness server with `Set-DatabaseAvailabilityGroup`, which also corrects the quorum.
+    why: The page calls node majority, with or without a file share, the proper models, and gives no support level for another.
     asked:
       - Exchange DAG disk witness support
       - Can an Exchange DAG use a quorum disk instead of an FSW?

@@ -5,7 +5,7 @@ applies: {workload.product: exchange-server, workload.release: {at_least: "2016"
 clauses:
   - id: exchange-manage-database-copies.protect-lagged-copies
     kind: statement
-    says: A lagged copy on which a recovery plan depends should be one of several, or lie on RAID.
+    says: A lagged copy on which a recovery plan depends should be one of several, or be on RAID.
     section: Using replay lag and truncation lag options
     words: we recommend using multiple lagged copies
     stance: advice

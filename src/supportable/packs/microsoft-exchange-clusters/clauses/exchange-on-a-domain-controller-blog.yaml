@@ -5,7 +5,7 @@ applies: {workload.product: exchange-server, workload.release: "2010", workload.
 clauses:
   - id: exchange-2010-dag.no-domain-controller
     kind: requirement
-    says: A member of a database availability group of Exchange 2010 may not be a domain controller.
+    says: A member of an Exchange 2010 database availability group may not be a domain controller.
     section: DAG Mailbox Server
     words: will be a DAG member, then this is not supported
     requires: {every: {nodes: {nodes.domain_role: {none_of: [domain-controller, read-only-domain-controller]}}}}
@@ -35,7 +35,7 @@ clauses:
 
   - id: exchange-2010-dag.windows-edition
     kind: requirement
-    says: A member of a database availability group of Exchange 2010 runs the Enterprise or Datacenter Edition of Windows Server 2008 or 2008 R2.
+    says: A member of an Exchange 2010 database availability group runs the Enterprise or Datacenter Edition of Windows Server 2008 or 2008 R2.
     section: DAG Mailbox Server
     words: must be running Windows Server 2008 Enterprise or Datacenter Edition
     applies: {every: {nodes: {nodes.os.release: {at_most: windows-server-2008-r2}}}}
@@ -44,7 +44,7 @@ clauses:
     caps: requirement-not-met
     failed: "A member of the DAG does not run the Enterprise or Datacenter Edition of Windows Server 2008 or 2008 R2[: {nodes}]."
     fix: Use the Enterprise or Datacenter Edition of Windows Server 2008 or 2008 R2.
-    why: The page says must and names no grade. It is a vendor engineer's page that quotes the vendor's help and says nothing of later releases of Windows.
+    why: The page says "must" and gives no support level. It is a vendor engineer's page that quotes the vendor's help and says nothing about later releases of Windows.
     asked:
       - Windows edition for an Exchange 2010 DAG
       - Can a 2010 DAG run on Windows 2008 R2 Standard?

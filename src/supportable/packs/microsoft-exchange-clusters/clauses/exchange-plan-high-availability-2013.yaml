@@ -8,7 +8,7 @@ applies:
 clauses:
   - id: exchange-plan-ha.2012-r2-from-sp1
     kind: requirement
-    says: Members with Exchange 2013 run on Windows Server 2012 R2 only from SP1 (CU4) on.
+    says: Members with Exchange 2013 run on Windows Server 2012 R2 only starting with SP1 (CU4).
     section: Software requirements
     words: Windows Server 2012 R2 is supported only for DAG members
     requires: {any: [{workload.cumulative_update: {at_least: 4}}, {workload.service_pack: 1}]}

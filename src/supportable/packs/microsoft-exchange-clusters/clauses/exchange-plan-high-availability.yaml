@@ -14,7 +14,7 @@ clauses:
     requires: {every: {nodes: {nodes.domain_role: member-server}}}
     caps: not-supported
     failed: "A member of the DAG is not a member server of a domain[: {nodes}]."
-    fix: "Replace it by a member server: take it out with `Remove-DatabaseAvailabilityGroupServer` and keep Exchange off domain controllers."
+    fix: "Replace it with a member server: remove it with `Remove-DatabaseAvailabilityGroupServer`, and do not run Exchange on domain controllers."
     why: The document says "isn't supported" of a directory server as a member. Outside a domain, Setup cannot install a Mailbox server.
     asked:
       - DAG member on a domain controller
@@ -46,8 +46,8 @@ clauses:
     requires: {same: nodes.domain}
     caps: requirement-not-met
     failed: "The members of the DAG belong to different domains[: {nodes.domain}]."
-    fix: Make a DAG for each domain.
-    why: The document says must and names no grade.
+    fix: Create a DAG for each domain.
+    why: The document says "must" and gives no support level.
     asked:
       - Exchange DAG across AD domains
       - Can Exchange DAG members be in different domains of one forest?
@@ -78,8 +78,8 @@ clauses:
     requires: {same: nodes.os.release}
     caps: requirement-not-met
     failed: "The members of the DAG run different releases of Windows[: {nodes.os.release}]."
-    fix: Make a new DAG on one release of Windows and move the mailboxes there. Windows cannot be upgraded under an installed Exchange.
-    why: The document says must and names no grade.
+    fix: Create a new DAG on one release of Windows and move the mailboxes there. Windows cannot be upgraded under an installed Exchange.
+    why: The document says "must" and gives no support level.
     asked:
       - Mixed OS versions in a DAG
       - Can Windows Server 2019 and 2022 coexist in one Exchange DAG?
@@ -113,7 +113,7 @@ clauses:
     caps: requirement-not-met
     failed: "{nodes.os.release}[ {nodes.os.edition}] is not listed for a DAG of {workload.release}."
     fix: Set up new members on a release of Windows that is listed for this Exchange, Standard or Datacenter Edition.
-    why: The document says on what each release is supported and which editions are required; it names no grade for the rest. Its sister page on membership lists older releases only and is stale.
+    why: The document says on what each release is supported and which editions are required; it gives no support level for the rest. Its sister page on membership lists older releases only and is stale.
     asked:
       - Supported OS for DAG members
       - Is Windows Server Standard enough for an Exchange DAG?
@@ -153,9 +153,9 @@ clauses:
     sentences: [06c87399dd9682f2, f4e9ebd1f55b744e]
     requires: {cluster.round_trip_ms: {at_most: 500}}
     caps: not-supported
-    failed: The round trip between members of the DAG takes {cluster.round_trip_ms}; 500 ms are supported.
-    fix: Use a faster line between the sites, or keep the members closer together.
-    why: This page says must; the words that set the level are from "Mailbox database copies in Exchange Server".
+    failed: The round trip between members of the DAG takes {cluster.round_trip_ms}; the limit is 500 ms.
+    fix: Use a faster link between the sites, or keep the members closer together.
+    why: This page says "must"; the words that set the level are from "Mailbox database copies in Exchange Server".
     asked:
       - Exchange DAG maximum latency between members
       - Can an Exchange DAG run over a slow WAN link?
@@ -180,7 +180,7 @@ clauses:
 
   - id: exchange-plan-ha.no-special-hardware
     kind: statement
-    says: A database availability group asks for no special hardware, only for what Exchange itself needs.
+    says: A database availability group requires no special hardware, only for what Exchange itself needs.
     section: Hardware requirements
     words: there are no special hardware requirements specific to DAGs
     sentences: [0b7974874b729b51, b83722c832760e5b]
@@ -263,7 +263,7 @@ clauses:
     requires: {any: [{cluster.shared_storage: none}, {replication.mechanism: third-party-api}]}
     caps: not-supported
     failed: "The members of the DAG share disks[: {cluster.shared_storage}]."
-    fix: Give each member disks of its own; Exchange copies the databases itself.
+    fix: Give each member its own disks; Exchange replicates the databases itself.
     why: The page supports shared storage only with that API. A raw device mapping or an iSCSI disk of one member alone is not shared; it belongs in `nodes.data_storage`.
     asked:
       - Shared LUN between DAG members
@@ -288,7 +288,7 @@ clauses:
 
   - id: exchange-plan-ha.addresses
     kind: statement
-    says: A DAG may have static IP addresses. They lie on its MAPI network, one in each subnet of it.
+    says: A DAG may have static IP addresses. They are on its MAPI network, one in each subnet of it.
     section: DAG name and IP address requirements
     words: assigned to the DAG must be on the MAPI network
     sentences: [c99c8041cde1202e, 6e210e9c6d5f9a51, 2451035fd90c3954, 953a0dff73b8bc26, 93d087d852bf8d9a, 3e0be3d24f5b0cdf]
@@ -300,7 +300,7 @@ clauses:
 
   - id: exchange-plan-ha.own-subnets
     kind: statement
-    says: Each network of a member has a subnet of its own, and there is one MAPI network; members may be in different subnets.
+    says: Each network of a member has its own subnet, and there is one MAPI network; members may be in different subnets.
     section: Network requirements
     words: must be on its own network subnet
     sentences: [275859c6d49de7ab, 10a7e598a8d82d2f, 5ce9cbe8457b4298, 595a1e978fbd4a3a]
@@ -362,7 +362,7 @@ clauses:
 
   - id: exchange-plan-ha.dns
     kind: statement
-    says: A DAG needs DNS. Where the DNS server takes no dynamic updates, each Exchange server gets a host (A) record by hand.
+    says: A DAG needs DNS. Where the DNS server does not accept dynamic updates, each Exchange server gets a host (A) record manually.
     section: General requirements
     words: you must create a DNS host (A) record for each Exchange server
     sentences: [f7037cd388b86ea2, 5f681bdc27686220, b63323406aedfcac, 1ab3065d7caa7750]
@@ -410,7 +410,7 @@ clauses:
 
   - id: exchange-plan-ha.bandwidth
     kind: statement
-    says: Where all traffic takes one path, one network of at least 1 Gbit/s is recommended, better of 10.
+    says: Where all traffic takes one path, one network of at least 1 Gbit/s is recommended, preferably 10.
     section: Network requirements
     words: we recommend that you use a minimum of 1 gigabit Ethernet
     sentences: [344de5f560bc66d4, f882a70447a1959c]
@@ -422,7 +422,7 @@ clauses:
 
   - id: exchange-plan-ha.ipv6
     kind: statement
-    says: The networks of a DAG may have IPv6, but only beside IPv4.
+    says: The networks of a DAG may have IPv6, but only alongside IPv4.
     section: Network requirements
     words: a pure IPv6 environment isn't supported
     sentences: [8c118edf90789d80, 5652a7246dbdec75, ea29eb5cb381bd7e]
@@ -455,7 +455,7 @@ clauses:
 
   - id: exchange-plan-ha.mapi-adapter
     kind: statement
-    says: The MAPI adapter should register in DNS, and have IPv4, IPv6, the Microsoft client, file and printer sharing and link-layer discovery switched on. It needs no default gateway.
+    says: The MAPI adapter should register in DNS, and have IPv4, IPv6, the Microsoft client, file and printer sharing and link-layer discovery enabled. It needs no default gateway.
     section: Network adapter configuration for DAGs
     words: intended for use by a MAPI network should be configured as described
     sentences: [1361da98da3479fe, 7270f7e336a0923a, b6d80d15679e46b8, c9d74e460089a77b, 0880a95bb44448d0, ad06fd1655029752, 3655dc9af9538f5c,

@@ -13,8 +13,8 @@ clauses:
     requires: {cluster.witness.kind: {is_not: cloud}}
     caps: not-supported
     failed: The DAG uses a cloud witness.
-    fix: "Name a witness server: `Set-DatabaseAvailabilityGroup DAG -WitnessServer SERVER`. It may be a virtual machine in Azure."
-    why: The page uses these words without a reservation. A witness server may run in Azure as a virtual machine.
+    fix: "Specify a witness server: `Set-DatabaseAvailabilityGroup DAG -WitnessServer SERVER`. It may be a virtual machine in Azure."
+    why: The page uses these words without qualification. A witness server may run in Azure as a virtual machine.
     asked:
       - Exchange DAG cloud witness support
       - Can Exchange use an Azure storage account as its quorum witness?

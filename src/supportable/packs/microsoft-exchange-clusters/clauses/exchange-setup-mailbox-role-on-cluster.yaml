@@ -10,9 +10,9 @@ clauses:
     words: does not support Exchange 2007 roles other than the Mailbox Server role
     requires: {every: {nodes: {nodes.only_mailbox_role: true}}}
     caps: not-supported
-    failed: "A cluster node has other Exchange roles than Mailbox[: {nodes}]."
+    failed: "A cluster node has Exchange roles other than Mailbox[: {nodes}]."
     fix: Move these roles to servers outside the cluster.
-    why: The page stands among those of Exchange 2013, but its text is about Exchange 2007 and was not updated.
+    why: The page is among those of Exchange 2013, but its text is about Exchange 2007 and was not updated.
     asked:
       - Hub Transport or CAS on a cluster node
       - Can I install Client Access on a clustered Exchange server?

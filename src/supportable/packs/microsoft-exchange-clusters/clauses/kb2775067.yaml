@@ -20,7 +20,7 @@ clauses:
     requires: {cluster.components_certified: true}
     caps: not-supported
     failed: Not all hardware and software of the cluster is certified for this Windows.
-    fix: Look each part up in the Windows Server Catalog and replace what is not certified.
+    fix: Look up each component in the Windows Server Catalog, and replace any that is not certified.
     why: The document supports clusters that meet two criteria, of which this is the first. It also says that clusters listed under Cluster Solutions of the catalog are supported, while its companion on validation says that no such list is kept; certified components and validation are the rule here, a listing is no substitute.
     asked:
       - Failover cluster certified hardware logo
@@ -56,7 +56,7 @@ clauses:
     requires: {cluster.validation: [passed, passed-with-warnings, cancelled]}
     caps: not-supported
     failed: The cluster has not passed validation.
-    fix: Run `Test-Cluster` on all nodes and mend what its report shows as failed. The storage tests take disks offline.
+    fix: Run `Test-Cluster` on all nodes and fix the failures in its report. The storage tests take disks offline.
     why: The document supports clusters that meet two criteria, of which this is the second. Its companion on validation wants all tests to run and complete; this document counts a cancelled test as valid.
     asked:
       - WSFC validation needed for support
@@ -161,7 +161,7 @@ clauses:
   - id: kb2775067.see-validate-hardware
     kind: include
     documents: [validate-hardware-failover-cluster]
-    says: How to validate, and when to do it again, is treated in another document.
+    says: How to validate, and when to do it again, is covered in another document.
     section: Validation tests
     words: how to validate hardware for a Windows Server failover cluster
     asked:

@@ -16,7 +16,7 @@ clauses:
     requires: {hardware.catalog_listing: geo-cluster-system}
     caps: not-supported
     failed: The cluster spans several sites and is not listed as geographically dispersed.
-    fix: Ask the maker of the hardware for a configuration that is listed as such.
+    fix: Ask the hardware vendor for a configuration that is listed as geographically dispersed.
     why: The document makes certification and listing the condition for being supported, and calls solutions with nonqualified software not supported.
     asked:
       - Windows Server Geocluster certification requirement
@@ -49,7 +49,7 @@ clauses:
     caps: requirement-not-met
     failed: The networks between the sites do not appear as one LAN.
     fix: Stretch the private and the public network over both sites, without routing.
-    why: The document says must, and does not name a grade for a cluster whose networks are routed.
+    why: The document says "must", and gives no support level for a cluster whose networks are routed.
     asked:
       - Windows Geocluster stretched VLAN requirement
       - Can Windows 2003 cluster nodes be on different subnets?
@@ -74,7 +74,7 @@ clauses:
 
   - id: kb280743.separate-programme
     kind: statement
-    says: Geographically dispersed clusters are certified under a programme of their own.
+    says: Geographically dispersed clusters are certified under their own programme.
     section: Summary
     words: certified under a separate testing program
     asked:
@@ -98,7 +98,7 @@ clauses:
   - id: kb280743.see-server-cluster-policy
     kind: include
     documents: [KB309395]
-    says: The list itself is treated in the policy on server clusters.
+    says: The list itself is covered in the policy on server clusters.
     section: Summary
     words: "[paraphrase: more about the list and clustering stands in KB 309395]"
     asked:

@@ -13,7 +13,7 @@ clauses:
     caps: not-supported
     failed: "Exchange runs in a cluster with a domain controller among its nodes[: {nodes}]."
     fix: Run Exchange on member servers of one domain and keep domain controllers outside the cluster.
-    why: The document uses these words without a reservation and points to KB 898634. The same article also advises on nodes that are domain controllers; that is for clusters without Exchange and SQL Server.
+    why: The document uses these words without qualification and points to KB 898634. The same article also advises on nodes that are domain controllers; that is for clusters without Exchange and SQL Server.
     stance: not-allowed
     asked:
       - Exchange cluster whose nodes are DCs
@@ -42,7 +42,7 @@ clauses:
     caps: not-supported
     failed: "A node of the cluster is a domain controller[: {nodes}]."
     fix: Use member servers as nodes and keep domain controllers outside the cluster.
-    why: The document uses these words without a reservation; for the releases from 2003 to 2008 R2 it only advises against it.
+    why: The document uses these words without qualification; for the releases from 2003 to 2008 R2 it only advises against it.
     stance: not-allowed
     asked:
       - Windows Server 2012 failover cluster on DCs
@@ -75,7 +75,7 @@ clauses:
     caps: not-supported
     failed: "A node of the cluster is a read-only domain controller[: {nodes}]."
     fix: Use member servers as nodes.
-    why: The document uses these words without a reservation.
+    why: The document uses these words without qualification.
     stance: not-allowed
     asked:
       - RODC as cluster node in Windows
@@ -105,9 +105,9 @@ clauses:
     applies: {some: {nodes: {nodes.os.release: [windows-server-2003, windows-server-2008, windows-server-2008-r2]}}}
     requires: {cluster.writable_domain_controller: true}
     caps: requirement-not-met
-    failed: The nodes reach no writable domain controller.
-    fix: Open the network to one, or place one near the cluster.
-    why: The document says must, and does not name a grade for a cluster that reaches none.
+    failed: The nodes cannot reach a writable domain controller.
+    fix: Allow network access to one, or place one near the cluster.
+    why: The document says "must", and gives no support level for a cluster that reaches none.
     asked:
       - Windows Cluster needs writable DC
       - Can a Windows 2008 R2 cluster work with only an RODC available?
@@ -136,9 +136,9 @@ clauses:
     applies: {workload.release: {at_most: "2003"}}
     requires: {every: {nodes: {nodes.domain_role: {is_not: stand-alone-server}}}}
     caps: requirement-not-met
-    failed: "A node of the cluster belongs to no domain[: {nodes}]."
+    failed: "A cluster node is not in a domain[: {nodes}]."
     fix: Join all nodes to one domain.
-    why: Without a domain the nodes must be made domain controllers, which the same article rules out under Exchange. It names no grade. Later releases say it in their own guides.
+    why: Without a domain the nodes must be made domain controllers, which the same article rules out under Exchange. It gives no support level. Later releases say it in their own guides.
     asked:
       - Exchange 2003 cluster in a workgroup
       - Do Exchange 2000 or 5.5 cluster nodes have to be domain-joined?
@@ -172,7 +172,7 @@ clauses:
   - id: kb281662.see-exchange-policy
     kind: include
     documents: [KB898634]
-    says: Domain controllers as nodes of Exchange clusters are treated in another document.
+    says: Domain controllers as nodes of Exchange clusters are covered in another document.
     section: More information
     words: Active Directory domain controllers are not supported as Exchange Server cluster nodes
     asked:

@@ -16,8 +16,8 @@ clauses:
     requires: {hardware.catalog_listing: [cluster-system, geo-cluster-system]}
     caps: not-supported
     failed: The hardware is not listed as a cluster.
-    fix: Move to a configuration that is listed as a whole; its maker knows which.
-    why: The sentence supports only listed clusters, which leaves no support for the others. Only the beginning of the article could be read; a milder rule for unlisted clusters may stand in the rest.
+    fix: Move to a configuration that is listed as a complete cluster; ask its vendor which ones are.
+    why: The sentence supports only listed clusters, which leaves no support for the others. Only the beginning of the article could be read; a milder rule for unlisted clusters may be in the rest.
     asked:
       - MSCS hardware compatibility list requirement
       - Is a Windows 2003 cluster supported on hardware not in the catalog?

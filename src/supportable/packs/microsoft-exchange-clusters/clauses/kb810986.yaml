@@ -21,8 +21,8 @@ clauses:
     requires: {cluster.service: mscs}
     caps: will-try-to-help
     failed: The cluster software is not Microsoft's own, so Microsoft will try to help but does not support it fully.
-    fix: For full support move Exchange to Microsoft's cluster service; until then keep a support contract with the maker of the cluster software.
-    why: The document gives third-party services a tier of their own, "will try to help", with an end condition.
+    fix: For full support move Exchange to Microsoft's cluster service; until then keep a support contract with the cluster software vendor.
+    why: The document gives third-party services their own tier, "will try to help", with an end condition.
     asked:
       - Exchange on third-party clustering software
       - Is Exchange supported on Veritas Cluster Server?
@@ -81,12 +81,12 @@ clauses:
     requires: {hardware.catalog_listing: [cluster-system, geo-cluster-system]}
     caps: short-of-fully-supported
     failed: The hardware is not listed as a cluster system.
-    fix: Move to hardware that the Windows Server Catalog lists as a whole cluster; parts listed one by one do not count.
-    why: The sentence reserves "fully supported" for listed systems and gives no word for the others.
+    fix: Move to hardware that the Windows Server Catalog lists as a complete cluster; individually listed components do not count.
+    why: The sentence reserves "fully supported" for listed systems and says nothing about the others.
     yields_to:
       - clause: kb943984.passes-validation
         rule: narrower-subject
-        why: From Windows Server 2008 on the catalogue lists no clusters; certified parts and a passed validation take its place.
+        why: Starting with Windows Server 2008, the catalogue lists no clusters; certified components and a passed validation replace the listing.
     asked:
       - Exchange cluster hardware Windows Catalog listing
       - Is it enough that each component is certified separately?
@@ -132,7 +132,7 @@ clauses:
 
   - id: kb810986.versions-in-table
     kind: requirement
-    says: A cluster built on Microsoft's own service needs a pair of Exchange and Windows versions that stands in the table, on every node.
+    says: A cluster built on Microsoft's own service needs a pair of Exchange and Windows versions that is listed in the table, on every node.
     section: table of versions
     words: specific versions of Exchange Server and Windows software that are required
     sentences: [32da6649b134200d]
@@ -143,7 +143,7 @@ clauses:
     requires: {every: {nodes: {in_matrix: kb810986.versions}}}
     caps: short-of-fully-supported
     failed: "{workload.release} on {nodes.os.release}, in these editions and service packs, is not a listed combination for a cluster."
-    fix: Bring Exchange and Windows to a pair that the table of KB 810986 lists.
+    fix: Use a combination of Exchange and Windows that KB 810986 lists.
     why: The listed pairs are called required; the document does not call the others unsupported.
     yields_to:
       - clause: exchange-2007-help.later-service-packs
@@ -407,7 +407,7 @@ clauses:
     when: [case-open, issue-related-to-workload]
     until: [incompatibility-believed]
     says: tries to help with an Exchange-related issue until an incompatibility with the cluster service is reasonably believed to be its cause
-    brief: Microsoft will try to help, and removing {component} is no precondition; if it may be the cause, Microsoft may refer you to {maker}.
+    brief: Microsoft will try to help, without requiring you to remove {component} first; if it may be the cause, Microsoft may refer you to {maker}.
     section: More information
     words: PSS will try to help a customer troubleshoot and provide support
     sentences: [f9f038264df28f28, a39b4f7cdb16402a]
@@ -655,7 +655,7 @@ clauses:
     modality: may
     act: request-removal
     when: [less-drastic-efforts-failed, reasonable-basis]
-    says: may have to request removal to go on troubleshooting, once less drastic efforts failed and there is a reasonable basis to believe that the cluster service may be the cause
+    says: may have to request removal to continue troubleshooting, once less drastic efforts failed and there is a reasonable basis to believe that the cluster service may be the cause
     section: More information
     words: PSS may have to request that the customer remove the third-party solution
     sentences: [68aec58759303f57]
@@ -1011,7 +1011,7 @@ clauses:
   - id: kb810986.see-domain-controllers
     kind: include
     documents: [KB898634]
-    says: Clusters with domain controllers on member computers are treated in another document.
+    says: Clusters with domain controllers on member computers are covered in another document.
     section: table of versions
     words: domain controllers that are installed on any one of the cluster member
     sentences: [43d9ff97247dca52]

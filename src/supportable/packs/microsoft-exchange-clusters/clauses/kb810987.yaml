@@ -17,7 +17,7 @@ clauses:
     requires: {hardware.catalog_listing: [cluster-system, geo-cluster-system]}
     caps: unsupported-with-information
     failed: The hardware is not listed in the cluster category of the HCL.
-    fix: Ask its maker first, and move to a listed cluster.
+    fix: Ask its vendor first, and move to a listed cluster.
     why: The document uses the word unsupported for this and adds information on request. Cluster services of other providers have their own sentence in it.
     asked:
       - Exchange cluster not on the HCL
@@ -40,19 +40,19 @@ clauses:
 
   - id: kb810987.own-cluster-service
     kind: requirement
-    says: With another provider's clustering product the customer must turn to that provider for support issues about Exchange.
+    says: With another provider's clustering product the customer must contact that provider for support issues about Exchange.
     section: More information
     words: you must contact the third-party provider of those products for support issues
     applies: {cluster.service: {present: true, is_not: mscs}}
     requires: never
     caps: contact-the-provider
-    failed: The cluster software is another provider's, and Microsoft sends you there for help.
+    failed: The cluster software is from another provider, and Microsoft refers you to that provider for help.
     fix: Contact that provider, or move Exchange to Microsoft's cluster service.
     why: The document sends the customer to the other provider and promises no help of its own.
     yields_to:
       - clause: kb810986.own-cluster-service
         rule: later-document
-        why: KB 810986 knows Exchange 2007 SP1 and promises to try to help; KB 810987 speaks of Windows NT 4.0 and Windows 2000 only.
+        why: KB 810986 knows Exchange 2007 SP1 and promises to try to help; KB 810987 refers to Windows NT 4.0 and Windows 2000 only.
     asked:
       - Exchange 5.5 or 2000 on non-Microsoft clustering
       - Does Microsoft support Exchange on Legato or Vinca clusters?

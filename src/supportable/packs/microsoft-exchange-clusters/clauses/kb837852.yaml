@@ -11,8 +11,8 @@ clauses:
     requires: {every: {nodes: {nodes.front_end_server: false}}}
     caps: not-supported
     failed: "A front-end server is a node of the cluster[: {nodes}]."
-    fix: Take it out of the cluster and balance the front-end servers by Network Load Balancing.
-    why: The article uses these words without a reservation.
+    fix: Remove it from the cluster, and use Network Load Balancing for the front-end servers.
+    why: The article uses these words without qualification.
     stance: not-allowed
     asked:
       - Exchange 2000 front-end server on a cluster

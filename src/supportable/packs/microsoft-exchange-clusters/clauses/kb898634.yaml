@@ -14,7 +14,7 @@ clauses:
     caps: not-supported
     failed: "Exchange runs on a cluster node that is a domain controller[: {nodes}]."
     fix: Run Exchange on member servers of one domain and keep domain controllers outside the cluster.
-    why: The document uses these words without a reservation. Its reasons are that troubleshooting could disturb the domain, the load, and the rights that Exchange administrators gain.
+    why: The document uses these words without qualification. Its reasons are that troubleshooting could disturb the domain, the load, and the rights that Exchange administrators gain.
     stance: not-allowed
     asked:
       - Exchange cluster node as DC
@@ -105,7 +105,7 @@ clauses:
 
   - id: kb898634.global-catalogs-too
     kind: statement
-    says: What is said of domain controllers is said of global catalog servers, too.
+    says: What applies to domain controllers also applies to global catalog servers.
     section: More information
     words: configured as a domain controller or as a global catalog server
     asked:

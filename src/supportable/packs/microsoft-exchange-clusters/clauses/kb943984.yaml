@@ -20,8 +20,8 @@ clauses:
     requires: {cluster.components_certified: true}
     caps: not-supported
     failed: Not all hardware and software of the cluster is certified for Windows Server 2008.
-    fix: Look each part up in the Windows Server Catalog and replace what is not certified.
-    why: The document makes this one of two conditions of being officially supported. It asks for no listing as a cluster; KB 309395 says that there is no such list for Windows Server 2008, a copy of KB 2775067 names one. Certified components and validation are the rule here.
+    fix: Look up each component in the Windows Server Catalog, and replace any that is not certified.
+    why: The document makes this one of two conditions of being officially supported. It requires no listing as a cluster; KB 309395 says that there is no such list for Windows Server 2008, a copy of KB 2775067 names one. Certified components and validation are the rule here.
     asked:
       - Windows 2008 cluster logo requirement
       - Must every part of a 2008 R2 failover cluster be certified?
@@ -52,7 +52,7 @@ clauses:
     requires: {in_matrix: kb943984.validation-results}
     caps: not-supported
     failed: The cluster has not passed validation.
-    fix: Run Validate in the Failover Clusters snap-in and mend what its report shows as failed. The storage tests take disks offline.
+    fix: Run Validate in the Failover Clusters snap-in and fix the failures in its report. The storage tests take disks offline.
     why: The document makes this one of two conditions of being officially supported.
     asked:
       - Windows 2008 cluster validation mandatory

@@ -12,7 +12,7 @@ clauses:
     applies: {some: {nodes: {nodes.os.release: {at_most: windows-2000}}}}
     requires: {hardware.catalog_listing: [cluster-system, geo-cluster-system]}
     caps: not-supported
-    failed: The configuration is not listed as a whole cluster.
+    failed: The configuration is not listed as a complete cluster.
     fix: Move to a configuration from the Cluster HCL.
     why: The sentence supports listed configurations only, which leaves no support for the others.
     asked:
@@ -44,7 +44,7 @@ clauses:
     caps: requirement-not-met
     failed: "Windows NT 4.0 is not the Enterprise Edition[: {nodes}]."
     fix: Install Windows NT Server 4.0, Enterprise Edition.
-    why: The document names the edition that has the cluster service and no grade for another one; KB 810986 names no edition of Windows NT at all.
+    why: The document names the edition that has the cluster service and no support level for another one; KB 810986 names no edition of Windows NT at all.
     asked:
       - NT 4.0 edition for clustering
       - Does regular NT4 Server include MSCS?
@@ -66,7 +66,7 @@ clauses:
 
   - id: q224971.parts-make-no-system
     kind: statement
-    says: Parts that are approved one by one do not add up to an approved cluster.
+    says: Individually approved components do not make an approved cluster.
     section: opening
     words: assembly of approved components does not make a system compatible
     applies: {some: {nodes: {nodes.os.release: {at_most: windows-2000}}}}

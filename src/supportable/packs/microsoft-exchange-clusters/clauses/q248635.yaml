@@ -13,9 +13,9 @@ clauses:
     words: You must apply a Windows NT service pack that is later than
     requires: {every: {nodes: {any: [{nodes.os.release: {is_not: windows-nt-4.0}}, {nodes.os.service_pack: {above: 3}}]}}}
     caps: requirement-not-met
-    failed: "A node has no later service pack of Windows NT than SP3[: {nodes}]."
+    failed: "A node has Windows NT SP3 or earlier[: {nodes}]."
     fix: Install a later service pack of Windows NT on every node.
-    why: The document says must, because Exchange needs a later fix to work properly, and names no grade.
+    why: The document says "must", because Exchange needs a later fix to work properly, and gives no support level.
     asked:
       - NT service pack for an Exchange 5.5 cluster
       - Is NT4 SP3 enough for clustered Exchange 5.5?

@@ -54,7 +54,7 @@ clauses:
     requires: {cluster.validation: {is_not: failed}}
     caps: not-supported
     failed: A validation test failed.
-    fix: Correct what the report names and validate again. A failed Hyper-V test alone ends support only for clustered virtual machines.
+    fix: Fix the problems in the report and validate again. A failed Hyper-V test alone ends support only for clustered virtual machines.
     why: The document does not consider a cluster with a failed test supported "in most cases". A cancelled test is left to KB 2775067, which counts it as valid; whether there was a run at all is another clause.
     asked:
       - Failed cluster validation test and supportability
@@ -220,7 +220,7 @@ clauses:
     caps: requirement-not-met
     failed: The nodes have different multipath software, or different versions of it.
     fix: Install the same version of MPIO and of the device specific module on every node.
-    why: The document requires it, and does not name a grade for a cluster that differs.
+    why: The document requires it, and gives no support level for a cluster that differs.
     asked:
       - MPIO DSM versions across cluster nodes
       - Can one node use PowerPath and the other native MPIO?
@@ -311,7 +311,7 @@ clauses:
 
   - id: validate-hardware.hyper-v-failures
     kind: statement
-    says: A failed Hyper-V test only touches the support of clustered virtual machines.
+    says: A failed Hyper-V test only affects the support of clustered virtual machines.
     section: What to do if a validation test fails
     words: before the virtual machines in the cluster can be supported
     asked:

@@ -9,7 +9,7 @@ parts:
       - uses: different-copy-paths
         caps: not-supported
         failed: The copies of a database have different paths or drive letters.
-        fix: Use the same path on every member; mount points help.
+        fix: Use the same path on every member; mount points can help.
       - uses: two-copies-on-one-server
         caps: not-supported
         failed: A server cannot hold two copies of one database.
@@ -29,7 +29,7 @@ parts:
         requires: {uses.replay-lag-days: {at_most: 14}}
         caps: not-supported
         failed: A copy can lag 14 days at most.
-        fix: Keep backups for what is older.
+        fix: Use backups for older data.
         examples:
           holds: [{uses: {replay-lag-days: 0}}, {uses: {replay-lag-days: 14}}]
           fails: [{uses: {replay-lag-days: 15}}]
@@ -58,7 +58,7 @@ parts:
         uses: upgrade-from-edition
         applies: {uses.upgrade-from-edition: enterprise, workload.edition: standard}
         caps: not-supported
-        failed: A product key cannot turn Enterprise into Standard Edition.
+        failed: A product key cannot downgrade Enterprise Edition to Standard Edition.
         fix: Install a new server with Standard Edition, and move the mailboxes.
         examples:
           fails: [{uses: {upgrade-from-edition: enterprise}, workload: {edition: standard}}]
@@ -78,5 +78,5 @@ parts:
     rules:
       - uses: lagged-copy
         applies: {workload.databases_without_raid: true}
-        provided: there are several lagged copies, as Microsoft advises without RAID
+        provided: there are several lagged copies, as Microsoft recommends without RAID
         examples: {holds: [{workload: {databases_without_raid: true}}], not-applicable: [{workload: {databases_without_raid: false}}]}

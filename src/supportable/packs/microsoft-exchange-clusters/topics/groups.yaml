@@ -40,7 +40,7 @@ parts:
     rules:
       - uses: leaving-third-party-replication
         caps: not-supported
-        failed: Third-party replication mode cannot be switched off.
+        failed: Third-party replication mode cannot be disabled.
         fix: Create a new DAG.
 
   - of: exchange-manage-dags.one-dag-per-server
@@ -49,7 +49,7 @@ parts:
       - uses: several-dags-per-server
         caps: not-supported
         failed: A server can belong to only one DAG.
-        fix: Give each DAG servers of its own.
+        fix: Give each DAG its own servers.
 
   - of: exchange-manage-dags.same-updates
     example: {workload: {product: exchange-server, topology: database-availability-group, release: "2016"}, cluster: {service: mscs}}
@@ -64,12 +64,12 @@ parts:
         - {workload: {product: exchange-server, topology: database-availability-group, release: "5.5"}, cluster: {service: mscs}}
     rules:
       - {uses: same-dag-updates}
-      - {uses: [rolling-dag-update, different-patch-levels], provided: it lasts only while one member after the other is updated}
+      - {uses: [rolling-dag-update, different-patch-levels], provided: it lasts only for a rolling update}
       - uses: different-patch-levels
         unless_uses: [rolling-dag-update]
         caps: requirement-not-met
-        failed: The members of the DAG have different updates, which is meant only for the time of a rolling update.
-        fix: Bring every member to the same cumulative and security update.
+        failed: The members of the DAG have different updates, which is intended only during a rolling update.
+        fix: Update every member to the same cumulative and security update.
 
   - of: exchange-manage-dags.pre-staged-name-object
     example: {workload: {product: exchange-server, topology: database-availability-group, release: "2013"}, cluster: {service: mscs}}
@@ -92,12 +92,12 @@ parts:
       - uses: dag-name-length
         requires: {uses.dag-name-length: {at_most: 15}}
         caps: not-supported
-        failed: The name of a DAG has at most 15 characters.
-        fix: Choose a shorter one.
+        failed: The name of a DAG can have at most 15 characters.
+        fix: Choose a shorter name.
         examples:
           holds: [{uses: {dag-name-length: 0}}, {uses: {dag-name-length: 15}}]
           fails: [{uses: {dag-name-length: 16}}]
-      - {uses: duplicate-dag-name, caps: requirement-not-met, failed: Two DAGs of a forest have one name., fix: Choose another.}
+      - {uses: duplicate-dag-name, caps: requirement-not-met, failed: Two DAGs in a forest have the same name., fix: Choose another name.}
 
   - of: exchange-plan-ha.same-windows
     example: {workload: {product: exchange-server, release: "2013", topology: database-availability-group}, cluster: {service: mscs}}
@@ -105,7 +105,7 @@ parts:
       - uses: different-windows-in-dag
         caps: requirement-not-met
         failed: The members of the DAG run different releases of Windows.
-        fix: Make a DAG for each release of Windows.
+        fix: Create a DAG for each release of Windows.
 
   - of: exchange-plan-ha.editions-may-differ
     example: {workload: {product: exchange-server, release: "2013", topology: database-availability-group}, cluster: {service: mscs}}
@@ -135,8 +135,8 @@ parts:
       - uses: dag-cluster-disks
         requires: {replication.mechanism: third-party-api}
         caps: not-supported
-        failed: A DAG uses no disks of the cluster, except with the third-party replication API.
-        fix: Give each member disks of its own.
+        failed: A DAG does not use cluster disks, except with the third-party replication API.
+        fix: Give each member its own disks.
         examples:
           holds: [{replication: {mechanism: third-party-api}}]
           fails: [{replication: {mechanism: continuous-replication}}]
@@ -158,11 +158,11 @@ parts:
       - {uses: several-subnets}
       - uses: shared-dag-subnet
         caps: requirement-not-met
-        failed: Each network of a DAG needs a subnet of its own.
+        failed: Each network of a DAG needs its own subnet.
         fix: Use one adapter for both, or another subnet for replication.
       - uses: several-mapi-networks
         caps: requirement-not-met
-        failed: A DAG has only one MAPI network.
+        failed: A DAG can have only one MAPI network.
         fix: Use the other networks for replication.
 
   - of: exchange-plan-ha.addresses
@@ -181,7 +181,7 @@ parts:
       - uses: dag-apipa-address
         caps: not-supported
         failed: A network of the DAG has self-assigned addresses.
-        fix: Give its adapters addresses of their own subnet.
+        fix: Give its adapters addresses in their own subnet.
 
   - of: exchange-load-balancing.no-nlb
     example: {workload: {product: exchange-server, release: "2013", topology: database-availability-group}}

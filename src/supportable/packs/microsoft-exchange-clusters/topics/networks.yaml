@@ -24,12 +24,12 @@ parts:
       - uses: routing-between-dag-networks
         caps: requirement-not-met
         failed: Heartbeats are routed between different networks of the DAG.
-        fix: Block the traffic between them by firewall policies or access control lists.
+        fix: Block the traffic between them with firewall policies or access control lists.
 
   - of: exchange-plan-ha.bandwidth
     example: {workload: {product: exchange-server, release: "2013", topology: database-availability-group}, cluster: {service: mscs}}
     rules:
-      - {uses: slow-dag-network, provided: you accept that Microsoft advises at least 1 Gbit/s}
+      - {uses: slow-dag-network, provided: you accept that Microsoft recommends at least 1 Gbit/s}
 
   - of: exchange-plan-ha.binding-order
     example: {workload: {product: exchange-server, release: "2013", topology: database-availability-group}, cluster: {service: mscs}}
@@ -45,12 +45,12 @@ parts:
       - uses: mapi-adapter-without-dns
         caps: requirement-not-met
         failed: The MAPI adapter has no DNS server.
-        fix: Enter at least one, better two.
+        fix: Enter at least one, preferably two.
 
   - of: exchange-plan-ha.mapi-adapter
     example: {workload: {product: exchange-server, release: "2013", topology: database-availability-group}, cluster: {service: mscs}}
     rules:
-      - {uses: mapi-adapter-features-off, provided: you accept that Microsoft advises against switching it off on the MAPI adapter}
+      - {uses: mapi-adapter-features-off, provided: you accept that Microsoft advises against disabling it on the MAPI adapter}
 
   - of: exchange-plan-ha.replication-adapter
     example: {workload: {product: exchange-server, release: "2013", topology: database-availability-group}, cluster: {service: mscs}}
@@ -61,7 +61,7 @@ parts:
     example: {workload: {product: exchange-server, release: "2013", topology: database-availability-group}, cluster: {service: mscs}}
     rules:
       - {uses: dag-static-routes}
-      - {uses: gateway-on-replication-network, provided: you accept that Microsoft advises static routes in its place}
+      - {uses: gateway-on-replication-network, provided: you accept that Microsoft recommends static routes instead}
 
   - of: exchange-plan-ha.certificate-names
     example: {workload: {product: exchange-server, release: "2013", topology: database-availability-group}, cluster: {service: mscs}}
@@ -74,7 +74,7 @@ parts:
   - of: exchange-plan-ha.few-certificates
     example: {workload: {product: exchange-server, release: "2013", topology: database-availability-group}, cluster: {service: mscs}}
     rules:
-      - {uses: certificate-per-service, provided: you accept that Microsoft advises a single certificate in each datacenter}
+      - {uses: certificate-per-service, provided: you accept that Microsoft recommends a single certificate in each datacenter}
 
   - of: exchange-plan-ha.dns-time-to-live
     example: {workload: {product: exchange-server, release: "2013", topology: database-availability-group}, cluster: {service: mscs}}
@@ -85,7 +85,7 @@ parts:
       - uses: client-dns-ttl-minutes
         id: longer
         applies: {uses.client-dns-ttl-minutes: {above: 5}}
-        provided: you accept that Microsoft advises 5 minutes
+        provided: you accept that Microsoft recommends 5 minutes
         examples: {holds: [{uses: {client-dns-ttl-minutes: 6}}], not-applicable: [{uses: {client-dns-ttl-minutes: 0}}, {uses: {client-dns-ttl-minutes: 5}}]}
 
   - of: exchange-plan-ha.second-datacenter

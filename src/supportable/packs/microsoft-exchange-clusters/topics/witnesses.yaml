@@ -23,11 +23,11 @@ parts:
   - of: exchange-manage-dags.one-witness-for-several
     example: {workload: {product: exchange-server, topology: database-availability-group, release: "2013"}, cluster: {service: mscs}}
     rules:
-      - {uses: witness-for-several-dags, provided: each DAG has a directory of its own there}
+      - {uses: witness-for-several-dags, provided: each DAG has its own directory there}
       - uses: shared-witness-directory
         caps: requirement-not-met
-        failed: Several DAGs have one witness directory.
-        fix: Give each DAG a directory of its own.
+        failed: Several DAGs use the same witness directory.
+        fix: Give each DAG its own directory.
 
   - of: exchange-manage-dags.alternate-witness
     example: {workload: {product: exchange-server, topology: database-availability-group, release: "2013"}, cluster: {service: mscs}}
@@ -61,8 +61,8 @@ parts:
     rules:
       - uses: witness-by-ip-address
         caps: not-supported
-        failed: The witness server is given by an IP address or a wildcard.
-        fix: Give its host name or FQDN.
+        failed: The witness server is specified by an IP address or a wildcard.
+        fix: Specify its host name or FQDN.
 
   - of: exchange-datacenter-switchovers.three-locations
     example: {workload: {product: exchange-server, release: "2016", topology: database-availability-group}}

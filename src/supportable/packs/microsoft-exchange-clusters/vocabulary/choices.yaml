@@ -19,7 +19,7 @@ choices:
   - field: workload.extended_support
     when: {workload.product: exchange-server}
     values: [none, extended-security-updates]
-    none: no, nothing
+    none: no, none
     rank: 30
 
 ask_first:

@@ -1,12 +1,12 @@
 # What is assumed where nobody gave a fact.
 
 defaults:
-  - says: a validated hypervisor under Exchange in AWS and Google Cloud
+  - says: Exchange in AWS and Google Cloud runs on a validated hypervisor
     when: {workload.product: exchange-server, nodes.cloud: [aws, google-cloud]}
     assume: {nodes.hypervisor_validated: true}
     question: Is the provider's hypervisor validated by Microsoft (SVVP)?
     if_so: the provider's hypervisor is validated (SVVP)
-    why: Exchange is supported with any provider whose hypervisor is; its pages name none but Azure.
+    why: Exchange is supported with any provider whose hypervisor is supported; its pages name only Azure.
     source: Microsoft, Exchange Server virtualization; that both are validated is our estimate
     rank: 30
 
@@ -16,7 +16,7 @@ defaults:
     assume: {workload.cumulative_update: 23}
     question: Which cumulative update of Exchange is installed?
     if_so: CU23 is installed
-    why: Which Windows, .NET Framework and domain controllers Exchange supports hangs on its update, and only the last one goes with all.
+    why: Which Windows, .NET Framework and domain controllers Exchange supports depends on its update, and only the last one supports all of them.
     source: Microsoft, Updates for Exchange Server
     rank: 80
 
@@ -25,7 +25,7 @@ defaults:
     assume: {workload.cumulative_update: 23}
     question: Which cumulative update of Exchange is installed?
     if_so: CU23 is installed
-    why: Which Windows, .NET Framework and domain controllers Exchange supports hangs on its update, and only the last one goes with all.
+    why: Which Windows, .NET Framework and domain controllers Exchange supports depends on its update, and only the last one supports all of them.
     source: Microsoft, Updates for Exchange Server
     rank: 80
 
@@ -34,86 +34,86 @@ defaults:
     assume: {workload.cumulative_update: 15}
     question: Which cumulative update of Exchange is installed?
     if_so: CU15 is installed
-    why: Which Windows, .NET Framework and domain controllers Exchange supports hangs on its update, and only the last one goes with all.
+    why: Which Windows, .NET Framework and domain controllers Exchange supports depends on its update, and only the last one supports all of them.
     source: Microsoft, Updates for Exchange Server
     rank: 80
 
   # What the guides of old releases describe. These apply only where the fact was given, and leave other values not covered.
-  - says: Exchange as its guides describe it
+  - says: Exchange is configured as its guides describe
     when: {workload.product: exchange-server, workload.release: {at_most: "2010"}, workload.file_system: {present: true}}
     assume: {workload.file_system: ntfs}
-    why: Of these guides only the beginnings could be read, and later releases restrict it.
+    why: Only the beginnings of these guides could be read, and later releases restrict it.
     source: our estimate
     rank: 200
 
-  - says: Exchange as its guides describe it
+  - says: Exchange is configured as its guides describe
     when: {workload.product: exchange-server, workload.release: {at_most: "2010"}, cluster.witness.os.release: {present: true}}
     assume:
       cluster.witness.os.release: [windows-server-2003, windows-server-2003-r2, windows-server-2008, windows-server-2008-r2, windows-server-2012, windows-server-2012-r2, windows-server-2016]
-    why: Of these guides only the beginnings could be read, and later releases restrict it.
+    why: Only the beginnings of these guides could be read, and later releases restrict it.
     source: our estimate
     rank: 200
 
-  - says: Exchange as its guides describe it
+  - says: Exchange is configured as its guides describe
     when: {workload.product: exchange-server, workload.release: "2010", workload.edition: {present: true}}
     assume: {workload.edition: [enterprise, standard, enterprise-evaluation, standard-evaluation, coexistence]}
-    why: Of these guides only the beginnings could be read, and later releases restrict it.
+    why: Only the beginnings of these guides could be read, and later releases restrict it.
     source: our estimate
     rank: 200
 
-  - says: Exchange as its guides describe it
+  - says: Exchange is configured as its guides describe
     when: {workload.product: exchange-server, workload.release: {at_most: "2007"}, cluster.witness.kind: {present: true}}
     assume: {cluster.witness.kind: [disk, file-share]}
-    why: Of these guides only the beginnings could be read, and later releases restrict it.
+    why: Only the beginnings of these guides could be read, and later releases restrict it.
     source: our estimate
     rank: 200
 
-  - says: Exchange as its guides describe it
+  - says: Exchange is configured as its guides describe
     when: {workload.product: exchange-server, workload.release: {at_most: "2007"}, cluster.witness.on_dfs: {present: true}}
     assume: {cluster.witness.on_dfs: false}
-    why: Of these guides only the beginnings could be read, and later releases restrict it.
+    why: Only the beginnings of these guides could be read, and later releases restrict it.
     source: our estimate
     rank: 200
 
-  - says: Exchange as its guides describe it
+  - says: Exchange is configured as its guides describe
     when: {workload.product: exchange-server, workload.release: {at_most: "2007"}, cluster.witness.is_member: {present: true}}
     assume: {cluster.witness.is_member: false}
-    why: Of these guides only the beginnings could be read, and later releases restrict it.
+    why: Only the beginnings of these guides could be read, and later releases restrict it.
     source: our estimate
     rank: 200
 
-  - says: Exchange as its guides describe it
+  - says: Exchange is configured as its guides describe
     when: {workload.product: exchange-server, workload.release: {at_most: "2007"}, cluster.shared_volumes: {present: true}}
     assume: {cluster.shared_volumes: false}
-    why: Of these guides only the beginnings could be read, and later releases restrict it.
+    why: Only the beginnings of these guides could be read, and later releases restrict it.
     source: our estimate
     rank: 200
 
-  - says: Exchange as its guides describe it
+  - says: Exchange is configured as its guides describe
     when: {workload.product: exchange-server, workload.release: {at_most: "2007"}, cluster.round_trip_ms: {present: true}}
     assume: {cluster.round_trip_ms: {from: 0, to: 5}}
-    why: Of these guides only the beginnings could be read, and later releases restrict it.
+    why: Only the beginnings of these guides could be read, and later releases restrict it.
     source: our estimate
     rank: 200
 
-  - says: Exchange as its guides describe it
+  - says: Exchange is configured as its guides describe
     when: {workload.product: exchange-server, workload.release: {at_most: "2007"}, nodes.data_compressed: {present: true}}
     assume: {nodes.data_compressed: false}
-    why: Of these guides only the beginnings could be read, and later releases restrict it.
+    why: Only the beginnings of these guides could be read, and later releases restrict it.
     source: our estimate
     rank: 200
 
-  - says: Exchange as its guides describe it
+  - says: Exchange is configured as its guides describe
     when: {workload.product: exchange-server, workload.release: {at_most: "2007"}, nodes.data_encrypted_by_efs: {present: true}}
     assume: {nodes.data_encrypted_by_efs: false}
-    why: Of these guides only the beginnings could be read, and later releases restrict it.
+    why: Only the beginnings of these guides could be read, and later releases restrict it.
     source: our estimate
     rank: 200
 
-  - says: Exchange as its guides describe it
+  - says: Exchange is configured as its guides describe
     when: {workload.product: exchange-server, workload.release: {at_most: "2007"}, nodes.data_deduplicated: {present: true}}
     assume: {nodes.data_deduplicated: false}
-    why: Of these guides only the beginnings could be read, and later releases restrict it.
+    why: Only the beginnings of these guides could be read, and later releases restrict it.
     source: our estimate
     rank: 200
 
@@ -124,17 +124,17 @@ defaults:
     source: Exchange 2013 and 2016 system requirements; that people follow them is our estimate
     rank: 200
 
-  - says: at most 5 databases a server and 16 copies of each, and .NET Framework 3.5 to 4.5
+  - says: at most 5 databases per server and 16 copies of each, and .NET Framework 3.5 to 4.5
     when: {workload.product: exchange-server, workload.release: "2010"}
     assume:
       nodes.mounted_databases: {from: 5, to: 0}
       workload.database_copies: {from: 16, to: 1}
       nodes.dotnet: ["3.5", "4.0", "4.5", 4.5.1, 4.5.2]
-    why: The pages of Exchange 2010 on editions and copies were not found; every edition of the next release allows this much.
+    why: The Exchange 2010 pages on editions and copies were not found; every edition of the next release allows this much.
     source: our estimate; .NET Framework by the Exchange Server supportability matrix
     rank: 200
 
-  - says: .NET Framework, forest and domain controllers as Exchange Setup asks for
+  - says: .NET Framework, forest and domain controllers meet the requirements of Exchange Setup
     when: {workload.product: exchange-server, workload.release: {at_least: "2010"}}
     assume:
       nodes.dotnet: as-required
@@ -144,11 +144,11 @@ defaults:
       directory.newest_server_release: as-required
       directory.forest_functional_level: as-required
       nodes.windows_management_framework_added: false
-    why: Setup checks the least that each update needs and stops. It does not notice what is too new.
+    why: Setup checks the minimum for each update and stops if it is not met. It does not detect versions that are too new.
     source: our estimate
     rank: 200
 
-  - says: ordinary database storage (blocks, RAID, one sector size; no compression, EFS, deduplication)
+  - says: standard database storage (block storage, RAID, one sector size; no compression, EFS, deduplication)
     when: {workload.product: exchange-server, workload.release: {at_least: "2010"}}
     assume:
       nodes.data_storage: direct-attached
@@ -159,11 +159,11 @@ defaults:
       workload.file_system: [ntfs, refs]
       workload.databases_without_raid: false
       workload.copies_on_one_disk_type: true
-    why: All are off until somebody turns them on.
+    why: All are disabled by default.
     source: product defaults (NTFS compression, EFS, Data Deduplication); storage by our estimate
     rank: 200
 
-  - says: Exchange is on no read-only domain controller
+  - says: Exchange is not on a read-only domain controller
     when: {workload.product: exchange-server, workload.release: {at_least: "2013"}}
     assume: {nodes.domain_role: [member-server, domain-controller, stand-alone-server]}
     why: The documents speak of member servers, of writable domain controllers, and of Edge Transport servers in a workgroup.
@@ -177,21 +177,21 @@ defaults:
     source: Microsoft, Exchange Setup's check that the computer is joined to a domain
     rank: 200
 
-  - says: Credential Guard is off
+  - says: Credential Guard is disabled
     when: {workload.product: exchange-server, nodes.os.release: {at_most: windows-server-2022}}
     assume: {nodes.credential_guard: false}
-    why: Off by default up to Windows Server 2022. On Windows Server 2025 it is on by default for members of a domain, and Exchange is not supported with it. There it must be asked.
+    why: Disabled by default up to Windows Server 2022. On Windows Server 2025 it is enabled by default for domain members, and Exchange is not supported with it, so there it must be asked.
     source: MicrosoftDocs/windows-itpro-docs, windows/security/identity-protection/credential-guard/index.md, Default enablement
     rank: 200
 
-  - says: the cluster is a database availability group of one Exchange release, with a witness server and no cloud witness
+  - says: the cluster is a database availability group with one Exchange release, with a witness server and no cloud witness
     when: {workload.product: exchange-server, workload.release: {at_least: "2010"}, cluster.service: mscs}
     assume: {workload.topology: database-availability-group, nodes.workload_release: as-required, cluster.witness.kind: file-share}
-    why: Exchange 2010 and later know no other cluster, and set its members and its quorum up themselves.
+    why: Exchange 2010 and later have no other kind of cluster, and configure its members and quorum themselves.
     source: Microsoft, High availability and site resilience in Exchange Server; Manage database availability groups
     rank: 200
 
-  - says: an ordinary database availability group (used by Exchange alone, copies and databases within its limits)
+  - says: a standard database availability group (used only by Exchange, copies and databases within its limits)
     when: {workload.product: exchange-server, workload.release: {at_least: "2010"}}
     assume:
       cluster.used_only_by_dag: true
@@ -200,28 +200,28 @@ defaults:
       workload.database_copies: as-required
       workload.edition: as-required
       replication.mechanism: continuous-replication
-    why: Exchange makes this cluster itself, replicates by itself, and does not mount more databases than its edition allows.
+    why: Exchange creates this cluster and replicates the data itself, and does not mount more databases than its edition allows.
     source: product behaviour; latency by our estimate
     rank: 200
 
   - says: no Cluster Shared Volumes in the database availability group
     when: {workload.product: exchange-server, workload.release: {at_least: "2010"}, cluster.service: mscs}
     assume: {cluster.shared_volumes: false, cluster.shared_storage: none}
-    why: Its cluster has no disks, unless another maker's replication brings them.
+    why: Its cluster has no disks, unless third-party replication adds them.
     source: Microsoft, Plan for high availability and site resilience, Storage requirements
     rank: 200
 
-  - says: hosts that move members of the group only as far as the service pack allows
+  - says: hosts move DAG members only as the service pack allows
     when: {workload.product: exchange-server, workload.release: "2010", nodes.virtual: true}
     assume: {nodes.host_clustering: as-required}
-    why: From SP1 on they may; the original release left support in October 2011.
+    why: This is allowed from SP1; the original release reached end of support in October 2011.
     source: our estimate
     rank: 200
 
   - says: no Unified Messaging in virtual machines
     when: {workload.product: exchange-server, workload.release: "2010"}
     assume: {nodes.unified_messaging: false}
-    why: A role that few installed on members of a group.
+    why: This role was rarely installed on DAG members.
     source: our estimate
     rank: 200
 
@@ -235,11 +235,11 @@ defaults:
   - says: no Forefront Security for Exchange
     when: {workload.product: exchange-server}
     assume: {workload.forefront_security: false}
-    why: Sold from 2006 to 2012; nobody has to be asked about it first.
+    why: It was sold from 2006 to 2012, so it need not be asked about first.
     source: our estimate
     rank: 200
 
-  - says: an Exchange cluster set up as its guide says (MSDTC, mailbox role only, basic disks, active-passive, ...)
+  - says: an Exchange cluster set up according to its guide (MSDTC, mailbox role only, basic disks, active-passive, ...)
     when: {workload.product: exchange-server, workload.release: {at_most: "2007"}}
     assume:
       workload.topology: single-copy-cluster
@@ -257,14 +257,14 @@ defaults:
       nodes.mounted_databases: as-required
       replication.mechanism: none
       nodes.data_storage: [direct-attached, fibre-channel, iscsi]
-    why: Setup of 2003 needs MSDTC; Setup of 2007 installs no other role on a clustered mailbox server; the rest stands in the guides.
+    why: Exchange 2003 Setup requires MSDTC; Exchange 2007 Setup installs no other role on a clustered mailbox server; the rest is in the guides.
     source: our estimate
     rank: 200
 
   - says: domain controllers with Windows Server 2003
     when: {workload.product: exchange-server, workload.release: ["2000", "2003", "2007"]}
     assume: {directory.oldest_server_release: windows-server-2003, directory.newest_server_release: windows-server-2003}
-    why: They alone are listed for all three releases.
+    why: Only they are listed for all three releases.
     source: Exchange Server supportability matrix of September 2009
     rank: 200
 

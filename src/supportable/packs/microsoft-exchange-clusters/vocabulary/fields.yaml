@@ -9,15 +9,15 @@ fields:
       - {id: active-passive, name: active/passive, aliases: [aktiv/passiv, active/standby]}
   workload.databases_per_storage_group:
     kind: integer
-    meaning: databases in the fullest storage group
-    question: How many databases does the fullest storage group hold?
+    meaning: databases in the largest storage group
+    question: How many databases does the largest storage group hold?
     collect:
       how: "Exchange Management Shell: `Get-MailboxDatabase | Group StorageGroup`"
       platform: windows
       when: {workload.product: exchange-server}
   workload.database_copies:
     kind: integer
-    meaning: copies of the database that has most copies
+    meaning: copies of the database with the most copies
     question: What is the highest number of copies that a database has?
     collect:
       how: "Exchange Management Shell: `Get-MailboxDatabaseCopyStatus *`"
@@ -40,11 +40,11 @@ fields:
     values: [in-default-group, in-other-group, not-clustered]
   cluster.failback:
     kind: boolean
-    meaning: whether groups return to their preferred node by themselves
+    meaning: whether groups return to their preferred node automatically
     collect: Cluster Administrator, group properties, Failback
   cluster.used_only_by_dag:
     kind: boolean
-    meaning: whether the cluster under the DAG serves nothing else
+    meaning: whether the DAG's cluster is used for nothing else
     collect: {how: "`Get-ClusterGroup`", platform: windows}
   cluster.dac_mode:
     kind: boolean
@@ -81,7 +81,7 @@ fields:
       when: {workload.product: exchange-server}
   nodes.workload_on_shared_drive:
     kind: boolean
-    meaning: whether the product's program files lie on a disk of the cluster
+    meaning: whether the product's program files are on a cluster disk
     collect: compare the drive letter with the disks of the cluster
   nodes.fqdn_is_proxy_domain:
     kind: boolean

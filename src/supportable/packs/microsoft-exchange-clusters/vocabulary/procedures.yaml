@@ -25,7 +25,7 @@ procedures:
     before: {workload.release: "2019"}
     after: {workload.release: subscription-edition}
     title: Upgrade to {value} in place
-    how: "It installs like a cumulative update, one server at a time, but only over CU14 or CU15: have one of these first."
+    how: "It installs like a cumulative update, one server at a time, but only over CU14 or CU15, so install one of these first."
     order: Upgrade one server at a time.
     work: update
     times: 2
@@ -51,7 +51,7 @@ procedures:
   - field: workload.release
     before: {workload.release: "2013"}
     after: {workload.release: subscription-edition}
-    how: "It cannot be installed beside Exchange 2013: move the mailboxes to Exchange 2019 CU14 (not CU15) on Windows Server 2022 first, and remove Exchange 2013. Who stays on that Windows can then upgrade in place."
+    how: "It cannot coexist with Exchange 2013: first move the mailboxes to Exchange 2019 CU14 (not CU15) on Windows Server 2022, and remove Exchange 2013. If you stay on that Windows release, you can then upgrade in place."
     beside: true
     work: migration
     times: 2
@@ -61,7 +61,7 @@ procedures:
   - field: workload.release
     before: {workload.release: "2010"}
     after: {workload.release: subscription-edition}
-    how: "It cannot be installed beside Exchange 2010: move the mailboxes to interim servers with Exchange 2016 CU23 first, and remove each old release before the next."
+    how: "It cannot be installed alongside Exchange 2010: move the mailboxes to interim servers with Exchange 2016 CU23 first, and remove each old release before the next."
     beside: true
     work: migration
     times: 2
@@ -71,7 +71,7 @@ procedures:
   - field: workload.release
     before: {workload.release: "2007"}
     after: {workload.release: subscription-edition}
-    how: "It cannot be installed beside Exchange 2007: move the mailboxes to interim servers with Exchange 2013, then 2019 CU14 first, and remove each old release before the next."
+    how: "It cannot be installed alongside Exchange 2007: move the mailboxes to interim servers with Exchange 2013, then 2019 CU14 first, and remove each old release before the next."
     beside: true
     work: migration
     times: 3
@@ -81,7 +81,7 @@ procedures:
   - field: workload.release
     before: {workload.release: "2003"}
     after: {workload.release: subscription-edition}
-    how: "It cannot be installed beside Exchange 2003: move the mailboxes to interim servers with Exchange 2010, then 2016 CU23 first, and remove each old release before the next."
+    how: "It cannot be installed alongside Exchange 2003: move the mailboxes to interim servers with Exchange 2010, then 2016 CU23 first, and remove each old release before the next."
     beside: true
     work: migration
     times: 3
@@ -91,7 +91,7 @@ procedures:
   - field: workload.release
     before: {workload.release: "2010"}
     after: {workload.release: "2019"}
-    how: "It cannot be installed beside Exchange 2010: move the mailboxes to interim servers with Exchange 2016 first, and remove each old release before the next."
+    how: "It cannot be installed alongside Exchange 2010: move the mailboxes to interim servers with Exchange 2016 first, and remove each old release before the next."
     beside: true
     work: migration
     times: 2
@@ -101,7 +101,7 @@ procedures:
   - field: workload.release
     before: {workload.release: "2007"}
     after: {workload.release: {at_least: "2016"}}
-    how: "It cannot be installed beside Exchange 2007: move the mailboxes to interim servers with Exchange 2013 first, and remove each old release before the next."
+    how: "It cannot be installed alongside Exchange 2007: move the mailboxes to interim servers with Exchange 2013 first, and remove each old release before the next."
     beside: true
     work: migration
     times: 2
@@ -111,7 +111,7 @@ procedures:
   - field: workload.release
     before: {workload.release: "2003"}
     after: {workload.release: "2019"}
-    how: "It cannot be installed beside Exchange 2003: move the mailboxes to interim servers with Exchange 2010, then 2016 first, and remove each old release before the next."
+    how: "It cannot be installed alongside Exchange 2003: move the mailboxes to interim servers with Exchange 2010, then 2016 first, and remove each old release before the next."
     beside: true
     work: migration
     times: 3
@@ -121,7 +121,7 @@ procedures:
   - field: workload.release
     before: {workload.release: "2003"}
     after: {workload.release: {at_least: "2013"}}
-    how: "It cannot be installed beside Exchange 2003: move the mailboxes to interim servers with Exchange 2010 first, and remove each old release before the next."
+    how: "It cannot be installed alongside Exchange 2003: move the mailboxes to interim servers with Exchange 2010 first, and remove each old release before the next."
     beside: true
     work: migration
     times: 2
@@ -131,7 +131,7 @@ procedures:
   - field: workload.release
     before: {workload.release: {at_most: "2000"}}
     after: {workload.release: {at_least: "2013"}}
-    how: "It cannot be installed beside a release as old as this: ask Microsoft over which releases to go."
+    how: "It cannot coexist with a release this old: ask Microsoft which intermediate releases to use."
     beside: true
     source: Microsoft, Exchange Server system requirements, 2021-07-14
     rank: 10
@@ -139,7 +139,7 @@ procedures:
   - field: workload.release
     before: {workload.release: {at_most: "2003"}}
     after: {workload.release: {at_least: "2007"}}
-    how: It needs 64-bit Windows, and there is no upgrade in place. Install the new release on new servers, move the mailboxes, then uninstall the old ones.
+    how: It needs 64-bit Windows, and there is no in-place upgrade. Install the new release on new servers, move the mailboxes, then uninstall the old ones.
     beside: true
     source: Windows IT Pro, on upgrading Exchange Server 2003 in place; a secondary source
     no_vendor_document: true
@@ -154,14 +154,14 @@ procedures:
 
   - field: nodes.os.release
     before: {workload.release: {at_least: "2010"}}
-    how: "Windows is not upgraded under an installed Exchange, and all members of a DAG run the same: it takes new servers in a new DAG."
+    how: "Windows cannot be upgraded while Exchange is installed, and all DAG members run the same release, so this requires new servers in a new DAG."
     beside: true
     source: Microsoft, Exchange Server supportability matrix, 2025-11-12; Plan for high availability, 2025-04-30
     rank: 10
 
   - field: nodes.os.release
     before: {workload.release: "2007"}
-    how: Windows is not upgraded under an installed Exchange.
+    how: Windows cannot be upgraded while Exchange is installed.
     beside: true
     source: Microsoft, Exchange team blog, Mission Impossible, 2007-10-04
     rank: 10
@@ -169,15 +169,15 @@ procedures:
   - field: nodes.domain_role
     before: {workload.product: exchange-server, nodes.domain_role: [domain-controller, read-only-domain-controller]}
     title: Replace {nodes} by a member server{each}
-    how: "Do not demote a domain controller while Exchange is installed on it: add a member server to the cluster, then take the old node out."
-    order: Add each new node before an old one leaves.
+    how: "Do not demote a domain controller while Exchange is installed on it: add a member server to the cluster, then remove the old node."
+    order: Add each new node before you remove an old one.
     work: upgrade
     source: Microsoft, Exchange Server system requirements, 2021-07-14, written for Exchange 2010 and later
     rank: 10
 
   - field: workload.cumulative_update
     before: {workload.release: ["2016", "2019"]}
-    how: Back up Active Directory, Exchange and your changes to its configuration files, which Setup overwrites. Run Setup on one server at a time; the update cannot be removed.
+    how: Back up Active Directory, Exchange and your changes to its configuration files, which Setup overwrites. Run Setup on one server at a time; the update cannot be uninstalled.
     order: Update one server at a time.
     source: Microsoft, Upgrade Exchange to the latest Cumulative Update, 2021-07-14
     address: https://github.com/MicrosoftDocs/OfficeDocs-Exchange/blob/1e212a177f721d9e3ef902e1bd5a0f4117879db9/Exchange/ExchangeServer/plan-and-deploy/install-cumulative-updates.md
@@ -196,13 +196,13 @@ upgrade_paths:
     after: {workload.release: subscription-edition}
     via: {workload.cumulative_update: 23}
     beside: true
-    why: Exchange Server SE can be installed beside Exchange 2016 only with CU23.
+    why: Exchange Server SE can be installed alongside Exchange 2016 only with CU23.
     source: Microsoft, Upgrade to Exchange Server SE, 2025-07-01
 
 new_system_settings:
   - after: {workload.product: exchange-server, nodes.os.release: {at_least: windows-server-2025}}
     set: {nodes.credential_guard: false}
-    how: "Switch Credential Guard off: this Windows has it on, and Exchange is not supported with it."
+    how: "Disable Credential Guard: this Windows release enables it by default, and Exchange is not supported with it."
     source: Microsoft, Exchange Health Checker, CredentialGuardCheck, 2026-04-02
 
 procedure_notes:
@@ -210,6 +210,6 @@ procedure_notes:
     before: {workload.release: "2016"}
     after: {workload.release: subscription-edition}
     beside: true
-    says: Microsoft allows Exchange Server SE beside Exchange 2016 only before its CU2.
+    says: Microsoft allows Exchange Server SE to coexist with Exchange 2016 only before SE CU2.
     source: Microsoft, Exchange Server 2019 and 2016 end of support roadmap, 2025-10-21
     address: https://github.com/MicrosoftDocs/SupportArticles-docs/blob/709fa4e6d4d598ac33cd70ec9beab1ea99dea36a/Exchange/ExchangeServer/administration/exchange-2019-2016-end-of-support.md

@@ -3,8 +3,8 @@
 questions:
   - id: pool-under-exchange
     when: {workload.product: exchange-server, cluster.storage_spaces_direct: true}
-    text: Is Storage Spaces Direct supported in the cluster of a DAG?
-    why: What Windows says of its pools holds for no DAG, which has storage of the cluster only with another maker's replication.
+    text: Is Storage Spaces Direct supported in a DAG's cluster?
+    why: The Windows rules on pools do not apply to a DAG, which has cluster storage only with third-party replication.
     requires: [cluster.storage_spaces_direct, workload.topology]
     rank: 20
 
@@ -32,7 +32,7 @@ questions:
   - id: exchange-on-read-only-domain-controller
     when: {workload.product: exchange-server, nodes.domain_role: read-only-domain-controller}
     text: May Exchange be installed on a read-only domain controller?
-    why: Setup of Exchange 2007 refuses it; the pages of later releases rule it out for cluster nodes and do not name a single server.
+    why: Exchange 2007 Setup rejects it; the pages for later releases rule it out for cluster nodes and do not mention a single server.
     requires: [nodes.domain_role, cluster.service]
     rank: 70
 
@@ -42,4 +42,4 @@ not_covered:
     text: May the witness server be in another forest?
   - field: cluster.used_only_by_dag
     value: false
-    text: May the cluster under the DAG serve something else, too?
+    text: May the DAG's cluster also be used for something else?

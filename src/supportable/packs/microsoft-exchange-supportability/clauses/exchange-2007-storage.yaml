@@ -5,7 +5,7 @@ applies: {workload.product: exchange-server, workload.release: "2007"}
 clauses:
   - id: exchange-2007-storage.no-network-attached-storage
     kind: statement
-    says: Exchange 2007 keeps no data on network-attached storage; over a network it is reached by iSCSI alone.
+    says: Exchange 2007 does not store data on network-attached storage; over a network it is reached only by iSCSI.
     section: opening
     words: network-attached storage is not supported in Exchange 2007
     asked:
@@ -22,8 +22,8 @@ clauses:
     applies: {any: [{cluster.service: none}, {workload.topology: cluster-continuous-replication}]}
     requires: {every: {nodes: {in_matrix: exchange-2007-storage.kinds}}}
     caps: not-supported
-    why: The page says so without a reservation. Of a single copy cluster it is not asked, for that would leave the verdict open for every cluster of KB 810986 whose storage nobody named.
-    failed: Exchange data lies on network-attached storage.
+    why: The page says so without qualification. It is not required of a single copy cluster, because that would leave the verdict open for every cluster of KB 810986 whose storage nobody named.
+    failed: Exchange data is on network-attached storage.
     fix: "Move it to block storage: direct-attached disks, Fibre Channel or iSCSI."
     asked:
       - Exchange 2007 CCR storage options

@@ -13,7 +13,7 @@ clauses:
     caps: not-supported
     why: The page supports production only when all its conditions are true. Later releases of Windows are left to the clauses on them.
     failed: "Exchange 2007 runs in a virtual machine with {nodes.os.release}[: {nodes}]."
-    fix: Install it anew on Windows Server 2008, or run it on physical servers.
+    fix: Reinstall it on Windows Server 2008, or run it on physical servers.
     asked:
       - virtualized Exchange 2007 guest OS
       - Is Exchange 2007 on Windows Server 2003 supported in a VM?
@@ -40,7 +40,7 @@ clauses:
     requires: {every: {nodes: {nodes.data_storage: {none_of: [dynamic-virtual-disk, dynamic-virtual-disk-on-smb-3]}}}}
     caps: not-supported
     why: The page says "not supported".
-    failed: "Exchange data lies on virtual disks that grow[: {nodes}]."
+    failed: "Exchange data is on dynamically expanding virtual disks[: {nodes}]."
     fix: Use virtual disks of a fixed size, pass-through disks or iSCSI.
     asked:
       - Exchange 2007 dynamically expanding VHD
@@ -120,8 +120,8 @@ clauses:
     words: (such as Hyper-V's differencing VHDs or snapshots) are not supported
     caps: not-supported
     why: The page says "not supported".
-    failed: "Snapshots are made of virtual Exchange servers[: {nodes}]."
-    fix: Stop the snapshots and back up by software that knows Exchange.
+    failed: "Snapshots are taken of virtual Exchange servers[: {nodes}]."
+    fix: Stop taking snapshots, and use Exchange-aware backup software.
     requires: {every: {nodes: {any: [{nodes.virtual: false}, {nodes.virtual_machine_snapshots: false}]}}}
     asked:
       - Exchange 2007 VM snapshots

@@ -5,7 +5,7 @@ applies: {workload.product: exchange-server, workload.release: "2010"}
 clauses:
   - id: exchange-2010-virtualization.not-in-azure
     kind: requirement
-    says: Exchange 2010 does not serve production from virtual machines of Azure.
+    says: Exchange 2010 is not used in production on Azure virtual machines.
     section: Requirements for Hardware Virtualization
     words: production Exchange servers on Windows Azure virtual machines is not supported
     applies: {some: {nodes: {nodes.virtual: true, nodes.cloud: azure}}}

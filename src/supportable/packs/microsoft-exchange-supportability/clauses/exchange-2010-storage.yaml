@@ -5,13 +5,13 @@ applies: {workload.product: exchange-server, workload.release: "2010"}
 clauses:
   - id: exchange-2010-storage.architectures
     kind: requirement
-    says: The data of Exchange 2010 lies on direct-attached disks or a SAN (iSCSI, Fibre Channel).
+    says: The data of Exchange 2010 is on direct-attached disks or a SAN (iSCSI, Fibre Channel).
     section: Storage Architectures
     words: The table below describes supported storage architectures
     requires: {every: {nodes: {in_matrix: exchange-2010-storage.architectures}}}
     caps: not-supported
     why: The table lists what is supported. Its end was not read, so other storage is left open.
-    failed: "Exchange data lies on storage that is not listed[: {nodes}]."
+    failed: "Exchange data is on storage that is not listed[: {nodes}]."
     fix: "Move it to block storage: direct-attached disks, Fibre Channel or iSCSI."
     asked:
       - Exchange 2010 supported storage types

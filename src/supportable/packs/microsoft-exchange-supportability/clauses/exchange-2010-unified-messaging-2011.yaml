@@ -5,12 +5,12 @@ applies: {all: [{workload.product: exchange-server, workload.release: "2010"}, {
 clauses:
   - id: exchange-2010-unified-messaging.sp1-in-virtual-machines
     kind: requirement
-    says: The Unified Messaging role may run in virtual machines from Exchange 2010 SP1 on.
+    says: The Unified Messaging role may run in virtual machines starting with Exchange 2010 SP1.
     section: announcement
     words: Unified Messaging server role is supported in a virtualized environment
     requires: {workload.service_pack: {at_least: 1}}
     caps: not-supported
-    failed: Unified Messaging runs in a virtual machine, and Exchange 2010 has no Service Pack 1.
+    failed: Unified Messaging runs in a virtual machine, and Exchange 2010 does not have Service Pack 1.
     fix: Install Service Pack 1 or later, or move the role to a physical server.
     why: The announcement lifts a rule that called this not supported, for SP1 and later.
     stance: allowed

@@ -5,12 +5,12 @@ applies: {all: [{workload.product: exchange-server, workload.release: "2010", wo
 clauses:
   - id: exchange-2010-virtualization.sp1-under-host-clustering
     kind: requirement
-    says: Members of a database availability group may be moved and restarted by clustered hosts from Exchange 2010 SP1 on.
+    says: Members of a database availability group may be moved and restarted by clustered hosts starting with Exchange 2010 SP1.
     section: announcement
     words: "[paraphrase: combining a DAG with host clustering is supported with SP1]"
     requires: {workload.service_pack: {at_least: 1}}
     caps: not-supported
-    failed: Clustered hosts move or restart members of the DAG, and Exchange 2010 has no Service Pack 1.
+    failed: Clustered hosts move or restart members of the DAG, and Exchange 2010 does not have Service Pack 1.
     fix: Install Service Pack 1 or later, or keep these virtual machines out of the hosts' clustering.
     why: The announcement lifts a rule that called this not supported, for SP1 and later.
     stance: allowed

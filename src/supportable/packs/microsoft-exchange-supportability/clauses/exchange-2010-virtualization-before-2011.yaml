@@ -16,7 +16,7 @@ clauses:
     yields_to:
       - clause: exchange-2010-virtualization.sp1-under-host-clustering
         rule: later-document
-        why: The announcement of 16 May 2011 supports it from SP1 on.
+        why: The announcement of 16 May 2011 supports it starting with SP1.
     stance: not-allowed
     asked:
       - Exchange 2010 RTM DAG and hypervisor HA

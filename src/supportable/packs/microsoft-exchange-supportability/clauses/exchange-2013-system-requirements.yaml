@@ -5,15 +5,15 @@ applies: {workload.product: exchange-server, workload.release: "2013"}
 clauses:
   - id: exchange-2013-requirements.dotnet
     kind: requirement
-    says: Exchange 2013 CU15, CU19 and CU20 go with the versions of .NET Framework that this page lists.
+    says: Exchange 2013 CU15, CU19 and CU20 work with the versions of .NET Framework that this page lists.
     section: .NET Framework
     words: "[column heading: .NET Framework version by cumulative update]"
     applies: {workload.cumulative_update: [15, 19, 20]}
     requires: {every: {nodes: {in_matrix: exchange-2013-requirements.dotnet}}}
     caps: requirement-not-met
-    failed: The installed update of {workload.release} does not go with .NET Framework {nodes.dotnet}.
-    fix: Install the version that the supportability matrix lists for this update of Exchange; where the update is old, update Exchange first.
-    why: The page lists the versions and names no grade for others.
+    failed: The installed update of {workload.release} does not support .NET Framework {nodes.dotnet}.
+    fix: Install the version that the supportability matrix lists for this update of Exchange; if the update is old, update Exchange first.
+    why: The page lists the versions and gives no support level for others.
     yields_to:
       - clause: exchange-matrix-2022.dotnet
         rule: later-document
@@ -61,7 +61,7 @@ clauses:
     caps: not-supported
     failed: "{workload.release} without SP1 is not supported on {nodes.os.release}."
     fix: Install the latest update of Exchange, on Windows Server 2012 R2 or earlier.
-    why: The table lists the supported systems. From SP1 on, the supportability matrix has them. The service pack of Windows Server 2008 R2 is not checked here.
+    why: The table lists the supported systems. Starting with SP1, the supportability matrix has them. The service pack of Windows Server 2008 R2 is not checked here.
     asked:
       - Which Windows does Exchange 2013 RTM run on?
       - Can Exchange 2013 CU3 be installed on Server 2012 R2?

@@ -18,7 +18,7 @@ clauses:
 
   - id: exchange-2019-cu15.hybrid-needs-it
     kind: statement
-    says: In a hybrid deployment, or with archives in Exchange Online, Exchange 2019 is supported with CU15 alone.
+    says: In a hybrid deployment, or with archives in Exchange Online, Exchange 2019 is supported only with CU15.
     section: Supportability
     words: "[hybrid deployments need the latest cumulative update]"
     applies: {workload.release: "2019", workload.cumulative_update: {at_most: 14}}
@@ -32,7 +32,7 @@ clauses:
 
   - id: exchange-2019-cu15.updates-of-2016
     kind: requirement
-    says: Exchange 2016 has the latest cumulative update of the day, or the one before it (N-1); since January 2023, CU23 alone.
+    says: Exchange 2016 has the latest cumulative update at the time, or the one before it (N-1); since January 2023, only CU23.
     section: Supportability
     words: "[the latest cumulative update or the one before it]"
     applies: {workload.release: "2016"}
@@ -106,7 +106,7 @@ clauses:
 
   - id: exchange-2019-cu15.updates-of-2019
     kind: requirement
-    says: Exchange 2019 has the latest cumulative update of the day, or the one before it (N-1).
+    says: Exchange 2019 has the latest cumulative update at the time, or the one before it (N-1).
     section: Supportability
     words: "[the latest cumulative update or the one before it]"
     applies: {workload.release: "2019"}

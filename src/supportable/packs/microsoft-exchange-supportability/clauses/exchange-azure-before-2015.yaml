@@ -5,7 +5,7 @@ applies: {all: [{workload.product: exchange-server, workload.release: "2013"}, {
 clauses:
   - id: exchange-azure-before-2015.not-in-azure
     kind: requirement
-    says: Until May 2015 Exchange 2013 was not supported in virtual machines of Azure.
+    says: Until May 2015 Exchange 2013 was not supported in Azure virtual machines.
     section: Exchange Servers in Microsoft Azure IaaS - The Past
     words: certain products that were not supported on Microsoft Azure IaaS
     effective: {until: "2015-04-30"}

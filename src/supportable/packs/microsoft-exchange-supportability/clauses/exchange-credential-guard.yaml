@@ -11,9 +11,9 @@ clauses:
     # The Health Checker looks at Exchange 2013 and later.
     requires: {every: {nodes: {nodes.credential_guard: false}}}
     caps: not-supported
-    failed: "Credential Guard is on[: {nodes}]."
-    fix: Switch it off on Exchange servers; Windows Server 2025 switches it on by default.
-    why: The page of the issuer's own checking tool uses these words without a reservation.
+    failed: "Credential Guard is enabled[: {nodes}]."
+    fix: Disable it on Exchange servers; Windows Server 2025 enables it by default.
+    why: The page of the vendor's own checking tool uses these words without qualification.
     stance: not-allowed
     asked:
       - Exchange and Credential Guard

@@ -5,7 +5,7 @@ applies: {workload.product: exchange-server, workload.release: {at_least: "2019"
 clauses:
   - id: exchange-discontinued.unified-messaging
     kind: requirement
-    says: There is no Unified Messaging from Exchange 2019 on.
+    says: There is no Unified Messaging starting with Exchange 2019.
     section: Architecture
     words: Unified Messaging has been removed from Exchange 2019
     stance: not-allowed

@@ -5,7 +5,7 @@ applies: {workload.product: exchange-server}
 clauses:
   - id: exchange-health-checker.dotnet-subscription-edition-on-2019
     kind: requirement
-    says: Subscription Edition on Windows Server 2019 has .NET Framework 4.8, which the issuer's tool recommends there.
+    says: Subscription Edition on Windows Server 2019 has .NET Framework 4.8, which the vendor's tool recommends there.
     section: Invoke-AnalyzerOsInformation.ps1
     words: "[code: 4.8.1 from 2019 CU14 on, except on Windows Server 2019]"
     applies: {all: [{workload.release: subscription-edition}, {some: {nodes: {nodes.os.release: windows-server-2019}}}]}
@@ -43,13 +43,13 @@ clauses:
 
   - id: exchange-health-checker.dotnet-2019-cu13
     kind: requirement
-    says: Exchange 2019 CU13 has .NET Framework 4.8, which the issuer's tool recommends for it.
+    says: Exchange 2019 CU13 has .NET Framework 4.8, which the vendor's tool recommends for it.
     section: Invoke-AnalyzerOsInformation.ps1
     words: "[code: 4.8 up to 2019 CU13]"
     applies: {workload.release: "2019", workload.cumulative_update: 13}
     requires: {every: {nodes: {in_matrix: exchange-health-checker.dotnet}}}
     caps: requirement-not-met
-    failed: ".NET Framework {nodes.dotnet} is older than that of Exchange 2019 CU13[: {nodes}]."
+    failed: ".NET Framework {nodes.dotnet} is older than the version for Exchange 2019 CU13[: {nodes}]."
     fix: Install .NET Framework 4.8.
     why: No revision of the matrix that was read has CU13; those for CU12 and CU14 list nothing older than 4.8.
     asked:

@@ -5,7 +5,7 @@ applies: {workload.product: exchange-server, workload.release: {at_least: "2016"
 clauses:
   - id: exchange-install-edge-role.perimeter
     kind: statement
-    says: An Edge Transport server should stand in a perimeter network (DMZ) outside the forest, and need not be joined to a domain.
+    says: An Edge Transport server should be in a perimeter network (DMZ) outside the forest, and need not be joined to a domain.
     section: What do you need to know before you begin?
     words: We recommend that you install Edge Transport servers in a perimeter network
     stance: advice

@@ -5,13 +5,13 @@ applies: {workload.product: exchange-server}
 clauses:
   - id: exchange-roadmap.windows-2025-from-cu15
     kind: requirement
-    says: Exchange 2019 supports Windows Server 2025 from CU15 on.
+    says: Exchange 2019 supports Windows Server 2025 starting with CU15.
     section: Exchange Server Subscription Edition
     words: Exchange 2019 CU15, which adds support for Windows Server 2025
     applies: {all: [{workload.release: "2019"}, {some: {nodes: {nodes.os.release: windows-server-2025}}}]}
     requires: {workload.cumulative_update: {at_least: 15}}
     caps: not-supported
-    failed: "{workload.release} has no CU15, with which it supports Windows Server 2025."
+    failed: "{workload.release} does not have CU15, which it needs on Windows Server 2025."
     fix: Install CU15 or move to Exchange Server SE.
     why: CU15 introduces the support.
     yields_to:
@@ -42,7 +42,7 @@ clauses:
 
   - id: exchange-roadmap.forest-level-of-subscription-edition
     kind: statement
-    says: Subscription Edition goes on with forest functional level Windows Server 2012 R2 and needs no change of Active Directory beyond that of 2019.
+    says: Subscription Edition still works with forest functional level Windows Server 2012 R2 and needs no change of Active Directory beyond that of 2019.
     section: Exchange Server Subscription Edition
     words: continue to support the Windows Server 2012 R2 forest functional level
     applies: {workload.release: subscription-edition}

@@ -13,7 +13,7 @@ clauses:
     stance: required
     requires: {every: {nodes: {any: [{nodes.domain_role: {is_not: stand-alone-server}}, {nodes.only_mailbox_role: false}]}}}
     caps: not-supported
-    failed: "A Mailbox server is in no Active Directory domain[: {nodes}]."
+    failed: "A Mailbox server is not in an Active Directory domain[: {nodes}]."
     fix: Join the server to a domain.
     why: Setup cannot install the role there. An Edge Transport server needs no domain.
     asked:

@@ -6,7 +6,7 @@ applies: {workload.product: exchange-server, workload.release: ["2013", "2016", 
 clauses:
   - id: exchange-storage.block-level
     kind: requirement
-    says: All Exchange data lies on block-level storage; network-attached storage is not supported, not even where a hypervisor presents it as a disk.
+    says: All Exchange data is on block-level storage; network-attached storage is not supported, not even where a hypervisor presents it as a disk.
     section: Storage architectures
     words: doesn't support the use of NAS volumes
     requires:
@@ -15,7 +15,7 @@ clauses:
           nodes.data_storage: {none_of: [network-attached, network-attached-as-block]}
           any: [{nodes.virtual: true}, {nodes.data_storage: {none_of: [fixed-virtual-disk-on-smb-3, dynamic-virtual-disk-on-smb-3]}}]
     caps: not-supported
-    failed: "Exchange data lies on network-attached storage[: {nodes}]."
+    failed: "Exchange data is on network-attached storage[: {nodes}]."
     fix: "Move it to block storage: direct-attached disks, Fibre Channel or iSCSI."
     why: The page uses these words of all network-attached storage but the SMB 3.0 shares that hold the disks of virtual servers.
     asked:
@@ -48,7 +48,7 @@ clauses:
     words: Limited Support. Supported scenario is a hardware virtualized deployment
     requires: {every: {nodes: {any: [{nodes.virtual: true}, {nodes.data_storage: {none_of: [fixed-virtual-disk-on-smb-3, dynamic-virtual-disk-on-smb-3]}}]}}}
     caps: limited-support
-    failed: "Exchange data of a physical server lies on virtual disks on an SMB share[: {nodes}]."
+    failed: "Exchange data of a physical server is on virtual disks on an SMB share[: {nodes}]."
     fix: Move these disks to block storage.
     why: The page calls this Limited Support, and the use in virtual servers the supported scenario; so does the page on virtualization.
     stance: limited
@@ -74,13 +74,13 @@ clauses:
 
   - id: exchange-storage.one-disk-type
     kind: requirement
-    says: All copies of a database lie on the same type of disk (512, 512e or 4K sectors).
+    says: All copies of a database are on the same type of disk (512, 512e or 4K sectors).
     section: Physical disk types
     words: Support requires that all copies of a database
     applies: {workload.topology: database-availability-group}
     requires: {workload.copies_on_one_disk_type: true}
     caps: not-supported
-    failed: Copies of a database lie on disks with different sector sizes.
+    failed: Copies of a database are on disks with different sector sizes.
     fix: "Keep all copies of a database on disks of one type: 512, 512e or 4K."
     why: The page says of a mix that it is not a supported configuration.
     asked:
@@ -113,7 +113,7 @@ clauses:
     caps: requirement-not-met
     failed: Databases on disks without RAID have fewer than three copies.
     fix: Add copies (`Add-MailboxDatabaseCopy`), or use RAID.
-    why: The page says must and names no grade.
+    why: The page says "must" and gives no support level.
     asked:
       - Exchange JBOD minimum copies
       - Can a two-node DAG run on JBOD?
@@ -144,9 +144,9 @@ clauses:
     applies: {workload.topology: none}
     requires: {workload.databases_without_raid: false}
     caps: requirement-not-met
-    failed: The databases of a stand-alone server lie on disks without RAID.
+    failed: The databases of a stand-alone server are on disks without RAID.
     fix: Use RAID, or a DAG with at least three copies of each database.
-    why: The page says required and names no grade.
+    why: The page says "required" and gives no support level.
     asked:
       - single Exchange server on JBOD
       - Do I need RAID for Exchange without a DAG?
@@ -174,8 +174,8 @@ clauses:
     requires: {every: {nodes: {nodes.data_compressed: false}}}
     caps: not-supported
     failed: "NTFS compresses database or log files[: {nodes}]."
-    fix: Switch compression off for these folders.
-    why: The page uses these words without a reservation.
+    fix: Disable compression for these folders.
+    why: The page uses these words without qualification.
     asked:
       - NTFS compression on Exchange volumes
       - Can I compress the EDB file or transaction logs?
@@ -204,7 +204,7 @@ clauses:
     caps: not-supported
     failed: "EFS encrypts database or log files[: {nodes}]."
     fix: Decrypt these folders; BitLocker is supported.
-    why: The page uses these words without a reservation.
+    why: The page uses these words without qualification.
     stance: information
     asked:
       - Exchange encryption at rest
@@ -233,8 +233,8 @@ clauses:
     requires: {every: {nodes: {nodes.data_deduplicated: false}}}
     caps: not-supported
     failed: "Windows deduplicates Exchange databases[: {nodes}]."
-    fix: Switch deduplication off for these volumes.
-    why: The page uses these words without a reservation.
+    fix: Disable deduplication for these volumes.
+    why: The page uses these words without qualification.
     asked:
       - Windows dedup on Exchange volumes
       - Can I run Enable-DedupVolume on the mailbox database drive?
@@ -256,14 +256,14 @@ clauses:
 
   - id: exchange-storage.program-files-not-on-refs
     kind: requirement
-    says: The program files of Exchange do not lie on ReFS; databases and logs may.
+    says: The program files of Exchange are not on ReFS; databases and logs may.
     section: Volume configurations
     words: Not supported for volumes containing Exchange binaries
     requires: {every: {nodes: {nodes.program_file_system: {is_not: refs}}}}
     caps: not-supported
-    failed: "Exchange's program files lie on ReFS[: {nodes}]."
+    failed: "Exchange's program files are on ReFS[: {nodes}]."
     fix: Install Exchange on an NTFS volume; databases and logs may stay on ReFS.
-    why: The page uses these words without a reservation.
+    why: The page uses these words without qualification.
     stance: information
     asked:
       - Exchange binaries on ReFS
@@ -307,7 +307,7 @@ clauses:
 
   - id: exchange-storage.volumes
     kind: statement
-    says: Databases and logs may lie on direct-attached disks or a SAN (iSCSI, Fibre Channel), on NTFS or ReFS, and under BitLocker.
+    says: Databases and logs may be on direct-attached disks or a SAN (iSCSI, Fibre Channel), on NTFS or ReFS, and under BitLocker.
     section: Storage architectures; Best practices for supported storage configurations
     words: "Supported: NTFS and ReFS"
     stance: allowed
@@ -334,7 +334,7 @@ clauses:
 
   - id: exchange-storage.integrity-features
     kind: statement
-    says: On ReFS the data integrity features are switched off for database files, or for their volume.
+    says: On ReFS the data integrity features are disabled for database files, or for their volume.
     section: Best practices for supported storage configurations
     words: Data integrity features must be disabled for the Exchange database
     stance: required

@@ -8,7 +8,7 @@ clauses:
     says: The domain controllers run releases of Windows that are listed for this release and service pack of Exchange.
     section: Operating System Environment
     words: "[a cross for each supported pair]"
-    # Windows Server 2003 alone is what is ordinary, and needs no clause.
+    # Only Windows Server 2003 is the assumed case, and needs no clause.
     applies:
       all:
         - {in_matrix: exchange-matrix-2009.directory-servers}

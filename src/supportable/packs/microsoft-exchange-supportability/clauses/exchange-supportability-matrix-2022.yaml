@@ -13,7 +13,7 @@ clauses:
     requires: {every: {nodes: {in_matrix: exchange-matrix-2022.windows}}}
     caps: not-supported
     failed: "{workload.release} as installed is not supported on {nodes.os.release}[ ({nodes})]."
-    fix: Install the latest update of Exchange. Where that is not enough, move the mailboxes to servers with a supported Windows.
+    fix: Install the latest update of Exchange. If that is not enough, move the mailboxes to servers with a supported Windows.
     why: The page says so in these words of every release of Windows that is not listed.
     yields_to:
       - clause: exchange-2019-cu15.windows-2025
@@ -21,7 +21,7 @@ clauses:
         why: The announcement of February 2025 adds Windows Server 2025 for CU14 and CU15.
       - clause: exchange-matrix.dotnet
         rule: supersedes
-        why: That clause is for the updates that the revision of November 2025 names; of older ones the revision of 2022 still says the most.
+        why: That clause is for the updates that the revision of November 2025 names; of older ones the 2022 revision still says the most.
     asked:
       - Exchange OS compatibility by CU
       - Can Exchange 2016 be installed on Windows Server 2019?
@@ -85,7 +85,7 @@ clauses:
         why: The announcement of February 2025 adds Windows Server 2025 for CU14 and CU15.
       - clause: exchange-matrix.directory-servers
         rule: supersedes
-        why: The revision of November 2025 of the same page names what is in support; for older updates the revision of 2022 still says the most.
+        why: The revision of November 2025 of the same page names what is in support; for older updates the 2022 revision still says the most.
     asked:
       - Exchange DC compatibility by CU
       - Does Exchange 2013 work with Windows Server 2019 domain controllers?
@@ -167,7 +167,7 @@ clauses:
     yields_to:
       - clause: exchange-matrix.forest-level
         rule: supersedes
-        why: The revision of November 2025 of the same page names what is in support; for older updates the revision of 2022 still says the most.
+        why: The revision of November 2025 of the same page names what is in support; for older updates the 2022 revision still says the most.
     asked:
       - Exchange FFL by cumulative update
       - Can I raise the forest functional level with Exchange 2010 installed?
@@ -237,12 +237,12 @@ clauses:
     requires: {every: {nodes: {in_matrix: exchange-matrix-2022.dotnet}}}
     caps: not-supported
     failed: "{workload.release} as installed does not support .NET Framework {nodes.dotnet}."
-    fix: Install the version that the supportability matrix lists for this update of Exchange; where the update is old, update Exchange first.
-    why: The page says so of every version that is not listed, minor and patch-level releases included.
+    fix: Install the version that the supportability matrix lists for this update of Exchange; if the update is old, update Exchange first.
+    why: The page says this about every version that is not listed, minor and patch-level releases included.
     yields_to:
       - clause: exchange-matrix.dotnet
         rule: supersedes
-        why: The revision of November 2025 of the same page names what is in support; for older updates the revision of 2022 still says the most.
+        why: The revision of November 2025 of the same page names what is in support; for older updates the 2022 revision still says the most.
     asked:
       - Exchange CU and .NET compatibility table
       - Can I install .NET 4.8 on an older Exchange 2016 CU?
@@ -348,7 +348,7 @@ clauses:
 
   - id: exchange-matrix-2022.dotnet-4.6.1-hotfix
     kind: requirement
-    says: .NET Framework 4.6.1 also needs a hotfix, another one for each release of Windows.
+    says: .NET Framework 4.6.1 also needs a hotfix, a different one for each release of Windows.
     section: Microsoft .NET Framework
     words: .NET Framework 4.6.1 also requires a hotfix
     applies: {all: [{workload.release: ["2013", "2016"]}, {some: {nodes: {nodes.dotnet: "4.6.1"}}}]}
@@ -356,7 +356,7 @@ clauses:
     caps: requirement-not-met
     failed: ".NET Framework 4.6.1 runs without the hotfix that Exchange needs[: {nodes}]."
     fix: Install the hotfix for this release of Windows, or a later .NET Framework that the installed update of Exchange supports.
-    why: The footnote says requires and names no grade for a server without it.
+    why: The footnote says "requires" and gives no support level for a server without it.
     asked:
       - Exchange .NET 4.6.1 hotfix
       - Do I need an extra patch for .NET 4.6.1 on Exchange?
@@ -378,7 +378,7 @@ clauses:
 
   - id: exchange-matrix-2022.no-windows-management-framework
     kind: requirement
-    says: Only the PowerShell that comes with Windows is supported; a Windows Management Framework put over it is not.
+    says: Only the PowerShell that comes with Windows is supported; a Windows Management Framework installed over it is not.
     section: Windows PowerShell
     words: does not support the use of Windows Management Framework add-ons
     applies: {workload.release: {at_least: "2010", at_most: "2019"}}
@@ -386,7 +386,7 @@ clauses:
     caps: not-supported
     failed: "A Windows Management Framework was installed over the PowerShell of Windows[: {nodes}]."
     fix: Uninstall it and use the PowerShell that comes with Windows.
-    why: The page uses these words without a reservation.
+    why: The page uses these words without qualification.
     asked:
       - WMF 5.1 on Exchange 2013
       - Can I upgrade PowerShell on an Exchange 2010 server?
@@ -420,7 +420,7 @@ clauses:
 
   - id: exchange-matrix-2022.dotnet-of-2010
     kind: statement
-    says: Exchange 2010 SP3 works with .NET Framework 3.5 or 3.5 SP1, which must be there; 4.0 and 4.5 may stand beside it.
+    says: Exchange 2010 SP3 works with .NET Framework 3.5 or 3.5 SP1, which must be installed; 4.0 and 4.5 may be installed alongside it.
     section: Exchange 2010 SP3
     words: as long as the .NET Framework 3.5
     applies: {workload.release: "2010"}
@@ -460,7 +460,7 @@ clauses:
 
   - id: exchange-matrix-2022.windows-before-its-update
     kind: requirement
-    says: A release of Windows that needs a certain update of Exchange is not supported before that update is out.
+    says: A release of Windows that needs a certain update of Exchange is not supported before that update is released.
     section: Supported operating system platforms
     words: that aren't listed in the tables below are not supported
     applies: {some: {nodes: {in_matrix: exchange-matrix-2022.later-windows}}}
@@ -468,7 +468,7 @@ clauses:
     caps: not-supported
     answers: [product-on-system]
     why: The cells of all earlier updates say "Not supported", so it does not matter which of them is installed.
-    failed: "On that day no update of {workload.release} was out that supports {nodes.os.release}."
+    failed: "On that date, no released update of {workload.release} supported {nodes.os.release}."
     fix: Stay with an earlier release until that update is installed.
     stance: not-allowed
     asked:
@@ -499,14 +499,14 @@ clauses:
 
   - id: exchange-matrix-2022.surroundings-before-their-update
     kind: requirement
-    says: A .NET Framework or domain controllers that need a certain update of Exchange are not supported before that update is out.
+    says: A .NET Framework or domain controllers that need a certain update of Exchange are not supported before that update is released.
     section: Supported Active Directory environments; Microsoft .NET Framework
     words: that aren't listed in the tables below are not supported
     applies: {some: {nodes: {in_matrix: exchange-matrix-2022.later-surroundings}}}
     requires: never
     caps: not-supported
     why: The cells of all earlier updates say "Not supported", so it does not matter which of them is installed.
-    failed: "On that day no update of {workload.release} was out that supports this[ .NET Framework ({nodes.dotnet})][ forest (domain controllers with {directory.newest_server_release})]."
+    failed: "On that date, no released update of {workload.release} supported this[ .NET Framework ({nodes.dotnet})][ forest (domain controllers with {directory.newest_server_release})]."
     fix: Stay with an earlier release until that update is installed.
     stance: not-allowed
     asked:

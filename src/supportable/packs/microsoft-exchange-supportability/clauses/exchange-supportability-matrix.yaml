@@ -105,7 +105,7 @@ clauses:
     requires: {in_matrix: exchange-matrix.forest-level}
     caps: not-supported
     failed: "{workload.release} does not support the forest functional level {directory.forest_functional_level}."
-    fix: Use the level of Windows Server 2012 R2 or 2016, no lower and no higher one.
+    fix: Use the Windows Server 2012 R2 or 2016 level; lower and higher levels are not supported.
     why: The table lists what is supported; the cells of the revision before say "Not supported" of the rest.
     asked:
       - Exchange supported FFL
@@ -140,8 +140,8 @@ clauses:
     requires: {every: {nodes: {in_matrix: exchange-matrix.dotnet}}}
     caps: not-supported
     failed: "{workload.release} as installed does not support .NET Framework[ {nodes.dotnet}] on this Windows."
-    fix: Install the version that the supportability matrix lists for this update of Exchange; where the update is old, update Exchange first.
-    why: The page says so of every version that is not listed, minor and patch-level releases included.
+    fix: Install the version that the supportability matrix lists for this update of Exchange; if the update is old, update Exchange first.
+    why: The page says this about every version that is not listed, minor and patch-level releases included.
     asked:
       - Exchange .NET supportability matrix
       - Is .NET 4.8.1 supported on my Exchange server?
@@ -197,7 +197,7 @@ clauses:
 
   - id: exchange-matrix.no-windows-management-framework
     kind: requirement
-    says: Only the PowerShell that comes with Windows is supported; a Windows Management Framework put over it is not.
+    says: Only the PowerShell that comes with Windows is supported; a Windows Management Framework installed over it is not.
     section: Windows PowerShell
     words: Exchange Server doesn't support the use of Windows Management Framework (WMF) add-ons
     # For 2016 and 2019 the revision of 2022 says the same.
@@ -206,7 +206,7 @@ clauses:
     caps: not-supported
     failed: "A Windows Management Framework was installed over the PowerShell of Windows[: {nodes}]."
     fix: Uninstall it and use the PowerShell that comes with Windows.
-    why: The page uses these words without a reservation.
+    why: The page uses these words without qualification.
     asked:
       - WMF on Exchange server
       - Can I install a newer Windows Management Framework on Exchange 2016?
@@ -257,7 +257,7 @@ clauses:
 
   - id: exchange-matrix.windows-2025-directory-servers
     kind: statement
-    says: Active Directory servers on Windows Server 2025 are supported from Exchange 2019 CU14 on, those on 2022 from 2019 CU12 and 2016 CU23 on.
+    says: Active Directory servers on Windows Server 2025 are supported starting with Exchange 2019 CU14, those on 2022 starting with 2019 CU12 and 2016 CU23.
     section: Supported Active Directory environments
     words: was introduced with Exchange Server 2019 CU14 (2024H1)
     applies: {any: [{workload.release: subscription-edition}, {workload.release: "2019", workload.cumulative_update: {at_least: 14}}, {workload.release: "2016", workload.cumulative_update: {at_least: 23}}]}
@@ -296,7 +296,7 @@ clauses:
 
   - id: exchange-matrix.no-client-windows
     kind: statement
-    says: Exchange runs on Windows Server; on Windows 10 only its management tools do, and from Exchange 2019 on also on Windows 11.
+    says: Exchange runs on Windows Server; on Windows 10 only its management tools do, and starting with Exchange 2019 also on Windows 11.
     section: Supported operating systems
     words: "[rows of the servers and of the Management Tools]"
     applies: {workload.release: {at_least: "2016"}}
@@ -308,7 +308,7 @@ clauses:
 
   - id: exchange-matrix.earlier-releases-ended
     kind: statement
-    says: Subscription Edition is the only release in support; servers with Exchange 2016 or 2019 beside it are not.
+    says: Subscription Edition is the only release in support; servers with Exchange 2016 or 2019 alongside it are not.
     section: Supported versions and builds
     words: Exchange Server 2019 have reached end of support
     applies: {workload.release: subscription-edition}

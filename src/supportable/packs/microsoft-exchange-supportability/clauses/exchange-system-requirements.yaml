@@ -14,7 +14,7 @@ clauses:
     caps: not-supported
     failed: "{workload.release} runs on Server Core[: {nodes}]."
     fix: Move the mailboxes to servers with Desktop Experience.
-    why: The pages use these words without a reservation.
+    why: The pages use these words without qualification.
     stance: not-allowed
     asked:
       - Exchange 2016 on Server Core
@@ -38,7 +38,7 @@ clauses:
     party: customer
     modality: must
     act: update-older-exchange-servers
-    says: must have CU23 on every Exchange 2016 server of the organisation, Edge Transport servers included, beside Exchange 2019 or Subscription Edition
+    says: must have CU23 on every Exchange 2016 server of the organisation, Edge Transport servers included, alongside Exchange 2019 or Subscription Edition
     section: Supported coexistence scenarios for Exchange Server
     words: Supported with Exchange 2016 CU23 on all Exchange 2016 servers
     applies: {workload.release: ["2019", subscription-edition]}
@@ -54,7 +54,7 @@ clauses:
     party: customer
     modality: must-not
     act: change-domain-role
-    says: must not make a domain controller of a member server, or the reverse, once Exchange is installed on it
+    says: must not promote a member server to a domain controller, or demote one, once Exchange is installed on it
     section: Installing Exchange Server on directory servers
     words: from a member server to a directory server or vice-versa isn't supported
     applies: {workload.release: {at_least: "2013"}}
@@ -67,7 +67,7 @@ clauses:
 
   - id: exchange-requirements.server-core
     kind: recommendation
-    says: Server Core is recommended from Exchange 2019 on.
+    says: Server Core is recommended starting with Exchange 2019.
     section: Operating system
     words: "[paraphrase: Server Core is recommended for 2019]"
     applies: {workload.release: ["2019", subscription-edition]}
@@ -88,7 +88,7 @@ clauses:
 
   - id: exchange-requirements.ipv6-with-ipv4
     kind: statement
-    says: IPv6 is supported where IPv4 is switched on, too.
+    says: IPv6 is supported where IPv4 is enabled, too.
     section: Network and directory server requirements
     words: Exchange 2013 and later support IPv6 only when IPv4 is also installed
     applies: {workload.release: {at_least: "2013"}}
@@ -114,15 +114,15 @@ clauses:
 
   - id: exchange-requirements.writable-domain-controller
     kind: requirement
-    says: Every site with Exchange has a writable domain controller that is a global catalog; a read-only one (RODC) does not do.
+    says: Every site with Exchange has a writable domain controller that is a global catalog; a read-only one (RODC) is not sufficient.
     section: Network and directory server requirements
     words: must contain at least one writeable domain controller
     level_words: you can't install the Exchange server and then remove the domain controller
     applies: {workload.release: {at_least: "2010"}}
     requires: {cluster.writable_domain_controller: {is_not: false}}
     caps: not-supported
-    why: Setup fails without one, and the supportability matrix calls read-only ones not supported, from Exchange 2010 on.
-    failed: Exchange reaches no writable domain controller, and does not work with read-only ones.
+    why: Setup fails without one, and the supportability matrix calls read-only ones not supported, starting with Exchange 2010.
+    failed: Exchange cannot reach a writable domain controller, and does not work with read-only ones.
     fix: Put a writable domain controller that is a global catalog into every site with Exchange.
     asked:
       - Exchange needs a GC in each AD site
@@ -147,7 +147,7 @@ clauses:
     section: Supported coexistence scenarios
     words: "[table of earlier versions in the same organisation]"
     applies: {workload.release: {at_least: "2016"}}
-    why: The revision of 2025 leaves out the releases whose own support has ended. CU14 is from the team blog's Exchange Server Roadmap Update.
+    why: The 2025 revision leaves out the releases whose own support has ended. CU14 is from the team blog's Exchange Server Roadmap Update.
     asked:
       - Exchange coexistence matrix
       - Can Exchange 2019 coexist with Exchange 2010?
@@ -210,12 +210,12 @@ clauses:
 
   - id: exchange-requirements.beside-2016-cu23
     kind: statement
-    says: Beside Exchange 2019, Exchange 2016 has CU23, which since 11 January 2023 is its only update in support.
+    says: Alongside Exchange 2019, Exchange 2016 has CU23, which since 11 January 2023 is its only update in support.
     section: Supported coexistence scenarios for Exchange Server
     words: Supported with Exchange 2016 CU23 on all Exchange 2016 servers
     applies: {workload.release: "2019"}
     effective: {from: "2023-01-11"}
-    why: The day is that on which the Health Checker ruled out CU22; when the page changed is not known.
+    why: The date is that on which the Health Checker ruled out CU22; when the page changed is not known.
     stance: required
     asked:
       - Exchange 2016 and 2019 coexistence CU level
@@ -225,7 +225,7 @@ clauses:
 
   - id: exchange-requirements.memory
     kind: statement
-    says: A Mailbox server needs 8 GB of memory (RAM) with Exchange 2016; from 2019 on 128 GB (64 GB for Edge Transport) and at most two processor sockets are recommended, and up to 256 GB supported.
+    says: A Mailbox server needs 8 GB of memory (RAM) with Exchange 2016; with 2019 and later, 128 GB (64 GB for Edge Transport) and at most two processor sockets are recommended, and up to 256 GB supported.
     section: Hardware requirements
     words: large memory support (up to 256 GB)
     applies: {workload.release: {at_least: "2016"}}
@@ -239,7 +239,7 @@ clauses:
 
   - id: exchange-requirements.powershell
     kind: statement
-    says: No other PowerShell is installed on an Exchange server than that of its Windows.
+    says: No PowerShell other than the one that comes with Windows is installed on an Exchange server.
     section: Supported PowerShell versions
     words: Don't install standalone downloads of Windows Management Framework (WMF) or PowerShell
     applies: {workload.release: {at_least: "2019"}}
@@ -252,7 +252,7 @@ clauses:
 
   - id: exchange-requirements.paging-file
     kind: statement
-    says: "The page file has a fixed size: from Exchange 2019 on 25 % of the memory; before, the memory plus 10 MB, at most 32,778 MB."
+    says: "The page file has a fixed size: 25 % of the memory for Exchange 2019 and later; before that, the memory plus 10 MB, at most 32,778 MB."
     section: Hardware requirements
     words: Set the paging file minimum and maximum value to the same size
     applies: {workload.release: {at_least: "2013"}}
@@ -266,7 +266,7 @@ clauses:
 
   - id: exchange-requirements.ntfs
     kind: statement
-    says: The system partition, the program files, the diagnostic logs and the transport (queue) database lie on NTFS.
+    says: The system partition, the program files, the diagnostic logs and the transport (queue) database are on NTFS.
     section: Hardware requirements
     words: "NTFS: Required on partitions that contain the following types of files"
     applies: {workload.release: {at_least: "2016"}}

@@ -13,8 +13,8 @@ clauses:
     requires: {workload.topology: database-availability-group}
     caps: not-supported
     failed: The third-party replication API is used outside a database availability group (DAG).
-    fix: Create a DAG with `New-DatabaseAvailabilityGroup DAG -ThirdPartyReplication Enabled`, or switch this replication off.
-    why: The page uses these words without a reservation.
+    fix: Create a DAG with `New-DatabaseAvailabilityGroup DAG -ThirdPartyReplication Enabled`, or disable this replication.
+    why: The page uses these words without qualification.
     asked:
       - Exchange TPR API without DAG
       - Can a standalone mailbox server use third-party replication mode?
@@ -45,7 +45,7 @@ clauses:
     requires: {replication.replaces_native: true}
     caps: not-supported
     failed: The replication software does not do all that Exchange's own replication does.
-    fix: Use one that does, or a new DAG with Exchange's own replication.
+    fix: Use a product that does, or a new DAG with Exchange's own replication.
     why: The page supports such solutions provided that this holds, and calls everything outside its boundaries not supported.
     asked:
       - Exchange TPR replaces log shipping
@@ -68,15 +68,15 @@ clauses:
 
   - id: exchange-third-party-replication.by-the-api
     kind: requirement
-    says: A group whose databases another maker's solution replicates uses the built-in API.
+    says: A group whose databases a third-party solution replicates uses the built-in API.
     section: Third-party replication API
     words: Microsoft supports third-party solutions that use this API
     applies: {workload.topology: database-availability-group, replication.mechanism: [third-party, third-party-api]}
     requires: {replication.mechanism: third-party-api}
     caps: requirement-not-met
     failed: The replication software does not use Exchange's replication API.
-    fix: Use a product that works by the API, or Exchange's own replication.
-    why: The page supports solutions that use the API and has no word for others.
+    fix: Use a product that uses the API, or Exchange's own replication.
+    why: The page supports solutions that use the API and says nothing about others.
     asked:
       - DAG with SAN replication API
       - Must third-party software use Exchange's replication API?
@@ -102,7 +102,7 @@ clauses:
     kind: responsibility
     party: storage-vendor
     layer: primary support of the replication solution
-    says: The maker of the solution gives the primary support for it.
+    says: The solution vendor gives the primary support for it.
     section: Third-party replication API
     words: the solution vendor is responsible for primary support of the solution
     applies: {replication.mechanism: third-party-api}

@@ -40,15 +40,15 @@ clauses:
 
   - id: exchange-virtualization.no-snapshots
     kind: requirement
-    says: No snapshots of a virtual Exchange server are made.
+    says: No snapshots of a virtual Exchange server are taken.
     section: Requirements for hardware virtualization
     words: snapshots of an Exchange guest virtual machine isn't supported
     sentences: [f405bc78dbbb24f0]
     requires: {every: {nodes: {any: [{nodes.virtual: false}, {nodes.virtual_machine_snapshots: false}]}}}
     caps: not-supported
-    failed: "Snapshots are made of virtual Exchange servers[: {nodes}]."
-    fix: Stop the snapshots and back up by software that knows Exchange (VSS).
-    why: The page uses these words without a reservation.
+    failed: "Snapshots are taken of virtual Exchange servers[: {nodes}]."
+    fix: Stop taking snapshots, and use Exchange-aware backup software (VSS).
+    why: The page uses these words without qualification.
     asked:
       - Exchange VM checkpoints
       - Can I snapshot my Exchange VM before installing a CU?
@@ -79,8 +79,8 @@ clauses:
     requires: {every: {nodes: {any: [{nodes.virtual: false}, {nodes.dynamic_memory: false}]}}}
     caps: not-supported
     failed: "The memory of virtual Exchange servers is dynamic or over-committed[: {nodes}]."
-    fix: Give these virtual machines fixed memory that the host keeps for them.
-    why: The page uses these words without a reservation.
+    fix: Give these virtual machines fixed memory that the host reserves for them.
+    why: The page uses these words without qualification.
     stance: not-allowed
     asked:
       - Exchange Hyper-V Dynamic Memory
@@ -111,7 +111,7 @@ clauses:
     sentences: [5915fc3ef4b31af6, c44e1727103086a5, b65d790b916a7f88, ef770b25771df9f6, 6f2d37ee7e37973e]
     requires: {every: {nodes: {any: [{nodes.virtual: false}, {nodes.host_virtual_processors_percent: {at_most: 200}}]}}}
     caps: not-supported
-    failed: "The host gives out more than two virtual processors for each core[: {nodes}]."
+    failed: "The host allocates more than two virtual processors per core[: {nodes}]."
     fix: Move virtual machines to other hosts, or give them fewer processors.
     why: The page names the highest ratio that is supported.
     asked:
@@ -158,7 +158,7 @@ clauses:
 
   - id: exchange-virtualization.cold-boot
     kind: requirement
-    says: A virtual Exchange server never starts from a state that was saved to disk; after a failure of its host it boots anew.
+    says: A virtual Exchange server never starts from a state that was saved to disk; after a failure of its host it does a cold boot.
     section: Requirements for hardware virtualization
     words: won't save and restore state on disk when moved or taken offline
     level_words: Migrations are supported as long as
@@ -191,15 +191,15 @@ clauses:
 
   - id: exchange-virtualization.migration-supported-by-hypervisor-vendor
     kind: requirement
-    says: Where virtual servers are moved while they run, the maker of the hypervisor supports it; Microsoft supports Live Migration of Hyper-V.
+    says: Where virtual servers are moved while they run, the hypervisor vendor supports it; Microsoft supports Live Migration of Hyper-V.
     section: Host-based failover clustering and migration for Exchange
     words: you must ensure that your hypervisor vendor has tested and supports migration
     sentences: [465a3fec1522f016, 9ac0f0e2d1ae59c5, 3dbc4168edc6fe8b, ca720bcf48e2cd77]
     requires: {every: {nodes: {any: [{nodes.virtual: false}, {nodes.hypervisor: hyper-v}, {nodes.live_migration: false}, {nodes.host_migration_supported: {is_not: false}}]}}}
     caps: requirement-not-met
-    failed: "The hypervisor's maker does not support moving running Exchange servers[: {nodes}]."
-    fix: Switch automatic migration off for these virtual machines.
-    why: "The page hands the answer to the maker of the hypervisor: you must ensure that it supports the combination."
+    failed: "The hypervisor vendor does not support moving running Exchange servers[: {nodes}]."
+    fix: Disable automatic migration for these virtual machines.
+    why: "The page hands the answer to the hypervisor vendor: you must ensure that it supports the combination."
     asked:
       - Exchange vMotion support
       - Can I live migrate Exchange DAG members?
@@ -233,7 +233,7 @@ clauses:
     caps: requirement-not-met
     failed: "The host itself runs other server applications[: {nodes}]."
     fix: Move them to virtual machines or to another server.
-    why: The page says that only management software can be deployed there, and that no other application should be; it has no word about support.
+    why: The page says that only management software can be deployed there, and that no other application should be; it says nothing about support.
     asked:
       - applications on the Hyper-V parent partition with Exchange guests
       - Can the Hyper-V host of my Exchange VM also be a domain controller?
@@ -257,16 +257,16 @@ clauses:
 
   - id: exchange-virtualization.azure-premium-storage
     kind: requirement
-    says: On Azure virtual machines all database and log volumes lie on Premium Storage.
+    says: On Azure virtual machines all database and log volumes are on Premium Storage.
     section: Requirements for hardware virtualization
     words: database transaction logs (including transport databases) are configured for Azure Premium Storage
     level_words: Deployment on Microsoft Azure virtual machines is supported if
     sentences: [462ecf488bccce57]
     requires: {every: {nodes: {any: [{nodes.virtual: false}, {nodes.azure_premium_storage: {is_not: false}}]}}}
     caps: not-supported
-    failed: "Exchange volumes in Azure do not lie on Premium Storage[: {nodes}]."
-    fix: Move all database and log volumes, those of transport included, to Premium Storage.
-    why: The sentence stands among the conditions, all of which must be true for support.
+    failed: "Exchange volumes in Azure are not on Premium Storage[: {nodes}]."
+    fix: Move all database and log volumes, including transport volumes, to Premium Storage.
+    why: The sentence is among the conditions, all of which must be true for support.
     asked:
       - Exchange Azure disk tier
       - Can Exchange databases use Standard HDD or Standard SSD in Azure?
@@ -290,7 +290,7 @@ clauses:
 
   - id: exchange-virtualization.storage
     kind: requirement
-    says: The data of a virtual server lies on fixed virtual disks, pass-through or iSCSI disks, or dynamic VHDX disks of Hyper-V; network-attached storage is ruled out but for virtual disks of Hyper-V on SMB 3.0 shares.
+    says: The data of a virtual server is on fixed virtual disks, pass-through or iSCSI disks, or dynamic VHDX disks on Hyper-V; network-attached storage is ruled out except for Hyper-V virtual disks on SMB 3.0 shares.
     section: Exchange storage requirements
     words: doesn't support the use of network attached storage (NAS) volumes
     sentences: [46d269829df8dab6, f09437d80b17d089, 2bb84433cb619d3f, e828b458fb44fc2e, 20b1e2e788103107, 388e366225b538d6]
@@ -342,15 +342,15 @@ clauses:
 
   - id: exchange-virtualization.dynamic-disks
     kind: requirement
-    says: Virtual disks that grow hold Exchange data only as VHDX files of Hyper-V.
+    says: Dynamically expanding virtual disks hold Exchange data only as Hyper-V VHDX files.
     section: Exchange storage requirements
     words: dynamic virtual storage when using VHDX files with Hyper-V
     sentences: [46d269829df8dab6]
     requires: {every: {nodes: {any: [{nodes.data_storage: {is_not: dynamic-virtual-disk}}, {nodes.hypervisor: hyper-v}]}}}
     caps: requirement-not-met
-    failed: "Exchange data lies on thin virtual disks, which are listed for Hyper-V alone[: {nodes}]."
+    failed: "Exchange data is on thin virtual disks, which are listed only for Hyper-V[: {nodes}]."
     fix: Use virtual disks of a fixed size (thick), pass-through disks or iSCSI.
-    why: The page says which storage can be used, and names no grade for other disks that grow.
+    why: The page says which storage can be used, and gives no support level for other disks that expand dynamically.
     stance: limited
     asked:
       - Exchange thin provisioning
@@ -376,7 +376,7 @@ clauses:
     kind: responsibility
     party: hypervisor-vendor
     layer: moving virtual machines between hosts, where the hypervisor is not Hyper-V
-    says: The maker of the hypervisor supports the migration, Microsoft supports Exchange on it.
+    says: The hypervisor vendor supports the migration, Microsoft supports Exchange on it.
     section: Host-based failover clustering and migration for Exchange
     words: A third-party hypervisor vendor must provide support for the migration technology
     sentences: [f8a15b295d1afa10, 20a4181db040b9f9]
@@ -425,7 +425,7 @@ clauses:
 
   - id: exchange-virtualization.azure
     kind: statement
-    says: Exchange is supported in virtual machines of Azure where all volumes of databases and logs are on Premium Storage.
+    says: Exchange is supported in Azure virtual machines where all volumes of databases and logs are on Premium Storage.
     section: Requirements for hardware virtualization
     words: on Microsoft Azure virtual machines is supported if all storage volumes
     sentences: [462ecf488bccce57]
@@ -488,7 +488,7 @@ clauses:
 
   - id: exchange-virtualization.sizing
     kind: statement
-    says: Host and guest have room for their systems, memory files, queues, databases and logs, and a provider's infrastructure gives the performance that the sizing asks for.
+    says: Host and guest have enough space for their systems, memory files, queues, databases and logs, and a provider's infrastructure gives the performance that the sizing requires.
     section: Exchange storage requirements
     words: must be allocated sufficient storage space on the host machine
     sentences: [ea0ce215266711c7, 39d5297901ca945c, c61752b5a7f8eba6, c16bb8041fd97001, 9b9790c20df034e8]
@@ -533,7 +533,7 @@ clauses:
 
   - id: exchange-virtualization.separate-spindles
     kind: statement
-    says: Exchange data should lie on other disks than the guest's operating system.
+    says: Exchange data should be on different disks from the guest's operating system.
     section: Exchange storage requirements
     words: should be hosted in disk spindles that are separate
     sentences: [eecfebdfeee37f29]
@@ -544,7 +544,7 @@ clauses:
 
 no_rule:
   - {sentence: 78461c7d1897a8fc, reason: the title}
-  - {sentence: d75c556c7838ad9e, reason: the scope; it stands in `applies`}
+  - {sentence: d75c556c7838ad9e, reason: the scope; it is in `applies`}
   - {sentence: 4ac49b417472166e, reason: introduces what follows}
   - {sentence: 1f078fe3402b41a4, reason: introduces what follows}
   - {sentence: 11524b52b2ef4929, reason: defines a term}
@@ -558,7 +558,7 @@ no_rule:
   - {sentence: b95e0e25dbec5a3b, reason: defines a term}
   - {sentence: 50fe6a3c32b9ce9d, reason: a heading}
   - {sentence: 5ec27e21b6ddd20b, reason: introduces what follows}
-  - {sentence: 59ca50c9113c9f9f, reason: the scope; it stands in `applies`}
+  - {sentence: 59ca50c9113c9f9f, reason: the scope; it is in `applies`}
   - {sentence: da1de66cf00a6c8e, reason: explains}
   - {sentence: e09ba0d764b31af8, reason: explains}
   - {sentence: 33eeb99d09c7d38f, reason: explains}

@@ -4,7 +4,7 @@ document: exchange-supportability-matrix
 section: .NET Framework
 words: that aren't listed in the table below aren't supported
 unlisted: fails
-unlisted_why: The page says so of every version that is not listed, minor and patch-level releases included.
+unlisted_why: The page says this about every version that is not listed, minor and patch-level releases included.
 columns: [workload.release, nodes.os.release, nodes.dotnet]
 rows:
   - {id: subscription-edition, workload.release: subscription-edition, nodes.os.release: [windows-server-2022, windows-server-2025], nodes.dotnet: ["4.8", "4.8.1"]}

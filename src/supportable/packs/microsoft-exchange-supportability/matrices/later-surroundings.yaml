@@ -5,7 +5,7 @@ document: exchange-supportability-matrix-2022
 section: Supported Active Directory environments; Microsoft .NET Framework
 words: "[column headings: the first update with which each is supported]"
 unlisted: fails
-unlisted_why: What no row names is left to the other tables.
+unlisted_why: Anything that no row lists is left to the other tables.
 after_until: lapses
 columns: [workload.release, nodes.dotnet, directory.newest_server_release]
 rows:

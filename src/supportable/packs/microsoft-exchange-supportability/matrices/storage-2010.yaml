@@ -5,7 +5,7 @@ document: exchange-2010-storage
 section: Storage Architectures
 words: The table below describes supported storage architectures
 unlisted: unknown
-unlisted_why: The copy breaks off in the third row; what follows it was not read.
+unlisted_why: The copy is truncated in the third row; what follows it was not read.
 columns: [nodes.data_storage]
 rows:
   - {id: disks-and-san, nodes.data_storage: [direct-attached, iscsi, fibre-channel]}

@@ -4,7 +4,7 @@ document: exchange-2019-cu15
 section: Supportability
 words: "[the latest cumulative update or the one before it]"
 unlisted: holds
-unlisted_why: An update is in support until later ones take its place.
+unlisted_why: An update is supported until later ones replace it.
 columns: [workload.cumulative_update]
 rows:
   - {id: rtm, workload.cumulative_update: 0, from: "2019-06-18", listed: false}

@@ -1,4 +1,4 @@
-# What the data of a virtual machine may lie on. Dynamic disks are VHDX files of Hyper-V; the page of Exchange 2013 allows dynamic disks on
+# What the data of a virtual machine may be on. Dynamic disks are VHDX files of Hyper-V; the page of Exchange 2013 allows dynamic disks on
 # SMB 3.0 shares, too. The clause keeps those shares to Hyper-V.
 # Hyper-V of Windows Server 2012 or later and block storage under the share are conditions that no field records.
 matrix: exchange-virtualization.storage

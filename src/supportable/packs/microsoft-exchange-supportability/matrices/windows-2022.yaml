@@ -4,7 +4,7 @@ document: exchange-supportability-matrix-2022
 section: Supported operating system platforms
 words: that aren't listed in the tables below are not supported
 unlisted: fails
-unlisted_why: The page says so of every release of Windows that is not listed, and the cells of the others say "Not supported".
+unlisted_why: The page says this about every release of Windows that is not listed, and the cells of the others say "Not supported".
 columns: [workload.release, workload.cumulative_update, nodes.os.release, nodes.os.service_pack]
 rows:
   - {id: "2019", workload.release: "2019", nodes.os.release: windows-server-2019}

@@ -20,7 +20,7 @@ parts:
         caps: not-supported
         failed: Windows Server Backup cannot restore a single database.
         fix: Restore all databases of the backup, or restore to another location and copy the files.
-      - {uses: wsb-folder-backup, provided: "a restore of files is enough, for there is none of the application"}
+      - {uses: wsb-folder-backup, provided: "a file-level restore is enough, because there is no application-level restore"}
 
   - of: exchange-windows-server-backup.no-recovery-database
     example: {workload: {product: exchange-server, release: "2016"}}

@@ -17,10 +17,10 @@ parts:
     rules:
       - uses: schema-master
         unless_uses: [unpatched-schema-master]
-        provided: that server has the Windows update of November 2025 or a later one
+        provided: that server has the November 2025 Windows update or a later one
       - uses: [unpatched-schema-master, schema-master]
         caps: requirement-not-met
-        failed: A schema master with Windows Server 2025 lacks the update of November 2025.
+        failed: A schema master with Windows Server 2025 lacks the November 2025 update.
         fix: Install that update or a later one before Active Directory is prepared.
 
   - of: exchange-domain-rename.not-supported
@@ -99,7 +99,7 @@ parts:
         unless_uses: [edge-transport]
         caps: not-supported
         failed: Exchange serves clients from a perimeter network.
-        fix: Keep it inside; put an Edge Transport server or a reverse proxy there.
+        fix: Keep it in the internal network; put an Edge Transport server or a reverse proxy in the perimeter network.
 
   - of: exchange-perimeter-blog.edge-alone
     example: {workload: {product: exchange-server, release: "2007"}}
@@ -111,7 +111,7 @@ parts:
         unless_uses: [edge-transport]
         caps: not-supported
         failed: Only the Edge Transport role is supported in a perimeter network.
-        fix: Keep the other roles inside; put an Edge Transport server or a reverse proxy there.
+        fix: Keep the other roles in the internal network; put an Edge Transport server or a reverse proxy in the perimeter network.
       - {uses: [edge-transport, perimeter-network]}
 
   - of: exchange-network-ports.no-firewalls-inside
@@ -125,8 +125,8 @@ parts:
   - of: exchange-requirements.ipv6-with-ipv4
     example: {workload: {product: exchange-server, release: "2013"}}
     rules:
-      - {uses: ipv6, provided: "IPv4 is switched on, too"}
-      - {uses: ipv6-only, caps: not-supported, failed: Exchange does not support IPv6 without IPv4., fix: Leave IPv4 switched on beside IPv6.}
+      - {uses: ipv6, provided: "IPv4 is also enabled"}
+      - {uses: ipv6-only, caps: not-supported, failed: Exchange does not support IPv6 without IPv4., fix: Leave IPv4 enabled together with IPv6.}
 
   - of: exchange-2019-cu15.tls
     example: {workload: {product: exchange-server, release: "2019", cumulative_update: 15}}
@@ -145,7 +145,7 @@ parts:
         uses: tls-1-3
         applies: {some: {nodes: {nodes.os.release: windows-server-2019}}}
         caps: not-supported
-        failed: Exchange has TLS 1.3 on Windows Server 2022 and later only.
+        failed: Exchange supports TLS 1.3 only on Windows Server 2022 and later.
         fix: Stay with TLS 1.2, or move to new servers.
         examples:
           fails:
@@ -163,9 +163,9 @@ parts:
       - uses: [ssl-offloading, extended-protection]
         caps: not-supported
         failed: Extended Protection does not work with SSL offloading.
-        fix: Use SSL bridging with the certificate of Exchange.
+        fix: Use SSL bridging with the Exchange certificate.
       - uses: [own-load-balancer-certificate, extended-protection]
         caps: not-supported
-        failed: With Extended Protection the load balancer needs the certificate of Exchange.
+        failed: With Extended Protection the load balancer needs the Exchange certificate.
         fix: Use the same certificate on both.
-      - {uses: [ssl-bridging, extended-protection], provided: the load balancer has the certificate of Exchange}
+      - {uses: [ssl-bridging, extended-protection], provided: the load balancer has the Exchange certificate}

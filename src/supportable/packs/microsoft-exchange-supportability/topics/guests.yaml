@@ -19,18 +19,18 @@ parts:
     rules:
       - uses: undersized-exchange-guest
         caps: requirement-not-met
-        failed: The virtual machine has less storage or performance than its sizing asks for.
-        fix: Give it room for its system, memory files, queues, databases and logs.
+        failed: The virtual machine has less storage or performance than its sizing requires.
+        fix: Provide enough space for its system, memory files, queues, databases and logs.
 
   - of: exchange-virtualization.smb-share-backing
     example: {workload: {product: exchange-server, release: "2013"}, nodes: [{virtual: true}]}
     rules:
-      - {uses: single-smb-server, provided: you accept that Microsoft advises a highly available share}
+      - {uses: single-smb-server, provided: you accept that Microsoft recommends a highly available share}
 
   - of: exchange-virtualization.separate-spindles
     example: {workload: {product: exchange-server, release: "2013"}, nodes: [{virtual: true}]}
     rules:
-      - {uses: data-on-guest-system-disks, provided: you accept that Microsoft advises separate disks}
+      - {uses: data-on-guest-system-disks, provided: you accept that Microsoft recommends separate disks}
 
   - of: exchange-2007-virtualization.no-snapshots
     example: {workload: {product: exchange-server, release: "2007"}, nodes: [{virtual: true}]}

@@ -9,7 +9,7 @@ parts:
         applies: {workload.release: "2013", uses.beside-release: {below: "2007"}}
         caps: not-supported
         failed: This release cannot coexist with {uses.beside-release}.
-        fix: Remove the last server with that release from the organisation first, by way of a release between them if need be.
+        fix: Remove the last server with that release from the organisation first, using an intermediate release if necessary.
         examples:
           fails: [{uses: {beside-release: "5.5"}}, {uses: {beside-release: "2003"}}]
           not-applicable: [{uses: {beside-release: "2007"}}]
@@ -77,7 +77,7 @@ parts:
         applies: {workload.release: "2016", uses.beside-release: {below: "2010"}}
         caps: not-supported
         failed: This release cannot coexist with {uses.beside-release}.
-        fix: Remove the last server with that release from the organisation first, by way of a release between them if need be.
+        fix: Remove the last server with that release from the organisation first, using an intermediate release if necessary.
         examples:
           fails: [{uses: {beside-release: "5.5"}}, {uses: {beside-release: "2007"}}]
           not-applicable: [{uses: {beside-release: "5.5"}, workload: {release: "2019"}}, {uses: {beside-release: "2010"}}]
@@ -147,7 +147,7 @@ parts:
         applies: {workload.release: "2019", uses.beside-release: {below: "2013"}}
         caps: not-supported
         failed: This release cannot coexist with {uses.beside-release}.
-        fix: Remove the last server with that release from the organisation first, by way of a release between them if need be.
+        fix: Remove the last server with that release from the organisation first, using an intermediate release if necessary.
         examples:
           fails:
             - {workload: {release: "2019"}, uses: {beside-release: "5.5"}}
@@ -180,7 +180,7 @@ parts:
         uses: beside-release
         unless_uses: [beside-cumulative-update]
         applies: {workload.release: "2019", uses.beside-release: "2016"}
-        provided: "Exchange 2016 has an update in support (since January 2023, CU23 alone)"
+        provided: "Exchange 2016 has a supported update (only CU23 since January 2023)"
         examples:
           holds: [{workload: {release: "2019"}, uses: {beside-release: "2016"}}]
           not-applicable: [{uses: {beside-release: "2016"}}, {workload: {release: "2019"}, uses: {beside-release: "5.5"}}]
@@ -204,7 +204,7 @@ parts:
         applies: {workload.release: subscription-edition, uses.beside-release: {below: "2013"}}
         caps: not-supported
         failed: This release cannot coexist with {uses.beside-release}.
-        fix: Remove the last server with that release from the organisation first, by way of a release between them if need be.
+        fix: Remove the last server with that release from the organisation first, using an intermediate release if necessary.
         examples:
           fails:
             - {workload: {release: subscription-edition}, uses: {beside-release: "5.5"}}
@@ -290,7 +290,7 @@ parts:
       - uses: beside-release
         applies: {uses.beside-release: "2013"}
         caps: not-supported
-        failed: CU15 of Exchange 2019 cannot be installed beside Exchange 2013.
+        failed: CU15 of Exchange 2019 cannot be installed alongside Exchange 2013.
         fix: Remove the last server with Exchange 2013 from the organisation first.
         examples:
           fails: [{uses: {beside-release: "2013"}}]
@@ -301,8 +301,8 @@ parts:
       - uses: beside-release
         applies: {workload.release: subscription-edition, uses.beside-release: "2013"}
         caps: not-supported
-        failed: Subscription Edition cannot be installed beside Exchange 2013.
-        fix: Remove the last server with Exchange 2013 from the organisation first, by way of a release between them if need be.
+        failed: Subscription Edition cannot be installed alongside Exchange 2013.
+        fix: Remove the last server with Exchange 2013 from the organisation first, using an intermediate release if necessary.
         examples:
           fails: [{workload: {release: subscription-edition}, uses: {beside-release: "2013"}}]
           not-applicable:
@@ -315,7 +315,7 @@ parts:
       - uses: beside-release
         applies: {workload.release: subscription-edition, workload.cumulative_update: {at_least: 2}, uses.beside-release: ["2016", "2019"]}
         caps: not-supported
-        failed: From its CU2 on, Subscription Edition cannot be installed beside {uses.beside-release}.
+        failed: Starting with CU2, Subscription Edition cannot be installed alongside {uses.beside-release}.
         fix: Remove the last server with that release from the organisation first.
         examples:
           fails:
@@ -363,7 +363,7 @@ parts:
         requires: {uses.upgrade-from-cumulative-update: [14, 15]}
         caps: not-supported
         failed: Only Exchange 2019 CU14 and CU15 can be upgraded in place to Subscription Edition.
-        fix: Bring Exchange 2019 to CU15 first.
+        fix: Update Exchange 2019 to CU15 first.
         examples:
           holds:
             - {uses: {upgrade-from-cumulative-update: 14, upgrade-from: "2019"}, workload: {release: subscription-edition}}
@@ -388,7 +388,7 @@ parts:
       - uses: cumulative-update-rollback
         caps: not-supported
         failed: A cumulative update cannot be uninstalled without removing Exchange.
-        fix: Try each update in a lab first.
+        fix: Test each update in a lab first.
 
   - of: exchange-updates.cumulative
     example: {workload: {product: exchange-server, release: "2016"}}
@@ -435,7 +435,7 @@ parts:
             - {workload.release: "2013", uses.outlook-release: [2007, 2010, 2013, 2016, 2019]}
             - {workload.release: "2016", uses.outlook-release: [2010, 2013]}
             - {workload.release: "2019", uses.outlook-release: 2013}
-        provided: that Outlook is itself in support and fully updated
+        provided: that Outlook release is itself supported and fully updated
         examples:
           holds:
             - {uses: {outlook-release: 2007}}

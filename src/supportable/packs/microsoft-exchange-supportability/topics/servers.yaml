@@ -44,7 +44,7 @@ parts:
   - of: exchange-requirements.x64
     example: {workload: {product: exchange-server, release: "2013"}}
     rules:
-      - {uses: non-x64-processor, caps: not-supported, failed: Exchange runs on x64 processors only., fix: Use a 64-bit machine of Intel or AMD.}
+      - {uses: non-x64-processor, caps: not-supported, failed: Exchange runs on x64 processors only., fix: Use a 64-bit Intel or AMD machine.}
 
   - of: exchange-discontinued.unified-messaging
     example: {workload: {product: exchange-server, release: "2019"}}
@@ -62,7 +62,7 @@ parts:
       - uses: edge-on-mailbox-server
         caps: not-supported
         failed: The Edge Transport role cannot be installed on a Mailbox server.
-        fix: Give it a server of its own.
+        fix: Give it its own server.
 
   - of: exchange-install-mailbox-role.no-renaming
     example: {workload: {product: exchange-server, release: "2013"}}
@@ -78,7 +78,7 @@ parts:
       - uses: separate-powershell
         caps: requirement-not-met
         failed: Exchange supports only the PowerShell that comes with its Windows.
-        fix: Install no other on the server.
+        fix: Do not install another version on the server.
 
   - of: exchange-requirements.no-office
     example: {workload: {product: exchange-server, release: "2016"}}
@@ -102,7 +102,7 @@ parts:
       - uses: backup-without-vss
         caps: not-supported
         failed: Exchange supports only Exchange-aware backups that use VSS.
-        fix: Use an application that works with the VSS writer of Exchange.
+        fix: Use an application that works with the Exchange VSS writer.
 
   # The clause sets no limit for one machine, so a very large one is left without a verdict.
   - of: exchange-virtualization.processor-ratio
@@ -110,7 +110,7 @@ parts:
     rules:
       - uses: exchange-vcpus
         applies: {uses.exchange-vcpus: {at_most: 24}}
-        provided: the host has at most two virtual processors a core
+        provided: the host has at most two virtual processors per core
         examples:
           holds: [{uses: {exchange-vcpus: 0}}, {uses: {exchange-vcpus: 24}}]
           not-applicable: [{uses: {exchange-vcpus: 25}}]
@@ -169,7 +169,7 @@ parts:
     rules:
       - uses: no-fixed-page-file
         caps: requirement-not-met
-        failed: The page file does not have the fixed size that Exchange asks for.
+        failed: The page file does not have the fixed size that Exchange requires.
         fix: Set its minimum and maximum to the size that the system requirements give.
       - uses: page-file-percent
         applies: {workload.release: {at_least: "2019"}}
@@ -237,4 +237,4 @@ parts:
       - uses: without-dotnet-3-5
         caps: not-supported
         failed: Exchange 2010 lacks .NET Framework 3.5.
-        fix: Install it; a later version may stand beside it.
+        fix: Install it; a later version may be installed alongside it.

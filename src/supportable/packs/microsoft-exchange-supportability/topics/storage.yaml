@@ -7,7 +7,7 @@ parts:
     rules:
       - uses: nas-storage
         caps: not-supported
-        failed: Exchange data lies on network-attached storage.
+        failed: Exchange data is on network-attached storage.
         fix: "Move it to block storage: direct-attached disks, Fibre Channel or iSCSI."
 
   - of: exchange-2010-storage.architectures
@@ -39,8 +39,8 @@ parts:
       - {uses: refs-without-integrity-streams}
       - uses: refs-integrity-streams
         caps: requirement-not-met
-        failed: The integrity features of ReFS are on for database files.
-        fix: Switch them off for these files, or for their volume.
+        failed: ReFS integrity features are enabled for database files.
+        fix: Disable them for these files, or for their volume.
 
   - of: exchange-storage.disks
     example: {workload: {product: exchange-server, release: "2013"}}
@@ -55,7 +55,7 @@ parts:
       - {uses: exchange-drive-types}
       - {uses: exchange-on-storage-spaces}
       - {uses: exchange-allocation-unit}
-      - {uses: exchange-sector-size, provided: all copies of a database lie on one type of disk}
+      - {uses: exchange-sector-size, provided: all copies of a database are on one type of disk}
 
   - of: exchange-storage.files
     example: {workload: {product: exchange-server, release: "2013"}}
@@ -66,7 +66,7 @@ parts:
         requires: {uses.database-size-gb: {at_most: 16384}}
         caps: not-supported
         failed: A database is larger than about 16 TB.
-        fix: Spread its mailboxes over several.
+        fix: Spread its mailboxes over several databases.
         examples:
           holds: [{uses: {database-size-gb: 0}}, {uses: {database-size-gb: 16384}}]
           fails: [{uses: {database-size-gb: 16385}}]
@@ -86,7 +86,7 @@ parts:
     rules:
       - uses: transport-database-on-refs
         caps: requirement-not-met
-        failed: The transport database or the diagnostic logs lie on ReFS.
+        failed: The transport database or the diagnostic logs are on ReFS.
         fix: Move them to a volume with NTFS.
 
   - of: exchange-requirements.disk-space
@@ -96,7 +96,7 @@ parts:
         requires: {uses.installation-drive-free-gb: {at_least: 30}}
         examples: {holds: [{uses: {installation-drive-free-gb: 30}}, {uses: {installation-drive-free-gb: 31}}], fails: [{uses: {installation-drive-free-gb: 29}}]}
         caps: requirement-not-met
-        failed: The drive of Exchange has less than 30 GB of free space.
+        failed: The Exchange drive has less than 30 GB of free space.
         fix: Free some space, or install on another drive.
 
   - of: exchange-storage.write-cache
@@ -105,4 +105,4 @@ parts:
       - uses: disk-write-cache-without-ups
         caps: requirement-not-met
         failed: The disks cache writes, and there is no UPS.
-        fix: Switch their write cache off, or add a UPS.
+        fix: Disable their write cache, or add a UPS.

@@ -11,7 +11,7 @@ fields:
     none_is: 0
   workload.fewest_database_copies:
     kind: integer
-    meaning: copies of the database that has fewest copies
+    meaning: copies of the database with the fewest copies
     question: What is the lowest number of copies that a database has?
     collect:
       how: "Exchange Management Shell: `Get-MailboxDatabaseCopyStatus *`"
@@ -19,11 +19,11 @@ fields:
       when: {workload.product: exchange-server}
   workload.databases_without_raid:
     kind: boolean
-    meaning: whether databases lie on single disks without RAID (JBOD)
+    meaning: whether databases are on single disks without RAID (JBOD)
     collect: ask the storage administrator
   workload.copies_on_one_disk_type:
     kind: boolean
-    meaning: whether all copies of each database lie on disks of one sector type (512, 512e or 4K)
+    meaning: whether all copies of each database are on disks of one sector type (512, 512e or 4K)
     collect: {how: "`Get-Disk` on every node (LogicalSectorSize, PhysicalSectorSize)", platform: windows}
   directory.oldest_server_release:
     kind: name
@@ -39,29 +39,29 @@ fields:
     from: windows-nt-4.0
   directory.forest_functional_level:
     kind: name
-    meaning: the functional level of the Active Directory forest, by the release of Windows it is named for
+    meaning: the functional level of the Active Directory forest, given as a Windows release
     collect: {how: "`Get-ADForest` (ForestMode)", platform: windows}
     like: nodes.os.release
     from: windows-2000
     feature: true
   replication.replaces_native:
     kind: boolean
-    meaning: whether a third-party replication solution does everything that continuous replication did and that its API turns off
-    collect: ask the maker of the replication
+    meaning: whether a third-party replication solution replaces all continuous replication functions that its API disables
+    collect: ask the replication vendor
   nodes.host_clustering:
     kind: boolean
-    meaning: whether the hosts restart or move the virtual machine by themselves
-    question: Do the hosts restart or move the virtual machines by themselves?
-    collect: ask the hypervisor's administrator
+    meaning: whether the hosts restart or move the virtual machine automatically
+    question: Do the hosts restart or move the virtual machines automatically?
+    collect: ask the hypervisor administrator
   nodes.host_other_applications:
     kind: boolean
-    meaning: whether server applications, other than to manage it, run on the host itself
-    collect: ask the hypervisor's administrator
+    meaning: whether server applications other than management software run on the host itself
+    collect: ask the hypervisor administrator
   nodes.host_virtual_processors_percent:
     kind: integer
     meaning: virtual processors of all guests of the host, in per cent of its physical cores
-    question: How many virtual processors does a host carry, in per cent of its physical cores?
-    collect: ask the hypervisor's administrator
+    question: How many virtual processors does a host run, as a percentage of its physical cores?
+    collect: ask the hypervisor administrator
   nodes.unified_messaging:
     kind: boolean
     meaning: whether the Unified Messaging role of Exchange is on the machine
@@ -71,7 +71,7 @@ fields:
       when: {workload.product: exchange-server}
   nodes.azure_premium_storage:
     kind: boolean
-    meaning: whether all database and log volumes of an Azure virtual machine lie on Premium Storage; `none` for a machine that is not in Azure
+    meaning: whether all database and log volumes of an Azure virtual machine are on Premium Storage; `none` for a machine that is not in Azure
     collect: the Azure portal, disks of the virtual machine
   nodes.data_deduplicated:
     kind: boolean
@@ -86,12 +86,12 @@ fields:
     values: [ntfs, refs]
   nodes.windows_management_framework_added:
     kind: boolean
-    meaning: whether a Windows Management Framework was put over the PowerShell that came with Windows
+    meaning: whether a Windows Management Framework was installed over the PowerShell that came with Windows
     collect: "`$PSVersionTable.PSVersion`, compared with the release of Windows"
   nodes.credential_guard:
     kind: boolean
-    meaning: whether Credential Guard runs
-    question: Is Credential Guard switched on (the default of Windows Server 2025, and not supported under Exchange)?
+    meaning: whether Credential Guard is running
+    question: Is Credential Guard enabled (the default in Windows Server 2025, and not supported with Exchange)?
     collect:
       how: '`Get-CimInstance -Namespace root\Microsoft\Windows\DeviceGuard Win32_DeviceGuard` (SecurityServicesRunning)'
       platform: windows

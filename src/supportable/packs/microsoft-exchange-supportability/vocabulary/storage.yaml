@@ -118,7 +118,7 @@ phrases:
     unless: ["(back-up|archive|<witness>|vhd|vhdx|hyper-v|iis|pst)"]
     sets: {nodes.data_storage: network-attached}
     also: [store]
-  # What serves iSCSI is block storage, whatever its maker calls it.
+  # What serves iSCSI is block storage, whatever its vendor calls it.
   - {say: ["(synology|qnap) [nas]", nas], near: [iscsi], unless: ["(nfs|smb|<witness>|instead|<no>)"], sets: {}}
   - {say: ["back-up ~ (nas|nfs|tape)"], sets: {}}
   - {say: ["pass-through (disk|storage)"], sets: {nodes.data_storage: pass-through, nodes.virtual: true}}

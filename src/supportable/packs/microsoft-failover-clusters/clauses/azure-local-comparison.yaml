@@ -9,8 +9,8 @@ clauses:
     applies: {some: {nodes: {nodes.os.release: azure-local}}}
     requires: {workload.product: [hyper-v, other]}
     caps: not-as-asked
-    why: The page tells to, as clients are not licensed to connect to the machines. The level is limited, for "unsupported" would be our word.
-    failed: A workload runs directly on the machines of Azure Local.
+    why: The page says to, because clients are not licensed to connect to the machines. The level is limited, because "unsupported" would be our word.
+    failed: An application runs directly on the Azure Local machines.
     fix: Run it in virtual machines.
     asked:
       - bare metal apps on Azure Local hosts
@@ -30,7 +30,7 @@ clauses:
 
   - id: azure-local-comparison.single-machine
     kind: statement
-    says: Windows Server 2025 has Storage Spaces Direct on a single machine; 2022 has not.
+    says: Windows Server 2025 has Storage Spaces Direct on a single machine; 2022 does not.
     section: Compare technical features
     words: Storage Spaces Direct on a single machine
     applies: {all: [{cluster.service: mscs, cluster.storage_spaces_direct: true}, {count: {nodes: {at_most: 1}}}, {some: {nodes: {nodes.os.release: {at_least: windows-server-2025}}}}]}
@@ -54,7 +54,7 @@ clauses:
 
   - id: azure-local-comparison.one-site
     kind: requirement
-    says: A system of Azure Local is not stretched over two sites.
+    says: An Azure Local system is not stretched over two sites.
     section: Compare technical features
     words: Functionality only available in Azure Local 22H2
     applies: {some: {nodes: {nodes.os.release: azure-local}}}
@@ -62,8 +62,8 @@ clauses:
     requires: {cluster.geographically_dispersed: false}
     caps: not-supported
     why: The table says no. Stretched clusters of 22H2 could be upgraded to 23H2, whose support ended with April 2026.
-    failed: Azure Local has no stretched clusters any more.
-    fix: Build a system in each site and replicate between them, or a rack aware one in two rooms at most 1 ms apart.
+    failed: Azure Local no longer supports stretched clusters.
+    fix: Build a system in each site and replicate between them, or a rack aware cluster in two rooms at most 1 ms apart.
     asked:
       - Azure Local multi-site cluster
       - Can one Azure Local instance span two datacenters?

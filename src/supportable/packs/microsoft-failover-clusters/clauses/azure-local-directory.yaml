@@ -3,7 +3,7 @@ document: azure-local-directory
 clauses:
   - id: azure-local-directory.members
     kind: statement
-    says: The machines of Azure Local join Active Directory during the deployment, in an organizational unit (OU) of their own.
+    says: The Azure Local machines join Active Directory during the deployment, in an organizational unit (OU) of their own.
     section: opening
     words: Machines must not be joined to Active Directory before deployment
     applies: {every: {nodes: {nodes.os.release: azure-local, nodes.domain_role: member-server}}}
@@ -16,13 +16,13 @@ clauses:
 
   - id: azure-local-directory.one-domain
     kind: requirement
-    says: The machines of Azure Local lie in one organizational unit, and so in one domain.
+    says: The Azure Local machines are in one organizational unit, and so in one domain.
     section: Active Directory preparation module
     words: Organizational Unit (OU) to store all the objects
     applies: {some: {nodes: {nodes.os.release: azure-local}}}
     requires: {same: nodes.domain}
     caps: not-as-asked
-    why: The page asks for one unit and does not support moving the machines out of it; it has no word for several domains.
+    why: The page requires one unit and does not support moving the machines out of it; it says nothing about several domains.
     failed: "The machines belong to different domains[: {nodes.domain}]."
     fix: Deploy all machines into one domain.
     asked:

@@ -5,7 +5,7 @@ applies: {some: {nodes: {nodes.os.release: azure-local}}}
 clauses:
   - id: azure-local-faq.thirty-days
     kind: statement
-    says: Azure Local may be without a connection to Azure, but must sync with it once in 30 days.
+    says: Azure Local may be disconnected from Azure, but must sync with it once every 30 days.
     section: How long can Azure Local run with the connection down?
     words: must sync successfully with Azure once per 30 consecutive days
     asked:

@@ -43,7 +43,7 @@ clauses:
 
   - id: azure-local-releases.build-after-23h2
     kind: requirement
-    says: From May 2026 on the machines of Azure Local run a later system than version 23H2 (build 25398).
+    says: Starting with May 2026, the Azure Local machines run a later system than version 23H2 (build 25398).
     section: End of support for Azure Local versions
     words: (OS version 25398.xxxx) will reach end of support in April 2026
     effective: {from: "2026-05-01"}
@@ -51,7 +51,7 @@ clauses:
     requires: {every: {nodes: {not: {any: [{nodes.os.build: {below: "10.0.25399"}}, {nodes.os.build: {at_least: "10000", below: "25399"}}]}}}}
     caps: not-supported
     why: After that month support is given only for the update to a supported release. Earlier builds are past their six months.
-    failed: "Azure Local[ on {nodes}] is of version 23H2 or earlier, which is out of support."
+    failed: "Azure Local[ on {nodes}] is version 23H2 or earlier, which is out of support."
     fix: Update to a current release.
     asked:
       - Azure Local OS build 25398 end of support
@@ -74,11 +74,11 @@ clauses:
 
   - id: azure-local-releases.up-to-2605
     kind: statement
-    says: The releases of Azure Local up to 2602 came out by 2 March 2026, and their six months are over.
+    says: The releases of Azure Local up to 2602 were released by 2 March 2026, and their six months are over.
     section: Supported versions of Azure Local
     words: "[the availability dates; each release is supported for six months]"
     effective: {from: "2026-09-03"}
-    why: The table that was read ends with 2602; on which days the later releases came out is not known.
+    why: The table that was read ends with 2602; the dates of the later releases are not known.
     asked:
       - Azure Local 2602 EOL
       - Is Azure Local 2601 still in support?
@@ -124,7 +124,7 @@ clauses:
     section: Supported versions of Azure Local
     words: "[the table of supported versions]"
     effective: {from: "2026-03-02", until: "2026-04-23"}
-    why: The oldest of them came out on 24 October 2025.
+    why: The oldest of them was released on 24 October 2025.
     asked:
       - supported Azure Local versions March 2026
       - Was Azure Local 2510 supported in March 2026?
@@ -137,7 +137,7 @@ clauses:
     section: About Azure Local releases
     words: a monthly release train, like 2507 and 2506
     effective: {from: "2026-07-01", until: "2026-12-31"}
-    why: No release in the table came out before the month that it is named for.
+    why: No release in the table was released before the month that it is named for.
     asked:
       - Azure Local 2607 end of support
       - Is Azure Local 2608 supported through December 2026?
@@ -150,7 +150,7 @@ clauses:
     section: About Azure Local releases
     words: a monthly release train, like 2507 and 2506
     effective: {from: "2026-10-01", until: "2027-03-31"}
-    why: No release in the table came out before the month that it is named for.
+    why: No release in the table was released before the month that it is named for.
     asked:
       - Azure Local 2610 EOL
       - Will Azure Local 2611 still be supported in early 2027?

@@ -5,14 +5,14 @@ applies: {some: {nodes: {nodes.os.release: azure-local}}}
 clauses:
   - id: azure-local-requirements.at-most-64-machines
     kind: requirement
-    says: A system of Azure Local has at most 64 machines, and at most 16 where they pool their own drives.
+    says: An Azure Local system has at most 64 machines, and at most 16 where they pool their own drives.
     section: Machine and storage requirements
     words: 1 to 64 machines are supported
     requires: {any: [{count: {nodes: {at_most: 16}}}, {all: [{count: {nodes: {at_most: 64}}}, {cluster.storage_spaces_direct: false}]}]}
     caps: not-supported
     why: The page gives these numbers as what a system can have.
     failed: The system has more machines than Azure Local allows.
-    fix: Divide it into smaller systems.
+    fix: Split it into smaller systems.
     asked:
       - Azure Local maximum nodes, hyperconverged versus disaggregated
       - Can Azure Local go beyond 16 nodes with SAN storage?
@@ -32,16 +32,16 @@ clauses:
 
   - id: azure-local-requirements.sixteen-before-2026
     kind: requirement
-    says: Before the revision of 30 January 2026 a system of Azure Local had at most 16 machines, also without a pool of its own.
+    says: Before the revision of 30 January 2026 an Azure Local system had at most 16 machines, also without its own pool.
     section: Machine and storage requirements
     words: 1 to 16 machines are supported
     effective: {until: "2026-01-29"}
     applies: {cluster.storage_spaces_direct: false}
     requires: {count: {nodes: {at_most: 16}}}
     caps: not-supported
-    why: The larger, disaggregated systems first stand in that revision.
-    failed: The system of Azure Local has more than 16 machines.
-    fix: Divide it into systems of at most 16 machines.
+    why: The larger, disaggregated systems first appear in that revision.
+    failed: The Azure Local system has more than 16 machines.
+    fix: Split it into systems of at most 16 machines.
     asked:
       - Azure Local machine limit in 2025
       - Was an Azure Local system of 20 machines supported in 2025?
@@ -68,7 +68,7 @@ clauses:
     caps: not-supported
     why: The page gives support for listed hardware only.
     failed: The hardware is not in the Azure Local catalogue.
-    fix: Use machines of that catalogue.
+    fix: Use machines from that catalogue.
     asked:
       - Azure Local validated hardware catalog
       - Can I install Azure Stack HCI on whitebox servers?
@@ -86,7 +86,7 @@ clauses:
 
   - id: azure-local-requirements.machines
     kind: statement
-    says: Azure Local has one machine or more, all of the same model, maker, processors, network adapters and drives, each with at least two network adapters and 32 GB of ECC memory, TPM 2.0 and Secure Boot.
+    says: Azure Local has one machine or more, all of the same model, vendor, processors, network adapters and drives, each with at least two network adapters and 32 GB of ECC memory, TPM 2.0 and Secure Boot.
     section: Machine and storage requirements
     words: "[the table of minimums]"
     stance: required
@@ -111,14 +111,14 @@ clauses:
 
   - id: azure-local-requirements.sixteen-machines
     kind: statement
-    says: A system of Azure Local has at most 16 machines.
+    says: An Azure Local system has at most 16 machines.
     section: Machine and storage requirements (2025-10-15)
     words: 1 to 16 machines are supported
     applies: {all: [{count: {nodes: {at_least: 17}}}, {cluster.storage_spaces_direct: false}]}
     yields_to:
       - clause: azure-local-requirements.at-most-64-machines
         rule: narrower-subject
-        why: The text of 2026 is about disaggregated deployments alone, and allows them 64.
+        why: The 2026 text is about disaggregated deployments alone, and allows them 64.
     evaluated_by: [azure-local-requirements.at-most-64-machines, azure-local-requirements.sixteen-before-2026]
     stance: required
     asked:
@@ -129,7 +129,7 @@ clauses:
 
   - id: azure-local-requirements.capacity
     kind: statement
-    says: With its own drives Azure Local takes at most 400 TB a machine, and 4 PB and 64 volumes of 64 TB a system.
+    says: With its own drives Azure Local supports at most 400 TB per machine, and 4 PB and 64 volumes of 64 TB per system.
     section: Maximum supported hardware specifications (2025-10-15)
     words: deployments that exceed the following specifications are not supported
     stance: required

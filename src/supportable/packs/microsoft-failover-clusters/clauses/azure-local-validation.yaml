@@ -9,7 +9,7 @@ clauses:
     applies: {some: {nodes: {nodes.os.release: azure-local}}}
     requires: {every: {changes: {in_matrix: azure-local-validation.changes}, if_empty: holds}}
     caps: not-as-asked
-    why: The page says must of firmware and drivers, and only recommends it for a new machine. It names no grade, and no release after 22H2.
+    why: The page says "must" about firmware and drivers, and only recommends it for a new machine. It gives no support level, and no release after 22H2.
     failed: The system was not validated after a change.
     fix: Run `Test-Cluster`.
     asked:

@@ -6,15 +6,15 @@ applies: {some: {nodes: {nodes.virtual: true, nodes.cloud: azure, nodes.os.relea
 clauses:
   - id: azure-virtual-machines.no-dhcp-server
     kind: requirement
-    says: The DHCP Server role is not supported on a network adapter that is connected to a virtual network of Azure.
+    says: The DHCP Server role is not supported on a network adapter that is connected to an Azure virtual network.
     section: Windows Server
     words: The following roles are not supported on Microsoft Azure Virtual Machines
     applies: {workload.product: dhcp-server}
     requires: never
     caps: not-supported
     why: The page excepts only internal networks of nested virtual machines. Others quote a later Azure Virtual Network FAQ as allowing a server for on-premises clients behind a relay agent; that text was not found.
-    failed: The DHCP Server role is not supported on a virtual network of Azure.
-    fix: Let the virtual network hand out its addresses. Ask Microsoft before you serve on-premises clients from Azure through a relay agent.
+    failed: The DHCP Server role is not supported on an Azure virtual network.
+    fix: Let the virtual network assign the addresses. Ask Microsoft before you serve on-premises clients from Azure through a relay agent.
     asked:
       - DHCP role on an Azure VM
       - Can my own DHCP server hand out leases inside an Azure VNet?
@@ -34,13 +34,13 @@ clauses:
 
   - id: azure-virtual-machines.no-multipath
     kind: requirement
-    says: Virtual machines of Azure do not support Multipath I/O (MPIO).
+    says: Azure virtual machines do not support Multipath I/O (MPIO).
     section: Windows Server features
     words: The following significant features are not supported
     why: The page is of 2023 and does not know Azure Elastic SAN, so clusters on it are left out.
     requires: {every: {nodes: {any: [{nodes.cloud: {is_not: azure}}, {nodes.multipath_software: none}]}}}
     caps: not-supported
-    failed: Multipath I/O is used in virtual machines of Azure[ ({nodes})].
+    failed: Multipath I/O is used in Azure virtual machines[ ({nodes})].
     fix: Remove Multipath I/O from the nodes.
     applies: {cluster.shared_storage: [none, azure-shared-disk, azure-premium-file-share, in-guest-iscsi, smb-share]}
     stance: not-allowed
@@ -68,7 +68,7 @@ clauses:
 
   - id: azure-virtual-machines.features
     kind: statement
-    says: Virtual machines of Azure support neither Network Load Balancing (NLB), Multipath I/O nor WINS.
+    says: Azure virtual machines support neither Network Load Balancing (NLB), Multipath I/O nor WINS.
     section: Windows Server features
     words: The following significant features are not supported
     stance: not-allowed

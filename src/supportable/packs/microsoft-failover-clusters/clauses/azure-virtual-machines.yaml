@@ -5,7 +5,7 @@ applies: {all: [{cluster.service: mscs}, {some: {nodes: {nodes.virtual: true, no
 clauses:
   - id: azure-virtual-machines.failover-clusters
     kind: requirement
-    says: Failover clusters in virtual machines of Azure run Windows Server 2008 R2 or later.
+    says: Failover clusters in Azure virtual machines run Windows Server 2008 R2 or later.
     section: Requirements for Windows Server Failover Cluster
     words: Must Run Windows Server 2008 R2 or later version
     level_words: Windows Server 2008 R2 and later versions are supported
@@ -13,7 +13,7 @@ clauses:
     caps: not-supported
     why: The page lists Failover Clustering among the supported roles under this condition.
     failed: "{nodes.os.release} is not supported in clusters in Azure[ ({nodes})]."
-    fix: Build the cluster anew on a release of Windows Server in support.
+    fix: Rebuild the cluster on a supported release of Windows Server.
     asked:
       - minimum Windows version for WSFC in Azure
       - Is failover clustering supported on Azure IaaS VMs?
@@ -35,7 +35,7 @@ clauses:
 
   - id: azure-virtual-machines.storage
     kind: statement
-    says: Failover clusters in Azure keep their data in storage that Azure hosts, replicated by the application or by volume, in Azure Files, or on iSCSI over ExpressRoute. Roles of other makers are supported by them.
+    says: Failover clusters in Azure keep their data in storage that Azure hosts, replicated by the application or by volume, in Azure Files, or on iSCSI over ExpressRoute. Third-party roles are supported by their vendors.
     section: Requirements for Windows Server Failover Cluster
     words: Must use Azure-hosted storage by using one of the following options
     asked:

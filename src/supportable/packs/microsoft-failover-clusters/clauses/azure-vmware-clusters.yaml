@@ -13,7 +13,7 @@ clauses:
     caps: not-supported
     why: The page lists the configurations that are supported.
     failed: The cluster has more than five nodes on Azure VMware Solution.
-    fix: Divide it into clusters of at most five nodes.
+    fix: Split it into clusters of at most five nodes.
     asked:
       - AVS WSFC node limit
       - Can I run six failover cluster VMs with shared disks on Azure VMware Solution?

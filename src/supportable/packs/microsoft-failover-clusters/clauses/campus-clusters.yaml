@@ -5,10 +5,10 @@ applies: {all: [{cluster.service: mscs, cluster.storage_spaces_direct: true}, {n
 clauses:
   - id: campus-clusters.prerequisites
     kind: statement
-    says: A campus cluster has exactly two racks, flash drives of one type without HDDs or a cache, and its witness in a third place.
+    says: A campus cluster has exactly two racks, flash drives of one type without HDDs or a cache, and its witness in a third location.
     section: Prerequisites
     words: Don't use HDDs and don't configure a caching tier
-    why: The page on topologies says that campus clusters "only support two rack fault domains". Of drives and the witness this page names no grade.
+    why: The page on topologies says that campus clusters "only support two rack fault domains". Of drives and the witness this page gives no support level.
     stance: required
     asked:
       - S2D campus cluster prerequisites

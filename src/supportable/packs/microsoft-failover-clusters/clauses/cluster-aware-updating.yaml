@@ -16,7 +16,7 @@ clauses:
 
   - id: cluster-aware-updating.no-other-updates
     kind: statement
-    says: Beside Cluster-Aware Updating (CAU) nothing should install updates on the nodes automatically, neither WSUS, Group Policy nor Configuration Manager.
+    says: With Cluster-Aware Updating (CAU), nothing else should install updates on the nodes automatically, neither WSUS, Group Policy nor Configuration Manager.
     section: Recommendations for applying Microsoft updates
     words: Do not configure an update system such as Windows Server Update Services
     level_words: We recommend that you follow these guidelines

@@ -5,7 +5,7 @@ applies: {all: [{cluster.service: mscs}, {some: {nodes: {nodes.os.release: {at_l
 clauses:
   - id: cluster-domain-migration.from-2019
     kind: statement
-    says: From Windows Server 2019 on a cluster can move to another domain if its application can, which Exchange cannot; an older cluster is built anew.
+    says: Starting with Windows Server 2019, a cluster can move to another domain if its application can, which Exchange cannot; an older cluster must be rebuilt.
     section: Why migrate between domains; Windows Server 2016 and earlier; Windows Server 2019
     words: "[from 2019 on, where the application may move]"
     asked:

@@ -15,7 +15,7 @@ clauses:
     requires: {any: [{count: {nodes: {at_least: 3}}}, {count: {nodes: {at_most: 1}}}, {cluster.witness.kind: {present: true}}]}
     caps: not-as-asked
     why: >-
-      The page says required and has no word for a cluster without one. The level is limited, for "unsupported" would be our word.
+      The page says "required" and says nothing about a cluster without one. The level is limited, because "unsupported" would be our word.
     failed: The cluster has two nodes and no witness.
     fix: "Add a witness: `Set-ClusterQuorum -CloudWitness -AccountName NAME -AccessKey KEY`, or `-FileShareWitness \\\\SERVER\\SHARE`."
     asked:
@@ -46,7 +46,7 @@ clauses:
     applies: {all: [{cluster.storage_spaces_direct: true}, {any: [{not: {workload.product: exchange-server}}, {some: {nodes: {nodes.os.release: azure-local}}}]}]}
     requires: {cluster.witness.kind: {is_not: disk}}
     caps: not-supported
-    why: The page uses these words without a reservation. That on campus clusters lists a disk among the choices; the general rule is kept.
+    why: The page uses these words without qualification. That on campus clusters lists a disk among the choices; the general rule is kept.
     failed: The witness is a disk, and the cluster uses Storage Spaces Direct.
     fix: "Use a cloud witness or a file share: `Set-ClusterQuorum -CloudWitness -AccountName NAME -AccessKey KEY`, or `-FileShareWitness \\\\SERVER\\SHARE`."
     asked:

@@ -5,7 +5,7 @@ applies: {all: [{cluster.service: mscs}, {not: {workload.product: exchange-serve
 clauses:
   - id: cluster-rolling-upgrade.next-release
     kind: requirement
-    says: A cluster that is upgraded node by node has at most two releases of Windows Server in it, one following the other.
+    says: A cluster that is upgraded node by node has at most two consecutive releases of Windows Server.
     section: Requirements and limitations
     words: You can upgrade only to the next newer version of OS
     level_words: "[an upgrade across several versions at once is not possible]"
@@ -16,8 +16,8 @@ clauses:
         - every: {nodes: {nodes.os.release: [windows-server-2019, windows-server-2022]}}
         - every: {nodes: {nodes.os.release: [windows-server-2022, windows-server-2025]}}
     caps: not-supported
-    why: The page says "only" and names no grade. Unsupported is chosen, because no other page allows another way to have two releases in a cluster.
-    failed: "The nodes run releases of Windows Server that do not follow one another: {nodes.os.release}."
+    why: The page says "only" and gives no support level. Unsupported is chosen, because no other page allows another way to have two releases in a cluster.
+    failed: "The nodes run releases of Windows Server that are not consecutive: {nodes.os.release}."
     fix: Upgrade one release at a time, or move the workload to a new cluster.
     asked:
       - skip a version in cluster rolling upgrade
@@ -46,7 +46,7 @@ clauses:
 
   - id: cluster-rolling-upgrade.end-soon
     kind: statement
-    says: A cluster with two releases of Windows Server is a passing state; it should end within four weeks, be managed from a newer node, and storage should not be created or resized on the newer nodes.
+    says: A cluster with two releases of Windows Server is a temporary state; it should end within four weeks, be managed from a newer node, and storage should not be created or resized on the newer nodes.
     section: Requirements and limitations
     words: '"Mixed-OS" mode is a transitory mode for the cluster'
     applies: {cluster.rolling_upgrade: operating-system}
@@ -66,9 +66,9 @@ clauses:
     applies: {all: [{cluster.rolling_upgrade: operating-system}, {some: {nodes: {nodes.virtual: true}}}]}
     requires: {any: [{cluster.shared_storage: {none_of: [shared-vhdx, vhd-set]}}, {in_matrix: cluster-rolling-upgrade.shared-disks}]}
     caps: not-supported
-    why: The page excludes these clusters from what it describes. The level is that of its earlier revisions, from 2017 on; none allows such an upgrade.
-    failed: Nodes that share virtual disk files are upgraded one after the other.
-    fix: Build a cluster of the newer release beside this one, and move the workload.
+    why: The page excludes these clusters from what it describes. The level is that of its earlier revisions, starting with 2017; none allows such an upgrade.
+    failed: Nodes that share virtual disk files are in a rolling upgrade.
+    fix: Build a separate cluster with the newer release, and move the application.
     asked:
       - rolling upgrade of guest cluster with shared VHDX
       - Can I do a cluster OS rolling upgrade when VMs share a virtual hard disk?
@@ -92,7 +92,7 @@ clauses:
 
   - id: cluster-rolling-upgrade.in-place
     kind: statement
-    says: A node may be upgraded in place or installed anew, to the next release of Windows Server; Hyper-V and a Scale-Out File Server have no downtime by it, other workloads that of a failover.
+    says: A node may be upgraded in place or reinstalled, to the next release of Windows Server; Hyper-V and a Scale-Out File Server have no downtime, and other workloads only that of a failover.
     section: Frequently asked questions
     words: you can now perform an in-place upgrade of a cluster node
     asked:
@@ -103,7 +103,7 @@ clauses:
 
   - id: cluster-rolling-upgrade.functional-level
     kind: statement
-    says: A rolling upgrade can be rolled back until the cluster functional level is updated, and no longer.
+    says: A rolling upgrade can be rolled back until the cluster functional level is updated, but not afterwards.
     section: Step 4
     words: fully reversible until you update the cluster functional level
     asked:

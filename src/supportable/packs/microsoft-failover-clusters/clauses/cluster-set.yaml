@@ -29,7 +29,7 @@ clauses:
 
   - id: cluster-set.limitations
     kind: statement
-    says: Virtual machines do not fail over by themselves between the clusters of a cluster set, and no pool of Storage Spaces Direct spans them.
+    says: Virtual machines do not fail over automatically between the clusters of a cluster set, and no pool of Storage Spaces Direct spans them.
     section: Requirements and limitations
     words: they can't automatically fail over
     stance: not-allowed

@@ -5,7 +5,7 @@ applies: {all: [{cluster.service: mscs}, {not: {workload.product: exchange-serve
 clauses:
   - id: cluster-shared-volumes.no-fat
     kind: statement
-    says: A Cluster Shared Volume (CSV) is formatted with NTFS or, from Windows Server 2012 R2 on (2016 under a Scale-Out File Server), with ReFS, which on a SAN runs in redirected mode; never with FAT or FAT32.
+    says: A Cluster Shared Volume (CSV) is formatted with NTFS or, starting with Windows Server 2012 R2 (2016 under a Scale-Out File Server), with ReFS, which on a SAN runs in redirected mode; never with FAT or FAT32.
     section: Storage and disk configuration requirements
     words: can't use a disk as a CSV formatted as FAT or FAT32
     asked:

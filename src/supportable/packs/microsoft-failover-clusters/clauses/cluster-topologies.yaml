@@ -17,7 +17,7 @@ clauses:
 
   - id: cluster-topologies.replicated-san
     kind: statement
-    says: A stretch cluster may rest on the replication of its SAN, as the SAN's vendor supports it.
+    says: A stretch cluster may rely on the replication of its SAN, as the SAN's vendor supports it.
     section: SAN stretch cluster
     words: relies on the storage area network vendor's replication capabilities
     stance: allowed

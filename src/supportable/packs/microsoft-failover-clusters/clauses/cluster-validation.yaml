@@ -10,7 +10,7 @@ clauses:
     words: not considered a supported system until the validation tests are completed
     requires: {every: {changes: {any: [{changes.change: {is_not: restored-from-backup}}, {changes.validated_by: {present: true}}]}, if_empty: holds}}
     caps: not-supported
-    why: The article uses these words without a reservation.
+    why: The article uses these words without qualification.
     failed: The cluster was not validated after it was restored from backup.
     fix: Run `Test-Cluster` on all nodes.
     asked:
@@ -72,8 +72,8 @@ clauses:
               - {changes.change: [server-replaced, switch-replaced, replication-software-major], changes.validated_by: none}
         if_empty: holds
     caps: not-as-asked
-    why: Its tables name the tests that each change requires, and no grade. The level is limited, for "unsupported" would be our word.
-    failed: No validation with all storage tests followed a major change.
+    why: Its tables name the tests that each change requires, and no support level. The level is limited, because "unsupported" would be our word.
+    failed: Validation with all storage tests was not run after a major change.
     fix: Run `Test-Cluster` with all tests. Its storage tests take disks offline.
     asked:
       - full validation after new SAN
@@ -116,7 +116,7 @@ clauses:
     applies: {any: [{not: {workload.product: sql-server}}, {workload.topology: failover-cluster-instance}]}
     requires: {same: nodes.multipath_software}
     caps: not-as-asked
-    why: The article says required, and names no grade. The page on hardware requirements says should.
+    why: The article says "required", and gives no support level. The page on hardware requirements says "should".
     failed: "The nodes have different multipath software: {nodes.multipath_software}."
     fix: Install the same multipath software and DSM on all nodes.
     asked:
@@ -156,7 +156,7 @@ clauses:
               - {changes.change: [os-update-not-touching-storage, inter-node-network-changed, network-firmware-or-hardware-changed], changes.validated_by: none}
         if_empty: holds
     caps: not-as-asked
-    why: The tables name the tests that each change requires, and no grade.
+    why: The tables name the tests that each change requires, and no support level.
     failed: A change was not followed by the validation tests that it requires.
     fix: Run `Test-Cluster`; after a change to storage, include the storage tests on a spare LUN.
     asked:

@@ -1,6 +1,6 @@
 document: create-failover-cluster
 
-# The roles of Windows itself. Any other application, service or script can be clustered as such, and its maker answers for it.
+# The roles of Windows itself. Any other application, service or script can be clustered as such, and its vendor answers for it.
 # The DHCP server stands in the page beside the name of another role; the page on DHCP failover treats a cluster as one of its servers.
 applies:
   all:
@@ -15,9 +15,9 @@ clauses:
     words: clustered roles that you can configure in the High Availability Wizard
     requires: {every: {nodes: {in_matrix: create-failover-cluster.roles}}}
     caps: not-supported
-    why: In Windows Server 2012 and 2012 R2 the print spooler is no clustered resource (cluster-migration-paths). No page says so of a later release.
+    why: In Windows Server 2012 and 2012 R2 the print spooler is not a clustered resource (cluster-migration-paths). No page says this about a later release.
     failed: A print server cannot be a clustered role on {nodes.os.release}.
-    fix: Run it in one virtual machine that a Hyper-V cluster keeps available.
+    fix: Run it in a highly available virtual machine on a Hyper-V cluster.
     asked:
       - Clusterable Windows roles
       - Can I cluster a print server on Windows Server 2019?

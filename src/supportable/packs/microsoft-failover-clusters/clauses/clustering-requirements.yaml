@@ -111,7 +111,7 @@ clauses:
 
   - id: clustering-requirements.hyper-v-processors
     kind: statement
-    says: The nodes of a Hyper-V cluster have 64-bit processors with hardware virtualization and Data Execution Prevention (DEP) switched on.
+    says: The nodes of a Hyper-V cluster have 64-bit processors with hardware virtualization and Data Execution Prevention (DEP) enabled.
     section: Hardware requirements for Hyper-V
     words: The processor must have hardware-assisted virtualization
     sentences: [1b19098cf0cbb81b, 3779a16677844891, 3cca7c1628b439bd, 9a2bb46c20e68a71, b4a560723c430d44, 31a77dc73a57abe9]

@@ -18,7 +18,7 @@ clauses:
     caps: not-supported
     why: The page supports only clusters that meet two conditions, of which this is one.
     failed: Not all hardware of the cluster is certified for its release of Windows Server.
-    fix: Look each part up in the Windows Server Catalog, and replace what is not certified there.
+    fix: Look up each component in the Windows Server Catalog, and replace any that is not certified.
     asked:
       - Windows Server Catalog hardware for WSFC
       - Does Microsoft support a failover cluster on uncertified servers?
@@ -46,7 +46,7 @@ clauses:
     caps: not-supported
     why: A warning means that best practice is not followed, and a cancelled test counts as valid, too (failover-cluster-support-policy).
     failed: The cluster has not passed its validation.
-    fix: "Run `Test-Cluster`, mend what its report marks as failed, and run it again."
+    fix: "Run `Test-Cluster`, fix the failures in its report, and run it again."
     asked:
       - Test-Cluster failed, still supported
       - Is passing the Validate a Configuration wizard mandatory?
@@ -76,9 +76,9 @@ clauses:
     caps: not-as-asked
     why: >-
       The exception is that of the page on rolling upgrades. It calls a cluster of two releases transitory and asks to end it within four
-      weeks; no text says that support ends then. The level is limited, for "unsupported" would be our word.
+      weeks; no text says that support ends then. The level is limited, because "unsupported" would be our word.
     failed: "The nodes run different releases of Windows Server: {nodes.os.release}."
-    fix: "Bring every node to the newer release, then run `Update-ClusterFunctionalLevel`."
+    fix: "Upgrade every node to the newer release, then run `Update-ClusterFunctionalLevel`."
     asked:
       - mixed Windows versions in WSFC
       - Can 2019 and 2022 nodes stay permanently in one failover cluster?
@@ -108,7 +108,8 @@ clauses:
     requires: {any: [{same: nodes.domain}, {cluster.workgroup: true, workload.product: {is_not: file-server}}]}
     caps: not-as-asked
     why: >-
-      The exception is that of workgroup clusters, which have a page of their own; it rules file servers out. The level is limited, for "unsupported" would be our word.
+      The exception is that of workgroup clusters, which have their own page; it rules file servers out. The level is limited, because
+      "unsupported" would be our word.
     failed: "The nodes belong to different domains: {nodes.domain}."
     fix: Move all nodes into one domain, and build the cluster there.
     asked:
@@ -143,7 +144,8 @@ clauses:
     requires: {every: {nodes: {nodes.domain_role: {none_of: [domain-controller, read-only-domain-controller]}}}}
     caps: not-as-asked
     why: >-
-      KB 281662 still describes such nodes, and is silent on Windows Server 2016 and later; so the guide excludes them, and no document calls them unsupported. The level is limited, for "unsupported" would be our word.
+      KB 281662 still describes such nodes, and is silent about Windows Server 2016 and later; so the guide excludes them, and no document
+      calls them unsupported. The level is limited, because "unsupported" would be our word.
     failed: "The cluster has domain controllers among its nodes[: {nodes}]."
     fix: Put the domain controllers on machines outside the cluster, and demote the nodes.
     effective: {from: "2025-01-15"}
@@ -176,7 +178,7 @@ clauses:
     applies: {every: {nodes: {nodes.domain_role: member-server}}}
     effective: {until: "2025-01-14"}
     answers: [domain-role]
-    why: From the revision of 2025 on, the rule against domain controllers answers this question.
+    why: From the 2025 revision on, the rule against domain controllers answers this question.
     stance: allowed
     asked:
       - member servers as cluster nodes
@@ -211,7 +213,7 @@ clauses:
 
   - id: create-failover-cluster.computer-object
     kind: statement
-    says: "Who creates a cluster need not be a domain admin: the right to create computer objects, or a prestaged cluster name object (CNO), is enough."
+    says: "The user who creates a cluster need not be a domain admin: the right to create computer objects, or a prestaged cluster name object (CNO), is enough."
     section: Verify the prerequisites
     words: ask a domain administrator to prestage a cluster computer object
     asked:
@@ -222,7 +224,7 @@ clauses:
 
   - id: create-failover-cluster.addresses
     kind: statement
-    says: A cluster has static addresses or gets them by DHCP; from Windows Server 2019 on a distributed network name (DNN) may stand in for them, and in Azure for a load balancer.
+    says: A cluster has static addresses or gets them by DHCP; starting with Windows Server 2019 a distributed network name (DNN) may replace them, and in Azure for a load balancer.
     section: Create the failover cluster
     words: you can use a distributed network name for the cluster
     stance: allowed

@@ -5,7 +5,7 @@ applies: {all: [{workload.product: [file-server, hyper-v, other]}, {some: {nodes
 clauses:
   - id: deduplication.in-clusters
     kind: statement
-    says: Data Deduplication is supported in failover clusters and on Storage Spaces Direct if every node has the feature, on ReFS from Windows Server 2019 on, and not on volumes with several tiers.
+    says: Data Deduplication is supported in failover clusters and on Storage Spaces Direct if every node has the feature, on ReFS starting with Windows Server 2019, and not on volumes with several tiers.
     section: Supported scenarios
     words: ReFS-formatted volumes are supported starting with Windows Server 2019
     asked:

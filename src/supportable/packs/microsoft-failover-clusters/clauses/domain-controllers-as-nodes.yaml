@@ -12,7 +12,7 @@ clauses:
     applies: {some: {nodes: {nodes.os.release: windows-server-2012}}}
     requires: {every: {nodes: {any: [{nodes.os.release: {is_not: windows-server-2012}}, {nodes.domain_role: {none_of: [domain-controller, read-only-domain-controller]}}]}}}
     caps: not-supported
-    why: The document uses these words without a reservation.
+    why: The document uses these words without qualification.
     failed: "The cluster has domain controllers among its nodes, on Windows Server 2012[: {nodes}]."
     fix: Put the domain controllers on machines outside the cluster, and demote the nodes.
     asked:
@@ -43,7 +43,7 @@ clauses:
     applies: {some: {nodes: {nodes.os.release: {at_least: windows-server-2003, at_most: windows-server-2008-r2}}}}
     requires: {every: {nodes: {nodes.domain_role: {is_not: read-only-domain-controller}}}}
     caps: not-supported
-    why: The document uses these words without a reservation. It describes how nodes become domain controllers, and advises against it.
+    why: The document uses these words without qualification. It describes how nodes become domain controllers, and advises against it.
     failed: "The cluster has read-only domain controllers among its nodes[: {nodes}]."
     fix: Demote the node to a member server.
     asked:
@@ -68,7 +68,7 @@ clauses:
 
   - id: domain-controllers-as-nodes.better-not-before-2012
     kind: recommendation
-    says: Before Windows Server 2012 nodes are better no domain controllers.
+    says: Before Windows Server 2012, it is better if nodes are not domain controllers.
     section: More information
     words: It is not recommended to combine the Active Directory Domain Services role
     applies: {some: {nodes: {nodes.os.release: {at_least: windows-server-2003, at_most: windows-server-2008-r2}}}}
@@ -81,7 +81,7 @@ clauses:
 
   - id: domain-controllers-as-nodes.read-only-nearby
     kind: statement
-    says: A cluster of Windows Server 2012 or 2012 R2 may stand where it reaches only a read-only domain controller (RODC).
+    says: A cluster of Windows Server 2012 or 2012 R2 may run where it can reach only a read-only domain controller (RODC).
     section: More information
     words: an environment that only has access to a Read-Only Domain Controller
     applies: {all: [{cluster.writable_domain_controller: false}, {some: {nodes: {nodes.os.release: [windows-server-2012, windows-server-2012-r2]}}}]}
@@ -101,9 +101,9 @@ clauses:
     applies: {some: {nodes: {nodes.os.release: {at_least: windows-server-2003, at_most: windows-server-2008-r2}}}}
     requires: {cluster.writable_domain_controller: true}
     caps: not-as-asked
-    why: The article says must and names no grade. The level is limited, for "unsupported" would be our word.
-    failed: The nodes reach no writable domain controller.
-    fix: Let them reach one.
+    why: The article says "must" and gives no support level. The level is limited, because "unsupported" would be our word.
+    failed: The nodes cannot reach a writable domain controller.
+    fix: Give the nodes access to a writable domain controller.
     asked:
       - 2008 R2 cluster needs RWDC
       - Can a Windows Server 2008 cluster work with only an RODC?
@@ -132,7 +132,7 @@ clauses:
     yields_to:
       - clause: create-failover-cluster.no-domain-controller
         rule: later-document
-        why: The guide of 2025 excludes them; the article names no release from Windows Server 2016 on.
+        why: The 2025 guide excludes them; the article names no release starting with Windows Server 2016.
     stance: allowed
     asked:
       - promote cluster nodes to DCs

@@ -12,8 +12,8 @@ clauses:
     requires: {cluster.components_certified: true}
     caps: not-supported
     why: The document makes this one of two conditions of being officially supported.
-    failed: Not all parts of the cluster are certified for its release of Windows Server.
-    fix: Look each part up in the Windows Server Catalog, and replace what is not certified there.
+    failed: Not all cluster components are certified for its release of Windows Server.
+    fix: Look up each component in the Windows Server Catalog, and replace any that is not certified.
     asked:
       - 2008 cluster logo requirement
       - Must every component of a 2008 R2 cluster be certified?
@@ -42,7 +42,7 @@ clauses:
     caps: not-supported
     why: The document makes this one of two conditions of being officially supported.
     failed: The cluster has not passed its validation.
-    fix: "Run `Test-Cluster` (on Windows Server 2008: the wizard \"Validate a Configuration\"), mend what it marks as failed, and run it again."
+    fix: "Run `Test-Cluster` (on Windows Server 2008: the wizard \"Validate a Configuration\"), fix the failures, and run it again."
     asked:
       - 2008 R2 cluster validation requirement
       - Does a Windows Server 2008 cluster have to pass the validation wizard?

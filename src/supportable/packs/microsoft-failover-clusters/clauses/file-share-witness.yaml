@@ -6,14 +6,14 @@ applies: {all: [{cluster.service: mscs}, {not: {workload.product: exchange-serve
 clauses:
   - id: file-share-witness.not-on-dfs
     kind: requirement
-    says: The share of a witness lies on no DFS namespace and on no replicated storage.
+    says: The witness share is not on a DFS namespace or on replicated storage.
     section: Prerequisites
     words: Distributed File System (DFS) or replicated storage technologies isn't supported
     requires: {cluster.witness.on_dfs: {is_not: true}}
     caps: not-supported
-    why: The page uses these words without a reservation, for every failover cluster.
-    failed: The share of the witness lies on DFS.
-    fix: "Move the witness to an ordinary share of one server: `Set-ClusterQuorum -FileShareWitness \\\\SERVER\\SHARE`."
+    why: The page uses these words without qualification, for every failover cluster.
+    failed: The witness share is on DFS.
+    fix: "Move the witness to a regular share on a single server: `Set-ClusterQuorum -FileShareWitness \\\\SERVER\\SHARE`."
     asked:
       - FSW on DFS
       - Can the file share witness use a DFS path?
@@ -40,9 +40,9 @@ clauses:
     requires: {any: [{cluster.witness.same_forest: {is_not: false}}, {cluster.witness.in_domain: false}]}
     caps: not-as-asked
     why: >-
-      The page says must and has no word for other shares. The level is limited, for "unsupported" would be our word.
+      The page says "must" and says nothing about other shares. The level is limited, because "unsupported" would be our word.
     failed: The witness server belongs to another Active Directory forest.
-    fix: Put the share on a server of the cluster's own forest, or use a cloud witness.
+    fix: Put the share on a server in the cluster's own forest, or use a cloud witness.
     asked:
       - FSW in another forest
       - Can the file share witness be in a different domain?
@@ -64,7 +64,7 @@ clauses:
 
   - id: file-share-witness.outside-the-domain
     kind: requirement
-    says: On a device without a domain (a NAS, a router with a USB disk) the share can lie from Windows Server 2019 on.
+    says: With Windows Server 2019 and later, the share can be on a device without a domain (a NAS, a router with a USB disk).
     section: Prerequisites
     words: your cluster must be running Windows Server 2019 or later
     level_words: Supported clusters
@@ -73,9 +73,9 @@ clauses:
         - {cluster.witness.in_domain: {is_not: false}}
         - every: {nodes: {nodes.os.release: {at_least: windows-server-2019}}}
     caps: not-supported
-    why: The page says must and names no grade. Unsupported is chosen, because its revision of 2019 lists the supported clusters so.
-    failed: The witness share lies on a device without a domain, which {nodes.os.release} cannot use.
-    fix: Put the share on a Windows server of the cluster's own forest, or upgrade the nodes.
+    why: The page says "must" and gives no support level. Unsupported is chosen, because its revision of 2019 lists the supported clusters so.
+    failed: The witness share is on a device without a domain, which {nodes.os.release} cannot use.
+    fix: Put the share on a Windows server in the cluster's own forest, or upgrade the nodes.
     stance: allowed
     asked:
       - FSW on Synology or QNAP NAS
@@ -98,15 +98,16 @@ clauses:
 
   - id: file-share-witness.windows-server
     kind: requirement
-    says: A witness share in the domain lies on a Windows server, not on a client Windows.
+    says: A witness share in the domain is on a Windows server, not on a Windows client.
     section: Configure the file share
     words: must be hosted on a Windows server
     requires: {any: [{cluster.witness.os.release: {none_of: [windows-7, windows-8.1, windows-10, windows-11]}}, {cluster.witness.in_domain: false}]}
     caps: not-as-asked
     why: >-
-      The page says must and has no word for other shares. Outside a domain it allows any device, a Windows computer of a workgroup included. The level is limited, for "unsupported" would be our word.
-    failed: "The witness share lies on {cluster.witness.os.release}, which is no Windows Server."
-    fix: Move the share to a Windows server of the cluster's own forest.
+      The page says "must" and says nothing about other shares. Outside a domain it allows any device, a Windows computer of a workgroup
+      included. The level is limited, because "unsupported" would be our word.
+    failed: "The witness share is on {cluster.witness.os.release}, which is not Windows Server."
+    fix: Move the share to a Windows server in the cluster's own forest.
     asked:
       - FSW on Windows 10
       - Can a domain-joined desktop PC host the file share witness?
@@ -131,7 +132,7 @@ clauses:
 
   - id: file-share-witness.one-cluster
     kind: statement
-    says: The share serves one cluster and holds nothing else, has 5 MB free, is reached by SMB 2 or later, and should stand apart from the nodes and their sites. One server may hold shares for many clusters.
+    says: The share serves one cluster and holds nothing else, has 5 MB free, is reached over SMB 2 or later, and should be separate from the nodes and their sites. One server may hold shares for many clusters.
     section: Configure the file share
     words: Must be dedicated to the single cluster
     asked:
@@ -143,13 +144,13 @@ clauses:
 
   - id: file-share-witness.smb-2
     kind: requirement
-    says: The device with the share of a witness speaks SMB 2 or later, which Windows Server does from 2008 on.
+    says: The device with the share of a witness supports SMB 2 or later, which Windows Server does starting with 2008.
     section: Prerequisites
     words: any device that can host an SMB 2 or later file share
     requires: {cluster.witness.os.release: {none_of: [windows-nt-4.0, windows-2000, windows-server-2003, windows-server-2003-r2]}}
     caps: not-as-asked
-    why: The page names no grade. That SMB 2 came with Windows Server 2008 stands in "Detect, enable, and disable SMBv1, SMBv2, and SMBv3 in Windows".
-    failed: "The witness server runs {cluster.witness.os.release}, which has no SMB 2."
+    why: The page gives no support level. That SMB 2 came with Windows Server 2008 is in "Detect, enable, and disable SMBv1, SMBv2, and SMBv3 in Windows".
+    failed: "The witness server runs {cluster.witness.os.release}, which does not support SMB 2."
     fix: Move the share to a current Windows Server.
     asked:
       - FSW minimum server OS

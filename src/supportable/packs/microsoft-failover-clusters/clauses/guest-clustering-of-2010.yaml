@@ -3,14 +3,14 @@ document: guest-clustering-of-2010
 clauses:
   - id: guest-clustering-of-2010.from-2008
     kind: requirement
-    says: A cluster in virtual machines of Hyper-V runs Windows Server 2008 or later.
+    says: A cluster in Hyper-V virtual machines runs Windows Server 2008 or later.
     section: Windows NT Server 4.0 / Windows 2000 Server / Windows Server 2003
     words: not supported by Microsoft to run a guest cluster
     applies: {all: [{cluster.service: mscs}, {some: {nodes: {nodes.hypervisor: hyper-v, nodes.os.release: {below: windows-server-2008}}}}]}
     requires: never
     caps: not-supported
     why: The post says so in these words.
-    failed: "A cluster of {nodes.os.release} is not supported in virtual machines of Hyper-V."
+    failed: "A cluster of {nodes.os.release} is not supported in Hyper-V virtual machines."
     fix: Use physical machines, or a later Windows Server.
     asked:
       - Windows 2003 guest cluster on Hyper-V

@@ -6,7 +6,7 @@ applies: {all: [{workload.product: hyper-v}, {some: {nodes: {nodes.os.release: {
 clauses:
   - id: cluster-rolling-upgrade.no-lbfo
     kind: statement
-    says: From Windows Server 2022 on a virtual switch of Hyper-V is not supported on an LBFO NIC team; Switch Embedded Teaming (SET) takes its place.
+    says: Starting with Windows Server 2022, a Hyper-V virtual switch is not supported on an LBFO NIC team; Switch Embedded Teaming (SET) replaces it.
     section: Step 2
     words: LBFO teams are no longer supported with Hyper-V in Windows Server 2022
     stance: not-allowed

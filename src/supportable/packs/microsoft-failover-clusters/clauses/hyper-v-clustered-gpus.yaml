@@ -5,7 +5,7 @@ applies: {all: [{workload.product: hyper-v, cluster.service: mscs}, {every: {nod
 clauses:
   - id: hyper-v-clustered-gpus.failover
     kind: statement
-    says: From Windows Server 2025 on, a virtual machine with an assigned GPU (DDA) may be clustered; it is restarted on another node, without live migration.
+    says: Starting with Windows Server 2025, a virtual machine with an assigned GPU (DDA) may be clustered; it is restarted on another node, without live migration.
     section: Prerequisites
     words: a Windows Server Failover cluster running Windows Server 2025 or later
     stance: allowed

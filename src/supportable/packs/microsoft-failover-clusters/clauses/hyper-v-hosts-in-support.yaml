@@ -53,7 +53,7 @@ clauses:
     requires: {every: {nodes: {any: [{nodes.hypervisor: {is_not: hyper-v}}, {nodes.cloud: azure}, {in_matrix: windows-guests-on-hyper-v.hosts-with-updates}]}}}
     caps: not-supported
     why: The paid updates of Windows Server 2012 and 2012 R2 ended on 2026-10-13, so such a host cannot be up to date.
-    failed: "The hosts, Hyper-V {nodes.hypervisor_version}, get no updates any more, and a guest needs a host that is up to date."
+    failed: "The hosts, Hyper-V {nodes.hypervisor_version}, no longer receive updates, and a guest needs a host that is up to date."
     fix: Move the virtual machines to newer hosts.
     asked:
       - current guest on a Hyper-V host after ESU

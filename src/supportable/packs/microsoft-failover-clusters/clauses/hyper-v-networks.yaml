@@ -5,7 +5,7 @@ applies: {all: [{cluster.service: mscs}, {not: {workload.product: exchange-serve
 clauses:
   - id: hyper-v-networks.adapters
     kind: statement
-    says: A cluster recognises one address a subnet on each node, and NIC Teaming (LBFO) does not work with RDMA.
+    says: A cluster recognises one address per subnet on each node, and NIC Teaming (LBFO) does not work with RDMA.
     section: Storage traffic; How to isolate the network traffic
     words: Failover Clustering recognizes only one IP address per subnet
     asked:

@@ -5,7 +5,7 @@ applies: {all: [{workload.product: hyper-v}, {some: {nodes: {nodes.os.release: {
 clauses:
   - id: hyper-v-requirements.hardware
     kind: statement
-    says: Hyper-V needs a 64-bit processor with SLAT, and hardware virtualization and DEP switched on; shielded virtual machines need UEFI and generation 2.
+    says: Hyper-V needs a 64-bit processor with SLAT, and hardware virtualization and DEP enabled; shielded virtual machines need UEFI and generation 2.
     section: General requirements; Shielded virtual machines
     words: A 64-bit processor with second-level address translation (SLAT)
     stance: required

@@ -5,7 +5,7 @@ applies: {all: [{workload.product: [file-server, hyper-v, other]}, {some: {nodes
 clauses:
   - id: ipv6.mandatory
     kind: statement
-    says: IPv6 is a mandatory part of Windows Server; Microsoft advises to prefer IPv4 rather than to disable it.
+    says: IPv6 is a mandatory part of Windows Server; Microsoft recommends preferring IPv4 rather than disabling IPv6.
     section: Summary
     words: We do not recommend that you disable IPv6 or its components
     stance: advice

@@ -3,13 +3,13 @@ document: nested-virtualization
 clauses:
   - id: nested-virtualization.on-hyper-v
     kind: requirement
-    says: Hyper-V runs nested in virtual machines of Hyper-V and Azure, not on VMware, KVM or another maker's hypervisor.
+    says: Hyper-V runs nested in virtual machines of Hyper-V and Azure, not on VMware, KVM or a third-party hypervisor.
     section: Hyper-V virtualization on non-Microsoft virtualization
     words: Hyper-V virtualization on non-Microsoft virtualization isn't supported
     applies: {all: [{workload.product: hyper-v}, {some: {nodes: {nodes.virtual: true}}}]}
     requires: {every: {nodes: {nodes.hypervisor: [none, hyper-v, azure-local]}}}
     caps: not-supported
-    why: The page uses these words, and sends the reader to the maker of that hypervisor.
+    why: The page uses these words, and sends the reader to the vendor of that hypervisor.
     failed: Hyper-V is not supported nested in virtual machines of {nodes.hypervisor}.
     fix: Run Hyper-V on physical machines.
     asked:
@@ -50,7 +50,7 @@ clauses:
     caps: not-supported
     why: The page lets it run for evaluation, and promises no support for that.
     failed: Azure Local itself runs in virtual machines, which is for evaluation only.
-    fix: Use physical machines of the Azure Local catalogue.
+    fix: Use physical machines from the Azure Local catalogue.
     effective: {from: "2020-12-10"}
     stance: limited
     asked:
@@ -70,7 +70,7 @@ clauses:
 
   - id: nested-virtualization.no-other-hypervisor
     kind: statement
-    says: Another maker's hypervisor is not supported inside a virtual machine of Hyper-V.
+    says: A third-party hypervisor is not supported inside a Hyper-V virtual machine.
     section: Non-Microsoft virtualization on Hyper-V virtualization
     words: Non-Microsoft virtualization on Hyper-V virtualization isn't supported
     applies: {all: [{workload.product: hyper-v}, {some: {nodes: {nodes.os.release: {at_least: windows-server-2016}}}}]}
@@ -83,13 +83,13 @@ clauses:
 
   - id: nested-virtualization.hosts-of-clusters
     kind: requirement
-    says: The hosts of a Hyper-V cluster are no virtual machines.
+    says: The hosts of a Hyper-V cluster are not virtual machines.
     section: Supported scenarios
     words: Nested Virtualization isn't suitable for Windows Server Failover Clustering
     applies: {all: [{workload.product: hyper-v, cluster.service: mscs}, {some: {nodes: {nodes.hypervisor: [hyper-v, azure-local]}}}]}
     requires: never
     caps: not-as-asked
-    why: The page calls it not suitable. The level is limited, for "unsupported" would be our word.
+    why: The page calls it not suitable. The level is limited, because "unsupported" would be our word.
     failed: Nested virtualization is not suitable for a failover cluster.
     fix: Use physical hosts for production.
     asked:

@@ -35,7 +35,7 @@ clauses:
 
   - id: new-in-failover-clustering.from-2019
     kind: statement
-    says: From Windows Server 2019 on there are cluster sets, MSDTC may lie on Cluster Shared Volumes, and Cluster-Aware Updating (CAU) is aware of Storage Spaces Direct.
+    says: Starting with Windows Server 2019, there are cluster sets, MSDTC may be on Cluster Shared Volumes, and Cluster-Aware Updating (CAU) is aware of Storage Spaces Direct.
     section: What's new in Windows Server 2019
     words: MSDTC now supports Cluster Shared Volumes
     applies: {all: [{not: {workload.product: exchange-server}}, {some: {nodes: {nodes.os.release: {at_least: windows-server-2016}}}}]}
@@ -48,14 +48,14 @@ clauses:
 
   - id: new-in-failover-clustering.several-domains
     kind: statement
-    says: From Windows Server 2016 on the nodes may be members of different domains.
+    says: Starting with Windows Server 2016, the nodes may be members of different domains.
     section: Workgroup and Multi-domain clusters
     words: Clusters with nodes which are members of different domains
     applies: {all: [{cluster.workgroup: false}, {not: {workload.product: exchange-server}}, {not: {same: nodes.domain}}, {some: {nodes: {nodes.os.release: {at_least: windows-server-2016}}}}]}
     yields_to:
       - clause: create-failover-cluster.one-domain
         rule: later-document
-        why: The guide of 2025 asks for one domain where the cluster has its objects in Active Directory.
+        why: The 2025 guide requires one domain where the cluster has its objects in Active Directory.
     stance: allowed
     asked:
       - multi-domain failover cluster

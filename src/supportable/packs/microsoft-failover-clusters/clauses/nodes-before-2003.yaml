@@ -12,7 +12,7 @@ clauses:
     caps: not-supported
     why: The table says how many nodes are supported.
     failed: The cluster has more nodes than its release of Windows supports.
-    fix: Divide it into smaller clusters.
+    fix: Split it into smaller clusters.
     asked:
       - Windows 2000 cluster node limit
       - Can Windows 2000 Advanced Server have three cluster nodes?

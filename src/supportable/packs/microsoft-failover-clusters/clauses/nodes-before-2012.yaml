@@ -21,7 +21,7 @@ clauses:
     caps: not-supported
     why: The table says how many nodes are supported.
     failed: The cluster has more nodes than its release of Windows Server supports.
-    fix: Divide it into smaller clusters.
+    fix: Split it into smaller clusters.
     asked:
       - 2008 R2 maximum cluster nodes
       - Can a Windows Server 2003 cluster have more than eight nodes?

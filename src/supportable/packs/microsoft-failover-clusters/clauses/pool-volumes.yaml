@@ -3,7 +3,7 @@ document: pool-volumes
 clauses:
   - id: pool-volumes.no-general-file-server
     kind: requirement
-    says: On physical nodes Storage Spaces Direct carries no file server for general use.
+    says: On physical nodes Storage Spaces Direct does not host a file server for general use.
     section: opening
     words: Storage Spaces Direct does not support a file server for general use
     applies: {all: [{workload.product: file-server, cluster.storage_spaces_direct: true}, {some: {nodes: {nodes.virtual: false}}}]}

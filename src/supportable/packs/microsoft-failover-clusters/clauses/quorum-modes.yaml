@@ -17,7 +17,7 @@ clauses:
 
   - id: quorum-modes.votes
     kind: statement
-    says: Votes may be taken from nodes, such as those of a backup site, and dynamic quorum adjusts them; Storage Spaces Direct bears at most two failed nodes.
+    says: Votes may be removed from nodes, such as those of a backup site, and dynamic quorum adjusts them; Storage Spaces Direct tolerates at most two failed nodes.
     section: Node vote assignment; Dynamic quorum management
     words: assign or remove quorum votes for individual nodes
     asked:

@@ -6,11 +6,11 @@ applies: {all: [{cluster.service: mscs}, {some: {nodes: {nodes.os.release: {at_l
 clauses:
   - id: quorum-witness.not-on-a-node
     kind: recommendation
-    says: The share of a witness should lie on no node of its cluster.
+    says: The witness share should not be on its own node cluster.
     section: Prerequisites
     words: The file share should be physically separate from the cluster nodes
     requires: {cluster.witness.is_member: {is_not: true}}
-    failed: The witness share lies on a node of the cluster that it votes for.
+    failed: The witness share is on a node of the same cluster.
     fix: Put it on a machine outside the cluster, or use a cloud witness.
     asked:
       - FSW on cluster node

@@ -5,7 +5,7 @@ applies: {all: [{cluster.service: mscs}, {not: {workload.product: exchange-serve
 clauses:
   - id: quorum-witness.storage-account
     kind: statement
-    says: A cloud witness needs a Standard general-purpose v2 storage account of Azure (LRS, or ZRS where the nodes stand in several availability zones); one account may serve several clusters.
+    says: A cloud witness needs a Standard general-purpose v2 storage account of Azure (LRS, or ZRS where the nodes are in several availability zones); one account may serve several clusters.
     section: Prerequisites
     words: only this storage account type is supported
     stance: required
@@ -17,7 +17,7 @@ clauses:
 
   - id: quorum-witness.https
     kind: statement
-    says: Every node reaches the cloud witness in Azure by HTTPS, port 443, directly or through the proxy of WinHTTP.
+    says: Every node reaches the cloud witness in Azure over HTTPS, port 443, directly or through the proxy of WinHTTP.
     section: Prerequisites
     words: you must have port 443 open on all nodes
     stance: required
@@ -55,7 +55,7 @@ clauses:
 
   - id: quorum-witness.smb-2
     kind: statement
-    says: The device with a file share witness speaks SMB 2 or later.
+    says: The device with a file share witness supports SMB 2 or later.
     section: Prerequisites
     words: host the file share witness supporting SMB 2 or later
     stance: required

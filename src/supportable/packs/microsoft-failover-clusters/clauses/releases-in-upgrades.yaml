@@ -69,7 +69,7 @@ clauses:
     caps: not-supported
     why: As with the step to the next release, no page allows another way to have two releases in a cluster.
     failed: There is no rolling upgrade from Windows Server 2012 or earlier, and the nodes run {nodes.os.release}.
-    fix: Build a cluster of the newer release beside this one, and move the workload.
+    fix: Build a separate cluster with the newer release, and move the application.
     asked:
       - rolling upgrade from Server 2012
       - Can I add a 2012 R2 node to a Windows Server 2012 cluster?

@@ -11,7 +11,7 @@ clauses:
     applies: {count: {nodes: {at_most: 2}}}
     requires: {any: [{every: {nodes: {nodes.domain_role: domain-controller}}}, {every: {nodes: {nodes.domain_role: {is_not: domain-controller}}}}]}
     caps: not-as-asked
-    why: The page says must and names no grade.
+    why: The page says "must" and gives no support level.
     failed: Some nodes are domain controllers and others are not.
     fix: Make all nodes member servers.
     asked:

@@ -11,9 +11,9 @@ clauses:
     words: must contain all 32-bit servers or all 64-bit servers
     requires: {any: [{every: {nodes: {nodes.os.architecture: x86}}}, {every: {nodes: {nodes.os.architecture: [x64, itanium]}}}]}
     caps: not-as-asked
-    why: The page says must and names no grade for a mixed cluster. It does not speak of two kinds of 64-bit nodes.
+    why: The page says "must" and gives no support level for a mixed cluster. It does not mention two kinds of 64-bit nodes.
     failed: 32-bit and 64-bit nodes are mixed in one cluster.
-    fix: Use nodes of one kind and put the others into a cluster of their own.
+    fix: Use nodes of one architecture and put the others into their own cluster.
     asked:
       - mix x86 and x64 in 2003 cluster
       - Can a 64-bit node join a 32-bit Windows Server 2003 cluster?

@@ -10,9 +10,9 @@ clauses:
     words: supports only server clusters on hardware that is listed
     requires: {hardware.catalog_listing: [cluster-system, geo-cluster-system]}
     caps: not-supported
-    why: The sentence supports only listed clusters. Only the beginning of the article could be read; a milder rule for others may stand in the rest.
+    why: The sentence supports only listed clusters. Only the beginning of the article could be read; a milder rule for others may be in the rest.
     failed: The hardware is not listed as a cluster.
-    fix: Move the cluster to hardware that is listed as a whole.
+    fix: Move the cluster to hardware that is listed as a complete cluster.
     asked:
       - Windows 2003 cluster HCL
       - Is a 2003 cluster supported if the parts are only certified individually?

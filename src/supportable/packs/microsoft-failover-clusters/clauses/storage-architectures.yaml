@@ -12,7 +12,7 @@ clauses:
     caps: not-supported
     why: The page says up to how many nodes clusters are supported. The limits of Hyper-V are the same. Windows Server 2012 and 2012 R2 have it by clustering-overview-of-2012.
     failed: The cluster has more than 64 nodes.
-    fix: Divide it into clusters of at most 64 nodes.
+    fix: Split it into clusters of at most 64 nodes.
     asked:
       - WSFC maximum nodes
       - Can a Windows failover cluster have more than 64 servers?
@@ -34,7 +34,7 @@ clauses:
 
   - id: storage-architectures.local-drives
     kind: statement
-    says: With Storage Spaces Direct virtual machines and file shares lie on the local drives of the nodes.
+    says: With Storage Spaces Direct virtual machines and file shares are on the local drives of the nodes.
     section: Hyperconverged
     words: Storage Spaces Direct pools the local drives in each cluster node
     applies: {all: [{workload.product: [hyper-v, file-server], cluster.storage_spaces_direct: true}, {every: {nodes: {nodes.data_storage: direct-attached}}}]}
@@ -46,7 +46,7 @@ clauses:
 
   - id: storage-architectures.pool-beside-san
     kind: statement
-    says: From Windows Server 2022 on one cluster may use Storage Spaces Direct (S2D) and a SAN side by side; disks of the SAN never join the pool, and as Cluster Shared Volumes have NTFS.
+    says: Starting with Windows Server 2022, one cluster may use Storage Spaces Direct (S2D) and a SAN side by side; disks of the SAN never join the pool, and as Cluster Shared Volumes have NTFS.
     section: Hyperconverged with SAN storage
     words: Starting with Windows Server 2022, you can combine hyperconverged Storage Spaces Direct
     applies: {cluster.service: mscs, cluster.storage_spaces_direct: true}
@@ -65,7 +65,7 @@ clauses:
     applies: {all: [{cluster.service: mscs, cluster.storage_spaces_direct: true}, {not: {workload.product: exchange-server}}, {some: {nodes: {nodes.os.release: [windows-server-2016, windows-server-2019]}}}]}
     requires: {every: {nodes: {any: [{nodes.virtual: true}, {nodes.os.release: windows-server-2022}, {nodes.data_storage: {none_of: [iscsi, fibre-channel]}}]}}}
     caps: not-supported
-    why: A SAN beside the pool came with 2022, and the hardware requirements call one below the pool not supported.
+    why: A SAN alongside the pool came with 2022, and the hardware requirements call one below the pool not supported.
     failed: "{nodes.os.release} cannot combine Storage Spaces Direct with a SAN."
     fix: Use one of the two, or upgrade to Windows Server 2022 or later and keep the SAN out of the pool.
     asked:

@@ -15,7 +15,7 @@ clauses:
 
   - id: storage-replica-faq.no-stretched-pool
     kind: requirement
-    says: Storage Spaces Direct is not stretched over two sites on Windows Server 2016 to 2022; of later releases the Storage Replica FAQ and the page on topologies disagree.
+    says: Storage Spaces Direct is not stretched over two sites on Windows Server 2016 to 2022; on later releases the Storage Replica FAQ and the page on topologies disagree.
     section: Can I configure Storage Spaces Direct in a stretch cluster with Storage Replica?
     words: This is not a supported configuration in Windows Server
     applies: {all: [{cluster.service: mscs, cluster.storage_spaces_direct: true}, {not: {workload.product: exchange-server}}, {some: {nodes: {nodes.os.release: {at_least: windows-server-2016}}}}]}
@@ -52,7 +52,7 @@ clauses:
     words: While technically possible, this is not a recommended configuration
     applies: {all: [{workload.product: file-server, workload.topology: scale-out-file-server}, {some: {nodes: {nodes.os.release: {at_least: windows-server-2016}}}}]}
     requires: {cluster.geographically_dispersed: false}
-    failed: Microsoft advises against a Scale-Out File Server over two sites, unless they are less than 1 ms apart.
+    failed: Microsoft advises against a Scale-Out File Server across two sites, unless they are less than 1 ms apart.
     fix: Build a cluster in each site and replicate between them.
     asked:
       - Stretched SOFS

@@ -34,15 +34,15 @@ clauses:
 
   - id: storage-spaces-direct-in-guests.no-snapshots
     kind: requirement
-    says: The host makes no snapshots of the virtual disks under Storage Spaces Direct, and does not change their size.
+    says: The host takes no snapshots of the virtual disks under Storage Spaces Direct, and does not change their size.
     section: Requirements for guest clusters
     words: Host level virtual disk snapshot/restore
     level_words: The following features aren't supported
     requires: {every: {nodes: {any: [{nodes.virtual: false}, {nodes.virtual_machine_snapshots: {is_not: true}}]}}}
     caps: not-supported
     why: The page lists it among the features that are not supported.
-    failed: "The host makes snapshots of machines that use Storage Spaces Direct[: {nodes}]."
-    fix: Back the data up from within the virtual machines, and make no snapshots of them.
+    failed: "The host takes snapshots of machines that use Storage Spaces Direct[: {nodes}]."
+    fix: Back up the data from within the virtual machines, and do not take snapshots of them.
     asked:
       - snapshots of S2D guest cluster
       - Can Veeam do host-level backups of Storage Spaces Direct VMs?
@@ -67,9 +67,9 @@ clauses:
     words: Configure the VMs to be deployed across fault domains
     requires: {cluster.nodes_share_host: false}
     caps: not-as-asked
-    why: The page lists it among its requirements, and names no grade. The level is limited, for "unsupported" would be our word.
-    failed: The virtual machines of Storage Spaces Direct may share a host.
-    fix: Keep them apart by anti-affinity rules.
+    why: The page lists it among its requirements, and gives no support level. The level is limited, because "unsupported" would be our word.
+    failed: The Storage Spaces Direct virtual machines may share a host.
+    fix: Separate them with anti-affinity rules.
     asked:
       - anti-affinity for guest S2D
       - Can virtual Storage Spaces Direct nodes run on the same host?

@@ -33,7 +33,7 @@ clauses:
 
   - id: storage-spaces-direct.processors
     kind: statement
-    says: Storage Spaces Direct needs processors from Intel Nehalem or AMD EPYC on.
+    says: Storage Spaces Direct needs Intel Nehalem, AMD EPYC or later processors.
     section: CPU
     words: Here are the minimum CPU requirements
     sentences: [39c631f698e10026, 7160b758bbc610e2]
@@ -124,7 +124,7 @@ clauses:
 
   - id: storage-spaces-direct.virtual-disks
     kind: statement
-    says: In virtual machines the disks of Storage Spaces Direct serve for capacity only; one tier of fast storage is recommended.
+    says: In virtual machines the Storage Spaces Direct disks serve for capacity only; one tier of fast storage is recommended.
     section: Virtual deployment
     words: Virtual disks must be used for capacity only
     sentences: [229401396ffacb92, b4c30d765c19b8a2]

@@ -12,9 +12,9 @@ clauses:
     sentences: [70f87c727561df44]
     requires: {all: [{any: [{count: {nodes: {at_least: 2}}}, {some: {nodes: {nodes.os.release: [azure-local, windows-server-2025]}}}]}, {count: {nodes: {at_most: 16}}}]}
     caps: not-supported
-    why: The page names no grade. Unsupported is chosen, because that on storage architectures says how many nodes are supported, up to 16; it counts from one. Which systems may have one is from azure-local-comparison.
+    why: The page gives no support level. Unsupported is chosen, because that on storage architectures says how many nodes are supported, up to 16; it counts from one. Which systems may have one is from azure-local-comparison.
     failed: Storage Spaces Direct does not run on this number of nodes.
-    fix: Use 2 to 16 nodes; put more into a second cluster, or on storage of a SAN.
+    fix: Use 2 to 16 nodes; for more, use a second cluster or SAN storage.
     asked:
       - S2D minimum and maximum nodes
       - Can Storage Spaces Direct have more than 16 nodes?
@@ -52,15 +52,15 @@ clauses:
 
   - id: storage-spaces-direct.no-multipath
     kind: requirement
-    says: The drives of Storage Spaces Direct are not reached through multipath software (MPIO).
+    says: The Storage Spaces Direct drives are not reached through multipath software (MPIO).
     section: Drives
     words: multi-path IO (MPIO) where drives are accessible by multiple paths
     level_words: NOT SUPPORTED
     sentences: [5b1d5f92afbd0e01]
     requires: {every: {nodes: {any: [{nodes.multipath_software: none}, {nodes.data_storage: [iscsi, fibre-channel]}]}}}
     caps: not-supported
-    why: The page rules out several paths to the drives of the pool. Multipath software for a SAN beside the pool, or inside a virtual machine, is not about those drives.
-    failed: The drives of Storage Spaces Direct are reached through multipath software[ on {nodes}].
+    why: The page rules out several paths to the drives of the pool. Multipath software for a SAN alongside the pool, or inside a virtual machine, is not about those drives.
+    failed: The Storage Spaces Direct drives are reached through multipath software[ on {nodes}].
     fix: Connect each drive to one server by one path, and remove the multipath software.
     applies: {some: {nodes: {nodes.virtual: false, nodes.multipath_software: {present: true}}}}
     stance: not-allowed
@@ -84,7 +84,7 @@ clauses:
 
   - id: storage-spaces-direct.network
     kind: statement
-    says: The nodes are connected at 10 Gbit/s or more, by switches that are configured for it. Two connections a node are recommended, and for four nodes and more RDMA at 25 Gbit/s or more.
+    says: The nodes are connected at 10 Gbit/s or more, by switches that are configured for it. Two connections per node are recommended, and for four nodes and more RDMA at 25 Gbit/s or more.
     section: Network
     words: 10 Gbps network interface card (NIC), or faster
     sentences: [c4b7fc545b556910, ecb38b1f0ad8560f, e05ece569451cd7a, d32136b5f709dbd3, 8913ac4ca623480b, f1efcbfb1d79b7be, d32136b5f709dbd3-2, 807d2fa15807f755, 6660c4989868119d]
@@ -98,7 +98,7 @@ clauses:
 
   - id: storage-spaces-direct.no-raid-or-san
     kind: statement
-    says: The drives of Storage Spaces Direct (S2D) are SATA, SAS, NVMe or persistent memory, 512n, 512e or 4K, in the server or in a JBOD of its own, attached directly or passed through by their controller, which a RAID controller may do for SAS drives only.
+    says: Storage Spaces Direct (S2D) drives are SATA, SAS, NVMe or persistent memory, 512n, 512e or 4K, in the server or in its own JBOD, attached directly or passed through by their controller, which a RAID controller may do for SAS drives only.
     section: Drives
     words: "NOT SUPPORTED: RAID controller cards that don't support direct pass through"
     sentences: [4d195a8ea2d1b310, cd8d0b4d71996a25, e59f1d43e956cb36, 7c9b4b15edd7ba1b, 49c4b83e2e17af1c, 02d7f48e263614c2, cde2ba23e5eaae5b, ca858191a0679393, feec400331865ed7, a453efed589cf62e, 291cccfff43a9406, ecd1c089f029b352]
@@ -160,9 +160,9 @@ clauses:
     applies: {some: {nodes: {nodes.virtual: false}}}
     requires: {cluster.san_in_pool: false}
     caps: not-supported
-    why: The page on storage architectures allows a SAN beside the pool, and says that its disks must never join it.
-    failed: Storage Spaces Direct pools disks of a SAN.
-    fix: Pool drives that are attached to one server each; use a SAN as ordinary shared storage.
+    why: The page on storage architectures allows a SAN alongside the pool, and says that its disks must never join it.
+    failed: Storage Spaces Direct pools SAN disks.
+    fix: Pool drives that are attached to one server each; use a SAN as regular shared storage.
     asked:
       - SAN LUNs in S2D pool
       - Can I add array LUNs to the Storage Spaces Direct pool?
@@ -210,7 +210,7 @@ clauses:
 
   - id: storage-spaces-direct.capacity
     kind: statement
-    says: Storage Spaces Direct takes at most 400 TB a server and 4 PB (4,000 TB) a pool; on Windows Server 2016, 100 TB and 1 PB.
+    says: Storage Spaces Direct supports at most 400 TB per server and 4 PB (4,000 TB) per pool; on Windows Server 2016, 100 TB and 1 PB.
     section: Maximum capacity
     words: "[raw capacity per server; pool capacity]"
     why: The page counts 1,000 TB to a PB.
@@ -231,7 +231,7 @@ clauses:
     yields_to:
       - clause: azure-local-comparison.single-machine
         rule: narrower-subject
-        why: The comparison speaks of Windows Server 2025 by name, and the later page on storage architectures counts from one node, too.
+        why: The comparison refers to Windows Server 2025 by name, and the later page on storage architectures counts from one node, too.
     evaluated_by: [storage-spaces-direct.two-to-sixteen-servers]
     stance: required
     asked:

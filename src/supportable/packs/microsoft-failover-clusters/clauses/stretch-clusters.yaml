@@ -4,8 +4,8 @@ clauses:
   - id: stretch-clusters.two-sites
     kind: statement
     says: >-
-      The nodes of a cluster may stand in two sites, each with its own storage, which Storage Replica keeps the same (Datacenter edition; about
-      5 ms round trip where it is synchronous). A cloud witness or a share in a third place keeps quorum when a site goes down.
+      The nodes of a cluster may be in two sites, each with its own storage, which Storage Replica keeps in sync (Datacenter edition; about
+      5 ms round trip where it is synchronous). A cloud witness or a share in a third location keeps quorum when a site goes down.
     section: opening; Prerequisites
     words: These nodes and their storage should be located in separate physical sites
     applies:

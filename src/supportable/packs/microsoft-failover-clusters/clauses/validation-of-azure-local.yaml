@@ -3,7 +3,7 @@ document: clustering-requirements
 clauses:
   - id: clustering-requirements.validation-of-azure-local
     kind: requirement
-    says: Azure Local, as every failover cluster, passes the validation tests.
+    says: Azure Local, like every failover cluster, passes the validation tests.
     section: opening
     words: All parts of the failover cluster must pass the validation tests
     sentences: [a70d5fee244585d1]
@@ -11,10 +11,10 @@ clauses:
     requires: {cluster.validation: [passed, passed-with-warnings, cancelled]}
     caps: not-as-asked
     why: >-
-      The page speaks of Azure Local, says must, and names no grade. Its revision of 2023 made support hang on it, for Azure Stack HCI
-      20H2 and 21H2. A cancelled test counts as on Windows Server.
+      The page refers to Azure Local, says "must", and gives no support level. Its revision of 2023 made support depend on it, for Azure
+      Stack HCI 20H2 and 21H2. A cancelled test counts as on Windows Server.
     failed: The cluster has not passed its validation.
-    fix: Run `Test-Cluster`, and mend what fails.
+    fix: Run `Test-Cluster`, and fix the failures.
     effective: {from: "2020-12-10"}
     asked:
       - Test-Cluster on Azure Local

@@ -5,14 +5,14 @@ applies: {all: [{cluster.service: mscs}, {not: {workload.product: [exchange-serv
 clauses:
   - id: validation-tests-of-2008.one-release
     kind: requirement
-    says: Beside a node of Windows Server 2008 all nodes run that release.
+    says: If one node runs Windows Server 2008, all nodes run that release.
     section: Validate Operating System Versions
     words: all tested servers have the same operating system version
     requires: {same: nodes.os.release}
     caps: not-as-asked
     why: The page says what is tested, and not whether the test then fails or warns.
     failed: "The nodes run different releases: {nodes.os.release}."
-    fix: Build a cluster of the newer release beside this one, and move the workload.
+    fix: Build a separate cluster with the newer release, and move the application.
     asked:
       - mix 2008 and 2008 R2 nodes
       - Can a 2008 R2 server join a Windows Server 2008 cluster?
@@ -41,7 +41,7 @@ clauses:
     caps: not-supported
     why: The page supports no other cluster.
     failed: 32-bit and 64-bit nodes are mixed in one cluster.
-    fix: Use nodes of one kind and put the others into a cluster of their own.
+    fix: Use nodes of one architecture and put the others into their own cluster.
     asked:
       - x86 and x64 in 2008 cluster
       - Can a Windows Server 2008 cluster mix 32-bit and 64-bit servers?

@@ -17,8 +17,8 @@ clauses:
             - {nodes.os.release: windows-server-2008, nodes.os.service_pack: 2}
     caps: not-supported
     why: >-
-      The release of the host has a clause of its own. Older hosts have lists of their own.
-    failed: "{nodes.os.release}[ on {nodes}] is not supported in virtual machines of Hyper-V."
+      The release of the host has its own clause. Older hosts have lists of their own.
+    failed: "{nodes.os.release}[ on {nodes}] is not supported in Hyper-V virtual machines."
     fix: Install the last service pack, or upgrade to a later release of Windows Server.
     asked:
       - Hyper-V supported Windows Server guests

@@ -3,15 +3,15 @@ document: file-share-witness
 clauses:
   - id: file-share-witness.not-on-dfs-in-azure-local
     kind: requirement
-    says: The witness share of Azure Local, as of every failover cluster, lies on no DFS namespace.
+    says: The Azure Local witness share, as in every failover cluster, is not on a DFS namespace.
     section: Prerequisites
     words: Distributed File System (DFS) or replicated storage technologies isn't supported
     applies: {some: {nodes: {nodes.os.release: azure-local}}}
     requires: {cluster.witness.on_dfs: {is_not: true}}
     caps: not-supported
-    why: The page says so of failover clustering, without a reservation.
-    failed: The share of the witness lies on DFS.
-    fix: Move the witness to an ordinary share of one server, or use a cloud witness.
+    why: The page says this about failover clustering, without qualification.
+    failed: The witness share is on DFS.
+    fix: Move the witness to a regular share on a single server, or use a cloud witness.
     effective: {from: "2020-12-10"}
     asked:
       - Azure Local FSW on DFS

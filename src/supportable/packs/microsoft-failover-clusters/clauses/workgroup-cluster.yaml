@@ -9,13 +9,13 @@ applies:
 clauses:
   - id: workgroup-cluster.workloads
     kind: requirement
-    says: Without Active Directory a cluster carries availability groups of SQL Server, and from Windows Server 2025 on virtual machines of Hyper-V; no file server and no failover cluster instance.
+    says: Without Active Directory a cluster can host availability groups of SQL Server, and starting with Windows Server 2025 Hyper-V virtual machines; no file server and no failover cluster instance.
     section: Cluster workloads
     words: Workgroup clusters aren't supported for
     requires: {every: {nodes: {in_matrix: workgroup-cluster.workloads}}}
     caps: not-supported
-    why: The page names what is supported and what is not, and is silent on every other workload.
-    failed: "What runs here is not supported in a cluster without a domain[ ({nodes})]."
+    why: The page names what is supported and what is not, and is silent about every other workload.
+    failed: "This application is not supported in a cluster without a domain[ ({nodes})]."
     fix: Join the nodes to one Active Directory domain, and build the cluster there.
     asked:
       - Workgroup cluster supported workloads
@@ -58,7 +58,7 @@ clauses:
 
   - id: workgroup-cluster.no-domain-members
     kind: requirement
-    says: Beside nodes in a workgroup no node belongs to a domain.
+    says: If some nodes are in a workgroup, no node belongs to a domain.
     section: Prerequisites
     words: can't be joined to an Active Directory domain
     level_words: to meet the criteria for an officially supported deployment
@@ -67,7 +67,7 @@ clauses:
     effective: {from: 2024-07-16}
     requires: {any: [{every: {nodes: {nodes.domain_role: stand-alone-server}}}, {every: {nodes: {nodes.domain_role: {is_not: stand-alone-server}}}}]}
     caps: not-supported
-    why: The page lists it among the criteria for an officially supported deployment. The revision of 2024-04-09 does not have the sentence.
+    why: The page lists it among the criteria for an officially supported deployment. The 2024-04-09 revision does not have the sentence.
     failed: Some nodes are in a workgroup and others in a domain.
     fix: Join all nodes to one domain, or move all to a workgroup and rename those that were in the domain.
     asked:
@@ -99,7 +99,7 @@ clauses:
     caps: not-supported
     why: The page lists it among the criteria for an officially supported deployment, and makes no exception for an upgrade.
     failed: "The nodes of this workgroup cluster run different releases: {nodes.os.release}."
-    fix: Bring every node to the same release.
+    fix: Upgrade every node to the same release.
     asked:
       - mixed OS in workgroup cluster
       - Can a domainless cluster have 2022 and 2025 nodes together?

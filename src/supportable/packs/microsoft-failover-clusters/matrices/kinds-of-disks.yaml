@@ -3,7 +3,7 @@ document: clustering-requirements
 section: Storage
 words: When you use native disk support included in failover clustering
 unlisted: unknown
-unlisted_why: The page says nothing of dynamic disks under another maker's volume manager.
+unlisted_why: The page says nothing about dynamic disks under a third-party volume manager.
 columns: [nodes.cluster_disks, nodes.storage_foundation]
 rows:
   - {id: basic, nodes.cluster_disks: [basic, none]}

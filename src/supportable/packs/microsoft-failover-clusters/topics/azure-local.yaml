@@ -5,7 +5,7 @@ parts:
     rules:
       - uses: azure-local-23h2
         caps: not-supported
-        failed: Version 23H2 of Azure Local and those before it are out of support.
+        failed: Azure Local version 23H2 and earlier are out of support.
         fix: Update to a current release.
       - uses: azure-local-release
         applies: {uses.azure-local-release: {at_least: 2301, at_most: 2509}}
@@ -62,7 +62,7 @@ parts:
     rules:
       - uses: azure-local-stretched-cluster
         caps: not-supported
-        failed: From version 23H2 on Azure Local has no stretched clusters.
+        failed: Azure Local version 23H2 and later do not support stretched clusters.
         fix: Build a system in each site and replicate between them.
 
   - of: azure-local-host-network.adapters
@@ -77,7 +77,7 @@ parts:
       - uses: inbox-network-drivers
         caps: not-supported
         failed: Azure Local does not support inbox network drivers.
-        fix: Use the drivers of the adapters' maker.
+        fix: Use the adapter vendor's drivers.
 
   - of: azure-local-network-design.storage-network
     example: {nodes: [{os: {release: azure-local}}]}
@@ -100,8 +100,8 @@ parts:
         applies: {not: {all: [{count: {nodes: {at_least: 4}}}, {count: {nodes: {at_most: 4}}}]}}
         requires: {count: {nodes: {at_most: 3}}}
         caps: not-supported
-        failed: So many machines of Azure Local need a switch for storage traffic.
-        fix: Connect them by switches with RDMA.
+        failed: This number of Azure Local machines needs a switch for storage traffic.
+        fix: Connect them through switches with RDMA.
         examples:
           holds: [{}, {nodes: [{}, {}, {}]}]
           fails: [{nodes: [{}, {}, {}, {}, {}]}]
@@ -113,7 +113,7 @@ parts:
       - uses: days-without-azure
         requires: {uses.days-without-azure: {at_most: 30}}
         caps: not-as-asked
-        failed: Azure Local must sync with Azure once in 30 days.
+        failed: Azure Local must sync with Azure once every 30 days.
         fix: Connect it at least once a month.
         examples:
           holds: [{uses: {days-without-azure: 0}}, {uses: {days-without-azure: 30}}]
@@ -167,8 +167,8 @@ parts:
         uses: rack-aware-cluster
         applies: {any: [{uses: san}, {uses: fibre-channel}, {uses: iscsi}]}
         caps: not-supported
-        failed: A rack aware cluster of Azure Local has no external SAN.
-        fix: Use the drives of the machines.
+        failed: An Azure Local rack aware cluster does not support an external SAN.
+        fix: Use the machines' local drives.
         examples:
           fails: [{uses: {san: true}}, {uses: {fibre-channel: true}}, {uses: {iscsi: true}}]
 
@@ -179,7 +179,7 @@ parts:
         applies: {cluster.storage_spaces_direct: true}
         requires: {uses.node-capacity-gb: {at_most: 409600}}
         caps: not-supported
-        failed: With its own drives Azure Local takes at most 400 TB a machine.
+        failed: With its own drives Azure Local supports at most 400 TB per machine.
         fix: Spread the data over more machines.
         examples:
           holds:
@@ -190,7 +190,7 @@ parts:
         applies: {cluster.storage_spaces_direct: true}
         requires: {uses.pool-capacity-gb: {at_most: 4194304}}
         caps: not-supported
-        failed: With its own drives Azure Local takes at most 4 PB a system.
+        failed: With its own drives Azure Local supports at most 4 PB per system.
         fix: Spread the data over more systems.
         examples:
           holds:
@@ -201,7 +201,7 @@ parts:
         applies: {cluster.storage_spaces_direct: true}
         requires: {uses.volumes: {at_most: 64}}
         caps: not-supported
-        failed: With its own drives Azure Local takes at most 64 volumes a system.
+        failed: With its own drives Azure Local supports at most 64 volumes per system.
         fix: Spread the data over more systems.
         examples:
           holds:
@@ -212,7 +212,7 @@ parts:
         applies: {cluster.storage_spaces_direct: true}
         requires: {uses.volume-size-gb: {at_most: 65536}}
         caps: not-supported
-        failed: With its own drives Azure Local takes at most 64 TB a volume.
+        failed: With its own drives Azure Local supports at most 64 TB per volume.
         fix: Spread the data over more volumes.
         examples:
           holds:
@@ -228,7 +228,7 @@ parts:
       - uses: missing-hardware-security
         caps: not-as-asked
         failed: Azure Local needs TPM 2.0, Secure Boot and ECC memory.
-        fix: Use machines that have them, and switch them on.
+        fix: Use machines that have them, and enable them.
       - uses: memory-gb
         requires: {uses.memory-gb: {at_least: 32}}
         caps: not-as-asked
@@ -239,7 +239,7 @@ parts:
           fails: [{uses: {memory-gb: 0}}]
       - uses: different-hardware
         caps: not-as-asked
-        failed: The machines of Azure Local differ.
+        failed: The Azure Local machines differ.
         fix: Use one model, with the same processors, adapters and drives.
       - uses: single-nic
         caps: not-as-asked
@@ -256,17 +256,17 @@ parts:
       - uses: raid-controller
         unless_uses: controller-pass-through
         caps: not-supported
-        failed: The drives of Azure Local are behind a RAID controller.
+        failed: The Azure Local drives are behind a RAID controller.
         fix: Use a host bus adapter that passes them through.
       - uses: shared-drive-enclosures
         caps: not-supported
-        failed: The drives of Azure Local are shared between machines.
+        failed: The Azure Local drives are shared between machines.
         fix: Use drives that are attached to one machine each.
       - uses: multipath-io
         unless_uses: [san, iscsi, fibre-channel]
         applies: {cluster.storage_spaces_direct: true}
         caps: not-supported
-        failed: The drives of Azure Local are reached by several paths.
+        failed: The Azure Local drives are reached through several paths.
         fix: Use drives that are attached to one machine each, by one path.
         examples:
           fails: [{cluster: {storage_spaces_direct: true}}]

@@ -5,7 +5,7 @@ parts:
       - {uses: different-hardware, provided: the cluster passes its validation}
       - {uses: single-nic, unless_uses: iscsi}
       - {uses: nic-teaming}
-      - {uses: different-network-adapters, provided: "they are not teamed by SET, and you accept that Microsoft advises identical adapters"}
+      - {uses: different-network-adapters, provided: "they are not teamed by SET, and you accept that Microsoft recommends identical adapters"}
       - {uses: no-heartbeat-network}
       - {uses: redundant-networks}
   - of: cluster-shared-volumes.ntlm
@@ -47,7 +47,7 @@ parts:
       - uses: cluster-sets
         requires: {every: {nodes: {nodes.os.release: {at_least: windows-server-2019}}}}
         caps: not-supported
-        failed: Cluster sets came with Windows Server 2019.
+        failed: Cluster sets were introduced in Windows Server 2019.
         fix: Upgrade the nodes.
         examples:
           holds: [{nodes: [{os: {release: windows-server-2019}}]}, {nodes: [{os: {release: windows-server-2022}}]}]
@@ -55,8 +55,8 @@ parts:
       - uses: dtc-on-csv
         requires: {every: {nodes: {nodes.os.release: {at_least: windows-server-2019}}}}
         caps: not-supported
-        failed: MSDTC can use a Cluster Shared Volume only from Windows Server 2019 on.
-        fix: Give it a disk of its own, or upgrade the nodes.
+        failed: MSDTC can use a Cluster Shared Volume only starting with Windows Server 2019.
+        fix: Give it its own disk, or upgrade the nodes.
         examples:
           holds: [{nodes: [{os: {release: windows-server-2019}}]}, {nodes: [{os: {release: windows-server-2022}}]}]
           fails: [{}, {nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: windows-server-2019}}]}]
@@ -72,12 +72,12 @@ parts:
         - {workload: {product: dhcp-server}, nodes: [{os: {release: windows-server-2012-r2}}]}
     rules:
       - {uses: dhcp-failover}
-      - {uses: dhcp-failover-for-ipv6, caps: not-supported, failed: DHCP failover does not take IPv6 scopes., fix: Use split scopes for them.}
+      - {uses: dhcp-failover-for-ipv6, caps: not-supported, failed: DHCP failover does not support IPv6 scopes., fix: Use split scopes for them.}
       - uses: dhcp-failover-partners
         requires: {uses.dhcp-failover-partners: {at_most: 2}}
         caps: not-supported
         failed: A DHCP failover relationship has two partners.
-        fix: Give each pair of servers scopes of its own.
+        fix: Give each pair of servers its own scopes.
         examples:
           holds: [{uses: {dhcp-failover-partners: 0}}, {uses: {dhcp-failover-partners: 2}}]
           fails: [{uses: {dhcp-failover-partners: 3}}]
@@ -106,7 +106,7 @@ parts:
         applies: {some: {nodes: {nodes.os.release: windows-server-2016}}}
         caps: not-supported
         failed: A cluster before Windows Server 2019 cannot move to another domain.
-        fix: Build it anew there.
+        fix: Rebuild it in the new domain.
         examples:
           fails: [{}, {nodes: [{os: {release: "windows-nt-4.0"}}, {}]}]
       - {uses: changing-domain, applies: {workload.product: [hyper-v, file-server, other]},
@@ -123,7 +123,7 @@ parts:
         requires: {uses.cluster-set-nodes: {at_most: 64}}
         caps: not-supported
         failed: The cluster set has more than 64 nodes.
-        fix: Divide it into smaller sets.
+        fix: Split it into smaller sets.
         examples:
           holds: [{uses: {cluster-set-nodes: 64}}, {uses: {cluster-set-nodes: 8}}]
           fails: [{uses: {cluster-set-nodes: 65}}]
@@ -132,7 +132,7 @@ parts:
     example: {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2016}}]}
     rules:
       - {uses: cluster-set-across-forests, caps: not-as-asked, failed: The clusters of the set are in different forests., fix: Keep them in one forest.}
-      - {uses: cluster-set-of-different-releases, caps: not-as-asked, failed: The clusters of the set run different releases of Windows Server., fix: Bring them to one release.}
+      - {uses: cluster-set-of-different-releases, caps: not-as-asked, failed: The clusters of the set run different releases of Windows Server., fix: Upgrade them to the same release.}
 
   - of: cluster-set.limitations
     example: {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2016}}]}
@@ -143,4 +143,4 @@ parts:
   - of: fault-domains.levels
     example: {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2016}}]}
     rules:
-      - {uses: fault-domains, provided: they match where the hardware really stands}
+      - {uses: fault-domains, provided: they match the physical location of the hardware}

@@ -12,7 +12,7 @@ parts:
         - {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2012-r2}}]}
     rules:
       - {uses: rdma-on-lbfo-team, caps: not-supported, failed: RDMA does not work on adapters in an LBFO team., fix: "Leave them unteamed, or use Switch Embedded Teaming."}
-      - {uses: cluster-networks-in-one-subnet, caps: not-as-asked, failed: The cluster recognises one address a subnet on each node., fix: Give each cluster network a subnet of its own.}
+      - {uses: cluster-networks-in-one-subnet, caps: not-as-asked, failed: The cluster recognises one address per subnet on each node., fix: Give each cluster network its own subnet.}
   - of: clustering-requirements.identical-adapters
     example: {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2012}}]}
     rules:
@@ -26,7 +26,7 @@ parts:
     rules:
       - {uses: iscsi-on-shared-adapter, provided: "you accept that Microsoft advises against iSCSI and other traffic on one adapter"}
       - {uses: dedicated-iscsi-adapters}
-      - {uses: iscsi-below-gigabit, provided: you accept that Microsoft advises Gigabit Ethernet or faster}
+      - {uses: iscsi-below-gigabit, provided: you accept that Microsoft recommends Gigabit Ethernet or faster}
   - of: cluster-shared-volumes.subnets
     example: {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2012}}]}
     rules:
@@ -39,7 +39,7 @@ parts:
         applies: {cluster.shared_volumes: true}
         caps: not-as-asked
         failed: Cluster Shared Volumes need SMB between the nodes.
-        fix: Switch it on for all adapters that carry cluster traffic.
+        fix: Enable it for all adapters that carry cluster traffic.
         examples:
           fails: [{cluster: {shared_volumes: true}}]
   - of: ipv6.mandatory
@@ -89,7 +89,7 @@ parts:
       - uses: network-atc
         requires: {every: {nodes: {nodes.os.release: [windows-server-2025, azure-local]}}}
         caps: not-supported
-        failed: Network ATC came with Windows Server 2025.
+        failed: Network ATC was introduced in Windows Server 2025.
         fix: Upgrade the nodes.
         examples:
           holds: [{nodes: [{os: {release: windows-server-2025}}]}, {nodes: [{os: {release: azure-local}}]}]
@@ -117,4 +117,4 @@ parts:
   - of: create-failover-cluster.time-zone
     example: {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2012}}]}
     rules:
-      - {uses: different-time-zones, caps: not-as-asked, failed: A node is in another time zone than its local domain controller., fix: Set each node to the time zone of its local domain controller.}
+      - {uses: different-time-zones, caps: not-as-asked, failed: A node is in a different time zone from its local domain controller., fix: Set each node to the time zone of its local domain controller.}

@@ -3,7 +3,7 @@ parts:
     example: {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2012}}]}
     rules:
       - {uses: disk-only-quorum, provided: "you accept that Microsoft advises against this single point of failure"}
-      - {uses: several-witnesses, caps: not-supported, failed: A cluster has one witness at most., fix: Choose one.}
+      - {uses: several-witnesses, caps: not-supported, failed: A cluster can have only one witness., fix: Choose one.}
       - {uses: node-majority, provided: a cluster of two nodes has a witness}
   - of: quorum-modes.votes
     example: {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2012}}]}
@@ -35,7 +35,7 @@ parts:
         failed: A cloud witness needs a Standard general-purpose v2 storage account in Azure.
         fix: Create one, or use a file share witness.
       - {uses: cloud-witness-account}
-      - {uses: geo-redundant-cloud-witness, caps: not-as-asked, failed: The storage account of the cloud witness is geo-redundant., fix: "Use LRS, or ZRS where the nodes stand in several availability zones."}
+      - {uses: geo-redundant-cloud-witness, caps: not-as-asked, failed: The storage account of the cloud witness is geo-redundant., fix: "Use LRS, or ZRS where the nodes are in several availability zones."}
   - of: quorum-witness.https
     example: {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2012}}]}
     rules:
@@ -47,13 +47,13 @@ parts:
     rules:
       - uses: witness-share-for-several-clusters
         caps: not-as-asked
-        failed: Several clusters use one witness share.
-        fix: Give each cluster a share of its own; one server may hold them all.
-      - {uses: witness-share-with-data, caps: not-as-asked, failed: The witness share holds other data., fix: Give the witness a share of its own.}
+        failed: Several clusters use the same witness share.
+        fix: Give each cluster its own share; one server may hold them all.
+      - {uses: witness-share-with-data, caps: not-as-asked, failed: The witness share holds other data., fix: Give the witness its own share.}
   - of: quorum-witness.apart
     example: {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2012}}]}
     rules:
-      - {uses: witness-server-for-several-clusters, provided: each cluster has a share of its own}
+      - {uses: witness-server-for-several-clusters, provided: each cluster has its own share}
       - {uses: witness-inside-its-cluster, provided: "you accept that Microsoft advises against a witness that depends on its own cluster"}
       - {uses: witness-apart-from-cluster}
   - of: quorum-witness.smb-2
@@ -62,7 +62,7 @@ parts:
       - uses: witness-smb-version
         requires: {uses.witness-smb-version: {at_least: "2"}}
         caps: not-as-asked
-        failed: The witness share speaks only SMB 1.
+        failed: The witness share supports only SMB 1.
         fix: Use a device with SMB 2 or later.
         examples:
           holds: [{uses: {witness-smb-version: "2"}}, {uses: {witness-smb-version: "2.0.1"}}]

@@ -7,7 +7,7 @@ parts:
     example: {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2012}}]}
     rules:
       - {uses: major-change-without-validation, caps: not-as-asked, failed: The cluster was not validated again after a major change., fix: Run `Test-Cluster` on all nodes.}
-      - {uses: validated-after-change, provided: it passed}
+      - {uses: validated-after-change, provided: the validation passed}
   - of: cluster-validation.minor-changes
     example: {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2012}}]}
     rules:
@@ -45,9 +45,9 @@ parts:
   - of: cluster-updates.same-on-all
     example: {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2012}}]}
     rules:
-      - {uses: different-patch-levels, applies: {workload.product: {is_not: sql-server}}, caps: not-as-asked, failed: The nodes have different updates., fix: Install the same on all.,
+      - {uses: different-patch-levels, applies: {workload.product: {is_not: sql-server}}, caps: not-as-asked, failed: The nodes have different updates., fix: Install the same updates on all nodes.,
          examples: {fails: [{workload: {product: oracle-database}}]}}
-      - {uses: different-updates-while-patching, provided: all nodes get the same updates in the end}
+      - {uses: different-updates-while-patching, provided: all nodes eventually get the same updates}
       - {uses: same-patch-levels}
   - of: cluster-rolling-upgrade.in-place
     example: {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2016}}]}
@@ -66,7 +66,7 @@ parts:
             - {uses.os-upgrade-from: windows-server-2019, every: {nodes: {nodes.os.release: windows-server-2022}}}
             - {uses.os-upgrade-from: windows-server-2022, every: {nodes: {nodes.os.release: windows-server-2025}}}
         caps: not-supported
-        failed: A cluster is upgraded only to the next release of Windows Server, and from 2012 R2 at the earliest.
+        failed: A cluster can be upgraded only to the next release of Windows Server, and only from 2012 R2 or later.
         fix: Upgrade one release at a time, or move the workload to a new cluster.
         provided: the nodes are upgraded one at a time
         examples:
@@ -89,7 +89,7 @@ parts:
             - {uses: {os-upgrade-from: windows-server-2022}, nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: windows-server-2025}}]}
       - uses: three-releases
         caps: not-supported
-        failed: A cluster has at most two releases of Windows Server in it, one following the other.
+        failed: A cluster can contain at most two releases of Windows Server, and they must be consecutive.
         fix: Finish one upgrade before the next begins.
   - of: windows-upgrade-paths.in-place
     example: {workload: {product: hyper-v}, cluster: {service: none}, nodes: [{os: {release: windows-server-2016}}]}
@@ -114,8 +114,8 @@ parts:
             - {uses.os-upgrade-from: [windows-server-2016, windows-server-2019], every: {nodes: {nodes.os.release: windows-server-2022}}}
             - {uses.os-upgrade-from: {at_least: windows-server-2012-r2, at_most: windows-server-2022}, every: {nodes: {nodes.os.release: windows-server-2025}}}
         caps: not-supported
-        failed: Windows Server cannot be upgraded in place over so many releases.
-        fix: Upgrade in several steps, or install it anew.
+        failed: Windows Server cannot be upgraded in place across this many releases.
+        fix: Upgrade in several steps, or do a clean installation.
         examples:
           holds:
             - {uses: {os-upgrade-from: windows-server-2012}}
@@ -153,18 +153,18 @@ parts:
         - {workload: {product: hyper-v}, nodes: [{os: {release: "windows-nt-4.0"}}]}
         - {workload: {product: hyper-v}, nodes: [{os: {release: windows-server-2012-r2}}]}
     rules:
-      - {uses: upgrade-changes-installation, caps: not-supported, failed: An in-place upgrade cannot make this change., fix: Install the server anew.}
+      - {uses: upgrade-changes-installation, caps: not-supported, failed: An in-place upgrade cannot make this change., fix: Do a clean installation of the server.}
       - {uses: upgrade-to-datacenter}
   - of: cluster-rolling-upgrade.functional-level
     example: {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2016}}]}
     rules:
       - uses: rollback-after-functional-level
         caps: not-supported
-        failed: Once the functional level of a cluster is raised there is no way back to the older release.
+        failed: After the cluster functional level is raised, you cannot return to the older release.
         fix: Restore the cluster from a backup made before it was raised.
       - uses: functional-level-raised-early
         caps: not-supported
-        failed: The functional level is raised only when all nodes are up and run the new release.
+        failed: The functional level can be raised only when all nodes are up and run the new release.
         fix: Upgrade or evict the remaining nodes first.
       - {uses: rollback-before-functional-level}
   - of: cluster-rolling-upgrade.end-soon
@@ -182,5 +182,5 @@ parts:
         - {cluster: {service: mscs, rolling_upgrade: workload}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2016}}]}
     rules:
       - {uses: storage-changed-in-mixed-mode, provided: "you accept that Microsoft advises against changing storage during the upgrade"}
-      - {uses: managed-from-older-node, caps: not-as-asked, failed: "With two releases in a cluster, it is managed from a newer node.", fix: Manage it from a node that is upgraded.}
+      - {uses: managed-from-older-node, caps: not-as-asked, failed: "A cluster with two releases must be managed from a newer node.", fix: Manage it from an upgraded node.}
       - {uses: managed-from-newer-node}

@@ -7,5 +7,5 @@ parts:
     rules:
       - uses: hyper-v-hosts-without-updates
         caps: not-supported
-        failed: The hosts of Hyper-V get no updates any more, and a guest needs a host that is up to date.
+        failed: The Hyper-V hosts no longer receive updates, and a guest needs a host that is up to date.
         fix: Move the virtual machines to newer hosts.

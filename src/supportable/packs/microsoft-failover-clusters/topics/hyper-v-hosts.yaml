@@ -14,7 +14,7 @@ parts:
       - uses: lbfo
         applies: {some: {nodes: {nodes.os.release: {at_least: windows-server-2022}}}}
         caps: not-supported
-        failed: From Windows Server 2022 on Hyper-V does not support a virtual switch on an LBFO team.
+        failed: On Windows Server 2022 and later, Hyper-V does not support a virtual switch on an LBFO team.
         fix: Use Switch Embedded Teaming (SET).
         examples:
           fails:
@@ -61,8 +61,8 @@ parts:
       - uses: intel-and-amd-hosts
         caps: not-supported
         failed: Running virtual machines cannot move between Intel and AMD processors.
-        fix: Keep one maker in a cluster, and shut a machine down to move it to the other.
-      - {uses: different-processor-generations, provided: the processors are of one maker and the virtual machines use processor compatibility mode}
+        fix: Use one processor vendor per cluster, and shut a virtual machine down to move it between vendors.
+      - {uses: different-processor-generations, provided: the processors are of one vendor and the virtual machines use processor compatibility mode}
       - {uses: processors-of-one-maker}
 
   - of: hyper-v-requirements.hardware
@@ -72,12 +72,12 @@ parts:
       - uses: no-hardware-virtualisation
         caps: not-supported
         failed: Hyper-V needs SLAT, hardware virtualization and DEP.
-        fix: Switch them on in the firmware, or use newer processors.
+        fix: Enable them in the firmware, or use newer processors.
 
   - of: storage-architectures.protocols
     example: {workload: {product: hyper-v}, nodes: [{os: {release: windows-server-2016}}]}
     rules:
-      - {uses: nfs, caps: not-supported, failed: NFS is not among the protocols on which Hyper-V keeps virtual machines., fix: "Use SMB 3, iSCSI or Fibre Channel."}
+      - {uses: nfs, caps: not-supported, failed: NFS is not among the protocols that Hyper-V supports for virtual machine storage., fix: "Use SMB 3, iSCSI or Fibre Channel."}
       - {uses: smb-storage}
       - {uses: nas-storage, provided: the NAS serves SMB 3 or iSCSI}
       - {uses: san, applies: {cluster.service: none},
@@ -91,7 +91,7 @@ parts:
         applies: {workload.product: hyper-v}
         caps: not-as-asked
         failed: A Hyper-V cluster needs shared storage or Storage Spaces Direct.
-        fix: Pool the local drives by Storage Spaces Direct, or use Hyper-V Replica between single hosts.
+        fix: Pool the local drives with Storage Spaces Direct, or use Hyper-V Replica between stand-alone hosts.
         examples:
           fails: [{workload: {product: hyper-v}}]
 

@@ -66,7 +66,7 @@ parts:
   - of: hyper-v-limits.processors
     example: {workload: {product: hyper-v}, nodes: [{os: {release: windows-server-2016}}]}
     rules:
-      - {uses: hyper-v-vcpus, provided: the guest's system supports as many}
+      - {uses: hyper-v-vcpus, provided: the guest operating system supports that many}
       - id: of-generation-1
         uses: [hyper-v-vcpus, generation-1-vms]
         requires: {uses.hyper-v-vcpus: {at_most: 64}}
@@ -85,7 +85,7 @@ parts:
             - {uses.hyper-v-vcpus: {at_most: 2048}, every: {nodes: {nodes.os.release: {at_least: windows-server-2025}}}}
         caps: not-supported
         failed: A virtual machine has at most 240 processors on Windows Server 2016 and 2019, 1,024 on 2022 and 2,048 on 2025.
-        fix: Give it fewer.
+        fix: Assign fewer processors.
         examples:
           holds:
             - {uses: {hyper-v-vcpus: 0}}
@@ -111,7 +111,7 @@ parts:
          examples: {holds: [{uses: {vhdx-size-gb: 0}}, {uses: {vhdx-size-gb: 65536}}], fails: [{uses: {vhdx-size-gb: 65537}}]}}
       - {uses: vhd-size-gb, requires: {uses.vhd-size-gb: {at_most: 2040}}, caps: not-supported, failed: "A VHD holds at most 2,040 GB.", fix: Use a VHDX.,
          examples: {holds: [{uses: {vhd-size-gb: 0}}, {uses: {vhd-size-gb: 2040}}], fails: [{uses: {vhd-size-gb: 2041}}]}}
-      - {uses: vm-checkpoints, requires: {uses.vm-checkpoints: {at_most: 50}}, caps: not-supported, failed: A virtual machine has at most 50 checkpoints., fix: Keep fewer.,
+      - {uses: vm-checkpoints, requires: {uses.vm-checkpoints: {at_most: 50}}, caps: not-supported, failed: A virtual machine has at most 50 checkpoints., fix: Keep fewer checkpoints.,
          examples: {holds: [{uses: {vm-checkpoints: 0}}, {uses: {vm-checkpoints: 50}}], fails: [{uses: {vm-checkpoints: 51}}]}}
 
   - of: hyper-v-features.of-virtual-machines
@@ -210,12 +210,12 @@ parts:
         uses: [discrete-device-assignment, hyper-v-live-migration]
         unless_uses: gpu-partitioning
         caps: not-supported
-        failed: A virtual machine with an assigned device has no live migration.
+        failed: A virtual machine with an assigned device does not support live migration.
         fix: Shut it down to move it, or use GPU partitioning of Windows Server 2025.
       - id: no-dynamic-memory
         uses: [discrete-device-assignment, hyper-v-dynamic-memory]
         caps: not-supported
-        failed: A virtual machine with an assigned device has no dynamic memory.
+        failed: A virtual machine with an assigned device does not support dynamic memory.
         fix: Give it static memory.
       - uses: highly-available-vm-with-device
         applies: {cluster.service: mscs, some: {nodes: {nodes.os.release: {at_most: windows-server-2022}}}}
@@ -247,7 +247,7 @@ parts:
     rules:
       - uses: gpu-partitioning
         applies: {some: {nodes: {nodes.os.release: {at_least: windows-server-2025}}}}
-        provided: the GPUs are listed for it and alike
+        provided: the GPUs are listed for it and identical
         examples:
           holds:
             - {nodes: [{os: {release: windows-server-2025}}]}
@@ -308,7 +308,7 @@ parts:
         caps: not-supported
         failed: Windows 11 needs a virtual machine of generation 2.
         fix: Create one of generation 2.
-      - {uses: old-windows-client-guests, caps: not-supported, failed: This Windows is not among the supported guests of Hyper-V., fix: Upgrade the guest.}
+      - {uses: old-windows-client-guests, caps: not-supported, failed: This Windows is not among the supported Hyper-V guests., fix: Upgrade the guest.}
 
   - of: virtual-domain-controllers.as-guests
     example: {workload: {product: hyper-v}, nodes: [{os: {release: windows-server-2016}}]}
@@ -332,7 +332,7 @@ parts:
     rules:
       - uses: other-hypervisor-in-hyper-v
         caps: not-supported
-        failed: Another maker's hypervisor runs inside a virtual machine of Hyper-V.
+        failed: A third-party hypervisor runs inside a Hyper-V virtual machine.
         fix: Run it on a physical machine.
 
   - of: replicated-domain-controllers.failover

@@ -75,7 +75,7 @@ parts:
       - uses: csv-as-witness
         caps: not-supported
         failed: A Cluster Shared Volume cannot be the witness disk.
-        fix: Give the witness a small disk of its own.
+        fix: Give the witness its own small disk.
 
   - of: cluster-shared-volumes.system-drive
     example: {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2012}}]}
@@ -85,7 +85,7 @@ parts:
         applies: {cluster.shared_volumes: true}
         caps: not-as-asked
         failed: The nodes have different letters for their system drives.
-        fix: Install Windows on the same letter everywhere.
+        fix: Install Windows on the same drive letter on all nodes.
         examples:
           fails: [{cluster: {shared_volumes: true}}]
 
@@ -107,7 +107,7 @@ parts:
          examples: {holds: [{}]}}
       - {uses: shared-sas, applies: {cluster.storage_spaces_direct: false},
          examples: {holds: [{}]}}
-      - {uses: single-lun, provided: you accept that Microsoft advises several separate disks}
+      - {uses: single-lun, provided: you accept that Microsoft recommends several separate disks}
       - {uses: multipath-io, applies: {cluster.storage_spaces_direct: false},
          examples: {holds: [{}]}}
 
@@ -173,7 +173,7 @@ parts:
         uses: deduplication
         unless_uses: [vdi, nested-resiliency, mirror-accelerated-parity]
         applies: {workload.product: hyper-v}
-        provided: "every node has the feature, the volume has one tier and you tested the speed"
+        provided: "every node has the feature, the volume has one tier and you tested the performance"
         examples:
           holds: [{}]
 
@@ -184,7 +184,7 @@ parts:
         applies: {some: {nodes: {nodes.os.release: [windows-server-2012, windows-server-2012-r2]}}}
         caps: not-as-asked
         failed: The multipath software is not based on Microsoft MPIO.
-        fix: Use MPIO, with a DSM of the storage vendor or of Windows.
+        fix: Use MPIO, with a DSM from the storage vendor or from Windows.
         examples:
           fails: [{}, {nodes: [{os: {release: windows-server-2012-r2}}, {os: {release: windows-server-2016}}]}]
           not-applicable: [{nodes: [{os: {release: windows-server-2016}}]}]

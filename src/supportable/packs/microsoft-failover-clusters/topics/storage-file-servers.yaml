@@ -85,7 +85,7 @@ parts:
          examples: {holds: [{cluster: {shared_volumes: false}, workload: {topology: single-copy-cluster}}], not-applicable: [{workload: {topology: single-copy-cluster}, cluster: {shared_volumes: true}}, {cluster: {shared_volumes: false}, workload: {topology: scale-out-file-server}}]}}
       - uses: domain-based-dfs-namespace
         caps: not-supported
-        failed: A failover cluster is no supported way to keep a domain-based namespace available.
+        failed: A failover cluster is not a supported way to keep a domain-based namespace available.
         fix: Use several namespace servers, or a stand-alone namespace.
 
   - of: azure-file-sync.general-use
@@ -100,7 +100,7 @@ parts:
         uses: azure-file-sync
         applies: {any: [{workload.topology: scale-out-file-server}, {cluster.shared_volumes: true}, {uses: refs}]}
         caps: not-supported
-        failed: Azure File Sync works neither on a Scale-Out File Server, Cluster Shared Volumes nor ReFS.
+        failed: Azure File Sync does not work on a Scale-Out File Server, Cluster Shared Volumes or ReFS.
         fix: Use a file server for general use, on cluster disks with NTFS.
         examples:
           fails:

@@ -16,7 +16,7 @@ parts:
         unless_uses: controller-pass-through
         applies: {some: {nodes: {nodes.virtual: false, nodes.os.release: {family: windows}}}}
         caps: not-supported
-        failed: The drives of Storage Spaces Direct are behind a RAID controller that does not pass them through.
+        failed: The Storage Spaces Direct drives are behind a RAID controller that does not pass them through.
         fix: Use a host bus adapter, or a controller in pass-through mode.
         examples:
           fails:
@@ -40,10 +40,10 @@ parts:
         unless_uses: sas-drives
         caps: not-supported
         failed: A RAID controller may pass through SAS drives only.
-        fix: Connect SATA drives directly, or by a host bus adapter.
+        fix: Connect SATA drives directly, or through a host bus adapter.
       - uses: usb-drives
         caps: not-supported
-        failed: USB is not among the ways to connect the drives of Storage Spaces Direct.
+        failed: USB is not among the ways to connect the Storage Spaces Direct drives.
         fix: Use SATA, SAS or NVMe.
 
   - of: storage-spaces-direct.drives
@@ -52,7 +52,7 @@ parts:
       - uses: shared-drive-enclosures
         applies: {some: {nodes: {nodes.virtual: false, nodes.os.release: {family: windows}}}}
         caps: not-supported
-        failed: The drives of Storage Spaces Direct are shared between servers.
+        failed: The Storage Spaces Direct drives are shared between servers.
         fix: Pool drives that are attached to one server each.
         examples:
           fails:
@@ -66,7 +66,7 @@ parts:
         unless_uses: [san, iscsi, fibre-channel]
         applies: {some: {nodes: {nodes.virtual: false, nodes.os.release: {family: windows}}}}
         caps: not-supported
-        failed: The drives of Storage Spaces Direct are reached by several paths.
+        failed: The Storage Spaces Direct drives are reached through several paths.
         fix: Pool drives that are attached to one server each, by one path.
         examples:
           fails:
@@ -86,7 +86,7 @@ parts:
       - id: small-boot-drive
         uses: boot-drive-size-gb
         applies: {uses.boot-drive-size-gb: {below: 200}}
-        provided: you accept that Microsoft advises 200 GB or more
+        provided: you accept that Microsoft recommends 200 GB or more
         examples:
           holds: [{uses: {boot-drive-size-gb: 199}}, {uses: {boot-drive-size-gb: 1}}]
           not-applicable: [{uses: {boot-drive-size-gb: 200}}]
@@ -154,7 +154,7 @@ parts:
         applies: {some: {nodes: {nodes.os.release: {at_least: windows-server-2019}}}}
         requires: {uses.node-capacity-gb: {at_most: 409600}}
         caps: not-supported
-        failed: Storage Spaces Direct takes at most 400 TB a server.
+        failed: Storage Spaces Direct supports at most 400 TB per server.
         fix: Spread the data over more servers or clusters.
         examples:
           holds:
@@ -168,7 +168,7 @@ parts:
         applies: {some: {nodes: {nodes.os.release: {at_least: windows-server-2019}}}}
         requires: {uses.pool-capacity-gb: {at_most: 4096000}}
         caps: not-supported
-        failed: Storage Spaces Direct takes at most 4 PB (4,000 TB) a pool.
+        failed: Storage Spaces Direct supports at most 4 PB (4,000 TB) per pool.
         fix: Spread the data over more clusters.
         examples:
           holds:
@@ -183,7 +183,7 @@ parts:
         applies: {some: {nodes: {nodes.os.release: windows-server-2016}}}
         requires: {uses.node-capacity-gb: {at_most: 102400}}
         caps: not-supported
-        failed: On Windows Server 2016 Storage Spaces Direct takes at most 100 TB a server.
+        failed: On Windows Server 2016 Storage Spaces Direct supports at most 100 TB per server.
         fix: Upgrade the nodes, or spread the data over more servers.
         examples:
           holds:
@@ -196,7 +196,7 @@ parts:
         applies: {some: {nodes: {nodes.os.release: windows-server-2016}}}
         requires: {uses.pool-capacity-gb: {at_most: 1024000}}
         caps: not-supported
-        failed: On Windows Server 2016 Storage Spaces Direct takes at most 1 PB a pool.
+        failed: On Windows Server 2016 Storage Spaces Direct supports at most 1 PB per pool.
         fix: Upgrade the nodes, or spread the data over more clusters.
         examples:
           holds:
@@ -247,7 +247,7 @@ parts:
     rules:
       - uses: san
         applies: {some: {nodes: {nodes.os.release: {at_least: windows-server-2022}}}}
-        provided: the disks of the SAN stay out of the pool
+        provided: the SAN disks are not in the pool
         examples:
           holds:
             - {nodes: [{os: {release: windows-server-2022}}]}
@@ -270,5 +270,5 @@ parts:
             - {nodes: [{virtual: false, os: {release: windows-server-2022}}]}
       - uses: refs-on-san
         caps: not-as-asked
-        failed: Beside Storage Spaces Direct the shared volumes of a SAN need NTFS.
+        failed: Together with Storage Spaces Direct, shared SAN volumes need NTFS.
         fix: Format them with NTFS, and those of the pool with ReFS.

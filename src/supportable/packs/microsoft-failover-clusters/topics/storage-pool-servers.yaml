@@ -3,7 +3,7 @@ parts:
   - of: storage-spaces-direct.recommended-hardware
     example: {cluster: {service: mscs, storage_spaces_direct: true}}
     rules:
-      - {uses: hardware-without-sddc-qualification, provided: "it is certified, and you accept that Microsoft advises a validated solution"}
+      - {uses: hardware-without-sddc-qualification, provided: "it is certified, and you accept that Microsoft recommends a validated solution"}
 
   - of: storage-spaces-direct.processors
     example: {cluster: {service: mscs, storage_spaces_direct: true}}
@@ -33,13 +33,13 @@ parts:
     example: {cluster: {service: mscs, storage_spaces_direct: true}}
     rules:
       - {uses: persistent-memory-cache, provided: the capacity drives are NVMe or SSD}
-      - {uses: [persistent-memory-cache, hard-disks], caps: not-supported, failed: Persistent memory is the cache of hard disks., fix: "Use NVMe or SSD for capacity, or as the cache."}
+      - {uses: [persistent-memory-cache, hard-disks], caps: not-supported, failed: Persistent memory is used as the cache for hard disks., fix: "Use NVMe or SSD for capacity, or as the cache."}
       - {uses: persistent-memory-direct-access, caps: not-as-asked, failed: Persistent memory is not in block storage mode., fix: Use it in block storage mode.}
 
   - of: storage-spaces-direct.cache-advice
     example: {cluster: {service: mscs, storage_spaces_direct: true}}
     rules:
-      - {uses: uneven-cache-ratio, provided: you accept that Microsoft advises a whole multiple}
+      - {uses: uneven-cache-ratio, provided: you accept that Microsoft recommends a whole multiple}
       - {uses: cache-drive-dwpd, provided: "the cache drives endure 3 drive writes or 4 TB a day, or you accept less than Microsoft advises"}
 
   - of: storage-spaces-direct.enclosures

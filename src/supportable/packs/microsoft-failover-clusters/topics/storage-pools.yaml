@@ -7,7 +7,7 @@ parts:
         applies: {cluster.storage_spaces_direct: true, some: {nodes: {nodes.virtual: false}}}
         requires: {every: {nodes: {any: [{nodes.os.release: {at_least: windows-server-2025}}, {nodes.os.release: azure-local}]}}}
         caps: not-supported
-        failed: Storage Spaces Direct has thin provisioning from Windows Server 2025 on.
+        failed: Storage Spaces Direct supports thin provisioning on Windows Server 2025 and later.
         fix: Use fixed volumes, or upgrade the nodes.
         examples:
           holds:
@@ -33,7 +33,7 @@ parts:
       - uses: simultaneous-node-failures
         applies: {cluster.storage_spaces_direct: true, uses.simultaneous-node-failures: {at_least: 3}}
         caps: not-supported
-        failed: Storage Spaces Direct bears at most two failed nodes at a time.
+        failed: Storage Spaces Direct tolerates at most two failed nodes at a time.
         fix: Replicate to a second cluster.
         examples:
           fails:
@@ -89,7 +89,7 @@ parts:
         applies: {any: [{count: {nodes: {at_most: 1}}}, {count: {nodes: {at_least: 3}}}]}
         caps: not-supported
         failed: Nested resiliency is for exactly two servers.
-        fix: From three servers on use a three-way mirror.
+        fix: With three or more servers, use a three-way mirror.
         examples:
           fails: [{nodes: [{}]}, {nodes: none}, {nodes: [{}, {}, {}]}]
           not-applicable: [{nodes: [{}, {}]}]
@@ -198,7 +198,7 @@ parts:
             - {all: [{count: {nodes: {at_least: 9}}}, {count: {nodes: {at_most: 9}}}]}
             - {count: {nodes: {at_least: 11}}}
         caps: not-supported
-        failed: A campus cluster has two equal racks of up to five nodes each.
+        failed: A campus cluster needs two equal racks of up to five nodes each.
         fix: Use 2, 4, 6, 8 or 10 nodes.
         examples:
           fails:
@@ -218,7 +218,7 @@ parts:
         uses: [campus-cluster, uneven-racks]
         applies: {cluster.storage_spaces_direct: true}
         caps: not-supported
-        failed: A campus cluster has as many nodes in one rack as in the other.
+        failed: A campus cluster needs the same number of nodes in both racks.
         fix: Add a node.
         examples:
           fails: [{cluster: {storage_spaces_direct: true}}]
@@ -271,7 +271,7 @@ parts:
         uses: [campus-cluster, racks]
         requires: {uses.racks: 2}
         caps: not-supported
-        failed: A campus cluster has exactly two racks.
+        failed: A campus cluster needs exactly two racks.
         fix: Put the nodes into two racks.
         examples:
           holds: [{uses: {racks: 2}}]
@@ -280,7 +280,7 @@ parts:
         uses: campus-cluster
         applies: {any: [{uses: hard-disks}, {uses: hard-disks-only}, {uses: cache-drives}, {all: [{uses: nvme-drives}, {uses: solid-state-drives}]}]}
         caps: not-as-asked
-        failed: A campus cluster has flash drives of one type, without hard disks or a cache.
+        failed: A campus cluster needs flash drives of one type, without hard disks or a cache.
         fix: Use SSD or NVMe drives of one type.
         examples:
           fails:
@@ -292,5 +292,5 @@ parts:
       - id: witness-in-rack
         uses: [campus-cluster, witness-in-rack]
         caps: not-as-asked
-        failed: The witness of a campus cluster stands in one of its racks.
-        fix: Put it in a third place, or use a cloud witness.
+        failed: The witness of a campus cluster is in one of its racks.
+        fix: Put it in a third location, or use a cloud witness.

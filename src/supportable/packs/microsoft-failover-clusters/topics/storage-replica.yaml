@@ -33,7 +33,7 @@ parts:
         uses: [storage-replica, volume-size-gb]
         requires: {any: [{uses.volume-size-gb: {at_most: 2048}}, {not: {some: {nodes: {nodes.os.edition: standard}}}}]}
         caps: not-supported
-        failed: In Windows Server Standard, Storage Replica takes a volume of at most 2 TB.
+        failed: In Windows Server Standard, Storage Replica supports a volume of at most 2 TB.
         fix: Convert the servers to Datacenter.
         examples:
           holds:
@@ -47,7 +47,7 @@ parts:
         uses: [storage-replica, replicated-volumes]
         requires: {any: [{uses.replicated-volumes: {at_most: 1}}, {not: {some: {nodes: {nodes.os.edition: standard}}}}]}
         caps: not-supported
-        failed: In Windows Server Standard, Storage Replica takes one volume.
+        failed: In Windows Server Standard, Storage Replica supports one volume.
         fix: Convert the servers to Datacenter.
         examples:
           holds:

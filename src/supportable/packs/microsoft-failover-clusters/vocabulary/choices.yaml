@@ -36,7 +36,7 @@ choices:
   - field: nodes.os.extended_support
     when: {nodes.os.release: {family: windows}}
     values: [none, extended-security-updates]
-    none: no, nothing
+    none: no, none
     rank: 10
 
   - field: cluster.witness.kind

@@ -1,21 +1,21 @@
 # What is assumed where nobody gave a fact.
 
 defaults:
-  - says: Hyper-V under virtual machines in Azure
+  - says: virtual machines in Azure run on Hyper-V
     when: {nodes.cloud: azure}
     assume: {nodes.hypervisor: hyper-v}
     why: Azure runs on it.
     source: by definition
     rank: 20
 
-  - says: a validated hypervisor under virtual machines of AWS and Google Cloud
+  - says: virtual machines in AWS and Google Cloud run on a validated hypervisor
     when: {nodes.os.release: {family: windows}, nodes.cloud: [aws, google-cloud]}
     assume: {nodes.hypervisor: kvm, nodes.hypervisor_validated: true}
     why: Both run their current machines on KVM, and Microsoft names both for SQL Server.
     source: KB 4047326, Supported virtualization technologies; KVM by our estimate
     rank: 40
 
-  - says: hosts of Hyper-V that are in support, and new enough for their guests
+  - says: the Hyper-V hosts are supported and new enough for their guests
     when:
       nodes.hypervisor: hyper-v
       nodes.os.release: [windows-server-2016, windows-server-2019, windows-server-2022, windows-server-2025, sles-16]
@@ -29,7 +29,7 @@ defaults:
       nodes.os.release: {family: windows}
       nodes.hypervisor: [hyper-v, azure-local, vmware, nutanix-ahv, xenserver, red-hat-virtualization, openshift-virtualization]
     assume: {nodes.hypervisor_validated: true}
-    why: Their makers have a joint support relationship with Microsoft. Others (Proxmox VE, VirtualBox, ...) have none that is known, and are asked about.
+    why: Their vendors have a joint support relationship with Microsoft. Others (Proxmox VE, VirtualBox, ...) have none that is known, and are asked about.
     source: KB944987, the list of partners
     rank: 160
 
@@ -44,21 +44,21 @@ defaults:
       nodes.host_migration_supported: true
       nodes.azure_premium_storage: [true, none]
       nodes.replicated_by_hypervisor: false
-    why: Dynamic memory and snapshots are off until somebody turns them on; the others are what sizing guides ask for.
+    why: Dynamic memory and snapshots are disabled by default; the other values are what sizing guides call for.
     source: our estimate
     rank: 160
 
   - says: the nodes are member servers of one domain
     when: {nodes.os.release: {family: windows}, cluster.service: [mscs, veritas-cluster-server]}
     assume: {nodes.domain_role: member-server, nodes.domain: as-required, nodes.ad_site: as-required}
-    why: Up to Windows Server 2012 R2 the Failover Clustering wizard accepts only members of one domain; workgroup clusters came in 2016 and are few.
+    why: Up to Windows Server 2012 R2 the Failover Clustering wizard accepts only members of one domain; workgroup clusters were introduced in 2016 and are rare.
     source: our estimate
     rank: 160
 
-  - says: no unsigned drivers, no third-party parts in the cluster service
+  - says: no unsigned drivers, no third-party components in the cluster service
     when: {nodes.os.release: {family: windows}}
     assume: {nodes.storage_drivers_signed: true, nodes.storage_qualified: true, nodes.third_party_cluster_parts: false}
-    why: 64-bit Windows loads no unsigned kernel driver from Windows Server 2008 on; older systems by estimate.
+    why: 64-bit Windows loads no unsigned kernel driver starting with Windows Server 2008; for older systems this is an estimate.
     source: our estimate
     rank: 160
 
@@ -72,7 +72,7 @@ defaults:
   - says: Windows Server Standard or Datacenter
     when: {nodes.os.release: {at_least: windows-server-2012}}
     assume: {nodes.os.edition: [standard, datacenter, datacenter-azure-edition]}
-    why: The editions that are sold for servers of this kind; all have Failover Clustering from 2012 on.
+    why: The editions that are sold for servers of this kind; all have Failover Clustering starting with 2012.
     source: our estimate
     rank: 160
 
@@ -88,7 +88,7 @@ defaults:
   - says: the same processor architecture in all nodes
     when: {nodes.os.release: {at_least: windows-server-2008}}
     assume: {nodes.os.architecture: x64}
-    why: Windows Server is 64-bit only from 2008 R2 on.
+    why: Windows Server is 64-bit only starting with 2008 R2.
     source: our estimate
     rank: 160
 
@@ -102,21 +102,21 @@ defaults:
   - says: no failure in `{cluster.validation_report}`, whose result was not read, and certified hardware
     when: {cluster.service: mscs, cluster.validation_report: {present: true}}
     assume: {cluster.components_certified: true, cluster.validation: [passed, passed-with-warnings]}
-    why: A report is among the evidence, but its form is documented nowhere. Most clusters in use have passed; open it, and write `cluster.validation` into a deployment file.
+    why: The evidence includes a report, but its format is undocumented. Most clusters in use have passed; open the report, and set `cluster.validation` in a deployment file.
     source: our estimate
     rank: 20
 
   - says: certified hardware, cluster validation passed
     when: {cluster.service: mscs, nodes.os.release: {at_least: windows-server-2008}}
     assume: {cluster.components_certified: true, cluster.validation: [passed, passed-with-warnings]}
-    why: The wizard that creates the cluster offers the validation first, and server vendors certify what they sell. Before 2008 the listing of the hardware is asked for.
+    why: The wizard that creates the cluster offers the validation first, and server vendors certify what they sell. Before 2008 the hardware listing is asked for instead.
     source: our estimate
     rank: 180
 
   - says: nothing changed since the last validation
     when: {cluster.service: mscs}
     assume: {changes: none}
-    why: Who asks about a change names it.
+    why: Users who ask about a change usually mention it.
     source: our estimate
     rank: 180
 
@@ -128,23 +128,23 @@ defaults:
     source: our estimate
     rank: 90
 
-  - says: a release of Azure Local of the last six months
+  - says: an Azure Local release from the last six months
     when: {nodes.os.release: azure-local}
     assume: {nodes.os.recent_release: true, nodes.os.build: as-required}
     question: Is the installed release of Azure Local at most six months old?
     if_so: its release is at most six months old
-    why: Who names no release means a current one. Systems fall behind within half a year, so it is asked.
+    why: If no release is stated, a current one is usually meant. Systems fall behind within six months, so this is asked.
     source: our estimate
     rank: 180
 
-  - says: machines of the Azure Local catalogue, validated, in a domain
+  - says: machines from the Azure Local catalogue, validated, in a domain
     when: {nodes.os.release: azure-local}
     assume: {cluster.components_certified: true, cluster.validation: [passed, passed-with-warnings], nodes.domain_role: member-server}
     why: It is mostly bought with its machines, and its deployment validates them and joins them to the domain.
     source: our estimate
     rank: 180
 
-  - says: an ordinary witness (no member, no DFS share)
+  - says: a standard witness (not a cluster member, not a DFS share)
     when: {nodes.os.release: azure-local}
     assume: {cluster.witness.is_member: false, cluster.witness.on_dfs: false}
     why: It is what the guides describe.
@@ -179,34 +179,34 @@ defaults:
     source: our estimate
     rank: 180
 
-  - says: an ordinary witness (a Windows server of the forest, no member, no DFS share)
+  - says: a standard witness (a Windows server in the same forest, not a cluster member, not a DFS share)
     when: {cluster.service: mscs, nodes.os.release: {at_least: windows-server-2008}}
     assume:
       cluster.witness.is_member: false
       cluster.witness.on_dfs: false
       cluster.witness.same_forest: true
       cluster.witness.os.release: as-required
-    why: Exchange refuses a member as witness server; the rest is what the guides describe.
+    why: Exchange does not accept a DAG member as the witness server; the rest is what the guides describe.
     source: our estimate
     rank: 180
 
   - says: a cluster in Active Directory, with a witness where one is needed
     when: {cluster.service: mscs}
     assume: {cluster.workgroup: false, cluster.witness.kind: as-required, cluster.witness.in_domain: true}
-    why: Clusters without Active Directory came with Windows Server 2016 and are few; the wizard proposes a witness.
+    why: Clusters without Active Directory were introduced in Windows Server 2016 and are rare; the wizard proposes a witness.
     source: our estimate
     rank: 180
 
-  - says: hardware that is listed as a whole cluster
+  - says: hardware that is listed as a complete cluster
     when: {cluster.service: mscs, nodes.os.release: {at_most: windows-server-2003-r2}}
     assume: {hardware.catalog_listing: [cluster-system, geo-cluster-system]}
-    question: Is the hardware listed as a whole cluster in Microsoft's catalogue?
+    question: Is the hardware listed as a complete cluster in Microsoft's catalogue?
     if_so: the hardware is listed as a cluster
-    why: Clusters of that time were sold as systems; many were put together from parts all the same, and Microsoft supports none of those.
+    why: Clusters were then sold as complete systems, but many were assembled from components, and Microsoft supports none of those.
     source: our estimate
     rank: 180
 
-  - says: disks that come from Storage Spaces are those of Storage Spaces Direct
+  - says: any Storage Spaces disks are Storage Spaces Direct disks
     when: {cluster.service: mscs, cluster.storage_spaces: true, nodes.os.release: {at_least: windows-server-2016}}
     assume: {cluster.storage_spaces_direct: true}
     why: The older kind, with shared SAS drives, is hardly built any more.
@@ -216,51 +216,51 @@ defaults:
   - says: the machines pool their own drives
     when: {nodes.os.release: azure-local}
     assume: {cluster.storage_spaces_direct: true}
-    why: The form with a SAN alone is of 2026.
+    why: The SAN-only variant dates from 2026.
     source: azure-local-requirements
     rank: 180
 
-  - says: no SAN beside Storage Spaces Direct
+  - says: no SAN alongside Storage Spaces Direct
     when: {nodes.os.release: [windows-server-2016, windows-server-2019], cluster.storage_spaces_direct: true}
     assume: {nodes.data_storage: direct-attached}
-    why: It is bought in the place of one.
+    why: It is usually bought instead of one.
     source: our estimate
     rank: 180
 
-  - says: the SAN stands beside the pool
+  - says: the SAN is separate from the pool
     when: {cluster.storage_spaces_direct: true, nodes.data_storage: [iscsi, fibre-channel]}
     assume: {cluster.san_in_pool: false}
-    question: Are disks of the SAN in the pool of Storage Spaces Direct?
-    if_so: the disks of the SAN stay out of the pool
-    why: Who has both often means to pool the SAN's disks.
+    question: Are any SAN disks in the Storage Spaces Direct pool?
+    if_so: the SAN disks are not in the pool
+    why: Users who have both often intend to pool the SAN disks.
     source: our estimate
     rank: 180
 
-  - says: the pool has the servers' own drives
+  - says: the pool uses the servers' own drives
     when: {cluster.storage_spaces_direct: true}
     assume: {cluster.san_in_pool: false}
-    why: It is bought in the place of a SAN.
+    why: It is usually bought instead of a SAN.
     source: our estimate
     rank: 180
 
   - says: no Storage Spaces Direct
     when: {cluster.service: mscs}
     assume: {cluster.storage_spaces_direct: false}
-    why: Off until somebody turns it on (`Enable-ClusterStorageSpacesDirect`).
+    why: Disabled by default (`Enable-ClusterStorageSpacesDirect` enables it).
     source: product default
     rank: 180
 
-  - says: every node reaches a writable domain controller
+  - says: every node can reach a writable domain controller
     when: {cluster.service: [mscs, veritas-cluster-server, lifekeeper, expresscluster, autostart, dxenterprise]}
     assume: {cluster.writable_domain_controller: true}
-    why: Read-only domain controllers stand in branch offices, clusters seldom do.
+    why: Read-only domain controllers are used in branch offices, which rarely have clusters.
     source: our estimate
     rank: 180
 
   - says: the cluster's disks are basic disks
     when: {cluster.service: mscs, nodes.os.release: {at_least: windows-server-2012}}
     assume: {nodes.cluster_disks: basic}
-    why: A disk is basic until somebody converts it.
+    why: Disks are basic by default.
     source: product default
     rank: 180
 
@@ -269,18 +269,18 @@ defaults:
     assume: {workload.topology: scale-out-file-server}
     question: Is it a Scale-Out File Server, or a file server for general use?
     if_so: it is a Scale-Out File Server
-    why: Storage Spaces Direct carries no other on physical nodes.
+    why: Storage Spaces Direct supports no other kind on physical nodes.
     source: pool-volumes, the opening note
     rank: 180
 
-  - says: a functional level that suits the nodes
+  - says: a functional level that matches the nodes
     when: {cluster.service: mscs, nodes.os.release: {at_least: windows-server-2012-r2}}
     assume: {cluster.functional_level: as-required}
     why: No older node can join a cluster.
     source: cluster-rolling-upgrade
     rank: 180
 
-  - says: the machines are of one domain
+  - says: the machines are in one domain
     when: {nodes.os.release: azure-local}
     assume: {nodes.domain: as-required}
     why: Its deployment joins them to one.
@@ -288,15 +288,15 @@ defaults:
     rank: 180
 
   # Facts that no requirement reads. These apply only where the fact was given: they assume nothing, and leave other values not covered.
-  - says: a cluster as the guides describe it
+  - says: the cluster is configured as the guides describe
     when: {cluster.service: mscs, nodes.data_storage: {present: true}, workload.product: [hyper-v, file-server]}
     assume:
       nodes.data_storage: [fibre-channel, iscsi, network-attached-as-block, pass-through, fixed-virtual-disk, dynamic-virtual-disk, fixed-virtual-disk-on-smb-3, dynamic-virtual-disk-on-smb-3]
-    why: Direct-attached disks serve only as shared SAS or in a pool, and a NAS only by SMB 3; the fact does not say which it is.
+    why: Direct-attached disks can be used only as shared SAS or in a pool, and a NAS only over SMB 3; the fact does not say which applies.
     source: clustering-requirements, Storage
     rank: 180
 
-  - says: a cluster as the guides describe it
+  - says: the cluster is configured as the guides describe
     when: {cluster.service: mscs, cluster.shared_storage: {present: true}, workload.product: hyper-v}
     assume:
       cluster.shared_storage: [vhd-set, shared-vhdx, virtual-fibre-channel, in-guest-iscsi, smb-share, azure-shared-disk, azure-premium-file-share, azure-elastic-san, in-guest-iscsi, smb-share]
@@ -304,7 +304,7 @@ defaults:
     source: storage-architectures, Network storage protocols
     rank: 180
 
-  - says: a cluster as the guides describe it
+  - says: the cluster is configured as the guides describe
     when: {cluster.service: mscs, cluster.shared_storage: {present: true}, nodes.hypervisor: [hyper-v, azure-local]}
     assume:
       cluster.shared_storage: [vhd-set, shared-vhdx, virtual-fibre-channel, in-guest-iscsi, smb-share, azure-shared-disk, azure-premium-file-share, azure-elastic-san, in-guest-iscsi, smb-share]
@@ -312,28 +312,28 @@ defaults:
     source: virtual-disk-sharing; vhd-sets
     rank: 180
 
-  - says: a cluster as the guides describe it
+  - says: the cluster is configured as the guides describe
     when: {cluster.service: mscs, cluster.shared_storage: {present: true}, nodes.cloud: azure}
     assume: {cluster.shared_storage: [azure-shared-disk, azure-premium-file-share, azure-elastic-san, in-guest-iscsi, smb-share]}
     why: Each platform has its own ways to share disks.
     source: azure-virtual-machines; azure-shared-disks
     rank: 180
 
-  - says: a cluster as the guides describe it
+  - says: the cluster is configured as the guides describe
     when: {cluster.service: mscs, cluster.shared_storage: {present: true}, nodes.cloud: aws}
     assume: {cluster.shared_storage: [ebs-multi-attach, fsx-for-windows, fsx-for-netapp-ontap, in-guest-iscsi, smb-share]}
     why: Each platform has its own ways to share disks.
     source: aws-sql-multi-attach; fsx-sql-server
     rank: 180
 
-  - says: a cluster as the guides describe it
+  - says: the cluster is configured as the guides describe
     when: {cluster.service: mscs, cluster.shared_storage: {present: true}, nodes.cloud: google-cloud}
     assume: {cluster.shared_storage: [in-guest-iscsi, smb-share]}
     why: Each platform has its own ways to share disks.
     source: our estimate
     rank: 180
 
-  - says: a cluster as the guides describe it
+  - says: the cluster is configured as the guides describe
     when:
       cluster.service: mscs
       cluster.shared_storage: {present: true}
@@ -343,153 +343,153 @@ defaults:
     source: our estimate
     rank: 180
 
-  - says: a cluster as the guides describe it
+  - says: the cluster is configured as the guides describe
     when: {cluster.service: mscs, workload.file_system: {present: true}}
     assume: {workload.file_system: [ntfs, refs]}
-    why: Cluster disks have one of the two.
+    why: Cluster disks use one of the two.
     source: clustering-requirements
     rank: 180
 
-  - says: a cluster as the guides describe it
+  - says: the cluster is configured as the guides describe
     when: {cluster.service: mscs, cluster.functional_level: {present: true}, nodes.os.release: windows-server-2016}
     assume: {cluster.functional_level: [windows-server-2016, windows-server-2012-r2]}
-    why: A node joins no cluster of a later level, and an upgrade goes one release at a time.
+    why: A node cannot join a cluster with a later level, and upgrades go one release at a time.
     source: cluster-rolling-upgrade
     rank: 180
 
-  - says: a cluster as the guides describe it
+  - says: the cluster is configured as the guides describe
     when: {cluster.service: mscs, cluster.functional_level: {present: true}, nodes.os.release: windows-server-2019}
     assume: {cluster.functional_level: [windows-server-2019, windows-server-2016]}
-    why: A node joins no cluster of a later level, and an upgrade goes one release at a time.
+    why: A node cannot join a cluster with a later level, and upgrades go one release at a time.
     source: cluster-rolling-upgrade
     rank: 180
 
-  - says: a cluster as the guides describe it
+  - says: the cluster is configured as the guides describe
     when: {cluster.service: mscs, cluster.functional_level: {present: true}, nodes.os.release: windows-server-2022}
     assume: {cluster.functional_level: [windows-server-2022, windows-server-2019]}
-    why: A node joins no cluster of a later level, and an upgrade goes one release at a time.
+    why: A node cannot join a cluster with a later level, and upgrades go one release at a time.
     source: cluster-rolling-upgrade
     rank: 180
 
-  - says: a cluster as the guides describe it
+  - says: the cluster is configured as the guides describe
     when: {cluster.service: mscs, cluster.functional_level: {present: true}, nodes.os.release: windows-server-2025}
     assume: {cluster.functional_level: [windows-server-2025, windows-server-2022]}
-    why: A node joins no cluster of a later level, and an upgrade goes one release at a time.
+    why: A node cannot join a cluster with a later level, and upgrades go one release at a time.
     source: cluster-rolling-upgrade
     rank: 180
 
-  - says: a cluster as the guides describe it
+  - says: the cluster is configured as the guides describe
     when: {cluster.service: mscs, cluster.san_in_pool: {present: true}}
     assume: {cluster.san_in_pool: false}
-    why: Disks of a SAN never join a pool.
+    why: SAN disks never join a pool.
     source: storage-architectures
     rank: 180
 
-  - says: a cluster as the guides describe it
+  - says: the cluster is configured as the guides describe
     when: {cluster.service: mscs, nodes.os.edition: datacenter-azure-edition, nodes.virtual: false}
     assume: {nodes.os.edition: [standard, datacenter]}
     why: The Azure Edition is made for virtual machines.
     source: our estimate
     rank: 180
 
-  - says: a cluster as the guides describe it
+  - says: the cluster is configured as the guides describe
     when: {cluster.service: mscs, cluster.within_hypervisor_limits: {present: true}}
     assume: {cluster.within_hypervisor_limits: true}
-    why: Who says that a vendor does not list it has no yes from that vendor.
+    why: If a vendor does not list it, that vendor has not approved it.
     source: by definition
     rank: 180
 
-  - says: a cluster as the guides describe it
+  - says: the cluster is configured as the guides describe
     when: {cluster.service: mscs, cluster.listed_by_hypervisor_vendor: {present: true}}
     assume: {cluster.listed_by_hypervisor_vendor: true}
-    why: Who says that a vendor does not list it has no yes from that vendor.
+    why: If a vendor does not list it, that vendor has not approved it.
     source: by definition
     rank: 180
 
-  - says: a cluster as the guides describe it
+  - says: the cluster is configured as the guides describe
     when: {cluster.service: mscs, nodes.guest_listed: {present: true}}
     assume: {nodes.guest_listed: true}
-    why: Who says that a vendor does not list it has no yes from that vendor.
+    why: If a vendor does not list it, that vendor has not approved it.
     source: by definition
     rank: 180
 
-  - says: a cluster as the guides describe it
+  - says: the cluster is configured as the guides describe
     when: {cluster.service: mscs, nodes.os.architecture: {present: true}, nodes.os.release: azure-local}
     assume: {nodes.os.architecture: x64}
-    why: It is so in the clusters of Windows Server.
+    why: This is the case in Windows Server clusters.
     source: our estimate
     rank: 180
 
-  - says: a cluster as the guides describe it
+  - says: the cluster is configured as the guides describe
     when: {cluster.service: mscs, nodes.cluster_disks: {present: true}, nodes.os.release: azure-local}
     assume: {nodes.cluster_disks: basic}
-    why: It is so in the clusters of Windows Server.
+    why: This is the case in Windows Server clusters.
     source: our estimate
     rank: 180
 
-  - says: a cluster as the guides describe it
+  - says: the cluster is configured as the guides describe
     when: {cluster.service: mscs, nodes.storage_drivers_signed: {present: true}, nodes.os.release: azure-local}
     assume: {nodes.storage_drivers_signed: true}
-    why: It is so in the clusters of Windows Server.
+    why: This is the case in Windows Server clusters.
     source: our estimate
     rank: 180
 
-  - says: a cluster as the guides describe it
+  - says: the cluster is configured as the guides describe
     when: {cluster.service: mscs, nodes.storage_qualified: {present: true}, nodes.os.release: azure-local}
     assume: {nodes.storage_qualified: true}
-    why: It is so in the clusters of Windows Server.
+    why: This is the case in Windows Server clusters.
     source: our estimate
     rank: 180
 
-  - says: a cluster as the guides describe it
+  - says: the cluster is configured as the guides describe
     when: {cluster.service: mscs, cluster.witness.same_forest: {present: true}, nodes.os.release: azure-local}
     assume: {cluster.witness.same_forest: true}
-    why: It is so in the clusters of Windows Server.
+    why: This is the case in Windows Server clusters.
     source: our estimate
     rank: 180
 
-  - says: a cluster as the guides describe it
+  - says: the cluster is configured as the guides describe
     when: {cluster.service: mscs, cluster.witness.os.release: {present: true}, nodes.os.release: azure-local}
     assume:
       cluster.witness.os.release: [windows-server-2012-r2, windows-server-2016, windows-server-2019, windows-server-2022, windows-server-2025]
-    why: Shares lie on servers.
+    why: Shares are hosted on servers.
     source: our estimate
     rank: 180
 
-  - says: a cluster as the guides describe it
+  - says: the cluster is configured as the guides describe
     when:
       cluster.service: mscs
       nodes.cluster_disks: {present: true}
       workload.product: [file-server, hyper-v, dhcp-server, print-server, other]
       nodes.os.release: {at_most: windows-server-2008-r2}
     assume: {nodes.cluster_disks: basic}
-    why: It is so in later releases, whose pages were read.
+    why: This is the case in later releases, whose pages were read.
     source: our estimate
     rank: 180
 
-  - says: a cluster as the guides describe it
+  - says: the cluster is configured as the guides describe
     when:
       cluster.service: mscs
       cluster.witness.kind: {present: true}
       workload.product: [file-server, hyper-v, dhcp-server, print-server, other]
       nodes.os.release: {at_most: windows-server-2008-r2}
     assume: {cluster.witness.kind: [disk, file-share]}
-    why: It is so in later releases, whose pages were read.
+    why: This is the case in later releases, whose pages were read.
     source: our estimate
     rank: 180
 
-  - says: a cluster as the guides describe it
+  - says: the cluster is configured as the guides describe
     when:
       cluster.service: mscs
       cluster.witness.on_dfs: {present: true}
       workload.product: [file-server, hyper-v, dhcp-server, print-server, other]
       nodes.os.release: {at_most: windows-server-2008-r2}
     assume: {cluster.witness.on_dfs: false}
-    why: It is so in later releases, whose pages were read.
+    why: This is the case in later releases, whose pages were read.
     source: our estimate
     rank: 180
 
-  - says: a cluster as the guides describe it
+  - says: the cluster is configured as the guides describe
     when:
       cluster.service: mscs
       cluster.witness.os.release: {present: true}
@@ -497,42 +497,42 @@ defaults:
       nodes.os.release: {at_most: windows-server-2008-r2}
     assume:
       cluster.witness.os.release: [windows-server-2003, windows-server-2003-r2, windows-server-2008, windows-server-2008-r2, windows-server-2012, windows-server-2012-r2, windows-server-2016, windows-server-2019, windows-server-2022, windows-server-2025]
-    why: It is so in later releases, whose pages were read.
+    why: This is the case in later releases, whose pages were read.
     source: our estimate
     rank: 180
 
-  - says: a cluster as the guides describe it
+  - says: the cluster is configured as the guides describe
     when:
       cluster.service: mscs
       cluster.witness.is_member: {present: true}
       workload.product: [file-server, hyper-v, dhcp-server, print-server, other]
       nodes.os.release: {at_most: windows-server-2008-r2}
     assume: {cluster.witness.is_member: false}
-    why: It is so in later releases, whose pages were read.
+    why: This is the case in later releases, whose pages were read.
     source: our estimate
     rank: 180
 
-  - says: a cluster as the guides describe it
+  - says: the cluster is configured as the guides describe
     when:
       cluster.service: mscs
       cluster.witness.same_forest: {present: true}
       workload.product: [file-server, hyper-v, dhcp-server, print-server, other]
       nodes.os.release: {at_most: windows-server-2008-r2}
     assume: {cluster.witness.same_forest: true}
-    why: It is so in later releases, whose pages were read.
+    why: This is the case in later releases, whose pages were read.
     source: our estimate
     rank: 180
 
-  - says: no application that is made highly available in a way of its own
+  - says: no application with its own high availability mechanism
     when: {workload.product: [other, hyper-v, file-server, print-server, dhcp-server]}
     assume: {workload.topology: none}
-    why: Availability groups and the like are ways of Exchange, SQL Server and other databases.
+    why: Availability groups and similar features belong to Exchange, SQL Server and other databases.
     source: by definition
     rank: 220
 
-  - says: no application that is made highly available in a way of its own
+  - says: no application with its own high availability mechanism
     when: {workload.product: [sap-netweaver, sap-s4hana], cluster.service: mscs}
     assume: {workload.topology: none}
-    why: SAP's central services are a role of the cluster like any other.
+    why: SAP's central services are a cluster role like any other.
     source: our estimate
     rank: 220

@@ -7,7 +7,7 @@ derived:
     usual: true
     rank: 130
 
-  # Clouds offer machines without a hypervisor, too; whoever has one says `virtual: false`, which ranks before this.
+  # Clouds offer machines without a hypervisor, too; a user with one states `virtual: false`, which ranks before this.
   - when: {nodes.cloud: azure}
     then: {nodes.hypervisor: hyper-v}
     why: Azure runs on Hyper-V

@@ -22,14 +22,14 @@ fields:
     collect: ask the administrator of the share
   cluster.workgroup:
     kind: boolean
-    meaning: whether the cluster was made without Active Directory, for nodes without a domain or of several
+    meaning: whether the cluster was created without Active Directory, for nodes in no domain or in several
     label: cluster without a domain
     keys: [workgroup, workgroup cluster]
     question: Is it a workgroup cluster, whose nodes are in no domain or in several?
     collect: "`(Get-Cluster).AdministrativeAccessPoint` is `Dns`"
   cluster.functional_level:
     kind: name
-    meaning: the functional level of a Windows cluster, by the release of Windows it belongs to
+    meaning: the functional level of a Windows cluster, given as a Windows release
     question: Which functional level does the cluster have (`(Get-Cluster).ClusterFunctionalLevel`)?
     collect: "`(Get-Cluster).ClusterFunctionalLevel`: 8 is 2012 R2, 9 is 2016, 10 is 2019, 11 is 2022, 12 is 2025"
     like: nodes.os.release
@@ -43,14 +43,14 @@ fields:
     kind: boolean
     meaning: every hardware and software component holds the `Certified for Windows Server` logo of the release in use
     question: Is all hardware and software certified for this release of Windows Server?
-    collect: look each component up in the Windows Server Catalog
+    collect: look up each component in the Windows Server Catalog
   cluster.validation:
     kind: name
-    meaning: the result of the last complete validation run; `none` when none was made
+    meaning: the result of the last complete validation run; `none` if validation was never run
     label: validation
     keys: [validated, cluster validation, validation result, Validierung, validation report, validation test]
     question: Did the last cluster validation pass?
-    collect: {how: '`Test-Cluster`; reports are kept in `%SystemRoot%\Cluster\Reports`', platform: windows}
+    collect: {how: '`Test-Cluster`; reports are saved in `%SystemRoot%\Cluster\Reports`', platform: windows}
     values:
       - id: passed
         name: passed
@@ -66,16 +66,16 @@ fields:
         aliases: [never, nie, jamais, nunca, not validated, nicht validiert, no validation, keine Validierung, noch nie]
   cluster.validated_on:
     kind: date
-    meaning: the day of the last complete validation run
-    label: day of the validation
-    keys: [last validation, validation date, validated on, letzte Validierung]
+    meaning: the date of the last complete validation run
+    label: date of the validation
+    keys: [last validation, validation date, validated on, letzte Validierung, day of the validation]
     collect: the date of the newest report in `%SystemRoot%\Cluster\Reports`
   cluster.witness.on_dfs:
     kind: boolean
     meaning: whether the witness directory is a DFS share
     label: witness on a DFS share
     keys: [on DFS, DFS]
-    question: Does the witness share lie on DFS?
+    question: Is the witness share on DFS?
     collect:
       how: "Exchange Management Shell: `Get-DatabaseAvailabilityGroup`, WitnessDirectory"
       platform: windows
@@ -88,16 +88,16 @@ fields:
   cluster.witness.os.release:
     kind: name
     meaning: the operating system release of the witness server; `other` for a NAS, Linux or anything else but Windows
-    label: system of the witness server
-    keys: [witness OS, witness operating system, witness]
+    label: operating system of the witness server
+    keys: [witness OS, witness operating system, witness, system of the witness server]
     question: Which operating system does the witness server run?
     collect: {how: "`Get-CimInstance Win32_OperatingSystem` on the witness", platform: windows}
     like: nodes.os.release
     from: windows-nt-4.0
   cluster.shared_volumes:
     kind: boolean
-    meaning: whether the workload's files lie on Cluster Shared Volumes
-    question: Do the files lie on Cluster Shared Volumes (CSV)?
+    meaning: whether the application's files are on Cluster Shared Volumes
+    question: Are the files on Cluster Shared Volumes (CSV)?
     collect: {how: "`Get-ClusterSharedVolume`", platform: windows}
   cluster.mounted_volumes:
     kind: boolean
@@ -112,28 +112,28 @@ fields:
     collect: {how: "`Get-StoragePool` on a node", platform: windows}
   cluster.storage_spaces_direct:
     kind: boolean
-    meaning: whether the nodes pool their own drives by Storage Spaces Direct
+    meaning: whether the nodes pool their own drives with Storage Spaces Direct
     label: Storage Spaces Direct
     keys: [S2D, Storage Spaces Direct]
     question: Does the cluster use Storage Spaces Direct?
     collect: {how: "`Get-ClusterStorageSpacesDirect` (State)", platform: windows}
   cluster.san_in_pool:
     kind: boolean
-    meaning: whether disks of a SAN are among the drives that Storage Spaces Direct pools
-    question: Are disks of the SAN in the pool of Storage Spaces Direct?
+    meaning: whether the Storage Spaces Direct pool includes SAN disks
+    question: Are any SAN disks in the Storage Spaces Direct pool?
     collect: {how: "`Get-StoragePool -IsPrimordial $false | Get-PhysicalDisk` (BusType)", platform: windows}
   hardware.catalog_listing:
     kind: name
     meaning: how the hardware is listed in the HCL, Windows Catalog or Windows Server Catalog; `none` when it is not listed
-    question: Is the hardware listed as a whole cluster in Microsoft's catalogue?
-    collect: look the complete system up in the catalogue (category Cluster), or ask the hardware vendor for the listing
+    question: Is the hardware listed as a complete cluster in Microsoft's catalogue?
+    collect: look up the complete system in the catalogue (category Cluster), or ask the hardware vendor for the listing
     values:
       - {id: cluster-system, name: listed as a cluster system, aliases: [cluster]}
       - {id: geo-cluster-system, name: listed as a geographically dispersed cluster system, aliases: [geo-cluster, geo cluster]}
       - {id: components-only, name: only its components are listed, aliases: [components]}
   hardware.catalog_checked_on:
     kind: date
-    meaning: the day somebody looked the hardware up in the list
+    meaning: the date on which the hardware listing was checked
     collect: ask who looked it up
   nodes.os.recent_release:
     kind: boolean
@@ -166,13 +166,13 @@ fields:
           "2"]
   nodes.hypervisor_validated:
     kind: boolean
-    meaning: whether the hypervisor is validated in Microsoft's Server Virtualization Validation Program, or its maker has a joint support relationship with Microsoft
+    meaning: whether the hypervisor is validated in Microsoft's Server Virtualization Validation Program, or its vendor has a joint support relationship with Microsoft
     question: Is the hypervisor validated by Microsoft (SVVP)?
-    collect: look the hypervisor up in the Windows Server Catalog, Server Virtualization
+    collect: look up the hypervisor in the Windows Server Catalog, Server Virtualization
   nodes.host_migration_supported:
     kind: boolean
-    meaning: whether the hypervisor's maker supports moving virtual machines of this workload; `none` when they are not moved while they run
-    collect: ask the hypervisor's maker
+    meaning: whether the hypervisor vendor supports migrating virtual machines with this application; `none` if they are not migrated live
+    collect: ask the hypervisor vendor
   nodes.data_compressed:
     kind: boolean
     meaning: whether database or log files are compressed by NTFS
@@ -189,21 +189,21 @@ fields:
     collect: the list of installed programs of the machine
   nodes.cluster_disks:
     kind: name
-    meaning: the kind of the disks that the cluster moves
+    meaning: the type of the cluster disks
     question: Are the cluster's disks basic or dynamic?
     collect: {how: "Disk Management, or `diskpart`, `list disk`", platform: windows}
     values: [basic, dynamic]
   nodes.replicated_by_hypervisor:
     kind: boolean
-    meaning: whether Hyper-V Replica copies the virtual machine
+    meaning: whether Hyper-V Replica replicates the virtual machine
     collect: {how: "`Get-VMReplication` on the host", platform: windows}
     feature: true
   nodes.failover_clustering_installed:
     kind: boolean
-    meaning: whether Windows' own cluster feature is installed
+    meaning: whether the Windows cluster feature is installed
     collect: {how: "`Get-WindowsFeature | Export-Clixml`", platform: windows}
   changes.validated_by:
     kind: name
-    meaning: the strongest validation run made after the change; `none` when none was made
+    meaning: the most complete validation run after the change; `none` if validation was not run
     collect: reports in `%SystemRoot%\Cluster\Reports`
     values: [full-run, run-without-storage, run-on-one-lun]

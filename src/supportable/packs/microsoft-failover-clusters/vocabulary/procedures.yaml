@@ -5,7 +5,7 @@ procedures:
     before: {nodes.os.release: {at_least: windows-server-2012-r2}, cluster.service: mscs}
     title: Upgrade {nodes} to {value}
     how: "A rolling upgrade: one node at a time, all within four weeks, then `Update-ClusterFunctionalLevel`, which cannot be undone. Not for guests that share a virtual disk file."
-    order: Upgrade one node at a time. Microsoft allows two releases in one cluster for that time only.
+    order: Upgrade one node at a time. Microsoft allows two releases in one cluster only during the upgrade.
     next_only: true
     source: Microsoft, Cluster operating system rolling upgrade, 2025-03-19
     address: https://learn.microsoft.com/windows-server/failover-clustering/cluster-operating-system-rolling-upgrade
@@ -30,7 +30,7 @@ procedures:
 
   - field: nodes.hypervisor_version
     before: {nodes.hypervisor: hyper-v, nodes.hypervisor_version: ["2012 R2", "2016", "2019", "2022"]}
-    how: "Hosts in a cluster take a rolling upgrade, one release and one host at a time, then `Update-ClusterFunctionalLevel`. To skip releases, move the machines to new hosts."
+    how: "Clustered hosts use a rolling upgrade, one release and one host at a time, then `Update-ClusterFunctionalLevel`. To skip releases, move the virtual machines to new hosts."
     source: Microsoft, Cluster operating system rolling upgrade, 2025-03-19
     address: https://learn.microsoft.com/windows-server/failover-clustering/cluster-operating-system-rolling-upgrade
     rank: 20
@@ -38,13 +38,13 @@ procedures:
 procedure_notes:
   - field: nodes.os.release
     before: {cluster.storage_spaces_direct: true}
-    says: "With Storage Spaces Direct, get the hardware maker's drivers and firmware first. Put each node into storage maintenance mode, wait for the repair jobs (`Get-StorageJob`) before the next, and end with `Update-StoragePool`."
+    says: "With Storage Spaces Direct, get the hardware vendor's drivers and firmware first. Put each node into storage maintenance mode, wait for the repair jobs (`Get-StorageJob`) before the next node, and finish with `Update-StoragePool`."
     source: Microsoft, Upgrade a Storage Spaces Direct cluster to Windows Server 2019, 2019-03-06
     address: https://github.com/MicrosoftDocs/windowsserverdocs/blob/057f2a4040a2b40e6491347aa749e5ebca89d778/WindowsServerDocs/storage/storage-spaces/upgrade-storage-spaces-direct-to-windows-server-2019.md
 
   - field: nodes.os.release
     before: {cluster.storage_spaces_direct: true}
     beside: true
-    says: With Storage Spaces Direct this takes new servers with all their disks, and a copy of all data.
+    says: With Storage Spaces Direct this requires new servers with all their disks, and a copy of all data.
     source: Microsoft, Upgrade a Storage Spaces Direct cluster to Windows Server 2019, 2019-03-06
     address: https://github.com/MicrosoftDocs/windowsserverdocs/blob/057f2a4040a2b40e6491347aa749e5ebca89d778/WindowsServerDocs/storage/storage-spaces/upgrade-storage-spaces-direct-to-windows-server-2019.md

@@ -13,7 +13,7 @@ questions:
   - id: domain-role
     when: {nodes.os.release: {family: windows}, cluster.service: mscs}
     text: May the nodes have this role in the domain?
-    why: Domain controllers and workgroup clusters are ruled out for most workloads, and people ask about both.
+    why: Domain controllers and workgroup clusters are ruled out for most applications, and people ask about both.
     reads: [nodes.domain_role]
     by_product: true
     rank: 80
@@ -55,16 +55,16 @@ not_covered:
     text: Is this supported in a workgroup cluster?
   - field: cluster.witness.in_domain
     value: false
-    text: May the witness share lie on a machine outside any domain?
+    text: May the witness share are on a machine outside any domain?
   - field: cluster.writable_domain_controller
     value: false
-    text: Is it supported without a writable domain controller in reach?
+    text: Is it supported without a reachable writable domain controller?
   - field: cluster.components_certified
     value: false
     text: Is it supported on hardware that is not certified for this release?
   - field: nodes.os.recent_release
     value: false
-    text: Is a release of Azure Local supported that is more than six months old?
+    text: Is an Azure Local release that is more than six months old supported?
   - field: nodes.hypervisor_validated
     value: false
     text: Is it supported on a hypervisor that Microsoft has not validated (SVVP)?
@@ -73,7 +73,7 @@ not_covered:
     text: Is it supported with storage drivers that are not signed?
   - field: nodes.storage_qualified
     value: false
-    text: Is it supported on storage without Microsoft's logo for Windows?
+    text: Is it supported on storage without Microsoft's Windows logo?
   - field: nodes.azure_premium_storage
     value: false
     text: Is it supported in Azure without Premium Storage?

@@ -53,7 +53,7 @@ phrases:
   - {say: ["general [(purpose|use)] [file] share"], when: {workload.topology: scale-out-file-server}, uses: user-files}
 
 implied:
-  # Who names no virtual machines beside Storage Spaces Direct means its own nodes.
+  # If no virtual machines are mentioned with Storage Spaces Direct, its own nodes are meant.
   - when: {workload.topology: file-server-for-general-use, cluster.storage_spaces_direct: true, nodes.hypervisor: none, nodes.cloud: none}
     sets: {nodes.virtual: false}
     because: no virtual machines named

@@ -173,7 +173,7 @@ phrases:
     uses: local-disks
   - {say: ["(mpio|multi-path)"], unless: [<any-san>, <beside>, disaggregated], uses: multipath-io}
 
-  # A SAN that is named with the pool lies below it, unless the question puts it beside the pool.
+  # A SAN that is named with the pool is below it, unless the question puts it beside the pool.
   - say: [<any-san>]
     when: {cluster.storage_spaces_direct: true, any: [{not: {nodes.virtual: true}}, {workload.product: hyper-v}]}
     near: ["{=(<s2d> ... <any-san>|<any-san> ... <s2d>)}"]

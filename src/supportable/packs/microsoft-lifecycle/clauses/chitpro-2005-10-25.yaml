@@ -10,7 +10,7 @@ clauses:
     requires: {in_matrix: chitpro-2005-10-25.releases}
     caps: support-ended
     failed: "Support for {workload.release} ended[ on {end}]."
-    fix: Move to a release of Exchange in support.
+    fix: Move to a supported release of Exchange.
     yields_to:
       - {clause: endoflife-msexchange.exchange, rule: later-document, why: "The list of the life-cycle pages is later and gives 2006-01-10."}
     stance: information

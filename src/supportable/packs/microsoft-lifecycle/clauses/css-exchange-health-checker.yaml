@@ -2,15 +2,15 @@ document: css-exchange-health-checker
 clauses:
   - id: css-exchange-health-checker.exchange
     kind: requirement
-    says: Exchange 2013 or later is not past the end that the vendor's Health Checker knows, which is 2035-12-31 for Subscription Edition.
+    says: Exchange 2013 or later is not past the end date in the vendor's Health Checker, which is 2035-12-31 for Subscription Edition.
     section: end dates by release
     words: "[an end date for each release from 2013]"
-    why: What a tool of the vendor checks is not its policy; it confirms the days of 2013 to 2019. Subscription Edition follows the Modern Policy, without a fixed end.
+    why: What a tool of the vendor checks is not its policy; it confirms the dates of 2013 to 2019. Subscription Edition follows the Modern Policy, without a fixed end.
     applies: {workload.product: exchange-server, workload.release: {none_of: ["5.5", "2000", "2003", "2007", "2010"]}}
     requires: {in_matrix: css-exchange-health-checker.releases}
     caps: support-ended
     failed: "Support for {workload.release} ended[ on {end}]."
-    fix: Move to a release of Exchange in support.
+    fix: Move to a supported release of Exchange.
     yields_to:
       - {clause: endoflife-msexchange.exchange, rule: later-document, why: "The life-cycle data is later and names no end."}
       - {clause: microsoft-lifecycle-data.exchange, rule: narrower-subject, why: "The life-cycle data gives the same ends, and tells service packs apart."}

@@ -2,7 +2,7 @@ document: endoflife-msexchange
 clauses:
   - id: endoflife-msexchange.exchange
     kind: requirement
-    says: Exchange 5.5 and 2000 are within their life cycle; Subscription Edition has no end that was announced.
+    says: Exchange 5.5 and 2000 are within their life cycle; Subscription Edition has no announced end date.
     section: releases
     words: "[each release with the day on which its support ends]"
     why: The life-cycle data of Microsoft that was read does not hold these releases, so the community data stands in for it.
@@ -10,7 +10,7 @@ clauses:
     requires: {in_matrix: endoflife-msexchange.releases}
     caps: support-ended
     failed: "Support for {workload.release} ended[ on {end}]."
-    fix: Move to a release of Exchange in support.
+    fix: Move to a supported release of Exchange.
     asked:
       - Exchange 2000 end of life
       - Is Exchange 2000 or 5.5 still supported?

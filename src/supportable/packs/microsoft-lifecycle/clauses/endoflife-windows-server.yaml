@@ -10,7 +10,7 @@ clauses:
     requires: {every: {nodes: {any: [{not: {nodes.os.release: [windows-2000, windows-server-2025]}}, {in_matrix: endoflife-windows-server.releases}]}}}
     caps: product-alone
     failed: "Support for {nodes.os.release}[ on {nodes}] ended[ on {end}]."
-    fix: Upgrade to a release of Windows Server in support. Until then Microsoft helps only with problems that are specific to the application.
+    fix: Upgrade to a supported release of Windows Server. Until then Microsoft helps only with problems that are specific to the application.
     asked:
       - Microsoft Windows 2000 EOL date
       - Is Windows Server 2025 still within support?

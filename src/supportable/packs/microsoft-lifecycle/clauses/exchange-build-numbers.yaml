@@ -2,7 +2,7 @@ document: exchange-build-numbers
 clauses:
   - id: exchange-build-numbers.not-out
     kind: statement
-    says: This release or update of Exchange had not come out yet.
+    says: This release or update of Exchange had not been released yet.
     section: tables by release
     words: "[each build with its release date]"
     applies: {workload.product: exchange-server, in_matrix: exchange-build-numbers.not-out}
@@ -18,7 +18,7 @@ clauses:
     says: Updates of Subscription Edition are planned, but no page was found that shows one as released.
     section: tables by release
     words: "[no cumulative update of Subscription Edition among the builds]"
-    why: The table above stops on the last day for which a page shows the original release alone.
+    why: The table above stops on the last date for which a page shows the original release alone.
     applies: {workload.product: exchange-server, workload.release: subscription-edition, workload.cumulative_update: {at_least: 1}}
     answers: [announced-update]
     asked:

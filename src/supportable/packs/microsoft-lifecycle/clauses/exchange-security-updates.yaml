@@ -3,11 +3,11 @@ clauses:
   - id: exchange-security-updates.no-longer-life
     kind: statement
     says: >-
-      Extended Security Updates are sold for this release of Exchange in these days. They do not prolong its life cycle, and support cases are
-      taken about these updates alone.
+      Extended Security Updates are sold for this release of Exchange during this period. They do not extend its life cycle, and support
+      cases are accepted only about these updates.
     section: What does this mean?
     words: "[not an extension of the support life cycle]"
-    why: So they are no way back to support, and the answer does not ask for them.
+    why: They do not restore support, so the answer does not ask about them.
     applies: {workload.product: exchange-server, in_matrix: exchange-security-updates.periods}
     asked:
       - Exchange ESU coverage and support cases
@@ -17,17 +17,17 @@ clauses:
 
   - id: exchange-security-updates.no-support-with-them
     kind: requirement
-    says: Exchange 2016 and 2019 are out of support also while Extended Security Updates are sold for them.
+    says: Exchange 2016 and 2019 are out of support even while Extended Security Updates are sold for them.
     section: What does this mean?
     words: "[not an extension of the support life cycle]"
-    why: It fails with the life cycle and in the same words, so that the way out tells what can be bought in these days.
+    why: It fails together with the life cycle and in the same words, so that the fix can say what can be bought during this period.
     applies: {workload.product: exchange-server, in_matrix: exchange-security-updates.periods}
     requires: never
     caps: support-ended
     failed: "Support for {workload.release} ended on 14 October 2025."
     fix: >-
-      Move to Subscription Edition. Extended Security Updates can be bought for this period, for 2016 CU23 and 2019 CU14 or CU15: they bring
-      critical and important security updates, and support for these updates alone.
+      Move to Subscription Edition. Extended Security Updates can be bought for this period, for 2016 CU23 and 2019 CU14 or CU15: they
+      provide critical and important security updates, and support for these updates only.
     stance: not-allowed
     asked:
       - Exchange 2016 and 2019 end of support

@@ -4,7 +4,7 @@ clauses:
     kind: statement
     says: >-
       Past the Mainstream phase there are security updates and paid support, and no changes of design or features. Beyond the Extended phase
-      security updates come by a paid program alone.
+      security updates are available only through a paid program.
     section: Lifecycle phases for products under the Fixed Lifecycle Policy
     words: Available via Extended Security Update Program
     applies: {all: [{workload.product: exchange-server, workload.release: ["2003", "2007", "2010", "2013", "2016", "2019"]}, {not: {in_matrix: microsoft-lifecycle-data.exchange-mainstream}}]}
@@ -20,8 +20,8 @@ clauses:
     section: Lifecycle phases for products under the Fixed Lifecycle Policy
     words: "[support and servicing end with the Extended phase]"
     why: >-
-      Windows is the product here. Of Exchange and SQL Server on a Windows past its end something remains, which other clauses say. The days
-      come from Microsoft's own data and, for the releases that it does not hold, from secondary lists.
+      Windows is the product here. Exchange and SQL Server keep some support on a Windows release past its end of support, as other clauses
+      say. The dates come from Microsoft's own data and, for releases that it lacks, from secondary lists.
     applies: {all: [{not: {workload.product: [exchange-server, sql-server]}}, {some: {nodes: {nodes.os.release: {at_most: windows-server-2025}}}}]}
     requires:
       every:
@@ -33,7 +33,7 @@ clauses:
             - in_matrix: vinfrastructure-windows-lifecycle.releases
     caps: support-ended
     failed: "Support for {nodes.os.release}[ on {nodes}] ended[ on {end}]."
-    fix: Upgrade to a release of Windows Server in support; where only the service pack has ended, install the last one.
+    fix: Upgrade to a supported release of Windows Server; if only the service pack is out of support, install the last one.
     asked:
       - Cluster nodes on EOL Windows
       - Is a cluster supported if one node runs an out-of-support Windows?

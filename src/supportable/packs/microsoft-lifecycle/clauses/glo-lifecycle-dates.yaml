@@ -5,12 +5,12 @@ clauses:
     says: Exchange 2003 and 2007 are within their life cycle, as it was known before August 2020.
     section: table Microsoft Exchange Server
     words: "[each release with the end of its Extended support]"
-    why: No older page of Microsoft with these days was found, so for questions with an earlier `--known` this list stands in.
+    why: No older page of Microsoft with these dates was found, so for questions with an earlier `--known` this list is used instead.
     applies: {workload.product: exchange-server, workload.release: ["2003", "2007"]}
     requires: {in_matrix: glo-lifecycle-dates.releases}
     caps: support-ended
     failed: "Support for {workload.release} ended[ on {end}]."
-    fix: Move to a release of Exchange in support.
+    fix: Move to a supported release of Exchange.
     asked:
       - Exchange 2003 and 2007 EOL
       - Is Exchange 2007 still supported?

@@ -6,13 +6,13 @@ clauses:
     section: releases of each product
     words: "[each service pack with the day on which its support ends]"
     why: >-
-      The policy ends support with the Extended phase, and asks for a supported service pack. Extended Security Updates, which are bought in
-      addition, are told apart and do not count.
+      The policy ends support with the Extended phase, and asks for a supported service pack. Extended Security Updates, which are bought
+      separately, are reported separately and do not count.
     applies: {workload.product: exchange-server, workload.release: ["2003", "2007", "2010", "2013", "2016", "2019"]}
     requires: {in_matrix: microsoft-lifecycle-data.exchange}
     caps: support-ended
     failed: "Support for {workload.release}[ ({workload.service_pack})] ended[ on {end}]."
-    fix: Move to a release of Exchange in support; where only the service pack has ended, install the last one.
+    fix: Move to a supported release of Exchange; if only the service pack is out of support, install the last one.
     asked:
       - Exchange end of life dates
       - Is Exchange 2010 SP3 still supported?
@@ -77,7 +77,7 @@ clauses:
         - {as_of: "2026-01-01", workload: {product: other, release: "2016"}}
   - id: microsoft-lifecycle-data.exchange-mainstream
     kind: recommendation
-    says: Exchange is within its Mainstream phase; after it there are no more fixes but for security, and no design changes.
+    says: Exchange is within its Mainstream phase; after it there are only security fixes, and no design changes.
     section: supportDates of each product
     words: "[each product with the day on which its Mainstream support ends]"
     why: The table of the Fixed Lifecycle Policy keeps security updates and paid support for the Extended phase, so the level stays.
@@ -94,13 +94,13 @@ clauses:
     section: releases of each product
     words: "[each service pack with the day on which its support ends]"
     why: >-
-      An operating system past its end leaves what the questions and answers on the Fixed Policy leave - problems that are specific to the
-      product. The product's own life cycle has its own clause.
+      On an operating system past its end of support, the Fixed Policy FAQ still covers problems that are specific to the product. The
+      product's own life cycle has its own clause.
     applies: {all: [{workload.product: [exchange-server, sql-server]}, {some: {nodes: {nodes.os.release: [windows-server-2003, windows-server-2003-r2, windows-server-2008, windows-server-2008-r2, windows-server-2012, windows-server-2012-r2, windows-server-2016, windows-server-2019, windows-server-2022]}}}]}
     requires: {every: {nodes: {any: [{not: {nodes.os.release: [windows-server-2003, windows-server-2003-r2, windows-server-2008, windows-server-2008-r2, windows-server-2012, windows-server-2012-r2, windows-server-2016, windows-server-2019, windows-server-2022]}}, {in_matrix: microsoft-lifecycle-data.windows}]}}}
     caps: product-alone
     failed: "Support for {nodes.os.release}[ on {nodes}] ended[ on {end}]."
-    fix: Upgrade to a release of Windows Server in support; where only the service pack has ended, install the last one. Until then Microsoft helps only with problems that are specific to the application.
+    fix: Upgrade to a supported release of Windows Server; if only the service pack is out of support, install the last one. Until then Microsoft helps only with problems that are specific to the application.
     asked:
       - Microsoft Windows Server EOL dates
       - Is Windows Server 2012 R2 still supported?
@@ -173,7 +173,7 @@ clauses:
 
   - id: microsoft-lifecycle-data.no-such-service-pack
     kind: statement
-    says: Windows Server has no service packs from 2012 on.
+    says: Windows Server has no service packs starting with 2012.
     section: releases of each product
     words: "[no service pack among the releases of Windows Server 2012 to 2022]"
     applies: {some: {nodes: {nodes.os.release: {at_least: windows-server-2012}, nodes.os.service_pack: {at_least: 1}}}}

@@ -10,7 +10,7 @@ clauses:
     requires: {every: {nodes: {any: [{not: {nodes.os.release: windows-nt-4.0}}, {in_matrix: vinfrastructure-windows-lifecycle.releases}]}}}
     caps: product-alone
     failed: "Support for {nodes.os.release}[ on {nodes}] ended[ on {end}]."
-    fix: Upgrade to a release of Windows Server in support. Until then Microsoft helps only with problems that are specific to the application.
+    fix: Upgrade to a supported release of Windows Server. Until then Microsoft helps only with problems that are specific to the application.
     asked:
       - NT 4.0 end of life
       - Is Windows NT4 still supported?

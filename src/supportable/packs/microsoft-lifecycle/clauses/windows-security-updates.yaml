@@ -3,13 +3,14 @@ clauses:
   - id: windows-security-updates.on-sale
     kind: statement
     says: >-
-      Extended Security Updates can be had for each Windows release here that is past its end. They bring critical and important security
-      updates, and no other fixes. Technical support with them is for these updates alone. Virtual machines in Azure and on Azure Local have them at no charge.
+      Extended Security Updates can be had for each Windows release here that is past its end of support. They provide critical and
+      important security updates, and no other fixes. Technical support with them is only for these updates. Virtual machines in Azure and
+      on Azure Local have them at no charge.
     section: What are Extended Security Updates?
     words: available to purchase for servers not hosted in Azure
     why: >-
-      The questions and answers on the program (learn.microsoft.com/lifecycle/faq/extended-security-updates) say that it prolongs no life cycle
-      and brings no support for anything else than these updates.
+      The program's FAQ (learn.microsoft.com/lifecycle/faq/extended-security-updates) says that it extends no life cycle and includes
+      support only for these updates.
     applies:
       all:
         - some: {nodes: {in_matrix: windows-security-updates.periods}}

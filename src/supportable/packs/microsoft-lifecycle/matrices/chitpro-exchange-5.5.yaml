@@ -4,7 +4,7 @@ document: chitpro-2005-10-25
 section: article
 words: "[Extended support of Exchange 5.5 ends with the year 2005]"
 unlisted: fails
-unlisted_why: The table is asked about these releases alone.
+unlisted_why: The table is used only for these releases.
 columns: [workload.release]
 rows:
   - {id: exchange-5.5, workload.release: "5.5", until: "2005-12-31"}

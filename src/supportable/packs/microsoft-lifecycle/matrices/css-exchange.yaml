@@ -5,7 +5,7 @@ document: css-exchange-health-checker
 section: end dates by release
 words: "[an end date for each release from 2013]"
 unlisted: fails
-unlisted_why: The table is asked about these releases alone.
+unlisted_why: The table is used only for these releases.
 columns: [workload.release]
 rows:
   - {id: exchange-2013, workload.release: "2013", until: "2023-04-11"}

@@ -4,7 +4,7 @@ document: endoflife-msexchange
 section: releases
 words: "[each release with the day on which its support ends]"
 unlisted: fails
-unlisted_why: The table is asked about these releases alone.
+unlisted_why: The table is used only for these releases.
 columns: [workload.release]
 rows:
   - {id: exchange-5.5, workload.release: "5.5", until: "2006-01-10"}

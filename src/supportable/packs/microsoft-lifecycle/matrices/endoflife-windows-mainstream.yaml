@@ -5,7 +5,7 @@ document: endoflife-windows-server
 section: releases
 words: "[each release with the day on which its active support ends]"
 unlisted: fails
-unlisted_why: The table is asked about this release alone.
+unlisted_why: The table is used only for this release.
 columns: [nodes.os.release]
 rows:
   - {id: windows-server-2025-without-end, nodes.os.release: windows-server-2025, withdrawn: "2024-11-01"}

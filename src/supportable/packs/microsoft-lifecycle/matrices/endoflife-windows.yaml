@@ -6,7 +6,7 @@ document: endoflife-windows-server
 section: releases
 words: "[each release with the day on which its support ends]"
 unlisted: fails
-unlisted_why: The table is asked about these releases alone.
+unlisted_why: The table is used only for these releases.
 columns: [nodes.os.release]
 rows:
   - {id: windows-2000, nodes.os.release: windows-2000, until: "2010-07-13"}

@@ -4,7 +4,7 @@ document: microsoft-lifecycle-data
 section: supportDates of each product
 words: "[each product with the day on which its Mainstream support ends]"
 unlisted: fails
-unlisted_why: The table is asked about these releases alone.
+unlisted_why: The table is used only for these releases.
 columns: [workload.release]
 rows:
   - {id: exchange-2003, workload.release: "2003", until: "2009-04-14"}

@@ -7,7 +7,7 @@ document: exchange-build-numbers
 section: tables by release
 words: "[each build with its release date]"
 unlisted: fails
-unlisted_why: What no row names is out, or is none of these.
+unlisted_why: An unlisted release is already available, or belongs to another product.
 after_until: lapses
 columns: [workload.release, workload.service_pack, workload.cumulative_update]
 rows:

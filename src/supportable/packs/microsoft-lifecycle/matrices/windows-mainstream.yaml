@@ -5,7 +5,7 @@ document: microsoft-lifecycle-data
 section: supportDates of each product
 words: "[each product with the day on which its Mainstream support ends]"
 unlisted: fails
-unlisted_why: The table is asked about these releases alone.
+unlisted_why: The table is used only for these releases.
 columns: [nodes.os.release]
 rows:
   - {id: windows-server-2003, nodes.os.release: windows-server-2003, until: "2010-07-13"}

@@ -4,7 +4,7 @@ document: microsoft-lifecycle-data
 section: releases of each product
 words: "[each product with the day on which its support starts]"
 unlisted: fails
-unlisted_why: What no row names has begun, or is none of these.
+unlisted_why: An unlisted release is already available, or belongs to another product.
 after_until: lapses
 columns: [nodes.os.release]
 rows:

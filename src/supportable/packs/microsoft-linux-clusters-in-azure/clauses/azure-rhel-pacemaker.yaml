@@ -5,7 +5,7 @@ applies: {all: [{cluster.service: pacemaker}, {some: {nodes: {nodes.cloud: azure
 clauses:
   - id: azure-rhel-pacemaker.sbd
     kind: requirement
-    says: In Azure SBD is used from RHEL 8.8 on.
+    says: In Azure SBD is used starting with RHEL 8.8.
     section: Use an SBD device
     words: SBD is supported on RHEL 8.8 and higher
     applies: {cluster.sbd: true}
@@ -62,7 +62,7 @@ clauses:
 
   - id: azure-rhel-pacemaker.zones
     kind: statement
-    says: The nodes may stand in an availability set or in availability zones; a shared disk for SBD is locally redundant (LRS) only without zones.
+    says: The nodes may be in an availability set or in availability zones; a shared disk for SBD is locally redundant (LRS) only without zones.
     section: Use an SBD device
     words: is only supported with regional deployment like availability set
     asked:
@@ -73,7 +73,7 @@ clauses:
 
   - id: azure-rhel-pacemaker.shared-disk
     kind: statement
-    says: An Azure shared disk of Premium SSD may be the device of SBD.
+    says: An Azure shared disk of Premium SSD may be the SBD device.
     section: Use an SBD device
     words: shared disk with Premium SSD is supported as an SBD device
     applies: {cluster.sbd: true, cluster.shared_storage: azure-shared-disk}
@@ -86,7 +86,7 @@ clauses:
 
   - id: azure-rhel-pacemaker.iscsi-servers
     kind: statement
-    says: Several clusters may share the iSCSI servers of SBD; no network virtual appliance (NVA) lies on the way to them.
+    says: Several clusters may share the iSCSI servers of SBD; no network virtual appliance (NVA) is on the path to them.
     section: Use an SBD device
     words: These iSCSI target servers can, however, be shared
     applies: {cluster.sbd: true}

@@ -5,14 +5,14 @@ applies: {all: [{workload.product: sap-hana, cluster.service: pacemaker}, {some:
 clauses:
   - id: azure-sap-scenarios.one-instance-of-hana
     kind: requirement
-    says: In Azure a cluster of Pacemaker protects one instance of SAP HANA.
+    says: In Azure a Pacemaker cluster protects one instance of SAP HANA.
     section: Non-supported scenario
     words: Multi-Instance HANA Pacemaker cluster configurations
     level_words: Other scenarios, which aren't supported
     requires: {workload.instances: {at_most: 1}}
     caps: not-supported
     failed: One cluster in Azure protects several instances of SAP HANA.
-    fix: Give each instance a cluster of its own, or use tenants.
+    fix: Give each instance its own cluster, or use tenants.
     why: The article lists it among what is not supported. Primary and secondary of one SID count as one instance.
     asked:
       - Two HANA instances in one Azure Pacemaker cluster?

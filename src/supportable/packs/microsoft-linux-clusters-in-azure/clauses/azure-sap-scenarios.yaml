@@ -11,8 +11,8 @@ clauses:
     applies: {cluster.service: {present: true}}
     requires: {cluster.service: [pacemaker, mscs]}
     caps: by-its-maker
-    failed: Microsoft does not support {cluster.service} for SAP in Azure; its maker has to.
-    fix: Agree on support with the maker of the cluster software, or use Pacemaker.
+    failed: Microsoft does not support {cluster.service} for SAP in Azure; its vendor must provide the support.
+    fix: Arrange support with the cluster software vendor, or use Pacemaker.
     why: The article lists other frameworks among the scenarios that are not supported, and makes their supplier the supporting party.
     stance: required
     asked:
@@ -63,7 +63,7 @@ clauses:
 
   - id: azure-sap-scenarios.netapp-files
     kind: statement
-    says: Databases on NFS lie on NFS 4.1 shares of Azure NetApp Files (ANF); SMB shares are not supported.
+    says: Databases on NFS are on NFS 4.1 shares of Azure NetApp Files (ANF); SMB shares are not supported.
     section: High Availability protection for the SAP DBMS layer
     words: Deployment of DBMS on NFS shares is limited to NFS 4.1 shares
     applies: {workload.product: sap-hana}
@@ -75,7 +75,7 @@ clauses:
 
   - id: azure-sap-scenarios.shares
     kind: statement
-    says: The shares of SAP central services may lie on Azure Files SSD or Azure NetApp Files, not on Azure Files HDD.
+    says: The shares of SAP central services may be on Azure Files SSD or Azure NetApp Files, not on Azure Files HDD.
     section: Supported storage with the SAP Central Services scenarios
     words: Azure Files HDD isn't supported
     applies: {workload.product: [sap-s4hana, sap-netweaver]}
@@ -129,7 +129,7 @@ clauses:
 
   - id: azure-sap-scenarios.two-tiers
     kind: statement
-    says: In Azure SAP HANA shares its machines with the application layer only outside production and without a cluster.
+    says: In Azure, SAP HANA can share its machines with the application layer only outside production and without a cluster.
     section: 2-Tier configuration
     words: supported on Azure only for non-production cases
     applies: {workload.product: sap-hana}
@@ -162,7 +162,7 @@ clauses:
     requires: {cluster.service: {is_not: pacemaker}}
     caps: not-supported
     failed: SAP is clustered by Pacemaker on Oracle Linux in Azure.
-    fix: Use cluster software of a third party that SAP supports, such as SIOS Protection Suite for Linux.
+    fix: Use third-party cluster software that SAP supports, such as SIOS Protection Suite for Linux.
     why: The article leaves Oracle Linux out of the supported configurations, and says why.
     asked:
       - ASCS high availability on Oracle Linux in Azure?
@@ -201,7 +201,7 @@ clauses:
 
   - id: azure-sap-scenarios.layers-together
     kind: statement
-    says: The application layer and the database of an SAP system lie in one region of Azure, with no network virtual appliance between them.
+    says: The application layer and the database of an SAP system are in one region of Azure, with no network virtual appliance between them.
     section: Non-supported scenario
     words: Deploying network virtual appliances between the SAP application tier
     stance: not-allowed
@@ -213,7 +213,7 @@ clauses:
 
   - id: azure-sap-scenarios.database-storage
     kind: statement
-    says: The database files of an SAP system, except those of MaxDB, lie on no shared disk, SMB share or storage soft appliance.
+    says: The database files of an SAP system, except those of MaxDB, are not on a shared disk, SMB share or storage soft appliance.
     section: High Availability protection for the SAP DBMS layer; Non-supported scenario
     words: database files are residing on the shared disks aren't supported
     stance: not-allowed

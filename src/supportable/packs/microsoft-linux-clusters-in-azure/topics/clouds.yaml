@@ -6,4 +6,4 @@ parts:
       - uses: several-sap-database-instances
         caps: not-supported
         failed: One cluster in Azure protects several database instances of SAP.
-        fix: Give each instance a cluster of its own.
+        fix: Give each instance its own cluster.

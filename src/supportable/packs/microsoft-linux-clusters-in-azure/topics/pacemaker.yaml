@@ -32,7 +32,7 @@ parts:
       - uses: [lrs-sbd-disk, availability-zones]
         id: lrs-with-zones
         caps: not-supported
-        failed: The disk of SBD is locally redundant, and the nodes stand in several zones.
+        failed: The SBD disk is locally redundant, and the nodes are in several zones.
         fix: Use a zone-redundant disk (ZRS).
   - of: azure-rhel-pacemaker.iscsi-servers
     example: {cluster: {service: pacemaker, sbd: true}, nodes: [{cloud: azure, os: {release: rhel-7}}]}
@@ -40,7 +40,7 @@ parts:
       - {uses: shared-iscsi-sbd-servers}
       - uses: sbd-through-appliance
         caps: requirement-not-met
-        failed: The way to the servers of SBD leads through a network virtual appliance.
+        failed: Traffic to the SBD servers passes through a network virtual appliance.
         fix: Route this traffic directly.
   - of: azure-suse-pacemaker.fencing
     example: {cluster: {service: pacemaker}, nodes: [{os: {release: sles-12}, cloud: azure}]}
@@ -64,7 +64,7 @@ parts:
       - uses: [lrs-sbd-disk, availability-zones]
         id: lrs-with-zones
         caps: not-supported
-        failed: The disk of SBD is locally redundant, and the nodes stand in several zones.
+        failed: The SBD disk is locally redundant, and the nodes are in several zones.
         fix: Use a zone-redundant disk (ZRS).
   - of: azure-suse-pacemaker.iscsi-servers
     example: {cluster: {service: pacemaker, sbd: true}, nodes: [{os: {release: sles-12}, cloud: azure}]}
@@ -81,5 +81,5 @@ parts:
       - {uses: shared-iscsi-sbd-servers}
       - uses: sbd-through-appliance
         caps: requirement-not-met
-        failed: The way to the servers of SBD leads through a network virtual appliance.
+        failed: Traffic to the SBD servers passes through a network virtual appliance.
         fix: Route this traffic directly.

@@ -1,4 +1,4 @@
-# Where the layers and the databases of an SAP system may lie in Azure.
+# Where the layers and the databases of an SAP system may be in Azure.
 parts:
   - of: azure-sap-scenarios.two-tiers
     example: {workload: {product: sap-hana}, nodes: [{cloud: azure}]}
@@ -9,19 +9,19 @@ parts:
           holds: [{cluster: {service: none}, workload: {production: false}}]
           fails: [{cluster: {service: pacemaker}, workload: {production: false}}, {cluster: {service: none}, workload: {production: true}}]
         caps: not-supported
-        failed: In Azure SAP HANA shares its machines with the application layer only outside production and without a cluster.
-        fix: Give the database machines of its own.
+        failed: In Azure, SAP HANA can share its machines with the application layer only outside production and without a cluster.
+        fix: Give the database its own machines.
 
   - of: azure-sap-scenarios.layers-together
     example: {workload: {product: sap-hana}, nodes: [{cloud: azure}]}
     rules:
       - uses: sap-layers-apart
         caps: not-supported
-        failed: The application layer and the database are not in one region of Azure.
+        failed: The application layer and the database are not in the same Azure region.
         fix: Run both in one region.
       - uses: appliance-between-sap-layers
         caps: not-supported
-        failed: A network virtual appliance lies between the application layer and the database.
+        failed: A network virtual appliance is between the application layer and the database.
         fix: Route this traffic directly.
 
   - of: azure-sap-scenarios.database-storage
@@ -29,9 +29,9 @@ parts:
     rules:
       - uses: sap-database-on-shared-disks
         caps: not-supported
-        failed: The database files lie on shared disks or an SMB share.
-        fix: Give each node storage of its own, and replicate with the database.
+        failed: The database files are on shared disks or an SMB share.
+        fix: Give each node its own storage, and replicate with the database.
       - uses: sap-database-on-soft-appliance
         caps: not-supported
-        failed: The database files lie on a storage soft appliance.
+        failed: The database files are on a storage soft appliance.
         fix: Use managed disks or Azure NetApp Files.

@@ -13,12 +13,12 @@ parts:
       - uses: several-sids
         caps: not-supported
         failed: One cluster in Azure protects several instances of SAP HANA.
-        fix: Give each instance a cluster of its own, or use tenants.
+        fix: Give each instance its own cluster, or use tenants.
       - uses: sids
         requires: {uses.sids: {at_most: 1}}
         caps: not-supported
         failed: One cluster in Azure protects {uses.sids} instances of SAP HANA.
-        fix: Give each instance a cluster of its own, or use tenants.
+        fix: Give each instance its own cluster, or use tenants.
         examples:
           holds: [{uses: {sids: 0}}, {uses: {sids: 1}}]
           fails: [{uses: {sids: 2}}]
@@ -52,7 +52,7 @@ parts:
   - of: azure-sap-scenarios.no-site-recovery
     example: {workload: {product: sap-hana}, nodes: [{cloud: azure}]}
     rules:
-      - {uses: azure-site-recovery, caps: not-supported, failed: Azure Site Recovery replicates the database., fix: Use the system replication of SAP HANA.}
+      - {uses: azure-site-recovery, caps: not-supported, failed: Azure Site Recovery replicates the database., fix: Use SAP HANA system replication.}
   - of: azure-sap-scenarios.netapp-files
     example: {workload: {product: sap-hana}, nodes: [{cloud: azure}]}
     rules:
@@ -69,7 +69,7 @@ parts:
         - {workload: {product: sap-hana}, nodes: [{cloud: azure}]}
     rules:
       - {uses: azure-netapp-files}
-      - {uses: sap-shares-on-azure-files, provided: the share lies on SSD}
+      - {uses: sap-shares-on-azure-files, provided: the share is on SSD}
   - of: azure-sap-scenarios.oracle
     example: {workload: {product: sap-netweaver}, nodes: [{cloud: azure}]}
     examples:
@@ -83,7 +83,7 @@ parts:
       - uses: oracle-database-under-sap
         applies: {some: {nodes: {nodes.os.release: {family: [rhel, sles]}}}}
         caps: not-supported
-        failed: Oracle Database runs under SAP in Azure on another Linux than Oracle Linux.
+        failed: Oracle Database runs under SAP in Azure on a Linux distribution other than Oracle Linux.
         fix: Use Oracle Linux or Windows Server.
         examples:
           fails:

@@ -1,4 +1,4 @@
-# Where the layers and the databases of an SAP system may lie in Azure.
+# Where the layers and the databases of an SAP system may be in Azure.
 context: {workload.product: [sap-hana, sap-s4hana, sap-netweaver], nodes.cloud: azure}
 
 topics:

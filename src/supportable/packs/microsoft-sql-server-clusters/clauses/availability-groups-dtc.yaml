@@ -5,7 +5,7 @@ applies: {workload.product: sql-server, workload.release: {at_least: sql-server-
 clauses:
   - id: availability-groups-dtc.altering
     kind: statement
-    says: From SQL Server 2017 on an existing availability group can be altered for distributed transactions, with DTC_SUPPORT = PER_DB.
+    says: Starting with SQL Server 2017, an existing availability group can be altered for distributed transactions, with DTC_SUPPORT = PER_DB.
     section: Alter an availability group for distributed transactions
     words: You can alter an availability group for distributed transactions
     stance: allowed

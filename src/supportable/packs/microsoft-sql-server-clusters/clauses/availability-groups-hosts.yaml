@@ -30,7 +30,7 @@ clauses:
 
   - id: availability-groups-prerequisites.networks
     kind: statement
-    says: A network adapter of its own is recommended for availability groups, and so are the same links for the cluster and for the replicas, and encryption between the replicas.
+    says: A dedicated network adapter is recommended for availability groups, and so are the same links for the cluster and for the replicas, and encryption between the replicas.
     section: Recommendations for computers that host availability replicas; Network connectivity recommendations; Security
     words: We strongly recommend that you use the same network links
     sentences: [0c3fac2c27d6900c, 9d211607ec320337, 5d2430c8f7a975aa]
@@ -79,7 +79,7 @@ clauses:
 
   - id: availability-groups-prerequisites.service-principal-names
     kind: statement
-    says: For Kerberos the SPN of the listener is registered by hand on the service account of SQL Server, and again when that account changes.
+    says: For Kerberos the SPN of the listener is registered manually on the service account of SQL Server, and again when that account changes.
     section: "Checklist: Prerequisites (server instance)"
     words: needs to manually register a Service Principal Name (SPN)
     sentences: [c94a7fa859d1bd3b, ecfd279b8552ef56, ec0b5d45e0c2c43d]
@@ -91,7 +91,7 @@ clauses:
 
   - id: availability-groups-prerequisites.endpoint-kerberos
     kind: statement
-    says: For Kerberos between the replicas, the SPNs of their mirroring endpoints are registered by hand.
+    says: For Kerberos between the replicas, the SPNs of their mirroring endpoints are registered manually.
     section: "Checklist: Prerequisites (server instance)"
     words: manually register SPNs for the database mirroring endpoints
     sentences: [49dafb47d0b2fc35]
@@ -142,7 +142,7 @@ clauses:
 
   - id: availability-groups-prerequisites.server-names
     kind: statement
-    says: Each replica has a server name of its own, which is the same in Windows and in SQL Server.
+    says: Each replica has its own server name, which is the same in Windows and in SQL Server.
     section: Restrictions (availability groups)
     words: The server names between Windows and SQL Server must match
     sentences: [cdac07616e05ca2c]

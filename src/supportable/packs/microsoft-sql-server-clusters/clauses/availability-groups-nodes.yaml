@@ -23,7 +23,7 @@ clauses:
     caps: not-supported
     why: The document says that it cannot be.
     failed: The availability group has {workload.replicas} replicas on fewer nodes; one node cannot hold two of them.
-    fix: Give each replica a node of its own.
+    fix: Give each replica its own node.
     asked:
       - Two AG replicas on one server?
       - Can primary and secondary be two SQL Server instances on the same Windows node?
@@ -79,7 +79,7 @@ clauses:
     caps: not-supported
     why: The document says that it cannot be. More than five are ruled out by another page.
     failed: "{workload.synchronous_replicas} replicas commit synchronously on fewer nodes; one node cannot hold two of them."
-    fix: Give each replica a node of its own.
+    fix: Give each replica its own node.
     asked:
       - One node per sync replica?
       - Can two synchronous-commit AG replicas share a cluster node?

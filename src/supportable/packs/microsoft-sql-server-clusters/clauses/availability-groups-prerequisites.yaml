@@ -14,7 +14,7 @@ clauses:
     caps: not-supported
     why: The document says that it is not supported.
     failed: "Replicas of the availability group run on domain controllers[: {nodes}]."
-    fix: Set up the replicas on member servers. A server can neither become nor cease to be a domain controller while SQL Server is installed on it.
+    fix: Set up the replicas on member servers. A server cannot be promoted to or demoted from a domain controller while SQL Server is installed on it.
     asked:
       - Always On AG on a DC?
       - Can an availability group replica be a domain controller?
@@ -48,9 +48,9 @@ clauses:
     sentences: [d0770c53e5bd65de]
     requires: {any: [{same: nodes.workload_release}, {cluster.rolling_upgrade: workload}]}
     caps: requirement-not-met
-    why: This page says must and names no grade; "Upgrade availability group replicas" has a rule that ends support.
+    why: This page says "must" and gives no support level; "Upgrade availability group replicas" has a rule that ends support.
     failed: "The replicas run different releases of SQL Server[: {nodes.workload_release}]."
-    fix: Finish the upgrade on all replicas. A group that is to span two releases is made of two groups, as a distributed availability group.
+    fix: Finish the upgrade on all replicas. To span two releases, use two groups in a distributed availability group.
     asked:
       - Mixed SQL Server versions in one AG?
       - Can SQL Server 2019 and 2022 replicas be in the same availability group?
@@ -84,7 +84,7 @@ clauses:
     caps: not-supported
     why: The page says how many replicas a group supports.
     failed: "The availability group has {workload.replicas} replicas; nine are supported."
-    fix: Remove replicas, or continue in a second group on another cluster, as a distributed availability group.
+    fix: Remove replicas, or add a second group on another cluster, as a distributed availability group.
     asked:
       - Maximum number of AG replicas?
       - Can a SQL Server availability group have ten replicas?
@@ -125,7 +125,7 @@ clauses:
 
   - id: availability-groups-prerequisites.instances-by-hand
     kind: statement
-    says: A replica on a failover cluster instance can be failed over by hand only, and no node that may own the instance holds another replica of the group.
+    says: A replica on a failover cluster instance can be failed over manually only, and no node that may own the instance holds another replica of the group.
     section: Restrictions (FCIs)
     words: FCIs don't support automatic failover by availability groups
     sentences: [ea16e97945291757, ba095abc355c7de6, 9a72a0c1edeb8924, 6d6c91522dfddb37, cc2617b25dfc208f]
@@ -183,7 +183,7 @@ clauses:
 
   - id: availability-groups-prerequisites.one-cluster
     kind: statement
-    says: The replicas of a group lie on different nodes of one cluster (WSFC); only during a migration, or as a distributed group, it spans two clusters.
+    says: The replicas of a group are on different nodes of one cluster (WSFC); only during a migration, or as a distributed group, it spans two clusters.
     section: Restrictions (availability groups)
     words: Availability replicas must be hosted by different nodes of one WSFC
     sentences: [b006a184fd3cc1ef, fb154f4582b9ced7, 509f807c6895b1cd, 393a9496fc43ecc8, 9c616c3e441fa985, 917895843c65a004, 21eb5602c1638833, 917895843c65a004-2]
@@ -223,7 +223,7 @@ clauses:
 
   - id: availability-groups-prerequisites.names-and-endpoints
     kind: statement
-    says: Each instance has a database mirroring endpoint, with certificates under a built-in or local account, and a server name of its own; the name of a group is unique in its cluster, and has at most 128 characters.
+    says: Each instance has a database mirroring endpoint, with certificates under a built-in or local account, and its own server name; the name of a group is unique in its cluster, and has at most 128 characters.
     section: Prerequisites of server instances and of availability groups
     words: "[an endpoint for each instance; unique names]"
     sentences: [0ff47102f5e596ff, 0f26ad515c097b02, d3aecd893a5f534d, a618c5285f32263d, 85b23ca3b19eba8c]

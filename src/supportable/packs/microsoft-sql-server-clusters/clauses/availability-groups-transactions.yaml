@@ -5,7 +5,7 @@ applies: {workload.product: sql-server, workload.topology: availability-group, c
 clauses:
   - id: availability-groups-transactions.from-2016
     kind: statement
-    says: Availability groups support distributed transactions (MSDTC) from SQL Server 2016 on, and cross-database transactions in one instance from 2016 SP2 on.
+    says: Availability groups support distributed transactions (MSDTC) starting with SQL Server 2016, and cross-database transactions in one instance starting with 2016 SP2.
     section: Support for distributed transactions
     words: "[not supported before SQL Server 2016; full support from its SP2 on]"
     stance: allowed

@@ -5,7 +5,7 @@ applies: {workload.product: sql-server, workload.topology: availability-group}
 clauses:
   - id: availability-groups-upgrades.rolling
     kind: statement
-    says: Replicas are patched or upgraded one after the other, secondaries first; different versions are not supported outside such a rolling upgrade.
+    says: Replicas are patched or upgraded one at a time, secondaries first; different versions are not supported outside such a rolling upgrade.
     section: Prerequisites
     words: isn't supported outside of a rolling upgrade
     asked:
@@ -36,7 +36,7 @@ clauses:
     caps: not-supported
     why: The page is about every availability group; that on groups on Linux gives them the limitations of those on Windows.
     failed: "The replicas run different releases of SQL Server[: {nodes.workload_release}]."
-    fix: Finish the upgrade on all replicas. A group that is to span two releases is made of two groups, as a distributed availability group.
+    fix: Finish the upgrade on all replicas. To span two releases, use two groups in a distributed availability group.
     asked:
       - Running an AG permanently in mixed versions?
       - May replicas stay on different SQL Server releases after the upgrade window?
@@ -66,7 +66,7 @@ clauses:
     caps: not-supported
     why: The sentence is about versions. If Microsoft counts updates among them, support ends; the table leaves that open.
     failed: "The replicas have different builds of SQL Server[: {nodes.workload_build}]."
-    fix: Bring all replicas to one build, the secondaries first.
+    fix: Update all replicas to the same build, the secondaries first.
     asked:
       - Must all AG replicas have the same CU?
       - How long may the secondary run a newer build than the primary?

@@ -5,7 +5,7 @@ applies: {workload.product: sql-server, workload.topology: availability-group, c
 clauses:
   - id: azure-vm-availability-groups.placement
     kind: statement
-    says: In Azure the replicas of a group should stand in one availability set or in different availability zones; a group that is set up by hand may span regions.
+    says: In Azure the replicas of a group should be in one availability set or in different availability zones; a group that is set up manually may span regions.
     section: VM redundancy; Deployment options
     words: either be in the same availability set, or different availability zones
     stance: allowed

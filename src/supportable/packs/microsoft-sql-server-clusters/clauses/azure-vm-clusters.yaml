@@ -11,9 +11,9 @@ clauses:
     applies: {some: {nodes: {nodes.cloud: azure}}}
     requires: {any: [{count: {nodes: {at_least: 3}}}, {count: {nodes: {at_most: 1}}}, {cluster.witness.kind: {present: true}}]}
     caps: not-supported
-    why: The page makes support for production hang on it.
-    failed: The cluster in Azure has two nodes and no witness, and so no support for production.
-    fix: "Add a witness: a disk witness with Azure shared disks, else `Set-ClusterQuorum -CloudWitness -AccountName NAME -AccessKey KEY`."
+    why: The page makes support for production depend on it.
+    failed: The cluster in Azure has two nodes and no witness, so it is not supported for production.
+    fix: "Add a witness: a disk witness with Azure shared disks, otherwise `Set-ClusterQuorum -CloudWitness -AccountName NAME -AccessKey KEY`."
     asked:
       - Two-node SQL cluster in Azure without quorum witness?
       - Do I need a cloud witness or FSW for Always On on two Azure VMs?

@@ -11,9 +11,9 @@ clauses:
     applies: {cluster.shared_storage: azure-elastic-san}
     requires: {all: [{workload.release: {at_least: sql-server-2022}}, {every: {nodes: {nodes.os.release: {at_least: windows-server-2019}}}}]}
     caps: not-supported
-    why: The page lists what is supported. Its table has Windows Server 2022 as the least, the text below it 2019; the lower one is taken, because the text is about this storage alone.
+    why: The page lists what is supported. Its table has Windows Server 2022 as the minimum, the text below it 2019; the lower one is taken, because the text is about this storage alone.
     failed: Azure Elastic SAN is not supported for {workload.release}[ on {nodes.os.release}].
-    fix: Use Azure shared disks; this page allows them with every release, the older KB 956893 from Windows Server 2016 on.
+    fix: Use Azure shared disks; this page allows them with every release, the older KB 956893 with Windows Server 2016 or later.
     asked:
       - Minimum versions for an FCI on Azure Elastic SAN?
       - Can SQL Server 2019 be clustered on Elastic SAN?
@@ -47,7 +47,7 @@ clauses:
     caps: not-supported
     why: The page lists what is supported.
     failed: Storage Spaces Direct is not supported for {workload.release}[ on {nodes.os.release}].
-    fix: Use Azure shared disks; this page allows them with every release, the older KB 956893 from Windows Server 2016 on.
+    fix: Use Azure shared disks; this page allows them with every release, the older KB 956893 with Windows Server 2016 or later.
     asked:
       - Minimum versions for an S2D FCI in Azure?
       - Can SQL Server 2014 be clustered on Storage Spaces Direct in Azure?

@@ -5,7 +5,7 @@ applies: {workload.product: sql-server, workload.topology: availability-group}
 clauses:
   - id: basic-availability-groups.from-2016
     kind: requirement
-    says: Standard edition has availability groups from SQL Server 2016 on.
+    says: Standard edition has availability groups starting with SQL Server 2016.
     section: Limitations
     words: "[no replicas on a version before SQL Server 2016]"
     level_words: No support for replicas hosted on servers running a version

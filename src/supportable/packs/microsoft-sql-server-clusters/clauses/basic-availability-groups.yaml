@@ -37,7 +37,7 @@ clauses:
     caps: not-supported
     why: The page says that only Standard edition is supported.
     failed: A basic availability group runs on Enterprise edition.
-    fix: Drop the group and create it anew without `WITH BASIC`.
+    fix: Drop the group and re-create it without `WITH BASIC`.
     asked:
       - Basic AG on Enterprise edition?
       - We upgraded from Standard to Enterprise, may the basic group stay?

@@ -12,9 +12,9 @@ clauses:
     sentences: [dd0fec8891ddb801, 87c880ffc0c9f423, 5973e94a300baf1e, b5204f6e45f039c3]
     requires: {all: [{every: {nodes: {nodes.domain_role: {is_not: stand-alone-server}}}}, {cluster.workgroup: false}]}
     caps: not-supported
-    why: Instances on workgroup clusters, alone or mixed with members of a domain, stand in the list of what is not supported.
+    why: Instances on workgroup clusters, alone or mixed with members of a domain, are in the list of what is not supported.
     failed: SQL Server does not support failover cluster instances on a workgroup cluster.
-    fix: Join all nodes to one domain and make the cluster anew, or use an availability group, which a workgroup cluster can carry.
+    fix: Join all nodes to one domain and re-create the cluster, or use an availability group, which can run on a workgroup cluster.
     asked:
       - SQL FCI without Active Directory?
       - Can I install a SQL Server failover cluster instance in a workgroup?
@@ -41,9 +41,9 @@ clauses:
     sentences: [d2d97955d94ee8ea, 6300edb0c7927c50, aa10fb33cc73e287]
     requires: {same: nodes.domain}
     caps: not-supported
-    why: Instances on clusters of several domains stand in the list of what is not supported.
+    why: Instances on clusters of several domains are in the list of what is not supported.
     failed: "The nodes belong to different domains[: {nodes.domain}]."
-    fix: Join all nodes to one domain. An installed instance cannot be moved to another domain; it is removed and installed anew.
+    fix: Join all nodes to one domain. An installed instance cannot be moved to another domain; it must be removed and reinstalled.
     asked:
       - FCI nodes in different domains?
       - Can a clustered SQL Server instance span two trusted AD forests?
@@ -85,7 +85,7 @@ clauses:
     caps: not-supported
     why: Setup fails on such a drive.
     failed: A failover cluster instance cannot be installed on a compressed or encrypted drive.
-    fix: Install it on a plain drive.
+    fix: Install it on an uncompressed, unencrypted drive.
     stance: not-allowed
     asked:
       - SQL FCI on a BitLocker drive?
@@ -107,7 +107,7 @@ clauses:
 
   - id: before-installing-failover-clustering.instances
     kind: statement
-    says: A cluster holds up to 25 instances with drive letters, and 50 on SMB shares; each has disks of its own.
+    says: A cluster holds up to 25 instances with drive letters, and 50 on SMB shares; each has its own disks.
     section: Verify Your Hardware Solution
     words: "[at most 25 instances, or 50 with SMB; no shared drive]"
     sentences: [724234e512ae59d3, 5a3b57aff4ee89b9, 80c765e261c88dc6, 3b3c2ded8f632334, fd84795692fd8646, 3bf0e0d6ee6f969c]
@@ -238,7 +238,7 @@ clauses:
 
   - id: before-installing-failover-clustering.storage
     kind: statement
-    says: An instance may use a SAN, SMB shares and, with caution, iSCSI; only tempdb may lie on a local disk, at a path that every node has.
+    says: An instance may use a SAN, SMB shares and, with caution, iSCSI; only tempdb may be on a local disk, at a path that every node has.
     section: Verify your hardware solution
     words: supports Local Disk only for installing the tempdb files
     sentences: [4648f4f39fcf89c7, 7387f50f41251c44, 2caf24b0507916ae, f1989446ffa39887, ef6b9d1961d5aa65]
@@ -252,7 +252,7 @@ clauses:
 
   - id: before-installing-failover-clustering.sites
     kind: statement
-    says: Where the nodes stand in several sites, network latency and the support for shared disks have to be verified.
+    says: Where the nodes are in several sites, network latency and the support for shared disks have to be verified.
     section: Verify your hardware solution
     words: network latency and shared disk support must be verified
     sentences: [7af550af8e71ee31]
@@ -278,7 +278,7 @@ clauses:
 
   - id: before-installing-failover-clustering.service-accounts
     kind: statement
-    says: Beside an earlier release the services use accounts of the global domain group that are no local administrators; domain groups lie in the domain of the machines.
+    says: Alongside an earlier release the services use accounts of the global domain group that are no local administrators; domain groups are in the domain of the machines.
     section: Review security considerations
     words: must not appear in the local Administrators group
     sentences: [e9570c6230f09386, 0e4abc04733b7b49, 08031d3f15ab4ba6]
@@ -305,7 +305,7 @@ clauses:
 
   - id: before-installing-failover-clustering.network-advice
     kind: statement
-    says: The name and address of an instance should serve nothing else, its data drives should hold no file shares, and TCP/IP is recommended over named pipes.
+    says: The name and address of an instance should be used for nothing else, its data drives should hold no file shares, and TCP/IP is recommended over named pipes.
     section: Review network, port, and firewall considerations
     words: We recommend that you do not use file shares on data drives
     sentences: [8b76a4fb269e61d8, f14bcf5bce951779, 36c1ae905263338b, f50d7cbd90c013f3, bac7039469a0cb88]
@@ -318,7 +318,7 @@ clauses:
 
   - id: before-installing-failover-clustering.no-isa-server
     kind: statement
-    says: ISA Server is not supported on a cluster of SQL Server.
+    says: ISA Server is not supported on a SQL Server cluster.
     section: Review network, port, and firewall considerations
     words: is also not supported on SQL Server failover clusters
     sentences: [60a8a10bd13ac62b]
@@ -358,7 +358,7 @@ clauses:
 
   - id: before-installing-failover-clustering.no-wow
     kind: statement
-    says: A cluster of SQL Server is not supported in WOW mode, 32-bit on a 64-bit Windows, nor is the upgrade of one.
+    says: A SQL Server cluster is not supported in WOW mode, 32-bit on a 64-bit Windows, nor is the upgrade of one.
     section: Verify your operating system
     words: clusters aren't supported in WOW mode
     sentences: [66c6808fad8d29ab, b8a006d48f919561, d9678420cedf5352]

@@ -12,7 +12,7 @@ clauses:
     requires: {any: [{workload.release: {above: sql-server-2022}}, {workload.release: sql-server-2022, workload.distributed_availability_group: {is_not: true}}]}
     caps: not-supported
     why: Earlier releases do not have the feature.
-    failed: Contained availability groups came with SQL Server 2022, and distributed ones of them with 2025; this is {workload.release}.
+    failed: Contained availability groups were introduced in SQL Server 2022, and distributed contained groups in 2025; this is {workload.release}.
     fix: Use an ordinary availability group, or upgrade SQL Server.
     asked:
       - Minimum version for a contained AG?
@@ -35,7 +35,7 @@ clauses:
 
   - id: contained-availability-groups.features
     kind: statement
-    says: A contained group has its own master and msdb, with logins and Agent jobs; it supports no replication, SSIS packages or maintenance plans, and is no target of log shipping.
+    says: A contained group has its own master and msdb, with logins and Agent jobs; it supports no replication, SSIS packages or maintenance plans, and cannot be the target of log shipping.
     section: Interactions with other features; Not supported
     words: "[features that are not supported with a contained group]"
     asked:

@@ -38,8 +38,8 @@ clauses:
     words: "[Standard edition is possible when connecting to Azure services]"
     requires: {workload.edition: {is_not: standard}}
     caps: requirement-not-met
-    why: The tables of editions say No for Standard edition; this page makes an exception that no fact tells, so the level is limited.
-    failed: Standard edition has no distributed availability groups, except for the link to a service of Azure such as SQL Managed Instance.
+    why: The tables of editions say No for Standard edition; this page makes an exception that no fact shows, so the level is limited.
+    failed: Standard edition has no distributed availability groups, except for the link to an Azure service such as SQL Managed Instance.
     fix: Use Enterprise edition.
     asked:
       - Distributed AG on Standard edition?
@@ -84,7 +84,7 @@ clauses:
 
   - id: distributed-availability-groups.locations
     kind: statement
-    says: The two groups of a distributed availability group may stand in different places.
+    says: The two groups of a distributed availability group may be in different places.
     section: Overview
     words: "[the groups need not be in the same location]"
     applies: {cluster.geographically_dispersed: true}

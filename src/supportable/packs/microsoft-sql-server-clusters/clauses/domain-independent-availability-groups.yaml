@@ -12,7 +12,7 @@ clauses:
     caps: not-supported
     why: The page says that it does not work.
     failed: "The nodes belong to different domains[: {nodes.domain}]."
-    fix: Join all nodes to one domain, or make a workgroup cluster (SQL Server 2016 and Windows Server 2016 or later), whose endpoints use certificates.
+    fix: Join all nodes to one domain, or create a workgroup cluster (SQL Server 2016 and Windows Server 2016 or later), whose endpoints use certificates.
     asked:
       - AG replicas in different AD domains?
       - Can a SQL Server availability group span two forests?
@@ -67,7 +67,7 @@ clauses:
 
   - id: domain-independent-availability-groups.no-kerberos
     kind: statement
-    says: On a workgroup cluster the endpoints use certificates, all nodes have one DNS suffix, and the listener knows no Kerberos.
+    says: On a workgroup cluster the endpoints use certificates, all nodes have one DNS suffix, and the listener has no Kerberos.
     section: "[known caveats]"
     words: there is no Kerberos support for the listener
     applies: {any: [{cluster.workgroup: true}, {some: {nodes: {nodes.domain_role: stand-alone-server}}}]}

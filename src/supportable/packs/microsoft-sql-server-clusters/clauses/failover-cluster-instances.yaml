@@ -11,7 +11,8 @@ clauses:
     requires: {any: [{same: nodes.os.release}, {cluster.rolling_upgrade: operating-system}]}
     caps: requirement-not-met
     why: >-
-      The document describes the set of nodes so and names no grade. During a rolling upgrade of the cluster the releases differ for a while. The level is limited, for "unsupported" would be our word.
+      The document describes the set of nodes so and gives no support level. During a rolling upgrade of the cluster the releases differ for
+      a while. The level is limited, because "unsupported" would be our word.
     failed: "The nodes run different releases of Windows[: {nodes.os.release}]."
     fix: Finish the upgrade, so that all nodes run one release of Windows Server with the same updates.
     asked:
@@ -40,7 +41,7 @@ clauses:
     requires: {any: [{same: nodes.workload_release}, {cluster.rolling_upgrade: workload}]}
     caps: requirement-not-met
     why: >-
-      The document describes the set of nodes so and names no grade. The level is limited, for "unsupported" would be our word.
+      The document describes the set of nodes so and gives no support level. The level is limited, because "unsupported" would be our word.
     failed: "The nodes have different releases of SQL Server[: {nodes.workload_release}]."
     fix: Finish the upgrade of the instance on every node.
     asked:
@@ -70,7 +71,7 @@ clauses:
     requires: {any: [{same: nodes.workload_build}, {cluster.rolling_upgrade: workload}]}
     caps: requirement-not-met
     why: >-
-      The document describes the set of nodes so and names no grade. The level is limited, for "unsupported" would be our word.
+      The document describes the set of nodes so and gives no support level. The level is limited, because "unsupported" would be our word.
     failed: "The nodes have different builds of SQL Server[: {nodes.workload_build}]."
     fix: Finish the update of the instance on every node.
     asked:
@@ -105,7 +106,7 @@ clauses:
 
   - id: failover-cluster-instances.pooled-disks
     kind: statement
-    says: The disks of the nodes themselves serve a failover cluster instance where Storage Spaces Direct pools them.
+    says: The nodes' local disks can be used for a failover cluster instance if Storage Spaces Direct pools them.
     section: Storage
     words: disks on a SAN, Storage Spaces Direct, or file shares
     applies: {cluster.storage_spaces_direct: true, some: {nodes: {nodes.data_storage: direct-attached}}}
@@ -118,7 +119,7 @@ clauses:
 
   - id: failover-cluster-instances.disaster-recovery
     kind: statement
-    says: From SQL Server 2012 on a failover cluster instance may span subnets for disaster recovery.
+    says: Starting with SQL Server 2012, a failover cluster instance may span subnets for disaster recovery.
     section: Benefits of failover cluster instances
     words: Disaster recovery via a multi-subnet FCI
     applies: {workload.release: {at_least: sql-server-2012}, cluster.geographically_dispersed: true}

@@ -6,7 +6,7 @@ applies: {all: [{workload.product: sql-server}, {some: {nodes: {nodes.os.release
 clauses:
   - id: kb2681562.windows-releases
     kind: requirement
-    says: Each release of SQL Server runs on the releases of Windows Server that the table has for it.
+    says: Each release of SQL Server runs on the releases of Windows Server that the table lists for it.
     section: SQL Server and Windows compatibility matrix
     words: shows which versions of SQL Server are supported
     requires: {every: {nodes: {in_matrix: kb2681562.windows}}}
@@ -14,8 +14,8 @@ clauses:
     why: The cells of the table say "Not supported" or "No".
     failed: "{workload.release} is not supported on {nodes.os.release}."
     fix: >-
-      Change the release of one of the two. SQL Server 2025 runs on Windows Server 2019 to 2025; 2022 and 2019 on 2016 to 2025; 2017 on 2012 to 2022;
-      2016, 2014 and 2012 on 2012 to 2019.
+      Change the release of SQL Server or Windows. SQL Server 2025 runs on Windows Server 2019 to 2025; 2022 and 2019 on 2016 to 2025; 2017
+      on 2012 to 2022; 2016, 2014 and 2012 on 2012 to 2019.
     asked:
       - SQL Server and Windows Server compatibility matrix?
       - Is SQL Server 2016 supported on Windows Server 2022?
@@ -78,8 +78,9 @@ clauses:
         - {any: [{workload.release: [sql-server-2008-r2, sql-server-2014, sql-server-2016]}, {workload.service_pack: {at_least: 4}}]}
     caps: not-supported
     why: >-
-      The cells name the least service pack, the same in each cell of a release. The article was less strict before (in 2022 Service Pack 2 was enough for SQL Server 2016),
-      so the clause is in force from this revision on; on earlier days the life cycle says which service packs were supported.
+      The cells name the minimum service pack, the same in each cell of a release. The article was less strict before (in 2022 Service Pack
+      2 was enough for SQL Server 2016), so the clause is in force from this revision on; on earlier days the life cycle says which service
+      packs were supported.
     failed: "{workload.release} lacks its last service pack[; it has {workload.service_pack}]."
     fix: "Install the last service pack: 3 for SQL Server 2016, 2014 and 2008 R2, 4 for 2012 and 2008."
     asked:

@@ -19,7 +19,7 @@ clauses:
     caps: not-supported
     why: The document supports clusters that meet two criteria, of which this is the first.
     failed: "Not all hardware and software of the cluster is certified for this release of Windows Server."
-    fix: "Look the parts up in the Windows Server Catalog, and replace those that are not listed."
+    fix: "Look up the components in the Windows Server Catalog, and replace any that are not listed."
     asked:
       - Certified hardware for a SQL Server cluster?
       - Must every cluster component be in the Windows Server Catalog?
@@ -52,7 +52,7 @@ clauses:
     caps: not-supported
     why: The document supports clusters that meet two criteria, of which this is the second.
     failed: "The cluster has not passed validation."
-    fix: "Run `Test-Cluster`, mend what it reports as failed, and run it again."
+    fix: "Run `Test-Cluster`, fix the failures, and run it again."
     asked:
       - Must a SQL cluster pass validation?
       - Are warnings in the Test-Cluster report acceptable for SQL Server?

@@ -13,8 +13,8 @@ clauses:
     applies: {any: [{workload.release: {at_most: sql-server-2008-r2}}, {all: [{workload.release: {at_most: sql-server-2014}}, {every: {nodes: {nodes.os.release: {at_most: windows-server-2008-r2}}}}]}]}
     requires: {every: {nodes: {nodes.domain_role: {none_of: [domain-controller, read-only-domain-controller]}}}}
     caps: not-supported
-    why: The document says so of SQL Server without naming a release, and again for Windows Server 2003 to 2008 R2.
-    failed: "Nodes of the cluster of SQL Server are domain controllers[: {nodes}]."
+    why: The document says this about SQL Server without naming a release, and again for Windows Server 2003 to 2008 R2.
+    failed: "Nodes of the SQL Server cluster are domain controllers[: {nodes}]."
     fix: Run SQL Server on member servers, and keep domain controllers outside the cluster.
     stance: not-allowed
     asked:

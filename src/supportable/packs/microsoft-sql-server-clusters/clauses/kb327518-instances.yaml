@@ -17,7 +17,7 @@ clauses:
     caps: not-supported
     why: The document says that it is not supported.
     failed: "Nodes of the failover cluster instance are domain controllers[: {nodes}]."
-    fix: "Run the instance on member servers. A server can neither become nor cease to be a domain controller while SQL Server is installed on it."
+    fix: "Run the instance on member servers. A server cannot be promoted to or demoted from a domain controller while SQL Server is installed on it."
     stance: not-allowed
     asked:
       - FCI on a domain controller?
@@ -48,15 +48,15 @@ clauses:
 
   - id: kb327518.own-group
     kind: requirement
-    says: Each failover cluster instance has a group of its own, disks with drive letters of its own, an IP address and names that are unique in the domain.
+    says: Each failover cluster instance has its own group, its own disks with drive letters, an IP address and names that are unique in the domain.
     section: Summary
     words: SQL Server Failover Cluster Instances each require a unique group
     requires: {workload.own_group: true}
     caps: requirement-not-met
     why: >-
-      The document requires it and does not say what becomes of support. The level is limited, for "unsupported" would be our word.
+      The document requires it and does not say how this affects support. The level is limited, because "unsupported" would be our word.
     failed: "An instance shares its cluster group with something else."
-    fix: "Give each instance a cluster group of its own, with its own disks, IP address and names."
+    fix: "Give each instance its own cluster group, with its own disks, IP address and names."
     asked:
       - Two FCIs in one cluster role?
       - Does each clustered SQL Server instance need its own IP and network name?

@@ -10,16 +10,16 @@ applies:
 clauses:
   - id: kb327518.own-cluster-service
     kind: requirement
-    says: SQL Server is supported on Windows' own failover clusters; on a clustering product of another provider it gets commercially reasonable support, as if it stood alone.
+    says: SQL Server is supported on Windows' own failover clusters; on a clustering product of another provider it gets commercially reasonable support, as a stand-alone server does.
     section: Cluster solutions other than Windows Failover Clustering
     words: provides commercially reasonable support for third-party cluster installations
     applies: {cluster.service: {present: true}}
     requires: {cluster.service: mscs}
     answers: [cluster-service]
     caps: commercially-reasonable
-    why: The document has a grade of its own for clusters of other providers.
+    why: The document has its own support level for clusters of other providers.
     failed: "SQL Server runs on {cluster.service}, for which Microsoft gives commercially reasonable support only, as for a server without a cluster."
-    fix: "Turn to the cluster's maker first. For full support move the instance to a Windows failover cluster."
+    fix: "Contact the cluster vendor first. For full support, move the instance to a Windows failover cluster."
     stance: limited
     asked:
       - SQL Server on third-party clustering?
@@ -45,7 +45,7 @@ clauses:
 
   - id: kb327518.windows-releases
     kind: requirement
-    says: Failover cluster instances run on the releases of Windows Server that the document lists, from 2016 on in the editions Standard and Datacenter.
+    says: Failover cluster instances run on the releases of Windows Server that the document lists, starting with 2016 in the editions Standard and Datacenter.
     section: Summary
     words: Microsoft supports SQL Server failover clustering
     applies: {all: [{workload.topology: failover-cluster-instance}, {cluster.service: mscs}, {some: {nodes: {nodes.os.release: {at_most: windows-server-2022}}}}]}
@@ -148,7 +148,7 @@ clauses:
     requires: {any: [{workload.release: {at_least: sql-server-2014}}, {cluster.shared_volumes: false}]}
     caps: not-supported
     why: The document says that it is not supported; for SQL Server 2014 and later it points to pages on how to use them.
-    failed: "The files of {workload.release} lie on Cluster Shared Volumes, which are supported from SQL Server 2014 on."
+    failed: "The files of {workload.release} are on Cluster Shared Volumes, which are supported starting with SQL Server 2014."
     fix: "Move the databases to ordinary clustered disks, or upgrade SQL Server."
     stance: not-allowed
     asked:
@@ -268,7 +268,7 @@ clauses:
 
   - id: kb327518.no-load-balancing
     kind: statement
-    says: Network Load Balancing is no high availability for SQL Server; it serves in some cases with stand-alone, read-only installations.
+    says: Network Load Balancing is not a high availability solution for SQL Server; it can be used in some cases with stand-alone, read-only installations.
     section: Summary
     words: Only the Server Cluster solutions can be used together with SQL Server
     asked:
@@ -296,7 +296,7 @@ clauses:
   - id: kb327518.see-virtualisation
     kind: include
     documents: [KB956893]
-    says: Virtual machines are treated in another document.
+    says: Virtual machines are covered in another document.
     section: More information
     words: running in a hardware virtualization environment
     applies: {some: {nodes: {nodes.virtual: true}}}

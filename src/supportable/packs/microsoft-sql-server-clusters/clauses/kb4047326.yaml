@@ -36,10 +36,10 @@ clauses:
     act_aliases: [refer-to-operating-system-vendor]
     when: [incompatibility-believed]
     says: refers the customer to the vendor of the operating system when the problem is in that system's behaviour
-    brief: Microsoft will try to isolate the cause; if it is in the operating system, which {component} comes with, Microsoft will refer you to that system's vendor.
+    brief: Microsoft will try to isolate the cause; if it is in the operating system, which {component} comes with, Microsoft will refer you to the operating system vendor.
     section: Support policy
     words: Microsoft Support will refer you to the operating system vendor
-    why: The document says will; the language has no weaker word for a plain promise. Pacemaker is read as a part of the operating system, whose vendor ships it.
+    why: The document says "will"; the language has no weaker word for a plain promise. Pacemaker is read as a part of the operating system, whose vendor ships it.
     applies: {cluster.service: pacemaker}
     asked:
       - Will Microsoft send me to Red Hat for an OS problem?
@@ -65,7 +65,7 @@ clauses:
     says: works with the vendor of a supported operating system on a commercially workable resolution
     section: Support policy
     words: Microsoft Support will collaborate with the operating system support vendor
-    why: The document says will; the language has no weaker word for a plain promise.
+    why: The document says "will"; the language has no weaker word for a plain promise.
     applies: {cluster.service: pacemaker}
     asked:
       - Does Microsoft collaborate with Red Hat on SQL Server cases?
@@ -114,7 +114,7 @@ clauses:
     requires: {every: {nodes: {in_matrix: kb4047326.clouds}}}
     caps: limited-or-none
     why: The document names three clouds as examples and rules none out.
-    failed: Microsoft does not name this cloud for SQL Server[ ({nodes.cloud})].
+    failed: Microsoft does not list this cloud for SQL Server[ ({nodes.cloud})].
     fix: Ask Microsoft and the provider before you rely on it.
     asked:
       - Supported clouds for SQL Server?
@@ -158,15 +158,15 @@ clauses:
 
   - id: kb4047326.file-systems-on-linux
     kind: requirement
-    says: On Linux the database files lie on XFS or ext4.
+    says: On Linux the database files are on XFS or ext4.
     section: Supported file systems
     words: volumes that host database files are EXT4 and XFS
     applies: {some: {nodes: {any: [{nodes.os.release: {at_least: rhel-7}}, {nodes.os.release: {at_least: sles-12}}, {nodes.os.release: {at_least: ubuntu-16.04}}]}}}
     requires: {workload.file_system: [xfs, ext4]}
     caps: limited-or-none
-    why: The section on the support policy gives this grade to other file systems. The installation guide refuses Btrfs and allows NFS 4.2; the fact does not tell them apart.
+    why: The section on the support policy gives this support level to other file systems. The installation guide refuses Btrfs and allows NFS 4.2; the fact does not tell them apart.
     failed: SQL Server on Linux is supported on XFS and ext4 only.
-    fix: Move the database files to a volume with XFS or ext4. Of the others only NFS 4.2 or later is allowed, by the installation guide.
+    fix: Move the database files to a volume with XFS or ext4. The only alternative that the installation guide allows is NFS 4.2 or later.
     asked:
       - XFS or ext4 for SQL Server on Linux?
       - Is ZFS supported for SQL Server database files?
@@ -192,7 +192,7 @@ clauses:
 
   - id: kb4047326.no-such-service-pack
     kind: statement
-    says: SQL Server has no service packs from 2017 on, only cumulative updates.
+    says: SQL Server has no service packs starting with 2017, only cumulative updates.
     section: Product lifecycle
     words: No service packs will be released starting from SQL Server 2017
     applies: {workload.release: {at_least: sql-server-2017}, workload.service_pack: {above: 0}}
@@ -205,7 +205,7 @@ clauses:
 
   - id: kb4047326.older-updates
     kind: statement
-    says: From SQL Server 2017 on the latest cumulative update, or one of the past year, is recommended; support might require a certain one while it works on a problem.
+    says: Starting with SQL Server 2017, the latest cumulative update, or one of the past year, is recommended; support might require a certain one while it works on a problem.
     section: Product lifecycle
     words: we recommend that you apply the latest cumulative update
     applies: {workload.release: {at_least: sql-server-2017}}

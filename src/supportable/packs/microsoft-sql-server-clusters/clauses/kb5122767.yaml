@@ -5,15 +5,15 @@ applies: {workload.product: sql-server}
 clauses:
   - id: kb5122767.released
     kind: requirement
-    says: SQL Server is supported on a distribution from the day on which the release, or the cumulative update that it needs there, came out.
+    says: SQL Server is supported on a distribution from the date on which the release, or the cumulative update that it needs there, was released.
     section: SQL Server version list tables
     words: are supported on SQL Server 2022 starting with CU 10
     # Where the table of platforms is silent, a day does not answer for it.
     applies: {every: {nodes: {in_matrix: sql-linux-installation.platforms}}}
     requires: {every: {nodes: {in_matrix: kb5122767.first-days}}}
     caps: limited-or-none
-    why: Before that day the distribution is an unsupported operating system, for which KB 4047326 says that support may be limited or none.
-    failed: "No build of {workload.release} that supports {nodes.os.release} had been released on that day."
+    why: Before that date the distribution is an unsupported operating system, for which KB 4047326 says that support may be limited or none.
+    failed: "No build of {workload.release} that supports {nodes.os.release} had been released by that date."
     fix: Use a distribution and a release of SQL Server that were supported together at the time.
     stance: limited
     asked:

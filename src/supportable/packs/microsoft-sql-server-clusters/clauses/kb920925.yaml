@@ -13,7 +13,7 @@ clauses:
     when: [case-open]
     until: [component-ruled-out]
     says: may ask the customer to disable or remove a third-party component while it identifies the problem
-    brief: Microsoft commonly asks you to disable or remove {component} while it troubleshoots; it may return once ruled out. Support for it comes from {maker}.
+    brief: Microsoft commonly asks you to disable or remove {component} while it troubleshoots; you may restore it once it is ruled out. Support for it comes from {maker}.
     section: Summary
     words: disable or remove third-party components
     why: The article calls it common practice and sets no condition. It does not say that help depends on it.
@@ -49,7 +49,7 @@ clauses:
     says: may refer the customer to the third party once that party's code is believed to be the cause
     section: Summary
     words: The third party is responsible for support of its own code
-    why: Our reading. The article describes no referral as a step; it says that Microsoft does not support such code, that its maker does, and asks the reader to turn to that maker.
+    why: Our reading. The article describes no referral as a step; it says that Microsoft does not support such code, that its vendor does, and asks the reader to turn to that vendor.
     asked:
       - Will Microsoft fix a SQL Server crash that our antivirus DLL causes?
       - Can Microsoft send us to Sophos or McAfee when their module is at fault?

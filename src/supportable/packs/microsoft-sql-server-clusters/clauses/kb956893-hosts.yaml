@@ -5,7 +5,7 @@ applies: {workload.product: sql-server}
 clauses:
   - id: kb956893.host-within-life-cycle
     kind: requirement
-    says: Under SQL Server, a host of Hyper-V runs a Windows Server that is within its life cycle.
+    says: Under SQL Server, a Hyper-V host runs a Windows Server that is within its life cycle.
     section: More information
     words: Windows Server versions (currently in support lifecycle) with Hyper-V
     sentences: [954f5c3949c28a00]
@@ -15,7 +15,7 @@ clauses:
     caps: limited-or-none
     why: The article lists the supported hosts whatever the guest runs, and the page on Pacemaker gives Linux guests the same rules. KB 4047326 gives other hypervisors limited or no support. The product Hyper-V Server is listed without this condition; no fact tells the two apart, so a host counts as Windows Server.
     failed: "SQL Server runs on hosts that are past their life cycle[: Hyper-V {nodes.hypervisor_version}]."
-    fix: Move the virtual machines to hosts with a Windows Server in support.
+    fix: Move the virtual machines to hosts with a supported Windows Server release.
     asked:
       - SQL Server VM on an EOL Hyper-V host?
       - Is SQL Server supported as a guest on Hyper-V 2012 R2 after end of support?

@@ -14,8 +14,8 @@ clauses:
     requires: {every: {nodes: {any: [{nodes.hypervisor: {is_not: hyper-v}}, {nodes.replicated_by_hypervisor: false}]}}}
     caps: not-supported
     why: The document says that it is not supported.
-    failed: "Hyper-V Replica copies nodes of the cluster[: {nodes}]."
-    fix: Switch the replication of these machines off, and keep a copy at the other site by means of SQL Server, for example with a further replica.
+    failed: "Hyper-V Replica replicates nodes of the cluster[: {nodes}]."
+    fix: Disable replication for these machines, and keep a copy at the other site with SQL Server itself, for example with an additional replica.
     stance: not-allowed
     asked:
       - Hyper-V Replica with Always On?

@@ -12,7 +12,7 @@ clauses:
     requires: {every: {nodes: {any: [{nodes.virtual: false}, {nodes.hypervisor: hyper-v}, {nodes.hypervisor_validated: true}]}}}
     caps: limited-or-none
     why: "For software of other vendors that is not validated the document says that support may be limited or none. A vendor in the program is not enough: the configuration counts."
-    failed: "Microsoft has not validated the hypervisor under SQL Server[: {nodes.hypervisor}]."
+    failed: "Microsoft has not validated the hypervisor that runs SQL Server[: {nodes.hypervisor}]."
     fix: "Use Hyper-V, or a product and version that the Server Virtualization Validation Program lists."
     asked:
       - Is SQL Server supported on VMware ESXi?
@@ -44,8 +44,8 @@ clauses:
     effective: {until: "2023-07-23"}
     requires: {workload.release: {at_least: sql-server-2008}}
     caps: limited-or-none
-    why: For earlier versions the revision of 2020 says that support may be limited or none. That of 2023-07-24 asks for a release within its life cycle, which has tables of its own.
-    failed: "{workload.release} is not among the releases for virtual machines, so support may be limited or none."
+    why: For earlier versions the 2020 revision says that support may be limited or none. That of 2023-07-24 asks for a release within its life cycle, which has tables of its own.
+    failed: "{workload.release} is not listed for virtual machines, so support may be limited or none."
     fix: "Upgrade to a release of SQL Server that is still supported."
     asked:
       - Oldest SQL Server supported in a VM?
@@ -75,7 +75,9 @@ clauses:
     requires: {every: {nodes: {any: [{nodes.virtual: false}, {nodes.os.release: {at_least: windows-server-2008}}]}}}
     caps: requirement-not-met
     why: >-
-      The document supports guest clustering if all requirements are met, and gives no word for the rest. The revision of 2020 names Windows Server 2008; that of 2023 asks for a release within its life cycle, which has clauses of its own. The level is limited, for "unsupported" would be our word.
+      The document supports guest clustering if all requirements are met, and says nothing about the rest. The 2020 revision names Windows
+      Server 2008; that of 2023 asks for a release within its life cycle, which has clauses of its own. The level is limited, because
+      "unsupported" would be our word.
     failed: "{nodes.os.release} is not supported for clusters of virtual machines."
     fix: "Upgrade the virtual machines to a release of Windows Server that is still supported."
     asked:
@@ -108,8 +110,8 @@ clauses:
     requires: {every: {nodes: {any: [{nodes.live_migration: false}, {nodes.hypervisor: hyper-v}, {nodes.host_migration_supported: true}]}}}
     caps: requirement-not-met
     why: >-
-      The document says must of the vendor and names no grade. The level is limited, for "unsupported" would be our word.
-    failed: "Nodes are moved to other hosts while they run, which the maker of the hypervisor does not support for this workload[: {nodes}]."
+      The document says "must" of the vendor and gives no support level. The level is limited, because "unsupported" would be our word.
+    failed: "Nodes are migrated live to other hosts, which the hypervisor vendor does not support for this application[: {nodes}]."
     fix: Exclude the nodes from live migration, and move them only while they are shut down.
     stance: information
     asked:
@@ -132,14 +134,14 @@ clauses:
 
   - id: kb956893.dynamic-memory
     kind: requirement
-    says: Dynamic Memory of Hyper-V is supported; the like feature of a validated hypervisor is for its vendor to support.
+    says: Dynamic Memory of Hyper-V is supported; the equivalent feature of a validated hypervisor is for its vendor to support.
     section: Frequently asked questions, Q6 and Q7
     words: Hyper-V Dynamic Memory is fully supported with SQL Server
     sentences: [2a345ee46c46f7b4, 39d3e6e26e41a75a]
     requires: {every: {nodes: {any: [{nodes.dynamic_memory: false}, {nodes.hypervisor: hyper-v}, {nodes.hypervisor_validated: true}]}}}
     caps: limited-or-none
     why: For software of other vendors that is not validated the document says that support may be limited or none.
-    failed: "The host may take memory away from the nodes, on a hypervisor that Microsoft has not validated[: {nodes}]."
+    failed: "The host may reclaim memory from the nodes, on a hypervisor that Microsoft has not validated[: {nodes}]."
     fix: Use a hypervisor that Microsoft has validated.
     stance: information
     asked:
@@ -184,7 +186,7 @@ clauses:
     act: require-reproduction
     act_aliases: [request-reproduction-outside-virtualisation]
     when: [case-open, reasonable-basis]
-    says: may require the problem to be reproduced outside the virtualisation when the problem may be related to it and the configuration is not validated
+    says: may require the problem to be reproduced outside the virtualization when the problem may be related to it and the configuration is not validated
     section: Frequently asked questions, Q2
     words: may require the customer to reproduce the problem outside the virtualization environment
     sentences: [c4ee1b4777676009]
@@ -216,7 +218,7 @@ clauses:
     words: will work together with the customer and the SVVP certified vendor
     sentences: [aea2aac2a542bc80, 5a403bf7333d7221]
     applies: {some: {nodes: {nodes.virtual: true, nodes.hypervisor_validated: true}}}
-    why: The document says will; the language has no weaker word for a plain promise.
+    why: The document says "will"; the language has no weaker word for a plain promise.
     asked:
       - Will Microsoft work with VMware on my SQL case?
       - Does Microsoft troubleshoot jointly with an SVVP vendor?
@@ -233,8 +235,8 @@ clauses:
   - id: kb956893.features-of-the-vendor
     kind: responsibility
     party: hypervisor-vendor
-    layer: additional functions of the virtualisation, such as migration
-    says: Functions of a validated vendor's virtualisation, such as migration, are that vendor's to support, with the problems of SQL Server that come from them.
+    layer: additional virtualization features, such as migration
+    says: Functions of a validated vendor's virtualization, such as migration, are that vendor's to support, with the problems of SQL Server that come from them.
     section: Frequently asked questions, Q6
     words: such as migration must be supported by the SVVP vendor
     sentences: [2678fce8117965d8]
@@ -255,7 +257,7 @@ clauses:
   - id: kb956893.see-other-hypervisors
     kind: include
     documents: [KB897615]
-    says: What is not validated follows the policy on Microsoft software on the virtualisation of others.
+    says: A configuration that is not validated follows the policy on Microsoft software on third-party virtualization.
     section: Frequently asked questions, Q2
     words: Microsoft CSS will follow the support policies that are documented in
     sentences: [285c760f9f69b5c9, ffe422828515c7a4, b3bec114819ac841]
@@ -304,7 +306,7 @@ clauses:
 
   - id: kb956893.hosts-in-support
     kind: statement
-    says: Hosts of Hyper-V, and the Windows in a guest cluster, are within their life cycle.
+    says: Hyper-V hosts, and the Windows in a guest cluster, are within their life cycle.
     section: More information; Restrictions and Limitations
     words: Windows Server versions (currently in support lifecycle) with Hyper-V
     sentences: [339f9ad31fdac5cf, d7148a1a6eebd846]
@@ -331,7 +333,7 @@ clauses:
 
   - id: kb956893.quick-migration
     kind: statement
-    says: Quick Migration of Hyper-V is supported; nested virtualisation is recommended for tests and development only.
+    says: Quick Migration of Hyper-V is supported; nested virtualization is recommended for tests and development only.
     section: Restrictions and limitations; Q5
     words: "[Quick Migration is supported; nested virtualisation for testing and development only]"
     sentences: [d0fe71d095263eaa, 851d54746f6f6750]
@@ -359,7 +361,7 @@ clauses:
   # The following clauses were read in the revision of 2023 only, and count from its day.
   - id: kb956893.certified-hardware
     kind: statement
-    says: A validated hypervisor counts only on hardware that is certified for a Windows Server in support.
+    says: A validated hypervisor counts only on hardware that is certified for a supported Windows Server release.
     section: More information
     words: must be running on hardware that is certified for Windows Server
     sentences: [162b91e2eda751dd]
@@ -379,7 +381,7 @@ clauses:
     effective: {from: "2023-07-24"}
     stance: required
     evaluated_by: [kb2681562.windows-releases]
-    why: The life cycle has a pack of its own, which ends support on the same day.
+    why: The life cycle has its own pack, which ends support on the same date.
     asked:
       - Does virtualising an old SQL Server keep it supported?
       - End-of-life SQL Server in a VM?
@@ -387,7 +389,7 @@ clauses:
 
   - id: kb956893.write-order
     kind: statement
-    says: Hyper-V Replica is supported where it preserves the order of writes across disks.
+    says: Hyper-V Replica is supported where it preserves write order across disks.
     section: Restrictions and limitations
     words: is supported provided the EnableWriteOrderPreservationAcrossDisks flag is set
     sentences: [244001d442f4f55c]
@@ -400,7 +402,7 @@ clauses:
 
   - id: kb956893.azure
     kind: statement
-    says: SQL Server is supported in virtual machines of Azure and in Azure VMware Solution, availability groups with several listeners included; DS3 or larger is recommended for Enterprise edition, DS2 for Standard and Web.
+    says: SQL Server is supported in Azure virtual machines and in Azure VMware Solution, availability groups with several listeners included; DS3 or larger is recommended for Enterprise edition, DS2 for Standard and Web.
     section: Frequently asked questions, A8 and A9
     words: Microsoft supports SQL Server in Microsoft Azure Infrastructure Services
     sentences: [a1d13f2d9fac70f2, bf5c1a0644703790, 223f0a9446bbcddd, eb925aa406d1fe38, 02b4e6630ac94f6c, 06be4a70bb5b6a41]
@@ -414,7 +416,7 @@ clauses:
 
   - id: kb956893.azure-instances
     kind: statement
-    says: In Azure the article supports failover cluster instances from Windows Server 2016 on, with Storage Spaces Direct, premium file shares or shared disks; the later page on such instances allows more.
+    says: In Azure the article supports failover cluster instances starting with Windows Server 2016, with Storage Spaces Direct, premium file shares or shared disks; the later page on such instances allows more.
     section: Frequently asked questions, A8
     words: failover cluster instances (FCI) are supported in the following scenarios
     sentences: [f5f1f307ff74941f, 34ee743b0393041e, d695bcf63d68b153, 38c7606362ae5018]
@@ -428,7 +430,7 @@ clauses:
 
   - id: kb956893.geo-replication
     kind: statement
-    says: Geo-replication of Azure Storage is not supported for a database whose data and log files lie on several disks.
+    says: Geo-replication of Azure Storage is not supported for a database whose data and log files are on several disks.
     section: Frequently asked questions, A8
     words: Geo-Replication is not supported if the data and log files
     sentences: [b4e08bc473be5a6b]

@@ -5,14 +5,14 @@ applies: {all: [{workload.product: sql-server}, {cluster.service: pacemaker}, {w
 clauses:
   - id: sql-linux-availability-groups.more-than-two-replicas
     kind: requirement
-    says: An availability group under Pacemaker has a third replica, if only for its configuration; two replicas are for SQL Server 2017 before its first cumulative update.
+    says: An availability group under Pacemaker has a third replica, which may be configuration-only; two replicas are for SQL Server 2017 before its first cumulative update.
     section: Two synchronous replicas
     words: is no longer supported with higher (CU1 and beyond) versions
     applies: {any: [{workload.release: {at_least: sql-server-2019}}, {workload.cumulative_update: {at_least: 1}}]}
     requires: {workload.replicas: {at_least: 3}}
     caps: not-supported
-    why: The document says that two replicas are no longer supported; that this holds from SQL Server 2019 on is read from "only applicable to" 2017 without an update.
-    failed: "The availability group has {workload.replicas} replicas; under Pacemaker it needs a third, if only for its configuration."
+    why: The document says that two replicas are no longer supported; that this holds starting with SQL Server 2019 is read from "only applicable to" 2017 without an update.
+    failed: "The availability group has {workload.replicas} replicas; under Pacemaker it needs a third, which can be configuration-only."
     fix: "Add a configuration-only replica: `ALTER AVAILABILITY GROUP NAME ADD REPLICA ON 'SERVER' WITH (ENDPOINT_URL = 'TCP://SERVER:5022', AVAILABILITY_MODE = CONFIGURATION_ONLY)`. It runs on any edition, Express included."
     asked:
       - Two-replica AG on Linux supported?

@@ -48,8 +48,8 @@ clauses:
     requires: {workload.databases: {at_most: 1}, workload.synchronous_replicas: {at_most: 2}}
     caps: not-supported
     why: The page is about the features that each edition supports.
-    failed: With Standard edition an availability group has one database and two replicas with data.
-    fix: Make a basic availability group for each database, or upgrade to Enterprise edition.
+    failed: With Standard edition an availability group is limited to one database and two replicas with data.
+    fix: Create a basic availability group for each database, or upgrade to Enterprise edition.
     asked:
       - Basic AG limits on Linux?
       - Can SQL Server Standard on Linux put several databases in one availability group?

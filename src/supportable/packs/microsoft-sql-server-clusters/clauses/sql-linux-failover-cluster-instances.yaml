@@ -43,7 +43,7 @@ clauses:
     requires: {workload.file_system: [xfs, ext4]}
     caps: not-supported
     why: The document says that other file systems are not supported.
-    failed: "The databases lie on a file system that SQL Server does not support[: {workload.file_system}]."
+    failed: "The databases are on a file system that SQL Server does not support[: {workload.file_system}]."
     fix: "Move them to XFS or ext4."
     asked:
       - File system for Linux FCI shared disks?
@@ -78,7 +78,7 @@ clauses:
 
   - id: sql-linux-failover-cluster-instances.storage
     kind: statement
-    says: On Linux an instance has shared storage by iSCSI, NFS or SMB; not even tempdb may lie on a local disk.
+    says: On Linux an instance has shared storage by iSCSI, NFS or SMB; not even tempdb may be on a local disk.
     section: Shared storage
     words: "[iSCSI, NFS and SMB; a local tempdb is not supported]"
     asked:

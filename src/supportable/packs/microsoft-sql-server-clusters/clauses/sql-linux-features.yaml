@@ -6,7 +6,7 @@ applies: {all: [{workload.product: sql-server, workload.release: {at_most: sql-s
 clauses:
   - id: sql-linux-features.missing
     kind: statement
-    says: SQL Server on Linux has no database mirroring, merge replication, FILESTREAM, FileTable, xp_cmdshell, Analysis Services (SSAS) or Reporting Services (SSRS).
+    says: SQL Server on Linux does not support database mirroring, merge replication, FILESTREAM, FileTable, xp_cmdshell, Analysis Services (SSAS) or Reporting Services (SSRS).
     section: Unsupported features and services
     words: The following features and services aren't available
     stance: not-allowed

@@ -23,7 +23,7 @@ clauses:
     applies: {any: [{cluster.service: pacemaker}, {all: [{cluster.service: [none, dxenterprise, serviceguard]}, {some: {nodes: {any: [{nodes.os.release: {at_least: rhel-7}}, {nodes.os.release: {at_least: sles-12}}, {nodes.os.release: {at_least: ubuntu-16.04}}]}}}]}]}
     requires: {workload.synchronous_replicas: {at_most: 3}}
     caps: not-supported
-    why: It is a maximum, from the sentence that allows nine replicas. The general page allows five from SQL Server 2019 on; this one is later and about the narrower subject.
+    why: It is a maximum, from the sentence that allows nine replicas. The general page allows five starting with SQL Server 2019; this one is later and about the narrower subject.
     failed: "{workload.synchronous_replicas} replicas commit synchronously; on Linux Microsoft allows three, the primary included."
     fix: Set the other replicas to asynchronous commit.
     asked:
@@ -67,7 +67,7 @@ clauses:
 
   - id: sql-linux-groups-overview.nine-replicas
     kind: requirement
-    says: On Linux a group has up to nine replicas, beside one for the configuration only.
+    says: On Linux a group has up to nine replicas, alongside one configuration-only replica.
     section: Number of replicas and cluster nodes
     words: can have up to nine total replicas
     applies: {any: [{cluster.service: pacemaker}, {all: [{cluster.service: [none, dxenterprise, serviceguard]}, {some: {nodes: {any: [{nodes.os.release: {at_least: rhel-7}}, {nodes.os.release: {at_least: sles-12}}, {nodes.os.release: {at_least: ubuntu-16.04}}]}}}]}]}
@@ -107,7 +107,7 @@ clauses:
 
   - id: sql-linux-groups-overview.replicas-of-standard
     kind: requirement
-    says: With Standard edition a group has two replicas, and a third for the configuration only.
+    says: With Standard edition a group has two replicas, and a third that is configuration-only.
     section: Number of replicas and cluster nodes
     words: "can have two total replicas: one primary, and one secondary"
     applies: {workload.edition: standard, cluster.service: [pacemaker, dxenterprise, serviceguard]}

@@ -5,15 +5,15 @@ applies: {workload.product: sql-server, workload.topology: availability-group, c
 clauses:
   - id: sql-linux-groups-overview.quorum-of-replicas
     kind: requirement
-    says: For quorum and automatic failover a group has three synchronous replicas, or two and one for the configuration only.
+    says: For quorum and automatic failover a group has three synchronous replicas, or two and one configuration-only replica.
     section: Configuration-only replica and quorum
     words: For an AG to maintain quorum and enable automatic failovers
     # Groups of two have a clause of their own.
     applies: {workload.replicas: {at_least: 3}}
     requires: {any: [{workload.synchronous_replicas: {at_least: 3}}, {workload.synchronous_replicas: 2, workload.configuration_only_replica: true}]}
     caps: requirement-not-met
-    why: The page says must and names no grade.
-    failed: The availability group cannot keep quorum and fail over automatically; that takes three synchronous replicas, or two and a configuration-only replica.
+    why: The page says "must" and gives no support level.
+    failed: The availability group cannot keep quorum and fail over automatically; that requires three synchronous replicas, or two and a configuration-only replica.
     fix: Set three replicas to synchronous commit, or two, and add a configuration-only replica.
     asked:
       - Automatic failover requirements for a Linux AG?

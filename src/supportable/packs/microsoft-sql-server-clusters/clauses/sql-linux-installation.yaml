@@ -13,10 +13,10 @@ clauses:
     requires: {every: {nodes: {in_matrix: sql-linux-installation.platforms}}}
     caps: limited-or-none
     why: For an unsupported operating system the page points to KB 4047326, which says that support may be limited or none.
-    failed: "{nodes.os.release} is not among the platforms of {workload.release}, so support may be limited or none."
+    failed: "{nodes.os.release} is not a listed platform for {workload.release}, so support may be limited or none."
     fix: >-
-      Change the release of one of the two. SQL Server 2025 runs on RHEL 9 and 10 and Ubuntu 22.04 and 24.04; 2022 on RHEL 8 and 9, Ubuntu 20.04 and 22.04 and
-      SLES 15 up to Service Pack 4; 2019 on RHEL 8, Ubuntu 20.04 and SLES 15; 2017 on RHEL 8.
+      Change the release of SQL Server or the distribution. SQL Server 2025 runs on RHEL 9 and 10 and Ubuntu 22.04 and 24.04; 2022 on RHEL 8
+      and 9, Ubuntu 20.04 and 22.04 and SLES 15 up to Service Pack 4; 2019 on RHEL 8, Ubuntu 20.04 and SLES 15; 2017 on RHEL 8.
     asked:
       - Supported Linux distros for SQL Server?
       - Can I run SQL Server on Debian, CentOS, Rocky or AlmaLinux?
@@ -135,7 +135,7 @@ clauses:
 
   - id: sql-linux-installation.updates
     kind: requirement
-    says: SQL Server has the cumulative update from which on it supports the distribution.
+    says: SQL Server has the cumulative update that adds support for the distribution.
     section: Supported platforms
     words: "[RHEL 9 is supported starting with SQL Server 2022 CU 10]"
     # Where the table of platforms is silent, an update does not answer for it.
@@ -143,7 +143,7 @@ clauses:
     requires: {every: {nodes: {in_matrix: sql-linux-installation.updates}}}
     caps: limited-or-none
     why: Before that update the distribution is an unsupported operating system, for which KB 4047326 says that support may be limited or none.
-    failed: "{workload.release} lacks the cumulative update from which on it supports {nodes.os.release}."
+    failed: "{workload.release} lacks the cumulative update that adds support for {nodes.os.release}."
     fix: "Install the latest cumulative update: `sudo yum update mssql-server` on RHEL, `sudo zypper update mssql-server` on SLES, `sudo apt-get update` and `sudo apt-get install mssql-server` on Ubuntu."
     asked:
       - Which CU for SQL Server on RHEL 9?
@@ -197,8 +197,8 @@ clauses:
     requires: {every: {nodes: {nodes.os.architecture: x64}}}
     caps: limited-or-none
     why: For an unsupported hardware platform KB 4047326 says that support may be limited or none.
-    failed: "SQL Server is made for x64 only; on {nodes.os.architecture} support may be limited or none."
-    fix: Use machines with processors of Intel or AMD.
+    failed: "SQL Server is built for x64 only; on {nodes.os.architecture} support may be limited or none."
+    fix: Use machines with Intel or AMD processors.
     asked:
       - SQL Server on ARM64 Linux?
       - Can SQL Server run on AWS Graviton or a Raspberry Pi?
@@ -233,7 +233,7 @@ clauses:
 
   - id: sql-linux-installation.file-systems
     kind: statement
-    says: On Linux the databases lie on XFS or ext4, not on others such as Btrfs; NFS is of version 4.2 or later, and holds /var/opt/mssql only.
+    says: On Linux the databases are on XFS or ext4, not on others such as Btrfs; NFS is of version 4.2 or later, and holds /var/opt/mssql only.
     section: System requirements
     words: "[XFS or ext4; others are not supported]"
     applies: {some: {nodes: {any: [{nodes.os.release: {at_least: rhel-7}}, {nodes.os.release: {at_least: sles-12}}, {nodes.os.release: {at_least: ubuntu-16.04}}]}}}

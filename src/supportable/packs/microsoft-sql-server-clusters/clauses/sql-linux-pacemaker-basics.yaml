@@ -5,14 +5,14 @@ applies: {all: [{workload.product: sql-server}, {cluster.service: pacemaker}]}
 clauses:
   - id: sql-linux-pacemaker-basics.fencing
     kind: requirement
-    says: A supported Pacemaker cluster has fencing (STONITH), on every distribution; it may not be switched off.
+    says: A supported Pacemaker cluster has fencing (STONITH), on every distribution; it may not be disabled.
     section: Quorum and STONITH
     words: STONITH is required for a supported Pacemaker cluster
     requires: {cluster.fencing_enabled: {is_not: false}}
     caps: not-supported
     why: The document makes fencing a condition of a supported cluster. Where nobody set the option, its default is in force, which is on (Pacemaker Explained, Cluster Options).
-    failed: "Fencing (STONITH) is switched off."
-    fix: "Set up a fencing device, then switch fencing on: `sudo pcs property set stonith-enabled=true`, on SLES `sudo crm configure property stonith-enabled=true`."
+    failed: "Fencing (STONITH) is disabled."
+    fix: "Set up a fencing device, then enable fencing: `sudo pcs property set stonith-enabled=true`, on SLES `sudo crm configure property stonith-enabled=true`."
     asked:
       - Is STONITH required for SQL Server on Linux?
       - Can I set stonith-enabled=false for a SQL availability group?
@@ -38,7 +38,7 @@ clauses:
     level_words: STONITH is required to have a supported Pacemaker cluster
     requires: {any: [{cluster.fencing_devices: {at_least: 1}}, {cluster.watchdog_fencing: true}]}
     caps: not-supported
-    why: Fencing that is switched on without a device fences nobody, and the document requires fencing. KB 4047326 says that production requires a fencing agent, and leaves the manner to the distribution, whose vendor rules on fencing by a watchdog alone.
+    why: Fencing that is enabled without a device fences nobody, and the document requires fencing. KB 4047326 says that production requires a fencing agent, and leaves the manner to the distribution, whose vendor rules on fencing by a watchdog alone.
     failed: "The cluster has no fencing device."
     fix: "Configure a fence agent for every node, with `sudo pcs stonith create`, on SLES with `sudo crm configure primitive`."
     asked:
@@ -68,7 +68,7 @@ clauses:
     caps: not-supported
     why: The page says how many nodes Pacemaker supports, and calls that the maximum for SQL Server.
     failed: "The cluster has more than sixteen nodes."
-    fix: "Take nodes out until sixteen are left."
+    fix: "Reduce the cluster to sixteen nodes."
     asked:
       - Maximum Pacemaker nodes for SQL Server?
       - Can a Linux SQL cluster have more than 16 nodes?
@@ -94,9 +94,9 @@ clauses:
     requires: {cluster.stack: corosync}
     caps: requirement-not-met
     why: >-
-      The document requires it and does not say what becomes of support. The level is limited, for "unsupported" would be our word.
+      The document requires it and does not say how this affects support. The level is limited, because "unsupported" would be our word.
     failed: "The cluster runs on {cluster.stack} instead of Corosync."
-    fix: "Set the cluster up anew on a current release of the distribution, which brings Corosync."
+    fix: "Rebuild the cluster on a current release of the distribution, which includes Corosync."
     asked:
       - Is Corosync required for SQL Server on Linux?
       - Can Pacemaker use Heartbeat or CMAN for a SQL AG?
@@ -133,7 +133,7 @@ clauses:
     caps: not-supported
     why: The page says that a node of another distribution cannot be part of the cluster.
     failed: "The nodes run different distributions[: {nodes.os.release}]."
-    fix: "Set all nodes up with one distribution."
+    fix: "Use the same distribution on all nodes."
     asked:
       - Mixed distros in a SQL Pacemaker cluster?
       - Can one SQL Server node run RHEL and another Ubuntu?
@@ -313,7 +313,7 @@ clauses:
   - id: sql-linux-pacemaker-basics.see-virtualisation
     kind: include
     documents: [KB956893]
-    says: Virtual machines follow the policy on virtualisation.
+    says: Virtual machines follow the policy on virtualization.
     section: Virtualize Linux-based Pacemaker clusters for SQL Server
     words: a base set of rules for supportability of virtualized
     applies: {some: {nodes: {nodes.virtual: true}}}

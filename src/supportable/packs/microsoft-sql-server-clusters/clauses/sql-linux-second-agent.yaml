@@ -5,7 +5,7 @@ applies: {workload.product: sql-server, cluster.service: pacemaker}
 clauses:
   - id: sql-linux-second-agent.preview
     kind: statement
-    says: The second HA agent for Pacemaker (agv2), from SQL Server 2025 CU3 on, is a preview; the first is supported for production.
+    says: The second HA agent for Pacemaker (agv2), starting with SQL Server 2025 CU3, is a preview; the first is supported for production.
     section: whole
     words: Pacemaker HA agent v2 is currently in preview
     stance: limited

@@ -45,7 +45,7 @@ clauses:
 
   - id: sql-linux-serviceguard.partner
     kind: statement
-    says: An availability group on Linux may run under Serviceguard, for whose cluster and quorum HPE answers.
+    says: An availability group on Linux may run under Serviceguard, and HPE is responsible for its cluster and quorum.
     section: opening note
     words: HPE Serviceguard cluster and quorum management
     answers: [partner-cluster]

@@ -45,7 +45,7 @@ clauses:
     caps: not-supported
     why: The page is about the features that each edition supports.
     failed: The instance has more than two nodes, and Standard edition supports two.
-    fix: Take the instance off the other nodes, or upgrade to Enterprise edition.
+    fix: Remove the instance from the other nodes, or upgrade to Enterprise edition.
     asked:
       - SQL Server 2014 Standard FCI node limit?
       - Can SQL 2014 Standard run on a three-node cluster?

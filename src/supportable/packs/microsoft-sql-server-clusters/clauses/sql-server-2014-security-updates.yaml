@@ -12,7 +12,7 @@ clauses:
     caps: not-supported
     why: Without these updates no support ticket can be opened. endoflife.date has 12 July; the vendor's own day counts.
     failed: Extended Security Updates for SQL Server 2014 ended on 8 July 2027.
-    fix: Upgrade to a release in support.
+    fix: Upgrade to a supported release.
     stance: limited
     asked:
       - When does SQL Server 2014 ESU end?

@@ -30,7 +30,7 @@ clauses:
 
   - id: sql-server-2016-features.express
     kind: statement
-    says: In SQL Server 2016 from SP1 on every edition has partitioning, data compression, In-Memory OLTP and database snapshots.
+    says: In SQL Server 2016 starting with SP1 every edition has partitioning, data compression, In-Memory OLTP and database snapshots.
     section: tables of features
     words: "[Yes for every edition]"
     applies: {workload.service_pack: {at_least: 1}}
@@ -43,7 +43,7 @@ clauses:
 
   - id: sql-server-2016-features.limits
     kind: statement
-    says: An instance of SQL Server 2016 Standard uses at most 24 cores and 128 GB of memory (RAM) for its buffer pool, one of Express 4 cores and 1,410 MB, one of Enterprise all there is; a database of Express holds at most 10 GB.
+    says: An instance of SQL Server 2016 Standard uses at most 24 cores and 128 GB of memory (RAM) for its buffer pool, Express 4 cores and 1,410 MB, and Enterprise all that is available; an Express database holds at most 10 GB.
     section: Scale limits
     words: "[maximum compute capacity, memory and database size by edition]"
     stance: required

@@ -48,7 +48,7 @@ clauses:
 
   - id: sql-server-2016-requirements.case-insensitive
     kind: statement
-    says: SQL Server 2016 to 2019 is not supported on a Windows with case sensitivity switched on.
+    says: SQL Server 2016 to 2019 is not supported on a Windows with case sensitivity enabled.
     section: Operating system support
     words: "[no installation where case sensitivity is enabled]"
     applies: {workload.release: {at_most: sql-server-2019}}

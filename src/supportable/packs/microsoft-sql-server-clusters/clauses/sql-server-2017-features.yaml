@@ -45,7 +45,7 @@ clauses:
 
   - id: sql-server-2017-features.limits
     kind: statement
-    says: An instance of SQL Server 2017 Standard uses at most 24 cores and 128 GB of memory (RAM) for its buffer pool, one of Express 4 cores and 1,410 MB, one of Enterprise all there is; a database of Express holds at most 10 GB.
+    says: An instance of SQL Server 2017 Standard uses at most 24 cores and 128 GB of memory (RAM) for its buffer pool, Express 4 cores and 1,410 MB, and Enterprise all that is available; an Express database holds at most 10 GB.
     section: Scale limits
     words: "[maximum compute capacity, memory and database size by edition]"
     stance: required

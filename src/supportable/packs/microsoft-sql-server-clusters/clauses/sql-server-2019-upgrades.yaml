@@ -16,7 +16,7 @@ clauses:
 
   - id: sql-server-2019-upgrades.editions
     kind: statement
-    says: Setup keeps the edition or raises it, from Express or Web to Standard to Enterprise; it has no downgrade from Enterprise or Standard.
+    says: Setup keeps or upgrades the edition, from Express or Web to Standard to Enterprise; it has no downgrade from Enterprise or Standard.
     section: Upgrades from earlier versions
     words: "[table of the supported upgrade paths]"
     asked:

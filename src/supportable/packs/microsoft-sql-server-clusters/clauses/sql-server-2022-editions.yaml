@@ -15,7 +15,7 @@ clauses:
     caps: not-supported
     why: The page is about the features that each edition supports.
     failed: SQL Server Web does not support failover cluster instances.
-    fix: "Upgrade the edition: Standard has instances on two nodes."
+    fix: "Upgrade the edition: Standard supports two-node instances."
     stance: not-allowed
     asked:
       - FCI with SQL Server 2022 Web?
@@ -49,7 +49,7 @@ clauses:
     caps: not-supported
     why: The page allowed Web edition a contained group in October 2022, so the rule counts from the first revision that was read without it.
     failed: SQL Server Web does not support availability groups.
-    fix: "Upgrade the edition: Standard has basic availability groups, Enterprise everything."
+    fix: "Upgrade the edition: Standard supports basic availability groups, and Enterprise all kinds."
     stance: not-allowed
     asked:
       - Always On with SQL Server 2022 Web?
@@ -82,9 +82,9 @@ clauses:
     applies: {workload.topology: availability-group, workload.edition: web}
     requires: {workload.contained_availability_group: true, workload.databases: {at_most: 1}}
     caps: not-supported
-    why: The table says No for Web in all rows on availability groups. The day on which the footnote was dropped is not known; the revision of 2022-12-01 has it, that of 2025-11-19 does not.
+    why: The table says No for Web in all rows on availability groups. The date on which the footnote was dropped is not known; the 2022-12-01 revision has it, that of 2025-11-19 does not.
     failed: SQL Server Web does not support this availability group.
-    fix: "Upgrade the edition: Standard has basic availability groups, Enterprise everything."
+    fix: "Upgrade the edition: Standard supports basic availability groups, and Enterprise all kinds."
     stance: limited
     asked:
       - Did SQL Server 2022 Web allow a contained AG at its release?

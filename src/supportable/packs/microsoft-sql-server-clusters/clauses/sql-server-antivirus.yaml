@@ -5,7 +5,7 @@ applies: {all: [{workload.product: sql-server}, {some: {nodes: {nodes.os.release
 clauses:
   - id: sql-server-antivirus.exclusions
     kind: statement
-    says: Antivirus software may run beside SQL Server, with its processes and files excluded from scanning; on a cluster it must be a cluster-aware version.
+    says: Antivirus software may run alongside SQL Server, with its processes and files excluded from scanning; on a cluster it must be a cluster-aware version.
     section: Processes, directories and file name extensions to exclude; Considerations for Failover Cluster instances
     words: You can run antivirus software on a SQL Server cluster
     stance: allowed

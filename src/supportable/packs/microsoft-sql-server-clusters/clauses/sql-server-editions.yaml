@@ -15,7 +15,7 @@ clauses:
     caps: not-supported
     why: The page is about the features that each edition supports.
     failed: SQL Server Express does not support clustering.
-    fix: "Upgrade the edition: Standard has instances on two nodes and basic availability groups, Enterprise everything."
+    fix: "Upgrade the edition: Standard supports two-node instances and basic availability groups, and Enterprise all kinds."
     stance: not-allowed
     asked:
       - Can SQL Express be clustered?
@@ -48,7 +48,7 @@ clauses:
     caps: not-supported
     why: The page is about the features that each edition supports.
     failed: The instance has more than two nodes, and Standard edition supports two.
-    fix: Take the instance off the other nodes with SQL Server Setup ("Remove node"), or upgrade to Enterprise edition.
+    fix: Remove the instance from the other nodes with SQL Server Setup ("Remove node"), or upgrade to Enterprise edition.
     asked:
       - SQL Server Standard FCI node limit?
       - Can a Standard edition clustered instance have three nodes?
@@ -82,7 +82,7 @@ clauses:
     applies: {all: [{workload.topology: availability-group}, {workload.edition: standard}]}
     requires: {any: [{workload.replicas: {at_most: 2}}, {workload.replicas: 3, workload.configuration_only_replica: true, cluster.service: none, some: {nodes: {nodes.os.release: {family: [rhel, sles, ubuntu]}}}}]}
     caps: not-supported
-    why: The page is about the features that each edition supports. "Availability groups for SQL Server on Linux" allows a configuration-only replica beside the two, also without a cluster.
+    why: The page is about the features that each edition supports. "Availability groups for SQL Server on Linux" allows a configuration-only replica alongside the two, also without a cluster.
     failed: The availability group has {workload.replicas} replicas, and Standard edition supports two.
     fix: Remove the other replicas, or upgrade all of them to Enterprise edition.
     asked:
@@ -158,7 +158,7 @@ clauses:
     caps: not-supported
     why: The page is about the features that each edition supports.
     failed: The availability group holds {workload.databases} databases, and with Standard edition it supports one.
-    fix: Make a basic availability group for each database, or upgrade all replicas to Enterprise edition.
+    fix: Create a basic availability group for each database, or upgrade all replicas to Enterprise edition.
     asked:
       - Multiple databases in a basic AG?
       - Can SQL Server Standard fail over several databases in one availability group?
@@ -207,7 +207,7 @@ clauses:
     caps: not-supported
     why: The note gives the maximum, as the current pages of 2016 to 2022 do. Older revisions named that of the operating system, so the rule counts from the revision that was read.
     failed: The failover cluster instance has more than 16 nodes.
-    fix: Let at most 16 nodes own the instance.
+    fix: Limit the instance to 16 possible owners.
     asked:
       - Maximum nodes for a SQL Server FCI?
       - Can an Enterprise clustered instance have more than sixteen nodes?

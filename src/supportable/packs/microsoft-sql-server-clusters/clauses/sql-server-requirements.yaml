@@ -43,8 +43,8 @@ clauses:
     requires: {cluster.writable_domain_controller: true}
     caps: not-supported
     why: The page says "isn't supported".
-    failed: The failover cluster instance reaches read-only domain controllers only.
-    fix: Let every node reach a writable domain controller.
+    failed: The failover cluster instance can reach only read-only domain controllers.
+    fix: Give every node access to a writable domain controller.
     asked:
       - SQL FCI with only an RODC?
       - Does a clustered SQL Server need access to a writable DC?
@@ -77,7 +77,7 @@ clauses:
 
   - id: sql-server-requirements.storage
     kind: statement
-    says: Data files lie on local disks, shared storage, Storage Spaces Direct or SMB shares; of a failover cluster instance only tempdb may be local, at a path that every node has.
+    says: Data files are on local disks, shared storage, Storage Spaces Direct or SMB shares; of a failover cluster instance only tempdb may be local, at a path that every node has.
     section: Storage types for data files
     words: "[local disk, shared storage, Storage Spaces Direct, SMB file share]"
     asked:
@@ -106,7 +106,7 @@ clauses:
 
   - id: sql-server-requirements.drives
     kind: statement
-    says: Drives have sectors of 512 bytes or 4 KB, and the data of Analysis Services (SSAS) does not lie on SMB shares.
+    says: Drives have sectors of 512 bytes or 4 KB, and the data of Analysis Services (SSAS) is not on SMB shares.
     section: Storage types for data files
     words: standard native sector sizes of 512 bytes and 4 KB
     stance: required

@@ -12,7 +12,7 @@ clauses:
     caps: not-supported
     why: Without these updates no support ticket can be opened.
     failed: Support for {workload.release} has ended, and Extended Security Updates are not sold for {workload.edition}.
-    fix: Upgrade to a release in support.
+    fix: Upgrade to a supported release.
     stance: not-allowed
     asked:
       - ESU for SQL Server Express?
@@ -57,7 +57,7 @@ clauses:
 
   - id: sql-server-security-updates.what-they-give
     kind: statement
-    says: Critical security updates, and support for these alone.
+    says: Critical security updates, and support only for these.
     section: What do ESUs include?
     words: ESUs include Security Updates and Bulletins rated Critical
     applies: {workload.extended_support: extended-security-updates}

@@ -5,7 +5,7 @@ applies: {all: [{workload.product: sql-server}, {some: {nodes: {nodes.os.release
 clauses:
   - id: sql-server-service-accounts.group-managed
     kind: statement
-    says: Group-managed service accounts (gMSA) are supported from SQL Server 2014 on, in clusters and availability groups from 2016 on, with Windows Server 2012 R2 or later.
+    says: Group-managed service accounts (gMSA) are supported starting with SQL Server 2014, in clusters and availability groups starting with 2016, with Windows Server 2012 R2 or later.
     section: Group-managed service accounts
     words: "[stand-alone instances from 2014 on, clusters from 2016 on]"
     stance: allowed

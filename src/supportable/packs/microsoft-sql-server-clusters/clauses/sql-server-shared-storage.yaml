@@ -13,8 +13,9 @@ clauses:
     requires: {any: [{cluster.storage_spaces_direct: true}, {replication.mechanism: third-party}]}
     caps: requirement-not-met
     why: >-
-      The page says require and names no grade. It counts storage that is replicated, and the requirements of each release count Storage Spaces Direct.
-    failed: The nodes of the failover cluster instance have no storage in common.
+      The page says "require" and gives no support level. It counts storage that is replicated, and the requirements of each release count
+      Storage Spaces Direct.
+    failed: The nodes of the failover cluster instance have no shared storage.
     fix: Give them shared disks, an SMB share, Storage Spaces Direct or replicated volumes, or use an availability group.
     asked:
       - SQL FCI without shared storage?

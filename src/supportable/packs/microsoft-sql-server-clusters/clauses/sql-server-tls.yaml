@@ -5,7 +5,7 @@ applies: {workload.product: sql-server}
 clauses:
   - id: sql-server-tls.versions
     kind: statement
-    says: TLS 1.3 is supported from SQL Server 2022 on, with TDS 8.0; TLS 1.2 stays switched on beside it.
+    says: TLS 1.3 is supported starting with SQL Server 2022, with TDS 8.0; TLS 1.2 stays enabled alongside it.
     section: opening
     words: Do not disable TLS 1.2 on the machine
     asked:

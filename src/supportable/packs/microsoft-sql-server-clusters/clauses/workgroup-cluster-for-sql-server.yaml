@@ -5,14 +5,14 @@ applies: {workload.product: sql-server, workload.topology: availability-group, c
 clauses:
   - id: workgroup-cluster-for-sql-server.no-domain-members
     kind: requirement
-    says: Beside nodes in a workgroup no node of an availability group's cluster belongs to a domain.
+    says: If some nodes of an availability group's cluster are in a workgroup, no node belongs to a domain.
     section: Prerequisites
     words: can't be joined to an Active Directory domain
     requires: {any: [{every: {nodes: {nodes.domain_role: stand-alone-server}}}, {every: {nodes: {nodes.domain_role: {is_not: stand-alone-server}}}}]}
     caps: not-supported
     why: The page makes it a criterion of an officially supported deployment, and names availability groups among its workloads.
     failed: Some nodes are in a workgroup and others in a domain.
-    fix: Join all nodes to one domain, or make two clusters with a distributed availability group between them.
+    fix: Join all nodes to one domain, or create two clusters with a distributed availability group between them.
     asked:
       - Mix workgroup and domain nodes in a SQL cluster?
       - Can a domain-joined server be added to a workgroup AG cluster?

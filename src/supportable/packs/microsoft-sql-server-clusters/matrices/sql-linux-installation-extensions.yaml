@@ -3,7 +3,7 @@ document: sql-linux-installation
 section: Servicing policy
 words: move from Mainstream to Extended support and are still recognized
 unlisted: unknown
-unlisted_why: The page speaks of distributions in extended support that are still recognised, and does not say which these are.
+unlisted_why: The page refers to distributions in extended support that are still recognised, and does not say which these are.
 columns: [nodes.os.extended_support]
 rows:
   - {id: nothing-bought, nodes.os.extended_support: none}

@@ -3,7 +3,7 @@ document: sql-server-security-updates
 section: When is the end of support for SQL Server 2014 and SQL Server 2016?
 words: ESUs are available until July 8, 2027
 unlisted: fails
-unlisted_why: The table is asked about this release alone.
+unlisted_why: The table is used only for this release.
 columns: [workload.release]
 rows:
   - {id: "2014", until: "2027-07-08"}

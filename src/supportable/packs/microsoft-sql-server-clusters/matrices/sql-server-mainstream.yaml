@@ -3,7 +3,7 @@ document: sql-server-latest-updates
 section: releases, eoas
 words: "[each release with the day on which its Mainstream support ends]"
 unlisted: fails
-unlisted_why: The table is asked about these releases alone.
+unlisted_why: The table is used only for these releases.
 columns: [workload.release]
 rows:
   - {id: "2017", workload.release: sql-server-2017, until: "2022-10-11"}

@@ -39,34 +39,34 @@ parts:
     example: {workload: {product: sql-server, release: sql-server-2017}, nodes: [{os: {release: windows-server-2008}}]}
     rules:
       - {uses: log-shipping, applies: {workload.edition: {is_not: web}}, requires: {workload.edition: {is_not: express}},
-        caps: not-supported, failed: "Express edition of SQL Server 2017 has no log shipping.", fix: "Use Standard or Enterprise edition.",
+        caps: not-supported, failed: "SQL Server 2017 Express does not support log shipping.", fix: "Use Standard or Enterprise edition.",
          examples: {holds: [{workload: {edition: standard}}], fails: [{workload: {edition: express}}]}}
       - {uses: database-mirroring, unless_uses: mirroring-witness, applies: {workload.edition: {is_not: web}}, requires: {workload.edition: {is_not: express}},
-        caps: not-supported, failed: "Express edition of SQL Server 2017 has no database mirroring, except as the witness.", fix: "Use Standard or Enterprise edition.",
+        caps: not-supported, failed: "SQL Server 2017 Express does not support database mirroring, except as the witness.", fix: "Use Standard or Enterprise edition.",
          examples: {holds: [{workload: {edition: standard}}], fails: [{workload: {edition: express}}]}}
       - {uses: sql-replication, unless_uses: replication-subscriber, applies: {workload.edition: {is_not: web}}, requires: {workload.edition: {is_not: express}},
-        caps: not-supported, failed: "Express edition of SQL Server 2017 has no replication, except as a subscriber.", fix: "Use Standard or Enterprise edition.",
+        caps: not-supported, failed: "SQL Server 2017 Express does not support replication, except as a subscriber.", fix: "Use Standard or Enterprise edition.",
          examples: {holds: [{workload: {edition: standard}}], fails: [{workload: {edition: express}}]}}
       - {uses: merge-replication, unless_uses: replication-subscriber, applies: {workload.edition: {is_not: web}}, requires: {workload.edition: {is_not: express}},
-        caps: not-supported, failed: "Express edition of SQL Server 2017 has no replication, except as a subscriber.", fix: "Use Standard or Enterprise edition.",
+        caps: not-supported, failed: "SQL Server 2017 Express does not support replication, except as a subscriber.", fix: "Use Standard or Enterprise edition.",
          examples: {holds: [{workload: {edition: standard}}], fails: [{workload: {edition: express}}]}}
       - {uses: backup-compression, applies: {workload.edition: {is_not: web}}, requires: {workload.edition: {is_not: express}},
-        caps: not-supported, failed: "Express edition of SQL Server 2017 has no backup compression.", fix: "Use Standard or Enterprise edition.",
+        caps: not-supported, failed: "SQL Server 2017 Express does not support backup compression.", fix: "Use Standard or Enterprise edition.",
          examples: {holds: [{workload: {edition: standard}}], fails: [{workload: {edition: express}}]}}
       - {uses: backup-encryption, applies: {workload.edition: {is_not: web}}, requires: {workload.edition: {is_not: express}},
-        caps: not-supported, failed: "Express edition of SQL Server 2017 has no backup encryption.", fix: "Use Standard or Enterprise edition.",
+        caps: not-supported, failed: "SQL Server 2017 Express does not support backup encryption.", fix: "Use Standard or Enterprise edition.",
          examples: {holds: [{workload: {edition: standard}}], fails: [{workload: {edition: express}}]}}
       - {uses: sql-server-agent, applies: {workload.edition: {is_not: web}}, requires: {workload.edition: {is_not: express}},
-        caps: not-supported, failed: "Express edition of SQL Server 2017 has no SQL Server Agent.", fix: "Use Standard or Enterprise edition.",
+        caps: not-supported, failed: "SQL Server 2017 Express does not support SQL Server Agent.", fix: "Use Standard or Enterprise edition.",
          examples: {holds: [{workload: {edition: standard}}], fails: [{workload: {edition: express}}]}}
       - {uses: cdc, applies: {workload.edition: {is_not: web}}, requires: {workload.edition: {is_not: express}},
-        caps: not-supported, failed: "Express edition of SQL Server 2017 has no change data capture.", fix: "Use Standard or Enterprise edition.",
+        caps: not-supported, failed: "SQL Server 2017 Express does not support change data capture.", fix: "Use Standard or Enterprise edition.",
          examples: {holds: [{workload: {edition: standard}}], fails: [{workload: {edition: express}}]}}
       - {uses: database-mail, applies: {workload.edition: {is_not: web}}, requires: {workload.edition: {is_not: express}},
-        caps: not-supported, failed: "Express edition of SQL Server 2017 has no Database Mail.", fix: "Use Standard or Enterprise edition.",
+        caps: not-supported, failed: "SQL Server 2017 Express does not support Database Mail.", fix: "Use Standard or Enterprise edition.",
          examples: {holds: [{workload: {edition: standard}}], fails: [{workload: {edition: express}}]}}
       - {uses: buffer-pool-extension, applies: {workload.edition: {is_not: web}}, requires: {workload.edition: {is_not: express}},
-        caps: not-supported, failed: "Express edition of SQL Server 2017 has no buffer pool extension.", fix: "Use Standard or Enterprise edition.",
+        caps: not-supported, failed: "SQL Server 2017 Express does not support buffer pool extension.", fix: "Use Standard or Enterprise edition.",
          examples: {holds: [{workload: {edition: standard}}], fails: [{workload: {edition: express}}]}}
       - {id: mirroring-witness, uses: [mirroring-witness, database-mirroring], provided: Express is the witness only}
       - {uses: replication-subscriber, provided: the publisher has Standard or Enterprise edition}
@@ -94,7 +94,7 @@ parts:
     example: {workload: {product: sql-server, release: sql-server-2017}, nodes: [{os: {release: windows-server-2008}}]}
     rules:
       - {uses: database-size-gb, applies: {workload.edition: express}, requires: {uses.database-size-gb: {at_most: 10}},
-        caps: not-supported, failed: "A database of SQL Server 2017 Express holds at most 10 GB.", fix: "Use Standard edition.",
+        caps: not-supported, failed: "A SQL Server 2017 Express database holds at most 10 GB.", fix: "Use Standard edition.",
          examples: {holds: [{uses: {database-size-gb: 0}, workload: {edition: express}}, {uses: {database-size-gb: 10}, workload: {edition: express}}], fails: [{uses: {database-size-gb: 11}, workload: {edition: express}}]}}
       # A larger machine is supported, though the instance does not use all of it.
       - {uses: cores}
@@ -108,7 +108,7 @@ parts:
       - {id: cores-used-by-express, uses: cores-used, applies: {workload.edition: express}, requires: {uses.cores-used: {at_most: 4}},
         caps: not-supported, failed: "An instance of SQL Server 2017 Express uses at most 4 cores.", fix: "Use a higher edition.",
          examples: {holds: [{uses: {cores-used: 0}, workload: {edition: express}}, {uses: {cores-used: 4}, workload: {edition: express}}], fails: [{uses: {cores-used: 5}, workload: {edition: express}}]}}
-      - {uses: cores-used, applies: {workload.edition: [enterprise, developer, enterprise-evaluation]}, provided: it is licensed by cores,
+      - {uses: cores-used, applies: {workload.edition: [enterprise, developer, enterprise-evaluation]}, provided: it is licensed per core,
          examples: {holds: [{uses: {cores-used: 0}, workload: {edition: enterprise}}, {workload: {edition: developer}, uses: {cores-used: 0}}, {workload: {edition: enterprise-evaluation}, uses: {cores-used: 0}}]}}
       - {uses: memory-gb}
       - {id: spare-memory-gb-of-standard, uses: memory-gb, applies: {workload.edition: standard, uses.memory-gb: {above: 128}}, provided: "you accept that an instance uses at most 128 GB for its buffer pool",

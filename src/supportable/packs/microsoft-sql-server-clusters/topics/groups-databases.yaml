@@ -11,7 +11,7 @@ parts:
       - uses: auto-close
         caps: not-supported
         failed: A database with AUTO_CLOSE cannot belong to an availability group.
-        fix: Switch AUTO_CLOSE off.
+        fix: Disable AUTO_CLOSE.
       - uses: read-only-database
         caps: not-supported
         failed: A read-only database cannot belong to an availability group.
@@ -19,7 +19,7 @@ parts:
       - uses: database-without-backup
         caps: not-supported
         failed: A database needs a full backup before it joins an availability group.
-        fix: Take one first.
+        fix: Take a full backup first.
       - uses: database-mirroring
         caps: not-supported
         failed: A mirrored database cannot belong to an availability group.
@@ -30,13 +30,13 @@ parts:
         fix: Add user databases only.
       - uses: database-in-several-groups
         caps: not-supported
-        failed: A database belongs to one availability group at most.
+        failed: A database can belong to only one availability group.
         fix: Add replicas to its group, or use a distributed availability group.
 
   - of: availability-groups-prerequisites.several-groups
     example: {workload: {product: sql-server, topology: availability-group, release: sql-server-2016}, cluster: {service: mscs}}
     rules:
-      - {uses: several-availability-groups, provided: the servers carry the load (ten groups were tested)}
+      - {uses: several-availability-groups, provided: the servers can handle the load (ten groups were tested)}
       - uses: older-compatibility-level
 
   - of: availability-groups-prerequisites.layout
@@ -44,7 +44,7 @@ parts:
     rules:
       - uses: same-file-paths
       - {uses: different-file-paths, provided: you restore the secondaries WITH MOVE}
-      - {uses: different-hardware, provided: each replica can carry the workload}
+      - {uses: different-hardware, provided: each replica can handle the workload}
 
   - of: availability-groups-transactions.from-2016
     example: {workload: {product: sql-server, topology: availability-group}, cluster: {service: mscs}}
@@ -89,7 +89,7 @@ parts:
         - {workload: {product: sql-server, release: sql-server-2017, topology: single-copy-cluster}, cluster: {service: mscs}}
         - {workload: {product: sql-server, release: sql-server-2017, topology: availability-group}, cluster: {service: veritas-cluster-server}}
     rules:
-      - {uses: distribution-database-in-group, provided: "it is a new one on Enterprise edition of 2017 CU6 or later, apart from the publisher"}
+      - {uses: distribution-database-in-group, provided: "it is a new one on Enterprise edition of 2017 CU6 or later, separate from the publisher"}
 
   - of: availability-groups-interoperability.features
     example: {workload: {product: sql-server, topology: availability-group}, cluster: {service: mscs}}
@@ -163,7 +163,7 @@ parts:
       - uses: secondary-differential-backups
         requires: {workload.release: {at_least: sql-server-2025}}
         caps: not-supported
-        failed: Before SQL Server 2025 a secondary replica takes no differential backups.
+        failed: Before SQL Server 2025, a secondary replica does not support differential backups.
         fix: Take them on the primary replica.
         examples:
           holds: [{workload: {release: sql-server-2025}}]
@@ -180,4 +180,4 @@ parts:
       - uses: writable-secondary
         caps: not-supported
         failed: Only the primary replica of an availability group can be written to.
-        fix: Send all writes to the primary, by the listener.
+        fix: Send all writes to the primary, through the listener.

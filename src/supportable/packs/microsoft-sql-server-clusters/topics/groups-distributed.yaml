@@ -19,7 +19,7 @@ parts:
         requires: {uses.distributed-group-replicas: {at_most: 18}}
         caps: requirement-not-met
         failed: The distributed availability group has {uses.distributed-group-replicas} replicas; each of its two groups may have nine.
-        fix: Keep to nine replicas in each group.
+        fix: Use at most nine replicas in each group.
         examples:
           holds: [{uses: {distributed-group-replicas: 0}}, {uses: {distributed-group-replicas: 18}}]
           fails: [{uses: {distributed-group-replicas: 19}}]
@@ -77,7 +77,7 @@ parts:
       - uses: automatic-failover
         caps: not-supported
         failed: A distributed availability group cannot fail over automatically.
-        fix: Fail over from one group to the other by hand.
+        fix: Fail over from one group to the other manually.
       - uses: no-listener
         caps: not-supported
         failed: The groups of a distributed availability group have no listeners.
@@ -99,7 +99,7 @@ parts:
           fails: [{cluster: {service: mscs}, workload: {distributed_availability_group: false}}]
       - uses: other-replicas-windows
         applies: {cluster.service: none, uses.other-replicas-windows: {at_least: windows-server-2019}}
-        provided: you fail over by hand, and this Windows is supported under your SQL Server
+        provided: you fail over manually, and this Windows is supported under your SQL Server
         examples:
           holds:
             - {uses: {other-replicas-windows: windows-server-2019}, cluster: {service: none}}

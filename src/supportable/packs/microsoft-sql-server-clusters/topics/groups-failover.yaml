@@ -15,12 +15,12 @@ parts:
       - uses: automatic-failover
         caps: not-supported
         failed: An availability group without a cluster cannot fail over automatically.
-        fix: Put it on a Windows failover cluster or Pacemaker, or fail over by hand.
+        fix: Put it on a Windows failover cluster or Pacemaker, or fail over manually.
 
   - of: availability-groups-prerequisites.instances-by-hand
     example: {workload: {product: sql-server, topology: availability-group, release: sql-server-2016}, cluster: {service: mscs}}
     rules:
-      - {uses: replica-on-fci, provided: the replica on the instance is failed over by hand}
+      - {uses: replica-on-fci, provided: the replica on the instance is failed over manually}
       - id: automatic-failover
         uses: [replica-on-fci, automatic-failover]
         caps: not-supported
@@ -29,7 +29,7 @@ parts:
       - uses: replica-on-fci-node
         caps: not-supported
         failed: A node that may own the failover cluster instance holds another replica of the same group.
-        fix: Put that replica on a node that is no possible owner of the instance.
+        fix: Put that replica on a node that is not a possible owner of the instance.
 
   - of: availability-groups-prerequisites.not-by-cluster-manager
     example: {workload: {product: sql-server, topology: availability-group, release: sql-server-2016}, cluster: {service: mscs}}
@@ -38,8 +38,8 @@ parts:
          examples: {holds: [{}]}}
       - uses: group-in-cluster-manager
         caps: requirement-not-met
-        failed: The availability group is handled in Failover Cluster Manager.
-        fix: Fail it over and change it by Transact-SQL or in Management Studio.
+        failed: The availability group is managed in Failover Cluster Manager.
+        fix: Fail it over and change it with Transact-SQL or in Management Studio.
 
   - of: sql-linux-pacemaker-groups.failover
     example: {workload: {product: sql-server, topology: availability-group}, cluster: {service: pacemaker}}
@@ -74,12 +74,12 @@ parts:
       - uses: replicas-on-one-node
         caps: not-supported
         failed: One node cannot hold two replicas of the same availability group.
-        fix: Give each replica a node of its own.
+        fix: Give each replica its own node.
       - uses: group-across-clusters
         requires: {workload.distributed_availability_group: true}
         caps: requirement-not-met
-        failed: An availability group spans two clusters only while it is migrated.
-        fix: Make a group in each cluster, and join them as a distributed availability group.
+        failed: An availability group can span two clusters only while it is migrated.
+        fix: Create a group in each cluster, and join them as a distributed availability group.
         examples:
           holds: [{workload: {distributed_availability_group: true}}]
           fails: [{workload: {distributed_availability_group: false}}]
@@ -95,7 +95,7 @@ parts:
       - uses: configuration-only-on-express
       - uses: several-configuration-only-replicas
         caps: not-supported
-        failed: A group has one configuration-only replica at most.
+        failed: A group can have only one configuration-only replica.
         fix: Keep one.
       - uses: configuration-only-primary
         caps: not-supported
@@ -134,12 +134,12 @@ parts:
         fix: Create one on each instance.
       - uses: duplicate-group-names
         caps: requirement-not-met
-        failed: Replicas, and the groups of one cluster, need names of their own.
+        failed: Replicas, and the groups of one cluster, need unique names.
         fix: Choose another name.
       - uses: group-name-characters
         requires: {uses.group-name-characters: {at_most: 128}}
         caps: not-supported
-        failed: The name of the availability group has {uses.group-name-characters} characters; it may have 128.
+        failed: The name of the availability group has {uses.group-name-characters} characters; the limit is 128.
         fix: Choose a shorter name.
         examples:
           holds: [{uses: {group-name-characters: 0}}, {uses: {group-name-characters: 128}}]
@@ -150,7 +150,7 @@ parts:
     rules:
       - uses: listener-kerberos
         caps: not-supported
-        failed: On a workgroup cluster the listener has no Kerberos.
+        failed: On a workgroup cluster the listener does not support Kerberos.
         fix: Use SQL logins, or join the nodes to a domain.
       - uses: endpoints-without-certificates
         caps: not-supported
@@ -160,7 +160,7 @@ parts:
   - of: availability-groups-listeners.several
     example: {workload: {product: sql-server, topology: availability-group}, cluster: {service: mscs}}
     rules:
-      - {uses: several-listeners, provided: the further listeners are made in the cluster}
+      - {uses: several-listeners, provided: the additional listeners are created in the cluster}
 
   - of: sql-linux-groups-overview.listener-is-optional
     example: {workload: {product: sql-server, topology: availability-group}}
@@ -173,7 +173,7 @@ parts:
       - uses: basic-group-conversion
         caps: not-supported
         failed: A basic availability group cannot be converted into an advanced one.
-        fix: Drop it, and create it anew on Enterprise edition.
+        fix: Drop it, and re-create it on Enterprise edition.
 
   - of: availability-groups-upgrades.no-cluster-aware-updating
     example: {workload: {product: sql-server, topology: availability-group}, cluster: {service: mscs}}
@@ -186,4 +186,4 @@ parts:
       - uses: cluster-aware-updating
         caps: not-supported
         failed: The availability group is updated by Cluster-Aware Updating.
-        fix: Update one replica after the other, the secondaries first.
+        fix: Update one replica at a time, the secondaries first.

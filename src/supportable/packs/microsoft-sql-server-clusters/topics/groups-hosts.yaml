@@ -24,7 +24,7 @@ parts:
       - uses: replica-short-of-space
         caps: requirement-not-met
         failed: A replica has too little disk space for the databases of the group.
-        fix: Give each replica room for all databases of the group, and for their growth.
+        fix: Give each replica enough space for all databases of the group, and for their growth.
 
   - of: availability-groups-prerequisites.resource-governor
     example: {workload: {product: sql-server, topology: availability-group}, cluster: {service: mscs}}
@@ -38,7 +38,7 @@ parts:
       - uses: always-on-disabled
         caps: requirement-not-met
         failed: Always On is not enabled on an instance of the group.
-        fix: Enable it on each instance; after the cluster was created anew, disable it and enable it again.
+        fix: Enable it on each instance; after the cluster is re-created, disable it and enable it again.
       - uses: filestream-disabled-on-replica
         caps: requirement-not-met
         failed: FILESTREAM is not enabled on every instance of the group.
@@ -81,7 +81,7 @@ parts:
     rules:
       - uses: server-name-mismatch
         caps: requirement-not-met
-        failed: The server name in SQL Server is not that of Windows.
+        failed: The server name in SQL Server differs from the Windows computer name.
         fix: Give SQL Server the name of the computer before it joins the group.
 
   - of: availability-groups-prerequisites.no-further-resources
@@ -89,8 +89,8 @@ parts:
     rules:
       - uses: resources-in-group-role
         caps: requirement-not-met
-        failed: The cluster role of the availability group has further resources, or changed dependencies.
-        fix: Move the resources to a role of their own, and restore the dependencies.
+        failed: The cluster role of the availability group has additional resources, or changed dependencies.
+        fix: Move the resources to their own role, and restore the dependencies.
 
   - of: availability-groups-prerequisites.permissions
     example: {workload: {product: sql-server, topology: availability-group}, cluster: {service: mscs}}
@@ -136,7 +136,7 @@ parts:
     example: {workload: {product: sql-server, topology: availability-group}, cluster: {service: mscs}}
     rules:
       - uses: replicas-on-several-fcis
-        provided: they fail over by hand, and no node may own two of them
+        provided: they fail over manually, and no node may own two of them
 
   - of: availability-groups-transactions.from-creation
     example: {workload: {product: sql-server, topology: availability-group, release: sql-server-2016, service_pack: 1}, cluster: {service: mscs}}
@@ -153,7 +153,7 @@ parts:
       - uses: dtc-for-existing-group
         caps: not-supported
         failed: Up to SQL Server 2016 SP1 an existing availability group cannot be altered for distributed transactions.
-        fix: Create the group anew with `DTC_SUPPORT = PER_DB`.
+        fix: Re-create the group with `DTC_SUPPORT = PER_DB`.
 
   - of: availability-groups-dtc.altering
     example: {workload: {product: sql-server, topology: availability-group, release: sql-server-2017}, cluster: {service: mscs}}
@@ -181,4 +181,4 @@ parts:
       - uses: azure-listener-without-routing
         caps: requirement-not-met
         failed: In one subnet of Azure the listener has neither a load balancer nor a distributed network name.
-        fix: Add one of the two, or give each replica a subnet of its own.
+        fix: Add one of the two, or give each replica its own subnet.

@@ -106,7 +106,7 @@ parts:
         uses: distributed-network-name
         applies: {workload.topology: availability-group, workload.release: [sql-server-2012, sql-server-2014]}
         caps: not-supported
-        failed: A listener has a distributed network name from SQL Server 2016 SP3 on.
+        failed: A listener can have a distributed network name in SQL Server 2016 SP3 and later.
         fix: Use several subnets, or a load balancer.
         examples:
           fails: [{workload: {topology: availability-group, release: sql-server-2012}}, {workload: {topology: availability-group, release: sql-server-2014}}]
@@ -115,7 +115,7 @@ parts:
         uses: distributed-network-name
         applies: {workload.topology: failover-cluster-instance, workload.release: {at_most: sql-server-2017}}
         caps: not-supported
-        failed: A failover cluster instance has a distributed network name from SQL Server 2019 CU2 on.
+        failed: A failover cluster instance can have a distributed network name in SQL Server 2019 CU2 and later.
         fix: Use several subnets, or a load balancer.
         examples:
           fails:
@@ -136,7 +136,7 @@ parts:
       - uses: csv-as-witness
         caps: not-supported
         failed: A Cluster Shared Volume cannot be the disk witness.
-        fix: Give the witness a small disk of its own.
+        fix: Give the witness its own small disk.
 
   - of: sql-server-smb.paths
     example: {workload: {product: sql-server, release: sql-server-2012}, nodes: [{os: {release: windows-server-2008}}]}
@@ -164,7 +164,7 @@ parts:
       - uses: smb-version
         requires: {uses.smb-version: {at_least: "3"}}
         caps: requirement-not-met
-        failed: The share does not have SMB 3.0, which SQL Server asks for.
+        failed: The share does not have SMB 3.0, which SQL Server requires.
         fix: Use SMB 3.0 or later, on Windows Server or on Samba 4.0 or later.
         examples:
           holds: [{uses: {smb-version: "3"}}, {uses: {smb-version: "3.0.1"}}]
@@ -172,7 +172,7 @@ parts:
       - uses: samba-version
         requires: {uses.samba-version: {at_least: "4"}}
         caps: requirement-not-met
-        failed: The share is on Samba {uses.samba-version}; SQL Server asks for 4.0 or later.
+        failed: The share is on Samba {uses.samba-version}; SQL Server requires 4.0 or later.
         fix: Use SMB 3.0 or later, on Windows Server or on Samba 4.0 or later.
         examples:
           holds: [{uses: {samba-version: "4"}}, {uses: {samba-version: "4.0.1"}}]
@@ -183,7 +183,7 @@ parts:
     rules:
       - uses: binaries-on-nfs
         caps: not-supported
-        failed: Only the directories below /var/opt/mssql may lie on NFS.
+        failed: Only the directories below /var/opt/mssql may be on NFS.
         fix: Install the binaries on a local disk.
 
   - of: sql-linux-second-agent.preview
@@ -193,7 +193,7 @@ parts:
       - uses: ha-agent-v2
         caps: requirement-not-met
         failed: The second HA agent is a preview.
-        fix: Use the first in production.
+        fix: Use the first HA agent in production.
 
   - of: sql-linux-pacemaker-basics.no-witness
     example: {workload: {product: sql-server}, cluster: {service: pacemaker}}

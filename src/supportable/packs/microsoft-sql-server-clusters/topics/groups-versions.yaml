@@ -4,7 +4,7 @@ parts:
     example: {workload: {product: sql-server, topology: availability-group}}
     rules:
       - uses: same-patch-level
-      - {uses: secondaries-upgraded-first, provided: the other replicas follow at once}
+      - {uses: secondaries-upgraded-first, provided: the other replicas follow immediately}
       # The page sets updates apart from versions, and forbids only a mix of versions.
       - {uses: different-patch-levels, applies: {cluster.rolling_upgrade: workload},
          examples: {holds: [{cluster: {rolling_upgrade: workload}}], not-applicable: [{cluster: {rolling_upgrade: operating-system}}]}}
@@ -13,7 +13,7 @@ parts:
         requires: {cluster.rolling_upgrade: workload}
         caps: not-supported
         failed: The replicas have different releases, which is supported only during a rolling upgrade.
-        fix: Bring all replicas to one release, the secondaries first.
+        fix: Upgrade all replicas to the same release, the secondaries first.
         examples:
           holds: [{cluster: {rolling_upgrade: workload}, workload: {distributed_availability_group: false}}]
           fails: [{cluster: {rolling_upgrade: operating-system}, workload: {distributed_availability_group: false}}]
@@ -32,7 +32,7 @@ parts:
         applies: {cluster.rolling_upgrade: none}
         caps: requirement-not-met
         failed: The nodes of the failover cluster instance have different releases of SQL Server.
-        fix: Finish the upgrade on every node, or install the newer release as an instance of its own.
+        fix: Finish the upgrade on every node, or install the newer release as its own instance.
         examples:
           fails: [{cluster: {rolling_upgrade: none}}]
 

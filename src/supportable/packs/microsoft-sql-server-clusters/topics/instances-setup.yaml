@@ -20,14 +20,14 @@ parts:
     example: {workload: {product: sql-server, topology: failover-cluster-instance}, cluster: {service: mscs}}
     rules:
       - uses: differently-configured-nodes
-        provided: you accept that Microsoft advises identical nodes
+        provided: you accept that Microsoft recommends identical nodes
 
   - of: before-installing-failover-clustering.base-drives
     example: {workload: {product: sql-server, topology: failover-cluster-instance}, cluster: {service: mscs}}
     rules:
       - uses: mount-point-on-local-drive
         caps: requirement-not-met
-        failed: The base drive of a mount point is no clustered drive with a letter.
+        failed: The base drive of a mount point is not a clustered drive with a letter.
         fix: Mount the volume below a clustered drive of the instance.
       - uses: volume-guid-paths
         caps: not-supported
@@ -49,18 +49,18 @@ parts:
     rules:
       - uses: [service-account-is-administrator, beside-release]
         caps: requirement-not-met
-        failed: Beside an earlier release, a service account of SQL Server is a local administrator.
+        failed: In a side-by-side installation with an earlier release, a SQL Server service account is a local administrator.
         fix: Remove it from the local Administrators group.
       - uses: groups-of-another-domain
         caps: requirement-not-met
-        failed: The domain groups of the instance lie in another domain than the nodes.
+        failed: The domain groups of the instance are in a different domain from the nodes.
         fix: Use groups in the domain of the nodes; their members may come from the parent domain.
 
   - of: before-installing-failover-clustering.network-advice
     example: {workload: {product: sql-server, topology: failover-cluster-instance}, cluster: {service: mscs}}
     rules:
       - uses: file-share-beside-instance
-        provided: you accept that Microsoft advises a name, an address and a drive of its own for the share
+        provided: you accept that Microsoft recommends a name, an address and its own drive for the share
       - uses: named-pipes
         provided: you accept that Microsoft recommends TCP/IP in a cluster
 
@@ -77,7 +77,7 @@ parts:
     rules:
       - uses: remote-registry-disabled
         caps: requirement-not-met
-        failed: The Remote Registry service does not run.
+        failed: The Remote Registry service is not running.
         fix: Start it on all nodes.
       - uses: remote-administration-disabled
         caps: requirement-not-met
@@ -98,7 +98,7 @@ parts:
       - uses: wow-mode
         caps: not-supported
         failed: A failover cluster instance is not supported in WOW mode.
-        fix: Install a 64-bit instance beside it, and migrate.
+        fix: Install a 64-bit instance alongside it, and migrate.
 
   - of: before-installing-failover-clustering.health-check
     example: {workload: {product: sql-server, topology: failover-cluster-instance}, cluster: {service: mscs}}

@@ -16,7 +16,7 @@ parts:
           fails: [{uses: {instance-count: 51}}]
       - {id: up-to-25, uses: instance-count, applies: {uses.instance-count: {at_most: 25}}, provided: each instance has disks and databases of its own,
          examples: {holds: [{uses: {instance-count: 0}}, {uses: {instance-count: 25}}], not-applicable: [{uses: {instance-count: 26}}]}}
-      - {id: more-than-25, uses: instance-count, unless_uses: smb-storage, applies: {uses.instance-count: {above: 25}}, provided: they lie on SMB shares,
+      - {id: more-than-25, uses: instance-count, unless_uses: smb-storage, applies: {uses.instance-count: {above: 25}}, provided: they are on SMB shares,
          examples: {holds: [{uses: {instance-count: 26}}], not-applicable: [{uses: {instance-count: 25}}]}}
       - id: more-than-25-on-disks
         uses: instance-count
@@ -58,11 +58,11 @@ parts:
     rules:
       - uses: mixed-address-dependencies
         caps: not-supported
-        failed: An instance over several subnets mixes AND and OR dependencies of its addresses.
+        failed: A multi-subnet instance mixes AND and OR dependencies of its addresses.
         fix: Keep one address for each subnet, joined by OR.
       - uses: several-addresses-in-a-subnet
         caps: not-supported
-        failed: An instance over several subnets has two addresses in one of them.
+        failed: A multi-subnet instance has two addresses in one subnet.
         fix: Keep one address for each subnet.
 
   - of: failover-cluster-instances.disaster-recovery
@@ -83,7 +83,7 @@ parts:
   - of: sql-linux-subnets.several
     example: {workload: {product: sql-server}, cluster: {service: pacemaker}}
     rules:
-      - {uses: several-subnets, provided: the vendor of the system supports the sites}
+      - {uses: several-subnets, provided: the operating system vendor supports the sites}
 
   - of: failover-cluster-instances.same-windows
     example: {workload: {product: sql-server, topology: failover-cluster-instance}, cluster: {service: mscs}}
@@ -91,7 +91,7 @@ parts:
       - uses: windows-and-linux-nodes
         caps: not-supported
         failed: One failover cluster instance cannot have nodes with both Windows and Linux.
-        fix: Use one system on all nodes.
+        fix: Use the same operating system on all nodes.
 
   - of: sql-linux-pacemaker-basics.across-distributions
     example: {workload: {product: sql-server}, cluster: {service: pacemaker}}
@@ -99,7 +99,7 @@ parts:
       - uses: different-distributions
         caps: not-supported
         failed: The nodes of one Pacemaker cluster run different distributions.
-        fix: Use one distribution, or join two clusters by a distributed availability group.
+        fix: Use one distribution, or join two clusters with a distributed availability group.
 
   - of: sql-server-side-by-side.instances
     example: {workload: {product: sql-server}, nodes: [{os: {release: windows-server-2008}}]}
@@ -123,13 +123,13 @@ parts:
       - {uses: default-instance}
       - uses: named-instances
         caps: not-supported
-        failed: On Linux a server has no named instance of SQL Server.
-        fix: Use the default instance, and give each instance servers of its own.
+        failed: On Linux, SQL Server does not support named instances.
+        fix: Use the default instance, and give each instance its own servers.
       - uses: several-instances
         unless_uses: containers
         caps: not-supported
-        failed: On Linux a server has one instance of SQL Server.
-        fix: Give each instance servers of its own.
+        failed: On Linux, a server can have only one instance of SQL Server.
+        fix: Give each instance its own servers.
 
   - of: reporting-services-availability.databases-alone
     example: {workload: {product: sql-server}, cluster: {service: mscs}}
@@ -158,7 +158,7 @@ parts:
     rules:
       - uses: failover-by-nlb
         caps: not-supported
-        failed: Network Load Balancing is no high availability for SQL Server.
+        failed: Network Load Balancing is not a high availability solution for SQL Server.
         fix: Use an availability group or a failover cluster instance.
 
   - of: kb327518.no-move-to-another-domain
@@ -181,13 +181,13 @@ parts:
       - uses: renaming-network-name
         unless_uses: [sql-replication, merge-replication, replication-subscriber, database-mirroring]
         applies: {workload.topology: failover-cluster-instance}
-        provided: it takes no part in replication or mirroring
+        provided: it is not used in replication or mirroring
         examples:
           holds: [{workload: {topology: failover-cluster-instance}}]
       - uses: renaming-nodes
         unless_uses: [sql-replication, merge-replication, replication-subscriber, database-mirroring]
         applies: {cluster.service: none, some: {nodes: {nodes.os.release: {family: windows}}}}
-        provided: it takes no part in replication or mirroring, and you update sys.servers
+        provided: it is not used in replication or mirroring, and you update sys.servers
         examples:
           holds:
             - {cluster: {service: none}, nodes: [{os: {release: "windows-nt-4.0"}}]}

@@ -18,7 +18,7 @@ parts:
             - {workload.release: sql-server-2025, uses.restore-from: {at_most: sql-server-2025}}
         caps: not-supported
         failed: "{workload.release} cannot restore a backup of a later release, whatever its compatibility level."
-        fix: Restore it on the same or a later release, or copy schema and data by scripts.
+        fix: Restore it on the same or a later release, or copy schema and data with scripts.
         examples:
           holds:
             - {workload: {release: sql-server-2005}, uses: {restore-from: sql-server-2005}}
@@ -129,7 +129,7 @@ parts:
             - {workload.release: sql-server-2025, uses.attach-from: {at_most: sql-server-2025}}
         caps: not-supported
         failed: "{workload.release} cannot use the database files of a later release."
-        fix: Copy schema and data by scripts.
+        fix: Copy schema and data with scripts.
         examples:
           holds:
             - {workload: {release: sql-server-2005}, uses: {attach-from: sql-server-2005}}
@@ -251,19 +251,19 @@ parts:
     rules:
       - uses: mirroring-with
         caps: requirement-not-met
-        failed: The partners of the mirroring run different releases, which is meant only for the time of an upgrade.
-        fix: Bring both to one release.
+        failed: The mirroring partners run different releases, which is intended only during an upgrade.
+        fix: Upgrade both to the same release.
       - id: different-editions
         uses: [different-editions, database-mirroring]
         unless_uses: mirroring-witness
         caps: requirement-not-met
-        failed: The partners of the mirroring differ in their edition.
-        fix: Use one release and edition on both.
+        failed: The mirroring partners have different editions.
+        fix: Use the same release and edition on both.
       - id: different-releases
         uses: [different-sql-releases, database-mirroring]
         caps: requirement-not-met
-        failed: The partners of the mirroring differ in their release.
-        fix: Use one release and edition on both.
+        failed: The mirroring partners have different releases.
+        fix: Use the same release and edition on both.
       - id: simple-recovery
         uses: [simple-recovery, database-mirroring]
         caps: not-supported

@@ -8,7 +8,7 @@ parts:
         applies: {uses.windows-client: 11, workload.release: {below: sql-server-2017}}
         caps: not-supported
         failed: "{workload.release} is not supported on Windows 11."
-        fix: Change the release of one of the two.
+        fix: Change the release of SQL Server or Windows.
         examples:
           fails:
             - {uses: {windows-client: 11}, workload: {release: sql-server-2005}}
@@ -22,7 +22,7 @@ parts:
         applies: {uses.windows-client: 10, workload.release: {below: sql-server-2012}}
         caps: not-supported
         failed: "{workload.release} is not supported on Windows 10."
-        fix: Change the release of one of the two.
+        fix: Change the release of SQL Server or Windows.
         examples:
           fails:
             - {uses: {windows-client: 10}, workload: {release: sql-server-2005}}
@@ -36,7 +36,7 @@ parts:
         applies: {uses.windows-client: 8, workload.release: {at_least: sql-server-2019}}
         caps: not-supported
         failed: "{workload.release} is not supported on Windows 8 or 8.1."
-        fix: Change the release of one of the two.
+        fix: Change the release of SQL Server or Windows.
         examples:
           fails:
             - {uses: {windows-client: 8}, workload: {release: sql-server-2019}}
@@ -73,7 +73,7 @@ parts:
         applies: {uses.windows-client: {at_most: 7}}
         caps: not-supported
         failed: "{workload.release} is not supported on Windows 7."
-        fix: Change the release of one of the two.
+        fix: Change the release of SQL Server or Windows.
         examples:
           fails: [{uses: {windows-client: 0}}, {uses: {windows-client: 7}}]
           not-applicable: [{uses: {windows-client: 8}}]
@@ -89,7 +89,7 @@ parts:
             - {workload: {edition: web}, uses: {windows-client: 0}}
       - uses: 32-bit-sql-server
         caps: not-supported
-        failed: SQL Server has no 32-bit version from 2016 on.
+        failed: SQL Server 2016 and later have no 32-bit version.
         fix: Use a 64-bit Windows.
 
   - of: sql-server-2016-requirements.case-insensitive
@@ -106,8 +106,8 @@ parts:
     rules:
       - uses: case-sensitive-windows
         caps: not-supported
-        failed: Case sensitivity is switched on in Windows.
-        fix: Switch it off; a collation may still be case-sensitive.
+        failed: Case sensitivity is enabled in Windows.
+        fix: Disable it; a collation may still be case-sensitive.
 
   - of: kb4047326.systems-and-file-systems
     example: {workload: {product: sql-server}}
@@ -118,12 +118,12 @@ parts:
         fix: Use a release of RHEL or Ubuntu that this release of SQL Server supports.
       - uses: macos-or-freebsd
         caps: limited-or-none
-        failed: SQL Server runs on a system that Microsoft does not list.
+        failed: SQL Server runs on an operating system that Microsoft does not list.
         fix: Use Windows, RHEL or Ubuntu.
       - uses: arm-processors
         caps: limited-or-none
         failed: SQL Server is supported on x64 processors only.
-        fix: Use machines with processors of Intel or AMD.
+        fix: Use machines with Intel or AMD processors.
 
   - of: kb4047326.containers
     example: {workload: {product: sql-server}}
@@ -168,8 +168,8 @@ parts:
     rules:
       - uses: product-support-under-esu
         caps: requirement-not-met
-        failed: Extended Security Updates bring no support for SQL Server itself, only for the updates.
-        fix: Upgrade to a release in support.
+        failed: Extended Security Updates include no support for SQL Server itself, only for the updates.
+        fix: Upgrade to a supported release.
 
   - of: sql-server-2017-editions.developer
     example: {workload: {product: sql-server, edition: developer}}
@@ -226,12 +226,12 @@ parts:
         - {workload: {product: sql-server, release: sql-server-2005}, nodes: [{os: {release: rhel-6}}]}
         - {workload: {product: sql-server, release: sql-server-2005}, nodes: [{os: {release: sles-11}}]}
     rules:
-      - {uses: database-mirroring, caps: not-supported, failed: SQL Server on Linux has no database mirroring., fix: Run it on Windows.}
-      - {uses: merge-replication, caps: not-supported, failed: SQL Server on Linux has no merge replication., fix: Run it on Windows.}
-      - {uses: filestream, caps: not-supported, failed: SQL Server on Linux has no FILESTREAM or FileTable., fix: Run it on Windows.}
-      - {uses: xp-cmdshell, caps: not-supported, failed: SQL Server on Linux has no xp_cmdshell., fix: Run it on Windows.}
-      - {uses: analysis-services, caps: not-supported, failed: SQL Server on Linux has no Analysis Services., fix: Run it on Windows.}
-      - {uses: reporting-services, caps: not-supported, failed: SQL Server on Linux has no Reporting Services., fix: Run it on Windows.}
+      - {uses: database-mirroring, caps: not-supported, failed: SQL Server on Linux does not support database mirroring., fix: Run it on Windows.}
+      - {uses: merge-replication, caps: not-supported, failed: SQL Server on Linux does not support merge replication., fix: Run it on Windows.}
+      - {uses: filestream, caps: not-supported, failed: SQL Server on Linux does not support FILESTREAM or FileTable., fix: Run it on Windows.}
+      - {uses: xp-cmdshell, caps: not-supported, failed: SQL Server on Linux does not support xp_cmdshell., fix: Run it on Windows.}
+      - {uses: analysis-services, caps: not-supported, failed: SQL Server on Linux does not support Analysis Services., fix: Run it on Windows.}
+      - {uses: reporting-services, caps: not-supported, failed: SQL Server on Linux does not support Reporting Services., fix: Run it on Windows.}
 
   - of: sql-server-tls.versions
     example: {workload: {product: sql-server}}
@@ -240,8 +240,8 @@ parts:
       - uses: tls-12-disabled
         applies: {workload.release: {at_least: sql-server-2022}, some: {nodes: {nodes.os.release: {family: windows}}}}
         caps: requirement-not-met
-        failed: TLS 1.2 is switched off, and SQL Server needs it.
-        fix: Leave TLS 1.2 switched on.
+        failed: TLS 1.2 is disabled, and SQL Server needs it.
+        fix: Leave TLS 1.2 enabled.
         examples:
           fails:
             - {workload: {release: sql-server-2022}, nodes: [{os: {release: "windows-nt-4.0"}}]}
@@ -306,7 +306,7 @@ parts:
     rules:
       - uses: changing-domain-role
         caps: not-supported
-        failed: A server with SQL Server is made a domain controller, or ceases to be one.
+        failed: A server with SQL Server is promoted to or demoted from a domain controller.
         fix: Uninstall SQL Server first, or use another server.
 
   - of: kb956893.snapshots
@@ -314,7 +314,7 @@ parts:
     rules:
       - uses: snapshots-without-vss
         caps: not-supported
-        failed: Snapshots of the virtual machine are made without VSS.
+        failed: Snapshots of the virtual machine are taken without VSS.
         fix: Use a backup that works with the volume shadow copy service.
 
   - of: kb956893.backups
@@ -331,7 +331,7 @@ parts:
          examples: {holds: [{cluster: {service: none}, nodes: [{hypervisor: hyper-v}]}, {cluster: {service: none}, nodes: [{hypervisor: hyper-v}, {hypervisor: vmware}]}], not-applicable: [{cluster: {service: mscs}, nodes: [{hypervisor: hyper-v}]}, {cluster: {service: none}, nodes: [{hypervisor: vmware}]}]}}
       - uses: nested-virtualisation
         applies: {workload.production: true}
-        provided: you accept that Microsoft recommends nested virtualisation for tests and development only
+        provided: you accept that Microsoft recommends nested virtualization for tests and development only
         examples:
           holds: [{workload: {production: true}}]
 

@@ -38,7 +38,7 @@ parts:
       - id: analysis-services
         uses: [analysis-services, smb-storage]
         caps: not-supported
-        failed: The data of Analysis Services cannot lie on an SMB share.
+        failed: The data of Analysis Services cannot be on an SMB share.
         fix: Use local disks, a SAN or Storage Spaces Direct.
 
   - of: sql-server-smb.paths
@@ -50,12 +50,12 @@ parts:
       - {uses: storage-on-scale-out-file-server, provided: the file server runs on other nodes}
       - uses: mapped-drives
         caps: not-supported
-        failed: Database files cannot lie on a mapped network drive.
-        fix: Name an ordinary share by its UNC path.
+        failed: Database files cannot be on a mapped network drive.
+        fix: Specify a regular share by its UNC path.
       - uses: administrative-shares
         caps: not-supported
-        failed: Database files cannot lie on an administrative share.
-        fix: Name an ordinary share by its UNC path.
+        failed: Database files cannot be on an administrative share.
+        fix: Specify a regular share by its UNC path.
       - id: filestream
         uses: [filestream, smb-storage]
         caps: not-supported
@@ -69,7 +69,7 @@ parts:
       - {uses: smb-storage}
       - uses: local-tempdb
         caps: not-supported
-        failed: On Linux not even tempdb of a failover cluster instance may be local.
+        failed: On Linux, even tempdb of a failover cluster instance cannot be local.
         fix: Put it on the shared storage.
       - uses: local-disks
         caps: not-supported
@@ -79,7 +79,7 @@ parts:
   - of: sql-linux-installation.file-systems
     example: {workload: {product: sql-server}, nodes: [{os: {release: rhel-7}}]}
     rules:
-      - {uses: nfs, provided: NFS is of version 4.2 or later}
+      - {uses: nfs, provided: NFS is version 4.2 or later}
       - uses: nfs-version
         requires: {uses.nfs-version: {at_least: "4.2"}}
         caps: not-supported

@@ -224,7 +224,7 @@ parts:
   - of: sql-server-2019-upgrades.log-shipping
     example: {workload: {product: sql-server, release: sql-server-2019}, nodes: [{os: {release: windows-server-2008}}]}
     rules:
-      - {uses: log-shipping-from, applies: {uses.log-shipping-from: {at_least: sql-server-2008, below: sql-server-2019}}, provided: you need not fail back,
+      - {uses: log-shipping-from, applies: {uses.log-shipping-from: {at_least: sql-server-2008, below: sql-server-2019}}, provided: you do not need to fail back,
          examples: {holds: [{uses: {log-shipping-from: sql-server-2008}}, {uses: {log-shipping-from: sql-server-2008-r2}}, {uses: {log-shipping-from: sql-server-2017}}], not-applicable: [{uses: {log-shipping-from: sql-server-2005}}, {uses: {log-shipping-from: sql-server-2019}}]}}
       - id: from-2008
         uses: log-shipping-from
@@ -340,7 +340,7 @@ parts:
   - of: sql-server-2022-upgrades.log-shipping
     example: {workload: {product: sql-server, release: sql-server-2022}, nodes: [{os: {release: windows-server-2012}}]}
     rules:
-      - {uses: log-shipping-from, applies: {uses.log-shipping-from: {at_least: sql-server-2008, below: sql-server-2022}}, provided: you need not fail back,
+      - {uses: log-shipping-from, applies: {uses.log-shipping-from: {at_least: sql-server-2008, below: sql-server-2022}}, provided: you do not need to fail back,
          examples: {holds: [{uses: {log-shipping-from: sql-server-2008}}, {uses: {log-shipping-from: sql-server-2008-r2}}, {uses: {log-shipping-from: sql-server-2019}}], not-applicable: [{uses: {log-shipping-from: sql-server-2005}}, {uses: {log-shipping-from: sql-server-2022}}]}}
       - id: from-2008
         uses: log-shipping-from
@@ -451,7 +451,7 @@ parts:
   - of: sql-server-2025-upgrades.log-shipping
     example: {workload: {product: sql-server, release: sql-server-2025}, nodes: [{os: {release: windows-server-2012}}]}
     rules:
-      - {uses: log-shipping-from, applies: {uses.log-shipping-from: {at_least: sql-server-2008, below: sql-server-2025}}, provided: you need not fail back,
+      - {uses: log-shipping-from, applies: {uses.log-shipping-from: {at_least: sql-server-2008, below: sql-server-2025}}, provided: you do not need to fail back,
          examples: {holds: [{uses: {log-shipping-from: sql-server-2008}}, {uses: {log-shipping-from: sql-server-2008-r2}}, {uses: {log-shipping-from: sql-server-2022}}], not-applicable: [{uses: {log-shipping-from: sql-server-2005}}, {uses: {log-shipping-from: sql-server-2025}}]}}
       - id: from-2008
         uses: log-shipping-from

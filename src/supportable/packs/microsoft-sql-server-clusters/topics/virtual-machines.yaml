@@ -13,7 +13,7 @@ parts:
     rules:
       - uses: replica-without-write-order
         caps: not-supported
-        failed: Hyper-V Replica does not preserve the order of writes across disks.
+        failed: Hyper-V Replica does not preserve write order across disks.
         fix: Run `Set-VMReplication -VMName NAME -EnableWriteOrderPreservationAcrossDisks 1`.
 
   - of: kb956893.geo-replication
@@ -21,7 +21,7 @@ parts:
     rules:
       - uses: geo-replicated-storage
         unless_uses: database-on-several-disks
-        provided: the data and log files of each database lie on one disk
+        provided: the data and log files of each database are on one disk
       - uses: [geo-replicated-storage, database-on-several-disks]
         caps: not-supported
         failed: Geo-replication is not supported for a database on several disks.
@@ -51,7 +51,7 @@ parts:
         applies: {workload.topology: {is_not: failover-cluster-instance}}
         examples: {fails: [{workload: {topology: availability-group}}], not-applicable: [{workload: {topology: failover-cluster-instance}}]}
         caps: not-supported
-        failed: Azure Files does not hold the data or log files of SQL Server.
+        failed: Azure Files is not supported for SQL Server data or log files.
         fix: Use managed disks. Only a failover cluster instance may use premium file shares.
       - uses: databases-on-azure-files
         id: premium-file-shares

@@ -9,5 +9,5 @@ choices:
   - field: workload.extended_support
     when: {workload.product: sql-server}
     values: [none, extended-security-updates]
-    none: no, nothing
+    none: no, none
     rank: 20

@@ -1,7 +1,7 @@
 # What is assumed where nobody gave a fact.
 
 defaults:
-  - says: hosts of Hyper-V that are in support, and new enough for their guests
+  - says: the Hyper-V hosts are supported and new enough for their guests
     when: {nodes.hypervisor: hyper-v, workload.product: sql-server}
     assume: {nodes.hypervisor_version: ["2025", "2022", "2019", "2016"]}
     why: Hosts are mostly upgraded before their guests.
@@ -11,7 +11,7 @@ defaults:
   - says: databases on volumes that are neither compressed nor encrypted
     when: {workload.product: sql-server, nodes.os.release: {family: windows}}
     assume: {nodes.data_compressed: false, nodes.data_encrypted_by_efs: false}
-    why: Both are off until somebody turns them on, and Setup refuses such a drive.
+    why: Both are disabled by default, and Setup rejects such a drive.
     source: Before installing failover clustering, Verify your hardware solution
     rank: 210
 
@@ -22,7 +22,7 @@ defaults:
     source: KB 4047326, Supported file systems
     rank: 210
 
-  - says: a server that is no read-only domain controller
+  - says: the server is not a read-only domain controller
     when: {workload.product: sql-server, nodes.os.release: {family: windows}}
     assume: {nodes.domain_role: [member-server, stand-alone-server, domain-controller]}
     why: SQL Server is not supported on one, and its guides say so first.
@@ -38,14 +38,14 @@ defaults:
       workload.edition: as-required
       workload.replicas: as-required
       workload.databases: as-required
-    why: Setup offers no more nodes than the edition has, and Standard edition makes basic availability groups only. Workgroup clusters are few.
+    why: Setup offers no more nodes than the edition allows, and Standard edition creates only basic availability groups. Workgroup clusters are rare.
     source: product behaviour; workgroup clusters by our estimate
     rank: 210
 
-  - says: each instance has a cluster group of its own, no mount points, no Cluster Shared Volumes
+  - says: each instance has its own cluster group, no mount points, no Cluster Shared Volumes
     when: {workload.product: sql-server, cluster.service: mscs}
     assume: {workload.own_group: true, cluster.mounted_volumes: false, cluster.shared_volumes: false}
-    why: Setup makes the group. Mount points are in wider use than the other two.
+    why: Setup creates the group. Mount points are more common than the other two.
     source: our estimate
     rank: 210
 
@@ -54,36 +54,36 @@ defaults:
     assume: {workload.topology: failover-cluster-instance}
     question: Is it a failover cluster instance or an availability group?
     if_so: it is a failover cluster instance
-    why: Who speaks of a SQL Server cluster mostly means an instance that moves; who has an availability group calls it so.
+    why: '"SQL Server cluster" usually means a failover cluster instance; an availability group is usually called by that name.'
     source: our estimate
     rank: 210
 
   - says: one build of SQL Server on all nodes
     when: {workload.product: sql-server, cluster.service: mscs}
     assume: {nodes.workload_build: as-required}
-    why: Nodes differ while they are updated, and seldom for longer.
+    why: Nodes differ during an update, and rarely for longer.
     source: our estimate
     rank: 210
 
   - says: every node may own the instance
     when: {workload.topology: failover-cluster-instance, workload.release: {at_least: sql-server-2014}}
     assume: {workload.possible_owners: {from: 64, to: 1}}
-    why: Who counts the nodes of an instance means those that run it. No cluster has more than 64.
+    why: The node count of an instance usually means the nodes that can run it. No cluster has more than 64.
     source: our estimate
     rank: 210
 
   - says: an instance within the limits of its edition
     when: {workload.product: sql-server, cluster.service: mscs}
     assume: {workload.possible_owners: as-required}
-    why: Setup offers no more nodes than the edition has.
+    why: Setup offers no more nodes than the edition allows.
     source: product behaviour
     rank: 210
 
-  - says: storage that every node reaches
+  - says: storage that every node can reach
     when: {workload.topology: failover-cluster-instance, nodes.data_storage: {present: true}}
     assume:
       nodes.data_storage: [iscsi, fibre-channel, pass-through, fixed-virtual-disk, dynamic-virtual-disk, fixed-virtual-disk-on-smb-3, dynamic-virtual-disk-on-smb-3, network-attached, network-attached-as-block]
-    why: Direct-attached disks serve only as shared SAS, in a pool or replicated; the fact does not say which it is.
+    why: Direct-attached disks can be used only as shared SAS, in a pool or replicated; the fact does not say which applies.
     source: Always On failover cluster instances, Storage
     rank: 210
 
@@ -97,14 +97,14 @@ defaults:
   - says: the virtual machines share disks
     when: {workload.topology: failover-cluster-instance, cluster.service: mscs, nodes.virtual: true}
     assume: {cluster.shared_storage: as-required, replication.mechanism: [none, third-party]}
-    why: Setup makes no instance without storage that every node reaches.
+    why: Setup cannot create an instance without storage that every node can reach.
     source: product behaviour
     rank: 210
 
   - says: at most 25 instances in the cluster
     when: {workload.topology: failover-cluster-instance, cluster.service: mscs}
     assume: {workload.instances: {from: 1, to: 25}}
-    why: There are drive letters for no more; on SMB shares the limit is 50.
+    why: There are not enough drive letters for more; on SMB shares the limit is 50.
     source: Before installing failover clustering, Verify your hardware solution
     rank: 210
 
@@ -115,12 +115,12 @@ defaults:
     source: Failover cluster instances on Linux, Number of instances and nodes
     rank: 210
 
-  - says: three replicas, or two and one for the configuration
+  - says: three replicas, or two and a configuration-only replica
     when: {workload.product: sql-server, workload.topology: availability-group, cluster.service: pacemaker}
     assume: {workload.replicas: as-required}
-    question: How many replicas has the availability group, one for the configuration included?
+    question: How many replicas does the availability group have, including a configuration-only replica?
     if_so: the group has at least three replicas
-    why: Microsoft's guides for Linux set up three. Groups of two are common on Windows, and come over from there.
+    why: Microsoft's guides for Linux set up three. Groups of two are common on Windows, and are often migrated from there.
     source: our estimate
     rank: 210
 
@@ -130,14 +130,14 @@ defaults:
       workload.synchronous_replicas: as-required
       workload.distributed_availability_group: false
       workload.contained_availability_group: false
-    why: Who has a distributed or contained group calls it so, and few groups have more than three replicas.
+    why: A distributed or contained group is usually called by that name, and few groups have more than three replicas.
     source: our estimate
     rank: 210
 
   - says: an edition of SQL Server that can be clustered
     when: {workload.release: sql-server-2017, workload.topology: availability-group, cluster.service: pacemaker}
     assume: {workload.edition: [enterprise, standard, developer]}
-    why: In this release the rules on replicas hang on the update as well, and Enterprise edition meets most of them.
+    why: In this release the rules on replicas also depend on the update, and Enterprise edition meets most of them.
     source: our estimate
     rank: 210
 
@@ -149,7 +149,7 @@ defaults:
       workload.edition: as-required
       workload.replicas: as-required
       workload.databases: as-required
-    why: SQL Server makes no larger group than its edition allows, with whatever cluster.
+    why: SQL Server cannot create a larger group than its edition allows, with any cluster type.
     source: product behaviour
     rank: 210
 
@@ -167,11 +167,11 @@ defaults:
     source: Availability groups for SQL Server on Linux
     rank: 205
 
-  - says: a third replica that holds the configuration only
+  - says: the third replica is configuration-only
     when: {workload.topology: availability-group, workload.edition: standard, cluster.service: pacemaker}
     assume: {workload.configuration_only_replica: true}
-    question: Does one of the replicas hold the configuration only?
-    if_so: the third replica holds the configuration only
+    question: Is one of the replicas configuration-only?
+    if_so: the third replica is configuration-only
     why: Standard edition has no other third replica, and Pacemaker needs one.
     source: Availability groups for SQL Server on Linux
     rank: 210
@@ -183,54 +183,54 @@ defaults:
     source: product behaviour
     rank: 210
 
-  - says: SBD stands in for the missing fencing device
+  - says: SBD replaces the missing fencing device
     when: {workload.product: sql-server, cluster.service: pacemaker, nodes.os.release: {family: [sles, ubuntu]}, cluster.fencing_devices: 0}
     assume: {cluster.sbd: [true, false]}
     why: Whether its watchdog fences is asked.
     source: our estimate
     rank: 210
 
-  - says: no witness beside Pacemaker
+  - says: no witness with Pacemaker
     when: {workload.product: sql-server, cluster.service: pacemaker}
     assume: {cluster.witness.kind: none}
     why: Pacemaker has none.
     source: Pacemaker for availability groups and failover cluster instances on Linux, Quorum, fence agents, and STONITH
     rank: 210
 
-  - says: virtual machines that Hyper-V Replica does not copy
+  - says: virtual machines that are not replicated by Hyper-V Replica
     when: {workload.product: sql-server, nodes.os.release: {family: [rhel, sles, ubuntu]}, nodes.virtual: true}
     assume: {nodes.replicated_by_hypervisor: false}
-    why: It is off until somebody turns it on.
+    why: It is disabled by default.
     source: our estimate
     rank: 210
 
   - says: a cloud whose virtual machines Microsoft supports for SQL Server
     when: {workload.product: sql-server, nodes.os.release: {family: [rhel, sles, ubuntu]}, nodes.cloud: [aws, google-cloud]}
     assume: {nodes.hypervisor_validated: true}
-    why: Microsoft names Amazon EC2 and Google Cloud beside the validated hypervisors.
+    why: Microsoft names Amazon EC2 and Google Cloud in addition to the validated hypervisors.
     source: KB 4047326, Supported virtualization technologies
     rank: 210
 
   - says: an edition of SQL Server for which Extended Security Updates are sold
     when: {workload.release: [sql-server-2014, sql-server-2016]}
     assume: {workload.edition: as-required}
-    why: Who runs Express or Web edition says so.
+    why: Users of Express or Web edition usually say so.
     source: our estimate
     rank: 210
 
-  - says: an edition that SQL Server 2025 has
+  - says: an edition that exists in SQL Server 2025
     when: {workload.release: sql-server-2025}
     assume: {workload.edition: as-required}
     why: Setup offers no other.
     source: Supported version and edition upgrades (SQL Server 2025)
     rank: 210
 
-  - says: Developer edition serves development or tests
+  - says: Developer edition is used for development or testing
     when: {workload.product: sql-server, workload.edition: developer}
     assume: {workload.production: false}
-    question: Does it serve production?
-    if_so: it serves no production
-    why: It is licensed for nothing else.
+    question: Is it used in production?
+    if_so: it is not used in production
+    why: It is not licensed for any other use.
     source: Editions and supported features of SQL Server 2017
     rank: 210
 
@@ -241,10 +241,10 @@ defaults:
     source: Editions and supported features of SQL Server 2022, High availability
     rank: 210
 
-  - says: a single instance, in no availability group
+  - says: a single instance, not in an availability group
     when: {workload.product: sql-server, cluster.service: none}
     assume: {workload.topology: none}
-    why: Groups without a cluster are few, and who has one says so.
+    why: Groups without a cluster are rare, and their users usually say so.
     source: our estimate
     rank: 210
 

@@ -11,7 +11,7 @@ fields:
     collect: "`SELECT * FROM sys.availability_replicas` (availability_mode)"
   workload.configuration_only_replica:
     kind: boolean
-    meaning: whether one replica of the availability group holds its configuration only
+    meaning: whether one replica of the availability group is configuration-only
     collect: "`SELECT * FROM sys.availability_replicas` (availability_mode_desc)"
   workload.basic_availability_group:
     kind: boolean
@@ -37,5 +37,5 @@ fields:
     collect: the cluster's location rules, or the possible owners of its resources
   workload.own_group:
     kind: boolean
-    meaning: whether each instance has a cluster group of its own, with its own disks, IP address and names
+    meaning: whether each instance has its own cluster group, with its own disks, IP address and names
     collect: {how: "`Get-ClusterResource`, compared with `Get-ClusterGroup`", platform: windows}

@@ -4,7 +4,7 @@ procedures:
   - field: workload.release
     before: {workload.product: sql-server, workload.topology: availability-group, workload.release: {at_least: sql-server-2014}}
     title: Upgrade to {value}
-    how: Switch automatic failover off. Upgrade the secondary replicas first, fail over to a synchronous one, then upgrade the former primary.
+    how: Disable automatic failover. Upgrade the secondary replicas first, fail over to a synchronous one, then upgrade the former primary.
     order: Upgrade one replica at a time, the secondary ones first.
     source: Microsoft, Upgrade availability group replicas, 2018-01-10
     address: https://learn.microsoft.com/sql/database-engine/availability-groups/windows/upgrading-always-on-availability-group-replica-instances
@@ -12,7 +12,7 @@ procedures:
 
   - field: workload.service_pack
     before: {workload.product: sql-server, workload.topology: availability-group}
-    how: Switch automatic failover off. Upgrade the secondary replicas first, fail over to a synchronous one, then upgrade the former primary.
+    how: Disable automatic failover. Upgrade the secondary replicas first, fail over to a synchronous one, then upgrade the former primary.
     order: Upgrade one replica at a time, the secondary ones first.
     source: Microsoft, Upgrade availability group replicas, 2018-01-10
     address: https://learn.microsoft.com/sql/database-engine/availability-groups/windows/upgrading-always-on-availability-group-replica-instances
@@ -20,7 +20,7 @@ procedures:
 
   - field: workload.cumulative_update
     before: {workload.product: sql-server, workload.topology: availability-group}
-    how: Switch automatic failover off. Upgrade the secondary replicas first, fail over to a synchronous one, then upgrade the former primary.
+    how: Disable automatic failover. Upgrade the secondary replicas first, fail over to a synchronous one, then upgrade the former primary.
     order: Upgrade one replica at a time, the secondary ones first.
     source: Microsoft, Upgrade availability group replicas, 2018-01-10
     address: https://learn.microsoft.com/sql/database-engine/availability-groups/windows/upgrading-always-on-availability-group-replica-instances
@@ -29,26 +29,26 @@ procedures:
   - field: workload.release
     before: {workload.release: {at_least: sql-server-2014}, cluster.service: mscs}
     title: Upgrade to {value}
-    how: Run Setup on one node at a time, the passive ones first; it takes one failover. Setup keeps the edition or raises it.
+    how: Run Setup on one node at a time, the passive ones first; this requires one failover. Setup keeps the edition or raises it.
     order: Upgrade one node at a time, the passive ones first.
     source: Microsoft, Upgrade a SQL Server failover cluster instance, 2016-02-01; Supported version and edition upgrades, 2024-07-22
     rank: 20
 
   - field: workload.service_pack
     before: {workload.product: sql-server, cluster.service: mscs}
-    how: Install it on one node at a time, the passive ones first; it takes one failover.
+    how: Install it on one node at a time, the passive ones first; this requires one failover.
     source: Microsoft, Upgrade a SQL Server failover cluster instance, 2016-02-01
     rank: 20
 
   - field: workload.cumulative_update
     before: {workload.product: sql-server, cluster.service: mscs}
-    how: Install it on one node at a time, the passive ones first; it takes one failover.
+    how: Install it on one node at a time, the passive ones first; this requires one failover.
     source: Microsoft, Upgrade a SQL Server failover cluster instance, 2016-02-01
     rank: 20
 
   - field: workload.release
     before: {workload.product: sql-server, nodes.os.release: {family: windows}}
-    how: Restore or attach the databases on a new instance; logins and whatever else is in `master` and `msdb` are made anew.
+    how: Restore or attach the databases on a new instance; logins and other objects in `master` and `msdb` must be re-created.
     beside: true
     source: Microsoft, Supported version and edition upgrades (SQL Server 2022), 2024-07-22
     rank: 20
@@ -63,8 +63,8 @@ procedures:
   - field: nodes.domain_role
     before: {workload.product: sql-server, nodes.domain_role: [domain-controller, read-only-domain-controller]}
     title: Replace {nodes} by a member server{each}
-    how: "Do not demote a domain controller while SQL Server is installed on it: add a member server to the cluster, then take the old node out."
-    order: Add each new node before an old one leaves.
+    how: "Do not demote a domain controller while SQL Server is installed on it: add a member server to the cluster, then remove the old node."
+    order: Add each new node before you remove an old one.
     work: upgrade
     source: Microsoft, Hardware and software requirements for SQL Server 2016 to 2025
     rank: 20

@@ -6,17 +6,17 @@ questions:
       workload.product: sql-server
       nodes.os.release: {family: [rhel, sles, ubuntu]}
       cluster.service: {none_of: [mscs, pacemaker, red-hat-cluster-suite, none]}
-    text: Who answers for {cluster.service|this cluster software} under SQL Server on Linux?
+    text: Who is responsible for {cluster.service|this cluster software} under SQL Server on Linux?
     why: Microsoft names its partners, and leaves cluster and quorum to them.
     requires: [cluster.service, nodes.os.release]
     life_cycle: false
-    fine: Microsoft supports SQL Server here; the maker of {cluster.service} answers for cluster and quorum.
+    fine: Microsoft supports SQL Server here; the vendor of {cluster.service} is responsible for the cluster and quorum.
     rank: 40
 
   - id: groups-in-release
     when: {workload.topology: availability-group, workload.release: [sql-server-2005, sql-server-2008, sql-server-2008-r2]}
     text: Does {workload.release|this release} have availability groups? The documents on them begin with SQL Server 2012.
-    why: Rules on groups that name no release do not speak for earlier ones.
+    why: Availability group rules that name no release do not apply to earlier releases.
     requires: [workload.topology, workload.release]
     rank: 60
 
@@ -25,8 +25,8 @@ questions:
       workload.release: [sql-server-2005, sql-server-2008, sql-server-2008-r2, sql-server-2012]
       cluster.service: mscs
       workload.edition: [web, express]
-    text: Does {workload.edition|this edition} support such a cluster? In SQL Server 2014 it does not; "Features Supported by the Editions of SQL Server 2012" and its forerunners could not be read.
-    why: Every later release limits clusters by its edition.
+    text: Does {workload.edition|this edition} support such a cluster? In SQL Server 2014 it does not; "Features Supported by the Editions of SQL Server 2012" and its predecessors could not be read.
+    why: Every later release limits clusters by edition.
     requires: [workload.edition, workload.release, cluster.service]
     rank: 60
 
@@ -36,8 +36,8 @@ questions:
       cluster.service: mscs
       workload.edition: standard
       workload.possible_owners: {at_least: 3}
-    text: Does {workload.edition|this edition} support such a cluster? In SQL Server 2014 it does not; "Features Supported by the Editions of SQL Server 2012" and its forerunners could not be read.
-    why: Every later release limits clusters by its edition.
+    text: Does {workload.edition|this edition} support such a cluster? In SQL Server 2014 it does not; "Features Supported by the Editions of SQL Server 2012" and its predecessors could not be read.
+    why: Every later release limits clusters by edition.
     requires: [workload.edition, workload.release, cluster.service]
     rank: 60
 

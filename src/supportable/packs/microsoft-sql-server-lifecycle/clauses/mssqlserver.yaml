@@ -7,11 +7,11 @@ clauses:
     says: "The release of Microsoft SQL Server is within its life cycle."
     section: releases
     words: "[the day its support ends, as the data says]"
-    why: The data gives the day on which support ends; what the level is after that day, the tier says.
+    why: The data gives the end-of-support date; the tier gives the level after that date.
     requires: {in_matrix: endoflife-mssqlserver.releases}
     caps: ended
     failed: "Support for {workload.release}[ ({workload.service_pack})] ended[ on {end}]."
-    fix: "Move to a release that is still supported, or buy Extended Security Updates as long as it is sold for this one."
+    fix: "Move to a release that is still supported, or buy Extended Security Updates while it is sold for this release."
     asked:
       - "Microsoft SQL Server end of life date"
       - "Is our old Microsoft SQL Server version still supported, or EOL?"
@@ -207,7 +207,7 @@ clauses:
         - {known: "2025-11-22", workload: {product: other}, as_of: "2036-01-06"}
   - id: endoflife-mssqlserver.additions
     kind: statement
-    says: "Extended Security Updates is sold for this release in these days. It counts only if it was bought. It brings critical security updates, and Microsoft takes support cases about these updates alone."
+    says: "Extended Security Updates is sold for this release during this period. It counts only if it was bought. It provides critical security updates, and Microsoft accepts support cases only about these updates."
     section: releases, eoes
     words: "[the day on which what is sold in addition ends]"
     applies: {in_matrix: endoflife-mssqlserver.additions}

@@ -4,7 +4,7 @@ document: endoflife-mssqlserver
 section: releases, eoes
 words: "[the day on which what is sold in addition ends]"
 unlisted: fails
-unlisted_why: The data gives these days only for the releases for which something is sold in addition.
+unlisted_why: The data gives these dates only for releases that have a paid extension.
 columns: [workload.release, workload.service_pack]
 rows:
   - {id: "13.0-sp3-without-end", workload.release: "sql-server-2016", workload.service_pack: 3, from: "2026-07-15", published: "2021-09-16", withdrawn: "2026-04-14"}

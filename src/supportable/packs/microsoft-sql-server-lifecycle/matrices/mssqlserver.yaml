@@ -4,7 +4,7 @@ document: endoflife-mssqlserver
 section: releases
 words: "[the day its support ends, as the data says]"
 unlisted: unknown
-unlisted_why: The data lists what somebody entered, so a release that is not there may well be supported.
+unlisted_why: The data may be incomplete, so an unlisted release may still be supported.
 columns: [workload.release, workload.service_pack]
 rows:
   - {id: "17.0", workload.release: "sql-server-2025", until: "2036-01-06", published: "2025-11-22"}

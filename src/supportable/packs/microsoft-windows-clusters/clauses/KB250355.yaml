@@ -5,7 +5,7 @@ applies: {cluster.service: mscs}
 clauses:
   - id: kb250355.antivirus
     kind: statement
-    says: Antivirus software that does not know clusters may cause unexpected failures on a node.
+    says: Antivirus software that is not cluster-aware may cause unexpected failures on a node.
     section: opening
     words: "[paraphrase: antivirus that is not cluster-aware may cause failures]"
     asked:

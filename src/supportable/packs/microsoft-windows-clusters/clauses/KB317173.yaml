@@ -12,9 +12,9 @@ clauses:
     applies: {workload.release: {at_most: "2000"}}
     requires: {every: {nodes: {nodes.data_storage: {is_not: network-attached}}}}
     caps: not-supported
-    failed: Databases lie on network-attached storage[ ({nodes})].
-    fix: Move the databases to disks that Windows sees as its own (a SAN, or disks in the server).
-    why: The article uses these words without a reservation for these releases.
+    failed: Databases are on network-attached storage[ ({nodes})].
+    fix: Move the databases to disks that Windows sees as local (a SAN, or disks in the server).
+    why: The article uses these words without qualification for these releases.
     asked:
       - Exchange 2000 databases on NAS
       - Can Exchange 5.5 keep its store on a UNC path?
@@ -34,7 +34,7 @@ clauses:
 
   - id: kb317173.exchange-2003
     kind: statement
-    says: Exchange 2003 may keep databases on network-attached storage if the device is qualified for Windows and its maker supplies what is missing; see KB 839687.
+    says: Exchange 2003 may keep databases on network-attached storage if the device is qualified for Windows and its vendor supplies what is missing; see KB 839687.
     section: More information
     words: "[paraphrase: 2003 may, with a qualified device and extra software]"
     applies: {workload.release: "2003"}

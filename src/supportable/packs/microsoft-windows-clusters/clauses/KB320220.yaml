@@ -68,9 +68,9 @@ clauses:
     level_words: Microsoft supports Exchange Server 2003 running on hardware virtualization software
     requires: {every: {nodes: {any: [{nodes.virtual: false}, {nodes.hypervisor: [hyper-v, other]}]}}}
     caps: not-supported
-    failed: "Exchange 2003 runs on another maker's hypervisor[: {nodes.hypervisor}]."
+    failed: "Exchange 2003 runs on a third-party hypervisor[: {nodes.hypervisor}]."
     fix: Run it on a physical server, or on Virtual Server 2005 R2 or later.
-    why: The article supports Exchange 2003 in a virtual machine only if all its conditions hold. Virtual Server has no name here and counts as `other`; Hyper-V is read as a later version. Drivers and undo disks are not judged.
+    why: The article supports Exchange 2003 in a virtual machine only if all its conditions hold. Virtual Server has no name here and counts as `other`; Hyper-V is read as a later version. Drivers and undo disks are not evaluated.
     asked:
       - Exchange 2003 on Virtual Server 2005 requirements
       - Can undo disks be enabled on an Exchange 2003 VM?

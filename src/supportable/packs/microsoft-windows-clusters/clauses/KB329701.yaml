@@ -39,7 +39,7 @@ clauses:
     kind: responsibility
     party: storage-vendor
     layer: dynamic disks
-    says: Where VERITAS Storage Foundation or Volume Manager is installed, its maker answers for dynamic disks.
+    says: Where VERITAS Storage Foundation or Volume Manager is installed, its vendor is responsible for dynamic disks.
     section: Summary
     words: becomes responsible for support of dynamic disks
     applies: {some: {nodes: {nodes.storage_foundation: true}}}
@@ -60,7 +60,7 @@ clauses:
     kind: responsibility
     party: support-provider
     layer: the other aspects of the Exchange system
-    says: Microsoft goes on supporting everything but the dynamic disks.
+    says: Microsoft continues supporting everything but the dynamic disks.
     section: Summary
     words: Microsoft will continue to support other aspects of the Exchange system
     applies: {some: {nodes: {nodes.storage_foundation: true}}}
@@ -79,7 +79,7 @@ clauses:
 
   - id: kb329701.not-tested-in-depth
     kind: statement
-    says: Microsoft has not tested Exchange in depth on this product; its maker states that Exchange works on it, clustered or not.
+    says: Microsoft has not tested Exchange in depth on this product; its vendor states that Exchange works on it, clustered or not.
     section: Does Exchange work with VERITAS Storage Foundation?
     words: Microsoft has not performed in-depth
     applies: {some: {nodes: {nodes.storage_foundation: true}}}

@@ -6,7 +6,7 @@ applies: {some: {nodes: {nodes.os.release: {at_least: windows-server-2008}, node
 clauses:
   - id: kb4519013.tested-drivers
     kind: statement
-    says: Microsoft supports other makers' drivers that were tested with the kit for that Windows Server and then signed or certified by Microsoft.
+    says: Microsoft supports third-party drivers that were tested with the kit for that Windows Server and then signed or certified by Microsoft.
     section: Check whether the drivers are fully tested and supported
     words: Microsoft supports drivers for physical devices, filters, and applications
     stance: allowed

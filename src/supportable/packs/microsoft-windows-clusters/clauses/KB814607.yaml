@@ -6,15 +6,15 @@ applies: {cluster.service: mscs}
 clauses:
   - id: kb814607.third-party-parts
     kind: requirement
-    says: Each third-party part of a cluster node follows the rule of its kind.
+    says: Each third-party component of a cluster node meets the rule for its type.
     section: Summary
     words: server clusters that run third-party components, and what must be part
     applies: {some: {nodes: {any: [{nodes.os.release: windows-2000, nodes.os.edition: advanced-server}, {nodes.os.release: windows-server-2003, nodes.os.edition: enterprise}]}}}
     requires: {every: {nodes: {in_matrix: kb814607.parts}}}
     caps: requirement-not-met
-    failed: Third-party parts of the cluster service break a rule of their kind.
-    fix: Compare the parts with KB 814607.
-    why: The rules of the kinds were not read; where such a part is installed, consult KB 814607. Its words on a part that breaks its rule are not known, so no harsher grade is put into its mouth.
+    failed: Third-party components of the cluster service do not meet the requirements for their type.
+    fix: Check the components against KB 814607.
+    why: The rules for each kind were not read; if such a component is installed, consult KB 814607. Its wording for a component that breaks its rule is not known, so no lower level is assumed.
     asked:
       - Third-party components on cluster nodes
       - Can I install non-Microsoft drivers and agents on an MSCS node?
@@ -35,7 +35,7 @@ clauses:
 
   - id: kb814607.kinds-of-parts
     kind: statement
-    says: The article treats network adapter teaming, storage and multi-path drivers, volume managers and replication, antivirus, open-file agents and quota software.
+    says: The article covers network adapter teaming, storage and multi-path drivers, volume managers and replication, antivirus, open-file agents and quota software.
     section: Summary
     words: this article discusses the following software types
     applies: {some: {nodes: {nodes.os.release: [windows-2000, windows-server-2003]}}}
@@ -47,7 +47,7 @@ clauses:
 
   - id: kb814607.programs-add-their-own
     kind: statement
-    says: The article speaks for Windows and the cluster; Exchange and SQL Server add requirements of their own.
+    says: The article applies to Windows and the cluster; Exchange and SQL Server add their own requirements.
     section: Summary
     words: have additional support requirements
     applies: {some: {nodes: {nodes.os.release: [windows-2000, windows-server-2003]}}}

@@ -5,7 +5,7 @@ applies: {workload.product: exchange-server, workload.release: ["2000", "2003"]}
 clauses:
   - id: kb839686.iscsi-by-the-logo
     kind: statement
-    says: iSCSI hardware that passes the logo programme for Windows is supported for Exchange without a qualification of its own.
+    says: iSCSI hardware that passes the logo programme for Windows is supported for Exchange without its own qualification.
     section: opening
     words: "[paraphrase: iSCSI hardware with the logo needs no Exchange qualification]"
     stance: allowed

@@ -12,8 +12,8 @@ clauses:
     requires: {every: {nodes: {any: [{nodes.third_party_storage_software: false}, {nodes.storage_drivers_signed: true}]}}}
     caps: requirement-not-met
     failed: The third-party storage software[ on {nodes}] installs drivers that are not signed.
-    fix: Install a version whose drivers are all signed; its maker knows which.
-    why: Without it the promise that the configuration is still supported does not hold; the article names no grade.
+    fix: Install a version in which all drivers are signed; ask its vendor which one.
+    why: Without it the promise that the configuration is still supported does not hold; the article gives no support level.
     asked:
       - Unsigned storage drivers on Windows Server
       - Must third-party storage filter drivers be digitally signed?
@@ -40,9 +40,9 @@ clauses:
     words: that qualifies under the Designed for Windows Logo program
     requires: {every: {nodes: {any: [{nodes.third_party_storage_software: false}, {nodes.storage_qualified: true}]}}}
     caps: requirement-not-met
-    failed: The storage under third-party storage software[ on {nodes}] does not carry the Windows logo.
+    failed: The storage used by third-party storage software[ on {nodes}] does not have the Windows logo.
     fix: Use storage that the Windows Server Catalog lists.
-    why: The promise that the software does not void support is made for qualified storage; the article names no grade for the rest.
+    why: The promise that the software does not void support is made for qualified storage; the article gives no support level for the rest.
     asked:
       - Logo requirement under third-party storage software
       - Must the array be Windows-certified when we use vendor storage software?
@@ -66,7 +66,7 @@ clauses:
     kind: responsibility
     party: storage-vendor
     layer: third-party storage software
-    says: The maker of the software supports it; Microsoft gives no direct support for it and refers the customer when it is at fault.
+    says: The software vendor supports it; Microsoft gives no direct support for it and refers the customer when it is at fault.
     section: Third-party software that is running on Designed for Windows targets
     words: Microsoft won't offer direct support for third-party software
     asked:
@@ -104,7 +104,7 @@ clauses:
 
   - id: kb841696.no-tests-of-its-own
     kind: statement
-    says: Exchange and SQL Server have no hardware tests of their own; block storage with the logo for Windows qualifies for them.
+    says: Exchange and SQL Server have no hardware tests of their own; block storage with the Windows logo qualifies for them.
     section: The Designed for Windows Logo program, Exchange, and SQL Server
     words: do not have separate Hardware Compatibility Tests
     asked:

@@ -5,15 +5,15 @@ applies: {workload.product: exchange-server}
 clauses:
   - id: kb895847.support-boundary
     kind: requirement
-    says: The maker of third-party replication supports the replicated Exchange data.
+    says: The vendor of third-party replication supports the replicated Exchange data.
     section: Introduction
     words: when Exchange is used together with a third-party replication mechanism
     applies: {workload.release: ["2007", "2010"]}
     requires: {in_matrix: kb895847.mechanisms}
     caps: other-vendor-supports-the-data
-    failed: Third-party replication carries the data; its maker supports the replicated data, not Microsoft.
-    fix: Use the replication of Exchange itself, or have a support contract with the maker.
-    why: The sentences were not read for these releases; for 2000 and 2003 the issuer's own summary is known (exchange-replication-blog). Consult KB 895847.
+    failed: The data is replicated by third-party software; its vendor supports the replicated data, not Microsoft.
+    fix: Use Exchange's own replication, or get a support contract with the vendor.
+    why: The sentences were not read for these releases; for 2000 and 2003 the vendor's own summary is known (exchange-replication-blog). Consult KB 895847.
     stance: limited
     asked:
       - Third-party replication support for Exchange 2007 and 2010

@@ -6,18 +6,18 @@ applies: {some: {nodes: {nodes.os.release: {at_least: windows-2000}, nodes.virtu
 clauses:
   - id: kb897615-2007.validated-hypervisor
     kind: requirement
-    says: Where the hypervisor's maker has no support relationship with Microsoft, customers with Premier support get commercially reasonable efforts.
+    says: Where the hypervisor vendor has no support relationship with Microsoft, customers with Premier support get commercially reasonable efforts.
     section: More information
     words: '[paraphrase: "commercially reasonable efforts" for Premier customers]'
     requires: {every: {nodes: {any: [{nodes.virtual: false}, {nodes.hypervisor: hyper-v}, {nodes.hypervisor_validated: true}]}}}
     caps: commercially-reasonable-efforts
-    failed: The hypervisor[ of {nodes}] is not validated, and its maker has no support relationship with Microsoft.
+    failed: The hypervisor[ of {nodes}] is not validated, and its vendor has no support relationship with Microsoft.
     fix: Move the machines to Hyper-V or to a validated hypervisor.
     why: The article uses these words for customers with Premier support.
     yields_to:
       - clause: kb897615.validated-hypervisor
         rule: later-document
-        why: The text of 2020 is the later one; it drops the clause on customers without Premier support and the words "commercially reasonable efforts".
+        why: The 2020 text is the later one; it drops the clause on customers without Premier support and the words "commercially reasonable efforts".
     stance: limited
     asked:
       - Commercially reasonable effort on a non-Microsoft hypervisor
@@ -54,7 +54,7 @@ clauses:
     yields_to:
       - clause: kb897615.validated-hypervisor
         rule: later-document
-        why: The text of 2020 is the later one; it drops the clause on customers without Premier support and the words "commercially reasonable efforts".
+        why: The 2020 text is the later one; it drops the clause on customers without Premier support and the words "commercially reasonable efforts".
     stance: limited
     asked:
       - What did customers without Premier get on VMware under the policy of 2007?
@@ -89,7 +89,7 @@ clauses:
     yields_to:
       - clause: kb897615.validated-hypervisor
         rule: later-document
-        why: The text of 2020 is the later one; it drops the clause on customers without Premier support and the words "commercially reasonable efforts".
+        why: The 2020 text is the later one; it drops the clause on customers without Premier support and the words "commercially reasonable efforts".
     asked:
       - Repro on physical hardware without Premier
       - Must we reproduce outside VMware before Microsoft starts helping?
@@ -105,13 +105,13 @@ clauses:
 
   - id: kb897615-2007.tell-the-boundary
     kind: statement
-    says: Agents are told to name the boundary of support instead of just declining.
+    says: Agents are told to explain the limits of support instead of just declining.
     section: More information
     words: rather than simply declining support
     yields_to:
       - clause: kb897615.validated-hypervisor
         rule: later-document
-        why: The text of 2020 is the later one; it drops the clause on customers without Premier support and the words "commercially reasonable efforts".
+        why: The 2020 text is the later one; it drops the clause on customers without Premier support and the words "commercially reasonable efforts".
     stance: process
     asked:
       - Support refusing VM cases outright

@@ -6,13 +6,13 @@ applies: {some: {nodes: {nodes.os.release: {at_least: windows-server-2012}, node
 clauses:
   - id: kb897615.validated-hypervisor
     kind: requirement
-    says: A hypervisor that is not Microsoft's is validated in the Server Virtualization Validation Program, or its maker has a support relationship with Microsoft.
+    says: A hypervisor that is not Microsoft's is validated in the Server Virtualization Validation Program, or its vendor has a support relationship with Microsoft.
     section: More information
     words: for vendors who have Server Virtualization Validation Program (SVVP) validated solutions
     requires: {every: {nodes: {any: [{nodes.virtual: false}, {nodes.hypervisor: hyper-v}, {nodes.hypervisor_validated: true}]}}}
     caps: will-investigate
-    failed: The hypervisor[ of {nodes}] is not validated, and its maker has no support relationship with Microsoft.
-    fix: Move the machines to Hyper-V or to a hypervisor of the Server Virtualization Validation Program.
+    failed: The hypervisor[ of {nodes}] is not validated, and its vendor has no support relationship with Microsoft.
+    fix: Move the machines to Hyper-V or to a hypervisor listed in the Server Virtualization Validation Program.
     why: For other hypervisors the article promises customers with Premier support an investigation.
     asked:
       - Microsoft SVVP hypervisor requirement for Windows
@@ -117,10 +117,10 @@ clauses:
     modality: must
     act: help-troubleshoot
     when: [case-open, issue-related-to-workload]
-    says: supports Windows Server on a hypervisor that is validated or whose maker is a support partner
+    says: supports Windows Server on a hypervisor that is validated or whose vendor is a support partner
     section: More information
     words: Microsoft will support Windows Server operating systems
-    why: The document says will; the language has no weaker word for a plain promise. KB 944987 names the partners.
+    why: The document says "will"; the language has no weaker word for a plain promise. KB 944987 names the partners.
     applies: {some: {nodes: {nodes.virtual: true, any: [{nodes.hypervisor: {is_not: hyper-v}, nodes.hypervisor_validated: true}, {nodes.hypervisor: [vmware, nutanix-ahv, xenserver, red-hat-virtualization, openshift-virtualization]}]}}}
     asked:
       - Can Microsoft turn down our case because the servers run on Nutanix?
@@ -138,7 +138,7 @@ clauses:
     says: investigates potential issues with its software on a hypervisor that is not validated, for customers with Premier support
     section: More information
     words: Microsoft will investigate potential issues with Microsoft software
-    why: The document says will; the language has no weaker word for a plain promise.
+    why: The document says "will"; the language has no weaker word for a plain promise.
     applies: {all: [{some: {contracts: {contracts.party: support-provider, contracts.premier: true}}}, {not: {some: {nodes: {nodes.virtual: true, any: [{nodes.hypervisor: {is_not: hyper-v}, nodes.hypervisor_validated: true}, {nodes.hypervisor: [vmware, nutanix-ahv, xenserver, red-hat-virtualization, openshift-virtualization]}]}}}}]}
     asked:
       - We have Premier support and run Proxmox, will Microsoft look at our issue?
@@ -154,10 +154,10 @@ clauses:
     act: work-with-vendor
     when: [case-open]
     until: [component-ruled-out, appears-without-component]
-    says: coordinates with the maker of the hypervisor to investigate the issue jointly, where the hypervisor is validated or its maker is a support partner
+    says: coordinates with the hypervisor vendor to investigate the issue jointly, where the hypervisor is validated or its vendor is a support partner
     section: More information
     words: will include coordinating with the vendor to jointly investigate support issues
-    why: The document says will; the language has no weaker word for a plain promise. KB 944987 names the partners. The article provides for no referral.
+    why: The document says "will"; the language has no weaker word for a plain promise. KB 944987 names the partners. The article provides for no referral.
     applies: {some: {nodes: {nodes.virtual: true, any: [{nodes.hypervisor: {is_not: hyper-v}, nodes.hypervisor_validated: true}, {nodes.hypervisor: [vmware, nutanix-ahv, xenserver, red-hat-virtualization, openshift-virtualization]}]}}}
     asked:
       - Will Microsoft talk to Nutanix about our case?
@@ -172,10 +172,10 @@ clauses:
     modality: must
     act: help-troubleshoot
     when: [case-open, component-ruled-out]
-    says: supports its software as it does without the hypervisor, once the issue is confirmed to be unrelated to the hypervisor
+    says: supports its software as it would without the hypervisor, once the issue is confirmed to be unrelated to the hypervisor
     section: More information
     words: Microsoft will support its software
-    why: The document says will; the language has no weaker word for a plain promise.
+    why: The document says "will"; the language has no weaker word for a plain promise.
     asked:
       - We proved it is not the hypervisor, does Microsoft have to carry on?
       - What support do we get once VMware is ruled out?
@@ -185,8 +185,8 @@ clauses:
   - id: kb897615.joint-investigation
     kind: responsibility
     party: support-provider
-    layer: Windows on a validated hypervisor, investigated together with its maker
-    says: On validated hypervisors Microsoft supports Windows and coordinates with the maker; reproduction elsewhere may still be required.
+    layer: Windows on a validated hypervisor, investigated together with its vendor
+    says: On validated hypervisors Microsoft supports Windows and coordinates with the vendor; reproduction elsewhere may still be required.
     section: More information
     words: coordinating with the vendor to jointly investigate support issues
     applies: {some: {nodes: {nodes.virtual: true, nodes.hypervisor: {is_not: hyper-v}, nodes.hypervisor_validated: true}}}
@@ -206,8 +206,8 @@ clauses:
   - id: kb897615.beyond-hardware
     kind: responsibility
     party: hypervisor-vendor
-    layer: functions that hardware does not have, such as over-committed memory and moving virtual machines
-    says: The maker of the hypervisor supports such functions; the validation programme does not cover them.
+    layer: features that physical hardware does not have, such as over-committed memory and virtual machine migration
+    says: The hypervisor vendor supports such functions; the validation programme does not cover them.
     section: More information
     words: The SVVP vendor is responsible for support of such features and functions
     asked:

@@ -13,7 +13,7 @@ clauses:
     caps: not-supported
     failed: Exchange 2007 runs in a virtual machine without Service Pack 1.
     fix: Install the last service pack of Exchange 2007.
-    why: The article lists the versions that are supported in virtual machines, and Exchange's own policy of 2008 supports them only from SP1 on.
+    why: The article lists the versions that are supported in virtual machines, and Exchange's own policy of 2008 supports them only starting with SP1.
     stance: allowed
     asked:
       - Exchange virtualization support by version

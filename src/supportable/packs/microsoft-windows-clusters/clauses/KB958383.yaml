@@ -13,7 +13,7 @@ clauses:
     requires: {cluster.service: mscs}
     caps: will-try-to-help
     failed: Forefront Security for Exchange runs on {cluster.service}.
-    fix: Move Exchange to the cluster service of Windows, or remove Forefront Security.
+    fix: Move Exchange to the Windows cluster service, or remove Forefront Security.
     why: With another cluster service the article promises to try to help.
     stance: limited
     asked:
@@ -42,8 +42,8 @@ clauses:
     requires: {hardware.catalog_listing: [cluster-system, geo-cluster-system]}
     caps: short-of-fully-supported
     failed: The hardware is not listed as a cluster system.
-    fix: Move the cluster to hardware that the Windows Server Catalog lists as a whole.
-    why: The sentence reserves "fully supported" for listed systems and gives no word for the others.
+    fix: Move the cluster to hardware that the Windows Server Catalog lists as a complete cluster.
+    why: The sentence reserves "fully supported" for listed systems and says nothing about the others.
     asked:
       - Forefront cluster hardware requirement for support
       - Must hardware be catalog-listed for full Forefront support?

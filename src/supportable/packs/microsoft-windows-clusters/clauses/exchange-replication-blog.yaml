@@ -5,13 +5,13 @@ applies: {workload.product: exchange-server, workload.release: ["2000", "2003"],
 clauses:
   - id: exchange-replication-blog.synchronous
     kind: requirement
-    says: Microsoft supports synchronously replicated data; asynchronously replicated data is supported by the maker of the replication.
+    says: Microsoft supports synchronously replicated data; asynchronously replicated data is supported by the replication vendor.
     section: Support Policy
     words: the third party vendors will provide support for the replicated data
     requires: {replication.timing: synchronous}
     caps: other-vendor-supports-the-data
-    failed: The data is replicated asynchronously; the maker of the replication supports it, not Microsoft.
-    fix: Switch the replication to synchronous, or have a support contract with its maker.
+    failed: The data is replicated asynchronously; the replication vendor supports it, not Microsoft.
+    fix: Switch the replication to synchronous, or get a support contract with its vendor.
     why: The page splits the support and does not call asynchronous replication unsupported.
     stance: limited
     asked:
@@ -34,14 +34,14 @@ clauses:
 
   - id: exchange-replication-blog.write-order
     kind: requirement
-    says: The customer has the assurance of the replication's maker that the order of writes is preserved.
+    says: The customer has the assurance of the replication vendor that write order is preserved.
     section: Common Questions
     words: it is the customer's responsibility to get assurance from the vendor
     requires: {replication.write_order_assured: true}
     caps: requirement-not-met
-    failed: The maker of the replication has not assured that it keeps the order of writes.
-    fix: Ask the maker for this assurance in writing.
-    why: The page calls the order critical and the assurance the customer's task, and names no grade.
+    failed: The replication vendor has not confirmed that write order is preserved.
+    fix: Ask the vendor for this assurance in writing.
+    why: The page calls the order critical and the assurance the customer's task, and gives no support level.
     asked:
       - Write order fidelity for Exchange replication
       - Must the replication product preserve write ordering?
@@ -62,8 +62,8 @@ clauses:
   - id: exchange-replication-blog.get-assurance
     kind: responsibility
     party: customer
-    layer: the assurance that replication preserves the order of writes
-    says: Getting this assurance from the maker is the customer's task.
+    layer: the assurance that replication preserves write order
+    says: Getting this assurance from the vendor is the customer's task.
     section: Common Questions
     words: it is the customer's responsibility to get assurance from the vendor
     asked:
@@ -83,7 +83,7 @@ clauses:
     kind: responsibility
     party: storage-vendor
     layer: asynchronously replicated data
-    says: The maker of the replication supports the replicated data.
+    says: The replication vendor supports the replicated data.
     section: Support Policy
     words: the third party vendors will provide support for the replicated data
     applies: {replication.timing: asynchronous}

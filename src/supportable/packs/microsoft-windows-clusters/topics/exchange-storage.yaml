@@ -6,4 +6,4 @@ parts:
       holds: [{workload: {product: exchange-server, release: "2003"}}]
       not-applicable: [{workload: {release: "2000", product: sql-server}}, {workload: {product: exchange-server, release: "5.5"}}]
     rules:
-      - {uses: iscsi, provided: the storage has the logo for Windows}
+      - {uses: iscsi, provided: the storage has the Windows logo}

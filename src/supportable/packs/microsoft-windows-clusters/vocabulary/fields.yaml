@@ -1,15 +1,15 @@
 fields:
   workload.forefront_security:
     kind: boolean
-    meaning: whether Forefront Security for Exchange Server runs with the workload
+    meaning: whether Forefront Security for Exchange Server runs with the application
     collect: the list of services or installed programs of a node
   replication.write_order_assured:
     kind: boolean
-    meaning: whether the maker of the replication has assured the customer that the order of writes is preserved
-    collect: ask the customer for the maker's statement
+    meaning: whether the replication vendor has assured the customer that write order is preserved
+    collect: ask the customer for the vendor's statement
   nodes.third_party_storage_software:
     kind: boolean
-    meaning: whether another maker's backup, replication, mirroring or snapshot software works on the storage
+    meaning: whether third-party backup, replication, mirroring or snapshot software operates on the storage
     collect: the list of installed programs of the machine
   nodes.storage_drivers_signed:
     kind: boolean
@@ -17,14 +17,14 @@ fields:
     collect: {how: "`driverquery /si`", platform: windows}
   nodes.storage_qualified:
     kind: boolean
-    meaning: whether the block storage carries Microsoft's logo for Windows
-    question: Does the storage carry Microsoft's logo for Windows?
-    collect: look the storage up in the Windows Server Catalog
+    meaning: whether the block storage has Microsoft's Windows logo
+    question: Does the storage have Microsoft's Windows logo?
+    collect: look up the storage in the Windows Server Catalog
   nodes.third_party_cluster_parts:
     kind: boolean
-    meaning: whether another maker's adapter teaming, storage or multipath driver, volume manager, antivirus, open-file agent or quota software runs on the machine
+    meaning: whether third-party adapter teaming, storage or multipath driver, volume manager, antivirus, open-file agent or quota software runs on the machine
     collect: the lists of drivers and installed programs of the machine
   contracts.premier:
     kind: boolean
-    meaning: whether the support contract is of Premier level
+    meaning: whether the support contract is at Premier level
     collect: ask the customer

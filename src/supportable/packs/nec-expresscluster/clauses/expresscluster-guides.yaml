@@ -5,15 +5,15 @@ applies: {cluster.service: expresscluster}
 clauses:
   - id: expresscluster-guides.system
     kind: requirement
-    says: A setup guide of NEC shows this version of EXPRESSCLUSTER X on this operating system.
+    says: An NEC setup guide shows this version of EXPRESSCLUSTER X on this operating system.
     section: System Configuration
     words: "[the versions in the configuration of each guide]"
     applies: {not: {workload.product: [exchange-server, postgresql, mariadb, oracle-database]}}
     requires: {every: {nodes: {in_matrix: expresscluster-guides.systems}}}
     answers: [cluster-on-system]
-    failed: No guide of NEC shows this EXPRESSCLUSTER on {nodes.os.release}.
+    failed: No NEC guide covers this EXPRESSCLUSTER version on {nodes.os.release}.
     caps: not-supported
-    fix: Look the combination up in NEC's Getting Started Guide for your version.
+    fix: Look up the combination in NEC's Getting Started Guide for your version.
     why: A guide shows that NEC has built the combination. What no guide shows is left open.
     asked:
       - EXPRESSCLUSTER supported operating systems
@@ -67,15 +67,15 @@ clauses:
 
   - id: expresscluster-guides.database
     kind: requirement
-    says: A setup guide of NEC shows this release of the database under this version of EXPRESSCLUSTER X on this operating system.
+    says: An NEC setup guide shows this release of the database under this version of EXPRESSCLUSTER X on this operating system.
     section: System Configuration
     words: "[the versions in the configuration of each guide]"
     applies: {workload.product: [postgresql, mariadb, oracle-database]}
     requires: {every: {nodes: {in_matrix: expresscluster-guides.databases}}}
     answers: [cluster-service]
-    failed: No guide of NEC shows {workload.release} under this EXPRESSCLUSTER.
+    failed: No NEC guide covers {workload.release} with this EXPRESSCLUSTER version.
     caps: not-supported
-    fix: Look the combination up in NEC's Getting Started Guide for your version.
+    fix: Look up the combination in NEC's Getting Started Guide for your version.
     why: A guide shows that NEC has built the combination. What no guide shows is left open.
     asked:
       - Can EXPRESSCLUSTER protect PostgreSQL 18?

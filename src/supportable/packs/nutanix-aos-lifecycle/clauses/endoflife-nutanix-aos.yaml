@@ -12,7 +12,7 @@ clauses:
     caps: ended
     failed: Support for Nutanix AOS {nodes.nutanix_aos_version} has ended.
     fix: Upgrade the hosts to a release of AOS that is still supported.
-    why: The day is the End of Support Life. A short-term release is judged by the long-term release before it, and by its own day, too.
+    why: The date is the End of Support Life. A short-term release is evaluated by the long-term release before it, and by its own day, too.
     asked:
       - Nutanix AOS EOL schedule
       - Is my AOS LTS version still supported?

@@ -2,7 +2,7 @@ questions:
   - id: life-cycle-hypervisor
     when: {nodes.virtual: true, nodes.hypervisor: nutanix-ahv, nodes.hypervisor_host: true, nodes.os.release: none}
     text: Is Nutanix AOS[ {nodes.nutanix_aos_version}] still within its life cycle?
-    why: Nutanix's End of Life Policy goes by the release of AOS, which includes AHV.
+    why: Nutanix's End of Life Policy is based on the AOS release, which includes AHV.
     reads: [nodes.nutanix_aos_version]
     life_cycle: true
     fine: "Nutanix AOS {nodes.nutanix_aos_version} is in support[ until {end}]."

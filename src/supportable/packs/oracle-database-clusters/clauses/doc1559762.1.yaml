@@ -5,7 +5,7 @@ applies: {workload.product: oracle-database, workload.topology: real-application
 clauses:
   - id: doc1559762.1.same-system
     kind: requirement
-    says: All nodes of RAC run the same release of the operating system, except for 24 hours during a rolling upgrade to another release of it.
+    says: All RAC nodes run the same release of the operating system, except for 24 hours during a rolling upgrade to another release of it.
     section: Summary
     words: only supported for the duration of an upgrade
     requires:
@@ -19,9 +19,9 @@ clauses:
                 - every: {nodes: {nodes.os.release: {family: sles}}}
                 - every: {nodes: {nodes.os.release: {family: windows}}}
     caps: not-supported
-    failed: "The nodes of RAC run different releases[: {nodes.os.release}]."
+    failed: "The RAC nodes run different releases[: {nodes.os.release}]."
     fix: Finish the upgrade of all nodes within 24 hours.
-    why: The note allows mixed versions of one operating system, not two operating systems. How long the upgrade has lasted is not judged.
+    why: The note allows mixed versions of one operating system, not two operating systems. How long the upgrade has lasted is not evaluated.
     asked:
       - Oracle RAC mixed OS versions
       - Can RAC nodes run RHEL 7 and RHEL 8 together?

@@ -6,7 +6,7 @@ applies: {all: [{workload.product: oracle-database}, {some: {nodes: {nodes.cloud
 clauses:
   - id: doc2688277.1.no-rac
     kind: requirement
-    says: RAC and RAC One Node run in no public cloud but Oracle's.
+    says: RAC and RAC One Node run in no public cloud other than Oracle's.
     section: Support Policy
     words: Oracle does not support Oracle RAC or Oracle RAC One Node running
     applies: {workload.topology: real-application-clusters}
@@ -14,7 +14,7 @@ clauses:
     caps: not-supported
     failed: Oracle RAC runs in a public cloud that is not Oracle's.
     fix: Run RAC on your own machines or in Oracle's cloud. With single instances in other clouds Oracle helps only where the cloud is not the cause.
-    why: The note says so of all other public clouds and of what extends them.
+    why: The note says this about all other public clouds and of what extends them.
     asked:
       - Oracle RAC on AWS or Azure
       - Is RAC supported on EC2 or Google Cloud?
@@ -44,8 +44,8 @@ clauses:
     words: has not certified any of its products on Non-Oracle Public Cloud
     requires: never
     caps: known-issues-only
-    failed: Oracle has certified none of its products in {nodes.cloud} (by its note as it read in April 2023).
-    fix: Be ready to show an issue on a certified platform outside the cloud, or run the database there.
+    failed: Oracle has certified none of its products in {nodes.cloud} (according to its note as of April 2023).
+    fix: Be prepared to reproduce an issue on a certified platform outside the cloud, or run the database there.
     why: Not certified is not the same as not supported; Oracle promises help under a condition on the issue.
     stance: limited
     asked:

@@ -11,9 +11,9 @@ clauses:
     effective: {from: "2020-12-01", until: "2022-03-31"}
     requires: never
     caps: limited-error-correction
-    failed: Since 1 December 2020 Oracle Database 12.2 gets only fixes of Severity 1 and of security.
+    failed: Since 1 December 2020, Oracle Database 12.2 receives only Severity 1 and security fixes.
     fix: Upgrade to 19c.
-    why: The life-cycle data has only the last day of these fixes.
+    why: The life-cycle data has only the last date of these fixes.
     stance: limited
     asked:
       - Oracle 12.2.0.1 limited error correction

@@ -13,7 +13,7 @@ clauses:
     answers: [product-on-system]
     caps: requirement-not-met
     failed: Oracle does not offer {workload.release} for {nodes.os.release}.
-    fix: Move to a system that Oracle has certified.
+    fix: Move to an operating system that Oracle has certified.
     why: The page rules nothing out. The server's guides are of January 2026; an earlier guide of the client calls 26ai not supported on other hardware than Oracle's.
     asked:
       - Oracle 26ai supported operating systems

@@ -41,15 +41,15 @@ clauses:
 
   - id: oracle-clusterware-guide.guests-share-storage
     kind: requirement
-    says: Virtual machines that are nodes of RAC share storage.
+    says: Virtual machines that are RAC nodes share storage.
     section: Hardware
     words: The cluster requires cluster-aware storage
     applies: {every: {nodes: {nodes.hypervisor: {present: true}}}}
     requires: {cluster.shared_storage: {present: true}}
     caps: requirement-not-met
-    failed: The nodes of RAC share no storage.
+    failed: The RAC nodes share no storage.
     fix: Give them shared disks, or connect every node to iSCSI or a certified NFS filer.
-    why: The guide requires it and names no grade. The field tells of virtual machines only.
+    why: The guide requires it and gives no support level. The field tells of virtual machines only.
     asked:
       - Virtual RAC shared disks
       - Do Oracle RAC VMs need common storage?

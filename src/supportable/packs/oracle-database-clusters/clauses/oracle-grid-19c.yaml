@@ -5,7 +5,7 @@ applies: {workload.product: oracle-database}
 clauses:
   - id: oracle-grid-19c.system
     kind: requirement
-    says: Oracle's installation guide lists this operating system for this release of the database (19c on Oracle Linux 9 and RHEL 9 from Release Update 19.19 on).
+    says: Oracle's installation guide lists this operating system for this release of the database (19c on Oracle Linux 9 and RHEL 9 starting with Release Update 19.19).
     section: Operating System Checklist
     words: "[the distributions that the guide lists as supported]"
     applies: {workload.release: [oracle-database-19c, oracle-database-21c]}
@@ -14,7 +14,7 @@ clauses:
     caps: not-supported
     failed: "{workload.release} is supported on {nodes.os.release} only with a later Release Update."
     fix: Apply a later Release Update (19.19 for Oracle Linux 9 and RHEL 9, 21.4 for Windows Server 2022).
-    why: The guides list what is supported and name the update from which on it is. Only earlier updates fail; an unlisted system is left open. Not judged are least kernels and service packs (21c needs SLES 15 SP1), release updates of 19c on Windows, and IBM Z (RHEL 9.2 from 19.23 on).
+    why: "The guides list what is supported and the first update that supports it. Only earlier updates fail; an unlisted system is left open. Not evaluated: minimum kernels and service packs (21c needs SLES 15 SP1), release updates of 19c on Windows, and IBM Z (RHEL 9.2 starting with 19.23)."
     asked:
       - Oracle 19c OS certification
       - Is Oracle Database 19c supported on Red Hat 9?
@@ -91,9 +91,9 @@ clauses:
     level_words: the following minimum versions are supported
     requires: {workload.version: {at_least: "19.19"}}
     caps: not-supported
-    failed: Oracle Database {workload.version} is older than Release Update 19.19, from which on {nodes.os.release} is supported.
+    failed: Oracle Database {workload.version} is older than Release Update 19.19, the first to support {nodes.os.release}.
     fix: Apply a later Release Update.
-    why: The guide says from when on it is supported. The version 19.0.0.0 does not show the update; the table of systems asks for it.
+    why: The guide says from which update it is supported. The version 19.0.0.0 does not show the update; the table of systems asks for it.
     asked:
       - Oracle 19c minimum RU for RHEL 9
       - Can I install the 19.3 base release on OL9?
@@ -143,7 +143,7 @@ clauses:
 
   - id: oracle-grid-19c.storage
     kind: statement
-    says: Data files of RAC may lie on ASM, ACFS, OCFS2 or NFS of a certified filer; voting files and OCR on ASM or such NFS, not on ACFS, OCFS2 or a local file system.
+    says: Data files of RAC may be on ASM, ACFS, OCFS2 or NFS of a certified filer; voting files and OCR on ASM or such NFS, not on ACFS, OCFS2 or a local file system.
     section: Table 7-1, Supported Storage Options
     words: "[the table of storage options]"
     applies: {all: [{workload.release: {at_least: oracle-database-19c}}, {any: [{cluster.service: oracle-clusterware}, {cluster.service: other, workload.topology: real-application-clusters}]}, {not: {some: {nodes: {nodes.os.release: [windows-server-2022, windows-server-2025]}}}}]}

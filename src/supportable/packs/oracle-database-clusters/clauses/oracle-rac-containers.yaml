@@ -14,7 +14,7 @@ clauses:
 
   - id: oracle-rac-containers.podman
     kind: statement
-    says: RAC on Podman is supported in production from Release Updates 19.16 and 21.7 on.
+    says: RAC on Podman is supported in production starting with Release Updates 19.16 and 21.7.
     section: "Section 5: Oracle RAC on Podman"
     words: Oracle RAC is supported for production use on Podman starting with
     effective: {from: "2022-09-20"}

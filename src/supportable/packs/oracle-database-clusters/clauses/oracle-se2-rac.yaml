@@ -11,8 +11,8 @@ clauses:
     applies: {workload.release: {at_least: oracle-database-19c}, workload.edition: [standard, enterprise]}
     requires: {workload.edition: {is_not: standard}}
     caps: not-supported
-    failed: Standard Edition 2 has no RAC from 19c on.
-    fix: Use Enterprise Edition, or Standard Edition High Availability, which fails a single instance over.
+    failed: Standard Edition 2 does not include RAC in 19c and later.
+    fix: Use Enterprise Edition, or Standard Edition High Availability, which provides failover for a single instance.
     why: Oracle took the feature out of the edition.
     asked:
       - Oracle 19c SE2 RAC desupport

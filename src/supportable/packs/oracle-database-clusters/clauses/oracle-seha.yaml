@@ -5,7 +5,7 @@ applies: {workload.product: oracle-database, workload.release: {at_least: oracle
 clauses:
   - id: oracle-seha.available
     kind: statement
-    says: Standard Edition High Availability (SEHA) fails a single instance over by Oracle Clusterware, from Release Update 19.7 on.
+    says: Standard Edition High Availability (SEHA) fails over a single instance with Oracle Clusterware, starting with Release Update 19.7.
     section: What's New
     words: provides cluster-based failover for single-instance Standard Edition Oracle Databases
     stance: allowed

@@ -4,7 +4,7 @@ document: oracle-26ai-downloads
 section: Oracle AI Database 26ai (23.26.1) for Linux x86-64 (RPM)
 words: Download the preinstallation RPM for OL8, or for OL9
 unlisted: unknown
-unlisted_why: The page is no list of certified systems; look the pair up under Certifications in My Oracle Support.
+unlisted_why: The page is not a list of certified systems; look up the combination under Certifications in My Oracle Support.
 columns: [nodes.os.release, nodes.os.minor_release]
 rows:
   - {id: oracle-linux-8, nodes.os.release: oracle-linux-8, nodes.os.minor_release: {at_least: 6}}

@@ -1,10 +1,10 @@
-# Systems on x86-64, for 19c and 21c; a row without a release is for both. Least kernels and service packs are not judged.
+# Systems on x86-64, for 19c and 21c; a row without a release is for both. Minimum kernels and service packs are not evaluated.
 matrix: oracle-grid-19c.systems
 document: oracle-grid-19c
 section: Operating System Checklist; tables 4-1 to 4-8
 words: "[the distributions that the guide lists as supported]"
 unlisted: unknown
-unlisted_why: Oracle certifies systems after a guide is published; look the pair up under Certifications in My Oracle Support.
+unlisted_why: Oracle certifies systems after a guide is published; look up the combination under Certifications in My Oracle Support.
 columns: [workload.release, nodes.os.release, nodes.os.minor_release, workload.version, workload.cumulative_update]
 rows:
   - {id: 19c, workload.release: oracle-database-19c, nodes.os.release: [oracle-linux-8, rhel-8, sles-12]}

@@ -2,7 +2,7 @@ parts:
   - of: oracle-clusterware-guide.switch
     example: {workload: {product: oracle-database, topology: real-application-clusters}}
     rules:
-      - {uses: crossover-interconnect, caps: not-supported, failed: The interconnect has no switch., fix: Connect the nodes by a switch.}
+      - {uses: crossover-interconnect, caps: not-supported, failed: The interconnect has no switch., fix: Connect the nodes through a switch.}
   - of: oracle-clusterware-guide.two-interfaces
     example: {workload: {product: oracle-database, topology: real-application-clusters}}
     rules:
@@ -10,13 +10,13 @@ parts:
         caps: requirement-not-met
         failed: The nodes have no network interface for a private interconnect.
         fix: Give each node a second interface.
-      - {uses: single-nic, caps: requirement-not-met, failed: The nodes of RAC have only one network interface., fix: Give each node a second interface.}
+      - {uses: single-nic, caps: requirement-not-met, failed: The RAC nodes have only one network interface., fix: Give each node a second interface.}
   - of: oracle-clusterware-guide.shared-storage
     example: {workload: {product: oracle-database, topology: real-application-clusters}}
     rules:
       - uses: cluster-without-shared-disks
         caps: requirement-not-met
-        failed: The nodes of RAC share no storage.
+        failed: The RAC nodes share no storage.
         fix: Connect every node to a SAN or a certified NFS filer.
       - {uses: san}
       - {uses: iscsi}
@@ -49,7 +49,7 @@ parts:
     rules:
       - uses: voting-files-on-file-system
         caps: not-supported
-        failed: Voting files or OCR lie on ACFS, OCFS2 or a local file system.
+        failed: Voting files or OCR are on ACFS, OCFS2 or a local file system.
         fix: Put them on ASM, or on NFS of a certified filer.
       - {uses: asm}
       - {uses: data-files-on-cluster-file-system}
@@ -129,5 +129,5 @@ parts:
           fails: [{workload: {version: "19.1"}}, {workload: {version: "19.15"}}, {workload: {version: "21.1"}}, {workload: {version: "21.6"}}]
           not-applicable: [{workload: {version: "19"}}, {workload: {version: "19.16"}}, {workload: {version: "21"}}, {workload: {version: "21.7"}}]
         caps: not-supported
-        failed: RAC on Podman is supported only from Release Updates 19.16 and 21.7 on.
+        failed: RAC on Podman is supported only starting with Release Updates 19.16 and 21.7.
         fix: Install a later Release Update.

@@ -9,5 +9,5 @@ choices:
   - field: workload.extended_support
     when: {workload.product: oracle-database}
     values: [none, extended-support]
-    none: no, nothing
+    none: no, none
     rank: 10

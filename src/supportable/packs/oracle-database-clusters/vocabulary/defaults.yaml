@@ -1,17 +1,17 @@
 # What is assumed where nobody gave a fact.
 
 defaults:
-  - says: the guests of RAC share storage
+  - says: the RAC guests share storage
     when: {workload.topology: real-application-clusters, nodes.hypervisor: {present: true}}
     assume: {cluster.shared_storage: as-required}
-    why: Its installer insists on it, on other hypervisors as on vSphere.
+    why: Its installer requires it, on vSphere and on other hypervisors.
     source: Oracle Clusterware Administration and Deployment Guide
     rank: 110
 
   - says: Oracle RAC in Enterprise Edition
     when: {workload.topology: real-application-clusters}
     assume: {workload.edition: [enterprise, standard]}
-    why: From 19c on no other edition has it.
+    why: In 19c and later, no other edition has it.
     source: our estimate
     rank: 460
 
@@ -28,7 +28,7 @@ defaults:
       nodes.hypervisor: oracle-linux-kvm
       workload.release: [oracle-database-12.1, oracle-database-18c, oracle-database-19c]
     assume: {nodes.guest_listed: true, nodes.virtualisation_certified: true}
-    question: Does Oracle's table of certified virtualisation list this release of Oracle Linux as a guest?
+    question: Does Oracle's table of certified virtualization list this release of Oracle Linux as a guest?
     if_so: Oracle's table lists this guest
     why: Oracle has certified its KVM for these releases, RAC included. The copy that was read names Oracle Linux 7.
     source: Oracle Database certified for Oracle Linux Virtualization; later guests by our estimate
@@ -41,9 +41,9 @@ defaults:
     source: the name of the release
     rank: 500
 
-  - says: it serves production
+  - says: it is used in production
     when: {workload.product: oracle-database}
     assume: {workload.production: true}
-    why: Who asks for support mostly asks for production.
+    why: Most support questions are about production systems.
     source: our estimate
     rank: 620

@@ -22,7 +22,7 @@ procedures:
   - field: workload.release
     before: {workload.product: oracle-database}
     title: Upgrade to {value}
-    how: Install it into a new Oracle home, and run the checks before the upgrade. 19c upgrades 11.2.0.4, 12.1.0.2, 12.2.0.1 and 18c.
+    how: Install it into a new Oracle home, and run the pre-upgrade checks. 19c upgrades 11.2.0.4, 12.1.0.2, 12.2.0.1 and 18c.
     source: Oracle Database 19c Upgrade Guide, Oracle Database Releases That Support Direct Upgrade; undated
     address: https://docs.oracle.com/pls/topic/lookup?ctx=en/database/oracle/oracle-database/19/upgrd&id=UPGRD-GUID-7AA90913-D8AB-4EBA-944F-31FA01D6BE5D
     rank: 10
@@ -33,7 +33,7 @@ upgrade_paths:
     after: {workload.release: {at_least: oracle-database-19c}}
     via: {workload.release: oracle-database-12.1}
     beside: true
-    why: Releases before 11.2.0.4 reach 19c through a release in between, such as 12.1.0.2.
+    why: Releases before 11.2.0.4 need an intermediate release, such as 12.1.0.2, to reach 19c.
     source: Oracle Database 19c Upgrade Guide, Oracle Database Releases That Support Direct Upgrade; undated
     address: https://docs.oracle.com/pls/topic/lookup?ctx=en/database/oracle/oracle-database/19/upgrd&id=UPGRD-GUID-7AA90913-D8AB-4EBA-944F-31FA01D6BE5D
 
@@ -42,7 +42,7 @@ upgrade_paths:
     after: {workload.release: oracle-database-26ai}
     via: {workload.release: oracle-database-19c}
     beside: true
-    why: Only 19c and 21c are upgraded directly to 26ai.
+    why: Only 19c and 21c can be upgraded directly to 26ai.
     source: Oracle AI Database 26ai Upgrade Guide, Oracle Database Releases That Support Direct Upgrade; undated
     address: https://docs.oracle.com/en/database/oracle/oracle-database/26/upgrd/oracle-database-releases-that-support-direct-upgrade.html
 

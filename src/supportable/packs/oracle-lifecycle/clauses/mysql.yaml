@@ -7,7 +7,7 @@ clauses:
     says: "The release of MySQL is within its life cycle."
     section: releases
     words: "[the day its support ends, as the data says]"
-    why: The data gives the day on which support ends; what the level is after that day, the tier says.
+    why: The data gives the end-of-support date; the tier gives the level after that date.
     requires: {in_matrix: endoflife-mysql.releases}
     caps: sustaining-support
     failed: "Support for {workload.release}[ ({workload.service_pack})] ended[ on {end}]."

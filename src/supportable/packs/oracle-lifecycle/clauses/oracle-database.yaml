@@ -7,11 +7,11 @@ clauses:
     says: "The release of Oracle Database is within its life cycle."
     section: releases
     words: "[the day its support ends, as the data says]"
-    why: The data gives the day on which support ends; what the level is after that day, the tier says.
+    why: The data gives the end-of-support date; the tier gives the level after that date.
     requires: {in_matrix: endoflife-oracle-database.releases}
     caps: sustaining-support
     failed: "Support for {workload.release}[ ({workload.service_pack})] ended[ on {end}]."
-    fix: "Move to a release that is still supported, or buy Extended Support as long as it is sold for this one."
+    fix: "Move to a release that is still supported, or buy Extended Support while it is sold for this release."
     asked:
       - "Oracle Database end of life date"
       - "Is our old Oracle Database version still supported, or EOL?"
@@ -62,7 +62,7 @@ clauses:
         - {known: "2024-12-04", workload: {product: other}, as_of: "2031-12-31"}
   - id: endoflife-oracle-database.additions
     kind: statement
-    says: "Extended Support is sold for this release in these days. It counts only if it was bought."
+    says: "Extended Support is sold for this release during this period. It counts only if it was bought."
     section: releases, eoes
     words: "[the day on which what is sold in addition ends]"
     applies: {in_matrix: endoflife-oracle-database.additions}

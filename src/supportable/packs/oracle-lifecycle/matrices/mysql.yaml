@@ -4,7 +4,7 @@ document: endoflife-mysql
 section: releases
 words: "[the day its support ends, as the data says]"
 unlisted: unknown
-unlisted_why: The data lists what somebody entered, so a release that is not there may well be supported.
+unlisted_why: The data may be incomplete, so an unlisted release may still be supported.
 columns: [workload.release]
 rows:
   - {id: "9.7", workload.release: "mysql-9.7", until: "2034-04-21", published: "2026-04-23"}

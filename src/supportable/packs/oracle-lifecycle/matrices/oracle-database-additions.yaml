@@ -4,7 +4,7 @@ document: endoflife-oracle-database
 section: releases, eoes
 words: "[the day on which what is sold in addition ends]"
 unlisted: fails
-unlisted_why: The data gives these days only for the releases for which something is sold in addition.
+unlisted_why: The data gives these dates only for releases that have a paid extension.
 columns: [workload.release]
 rows:
   - {id: "19", workload.release: "oracle-database-19c", from: "2030-01-01", until: "2032-12-31", published: "2024-11-21"}

@@ -4,7 +4,7 @@ document: endoflife-oracle-database
 section: releases
 words: "[the day its support ends, as the data says]"
 unlisted: unknown
-unlisted_why: The data lists what somebody entered, so a release that is not there may well be supported.
+unlisted_why: The data may be incomplete, so an unlisted release may still be supported.
 columns: [workload.release]
 rows:
   - {id: "23", workload.release: "oracle-database-26ai", until: "2031-12-31", published: "2024-12-04"}

@@ -4,7 +4,7 @@ document: endoflife-oracle-linux
 section: releases, eoes
 words: "[the day on which what is sold in addition ends]"
 unlisted: fails
-unlisted_why: The data gives these days only for the releases for which something is sold in addition.
+unlisted_why: The data gives these dates only for releases that have a paid extension.
 columns: [nodes.os.release]
 rows:
   - {id: "9-without-end", nodes.os.release: "oracle-linux-9", from: "2032-07-01", published: "2023-01-25", withdrawn: "2024-04-27"}

@@ -4,7 +4,7 @@ document: endoflife-oracle-linux
 section: releases
 words: "[the day its support ends, as the data says]"
 unlisted: unknown
-unlisted_why: The data lists what somebody entered, so a release that is not there may well be supported.
+unlisted_why: The data may be incomplete, so an unlisted release may still be supported.
 columns: [nodes.os.release]
 rows:
   - {id: "10", nodes.os.release: "oracle-linux-10", published: "2025-06-27"}

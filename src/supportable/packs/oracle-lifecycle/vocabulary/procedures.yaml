@@ -21,6 +21,6 @@ upgrade_paths:
   - field: workload.release
     before: {workload.product: mysql}
     beside: true
-    why: No series of MySQL with long-term support may be skipped.
+    why: No MySQL long-term support series may be skipped.
     source: Oracle, MySQL 8.4 Reference Manual, Upgrade Paths; undated
     address: https://dev.mysql.com/doc/refman/8.4/en/upgrade-paths.html

@@ -11,8 +11,8 @@ clauses:
     words: Oracle has not certified any of its products on VMware virtualized environments
     requires: never
     caps: known-or-native-issues
-    failed: Oracle has certified none of its products on VMware (by its note as it read before October 2019).
-    fix: Be ready to show an issue on a physical machine; Oracle helps with issues that are known there. Oracle is reported to have revised this note in October 2019, so read it in My Oracle Support.
+    failed: Oracle has certified none of its products on VMware (according to its note before October 2019).
+    fix: Be prepared to reproduce an issue on a physical machine; Oracle helps with issues that are known to occur there. Oracle is reported to have revised this note in October 2019, so read it in My Oracle Support.
     why: "Not certified is not the same as not supported: Oracle promises help under a condition on the issue."
     stance: limited
     asked:
@@ -33,13 +33,13 @@ clauses:
 
   - id: doc249212.1.rac-minimum
     kind: requirement
-    says: For Real Application Clusters on VMware, service requests are accepted only from release 11.2.0.2 on.
+    says: For Real Application Clusters on VMware, service requests are accepted only starting with release 11.2.0.2.
     section: NOTE
     words: Oracle will only accept Service Requests as described in this note
     applies: {workload.topology: real-application-clusters}
     requires: {workload.version: {at_least: "11.2.0.2"}}
     caps: no-requests
-    failed: Oracle takes no requests on Real Application Clusters before 11.2.0.2 on VMware.
+    failed: Oracle accepts no service requests for Real Application Clusters before 11.2.0.2 on VMware.
     fix: Upgrade to 11.2.0.2 or later, or move to physical machines.
     why: Below the minimum a request is not accepted at all.
     asked:
@@ -72,7 +72,7 @@ clauses:
     says: recommends the solution for the native system when the problem is a known Oracle issue
     section: Support Status for VMware Virtualized Environments
     words: Oracle support will recommend the appropriate solution on the native OS
-    why: The document says will; the language has no weaker word for a plain promise.
+    why: The document says "will"; the language has no weaker word for a plain promise.
     asked:
       - Oracle known bug on VMware
       - Will Oracle give me the usual patch if my database runs on ESXi?
@@ -122,10 +122,10 @@ clauses:
     when: [case-open]
     until: [known-issue, appears-without-component, component-ruled-out]
     says: refers the customer to VMware when the problem is not a known Oracle issue, until it is shown on the native system
-    brief: By its note before October 2019, Oracle will help with known issues and those shown without {component}; for others it will refer you to {maker}.
+    brief: According to its note before October 2019, Oracle will help with known issues and those reproduced without {component}; for others it will refer you to {maker}.
     section: Support Status for VMware Virtualized Environments
     words: we will refer the customer to VMware for support
-    why: The document says will; the language has no weaker word for a plain promise.
+    why: The document says "will"; the language has no weaker word for a plain promise.
     asked:
       - new Oracle problem on VMware
       - Can Oracle refuse an unknown issue because we run on vSphere?
@@ -174,7 +174,7 @@ clauses:
     says: resumes support once the customer has shown the issue, or that the solution fails, on the native system
     section: Support Status for VMware Virtualized Environments
     words: Oracle will resume support
-    why: The document says will; the language has no weaker word for a plain promise.
+    why: The document says "will"; the language has no weaker word for a plain promise.
     asked:
       - Oracle support after bare-metal reproduction
       - Will Oracle reopen the SR once we reproduce without VMware?
@@ -198,7 +198,7 @@ clauses:
     says: supports an issue that is shown not to result from running on VMware
     section: Support Status for VMware Virtualized Environments
     words: demonstrated not to be as a result of running on VMware
-    why: The document says will; the language has no weaker word for a plain promise.
+    why: The document says "will"; the language has no weaker word for a plain promise.
     asked:
       - VMware has been ruled out, must Oracle take the service request back?
       - Does Oracle help if we prove that ESXi is not the cause?
@@ -215,7 +215,7 @@ clauses:
     says: logs a bug with development, if one is needed, once the issue is shown on the native system
     section: Support Status for VMware Virtualized Environments
     words: including logging a bug with Oracle Development for investigation if required
-    why: The document says will; the language has no weaker word for a plain promise.
+    why: The document says "will"; the language has no weaker word for a plain promise.
     asked:
       - Oracle bug filing for VMware customers
       - Will Oracle raise a defect for a problem first seen on ESXi?
@@ -237,7 +237,7 @@ clauses:
     act: engage-vendor
     when: [vendor-involved]
     until: [appears-without-component, component-ruled-out]
-    says: must turn to VMware once referred
+    says: must contact VMware once referred
     section: Support Status for VMware Virtualized Environments
     words: the customer will be referred to VMware for support
     asked:

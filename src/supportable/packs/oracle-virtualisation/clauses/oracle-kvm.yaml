@@ -5,7 +5,7 @@ applies: {all: [{workload.product: oracle-database}, {some: {nodes: {nodes.hyper
 clauses:
   - id: oracle-kvm.certified
     kind: statement
-    says: Oracle Linux KVM is certified for Oracle Database 12.1, 18c and 19c, single instance and RAC, with Oracle Linux 7 from 7.4 on.
+    says: Oracle Linux KVM is certified for Oracle Database 12.1, 18c and 19c, single instance and RAC, with Oracle Linux 7 starting with 7.4.
     section: Quotation from Oracle
     words: certified with 12cR1,18c and 19c Oracle Single Instance and Oracle RAC
     stance: allowed

@@ -13,8 +13,8 @@ clauses:
     applies: {workload.production: true}
     requires: {every: {nodes: {any: [{nodes.virtual: false}, {nodes.guest_listed: true}]}}}
     caps: not-supported
-    failed: Oracle's hardware compatibility list does not have this guest on this hypervisor.
-    fix: Move to a pair that the list has.
+    failed: Oracle's hardware compatibility list does not include this guest on this hypervisor.
+    fix: Move to a listed combination.
     why: The answer says that only listed pairs are supported in production.
     asked:
       - Oracle Linux hypervisor HCL
@@ -40,7 +40,7 @@ clauses:
 
   - id: oracle-linux-hypervisor-faq.products-are-another-matter
     kind: statement
-    says: That an Oracle product is certified with Oracle Linux says nothing of the hypervisor below it, other than Oracle VM.
+    says: That an Oracle product is certified with Oracle Linux says nothing about the hypervisor below it, other than Oracle VM.
     section: "[question on certification of products]"
     words: does not mean they are certified with the underlying hardware or hypervisor
     stance: process

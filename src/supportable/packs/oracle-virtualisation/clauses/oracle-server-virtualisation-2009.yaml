@@ -6,14 +6,14 @@ applies: {all: [{workload.product: oracle-database}, {some: {nodes: {nodes.virtu
 clauses:
   - id: oracle-server-virtualisation-2009.certified
     kind: requirement
-    says: Virtualisation of other vendors gets support as on native hardware only where Oracle has certified it; elsewhere issues are supported that are known on the native system or shown not to come from the virtualisation.
+    says: Virtualization of other vendors gets support as on native hardware only where Oracle has certified it; elsewhere issues are supported that are known on the native system or shown not to come from the virtualization.
     section: Support Policy
     words: Oracle will provide equivalent level support to what is available
     requires: {every: {nodes: {any: [{nodes.virtual: false}, {nodes.virtualisation_certified: true}]}}}
     caps: known-or-native-issues
-    failed: Oracle has not certified the virtualisation under the database.
-    fix: Move to a technology that Oracle's list has, or be ready to show an issue on a physical machine.
-    why: "The policy promises both and asks for reproduction on native hardware in the second case. The tables of certified technologies were not read: look yours up in Oracle's list of certified virtualisation technologies."
+    failed: Oracle has not certified the virtualization technology that runs the database.
+    fix: Move to a technology that Oracle lists, or be prepared to reproduce an issue on a physical machine.
+    why: "The policy promises both and asks for reproduction on native hardware in the second case. The tables of certified technologies were not read: look yours up in Oracle's list of certified virtualization technologies."
     yields_to:
       - clause: doc249212.1.not-certified
         rule: narrower-subject
@@ -45,13 +45,13 @@ clauses:
     applies: {workload.topology: real-application-clusters}
     requires: {every: {nodes: {any: [{nodes.virtual: false}, {nodes.virtualisation_certified: true}]}}}
     caps: not-supported
-    failed: Oracle has not validated this virtualisation for Real Application Clusters.
+    failed: Oracle has not validated this virtualization for Real Application Clusters.
     fix: Move to a configuration that Oracle has validated, or to physical machines.
     why: The policy says that other configurations are not supported for RAC.
     yields_to:
       - clause: doc249212.1.rac-minimum
         rule: narrower-subject
-        why: Doc 249212.1 is about VMware alone, and accepts requests on RAC from 11.2.0.2 on.
+        why: Doc 249212.1 is about VMware alone, and accepts requests on RAC starting with 11.2.0.2.
     asked:
       - Virtualized Oracle RAC certification
       - Can I run RAC on any hypervisor?
@@ -79,7 +79,7 @@ clauses:
     act: request-reproduction
     act_aliases: [request-reproduction-on-native-hardware]
     when: [case-open, cause-being-determined]
-    says: may ask for the problem to be reproduced on native hardware where the virtualisation is not certified
+    says: may ask for the problem to be reproduced on native hardware where the virtualization is not certified
     brief: Unless it has certified {component}, Oracle may request that you reproduce the problem on native hardware.
     section: Support Policy
     words: Oracle may request that the problem be reproduced on the native hardware
@@ -105,7 +105,7 @@ clauses:
     act: work-with-vendor
     act_aliases: [work-jointly-with-virtualisation-vendor]
     when: [case-open]
-    says: works jointly with the vendor of certified virtualisation, given a support agreement with both
+    says: works jointly with the vendor of certified virtualization, given a support agreement with both
     section: Support Policy
     words: jointly work with the virtualization vendor to resolve any problems
     applies: {some: {nodes: {nodes.virtual: true, nodes.hypervisor: {is_not: vmware}, nodes.virtualisation_certified: true}}}

@@ -4,5 +4,5 @@ choices:
   - field: nodes.os.extended_support
     when: {nodes.os.release: {family: oracle-linux}}
     values: [none, extended-support]
-    none: no, nothing
+    none: no, none
     rank: 50

@@ -5,7 +5,7 @@ applies: {cluster.service: patroni, workload.product: postgresql}
 clauses:
   - id: patroni-citus.version
     kind: statement
-    says: Patroni supports Citus from 10.0 on, and recommends 11.2 or later.
+    says: Patroni supports Citus starting with 10.0, and recommends 11.2 or later.
     section: TL;DR
     words: Absolute minimum supported Citus version is 10.0
     stance: required

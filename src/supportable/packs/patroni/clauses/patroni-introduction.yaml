@@ -5,7 +5,7 @@ applies: {cluster.service: patroni, workload.product: postgresql}
 clauses:
   - id: patroni-introduction.nodes
     kind: statement
-    says: Patroni runs with any number of PostgreSQL nodes; two fail over by themselves.
+    says: Patroni runs with any number of PostgreSQL nodes; two fail over automatically.
     section: Planning the Number of PostgreSQL Nodes
     words: there is no requirement on the minimal number of nodes
     stance: allowed

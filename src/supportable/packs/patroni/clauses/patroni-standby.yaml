@@ -15,7 +15,7 @@ clauses:
 
   - id: patroni-standby.own-scope
     kind: statement
-    says: A standby cluster that shares the configuration store of its primary cluster has a scope of its own.
+    says: A standby cluster that shares the configuration store of its primary cluster has its own scope.
     section: Standby cluster
     words: they must not share the same DCS scope
     stance: required

@@ -5,7 +5,7 @@ applies: {cluster.service: patroni, workload.product: postgresql}
 clauses:
   - id: patroni-watchdog.optional
     kind: statement
-    says: A watchdog guards Patroni on Linux, and softdog is mostly enough; only in the mode "required" a node without one never leads.
+    says: A watchdog guards Patroni on Linux, and softdog is mostly enough; only in the mode "required" can a node without one never become the leader.
     section: Watchdog support
     words: software watchdog built into the Linux kernel is secure enough
     asked:

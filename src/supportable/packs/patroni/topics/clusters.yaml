@@ -14,7 +14,7 @@ parts:
         unless_uses: patroni-replicas
         requires: {count: {nodes: {at_least: 3}}}
         caps: requirement-not-met
-        failed: With two data nodes synchronous replication cannot go on when one of them fails.
+        failed: With two data nodes synchronous replication cannot continue when one of them fails.
         fix: Add a third data node, or use Patroni's `synchronous_mode`.
         examples:
           holds: [{nodes: [{}, {}, {}]}]
@@ -23,7 +23,7 @@ parts:
         uses: [postgresql-synchronous-replication, patroni-replicas]
         requires: {uses.patroni-replicas: {at_least: 2}}
         caps: requirement-not-met
-        failed: With one replica synchronous replication cannot go on when a node fails.
+        failed: With one replica synchronous replication cannot continue when a node fails.
         fix: Add a second replica, or use Patroni's `synchronous_mode`.
         examples:
           holds: [{uses: {patroni-replicas: 2}}, {uses: {patroni-replicas: 3}}]
@@ -35,7 +35,7 @@ parts:
         requires: {uses.patroni-store-nodes: [3, 5]}
         caps: requirement-not-met
         failed: The configuration store of Patroni does not have three or five nodes.
-        fix: Run it on three or five.
+        fix: Run it on three or five nodes.
         examples:
           holds: [{uses: {patroni-store-nodes: 3}}, {uses: {patroni-store-nodes: 5}}]
           fails: [{uses: {patroni-store-nodes: 0}}]
@@ -52,7 +52,7 @@ parts:
         uses: citus
         requires: {cluster.version: {at_least: "3"}}
         caps: not-supported
-        failed: Patroni manages Citus only from its version 3.0 on.
+        failed: Patroni manages Citus only in Patroni 3.0 and later.
         fix: Upgrade Patroni.
         examples:
           holds: [{cluster: {version: "3"}}, {cluster: {version: "4.0"}}]
@@ -63,9 +63,9 @@ parts:
       - id: automatic-failover-between-two
         uses: [patroni-two-sites, patroni-automatic-failover]
         caps: not-supported
-        failed: With two sites Patroni cannot fail over by itself.
-        fix: Put a node of the store at a third site, or promote a standby cluster by hand.
-      - {uses: patroni-two-sites, provided: the second site is promoted by hand}
+        failed: With two sites Patroni cannot fail over automatically.
+        fix: Put a node of the store at a third site, or promote a standby cluster manually.
+      - {uses: patroni-two-sites, provided: the second site is promoted manually}
       - {uses: patroni-three-sites, provided: each site has a node of the store}
   - of: patroni-watchdog.linux-only
     example: {cluster: {service: patroni}, workload: {product: postgresql}}
@@ -89,7 +89,7 @@ parts:
       - id: required-and-missing
         uses: [no-patroni-watchdog, patroni-watchdog-required]
         caps: not-supported
-        failed: In the mode `required` a node without a watchdog never leads.
+        failed: In `required` mode, a node without a watchdog never becomes the leader.
         fix: Load softdog, or set the mode to `automatic`.
   - of: patroni-replication.synchronous-mode
     example: {cluster: {service: patroni}, workload: {product: postgresql}}
@@ -103,7 +103,7 @@ parts:
         requires: {uses.citus-version: {at_least: "10"}}
         caps: not-supported
         failed: Patroni does not support Citus before 10.0.
-        fix: Upgrade Citus, best to 11.2 or later.
+        fix: Upgrade Citus, preferably to 11.2 or later.
         examples:
           holds: [{uses: {citus-version: "10"}}, {uses: {citus-version: "11.2"}}]
           fails: [{uses: {citus-version: "9.5"}}]
@@ -112,12 +112,12 @@ parts:
     rules:
       - uses: different-citus-scopes
         caps: requirement-not-met
-        failed: The nodes of Citus have different cluster names.
-        fix: Give all of them one `scope`, and tell them apart by `citus.group`.
+        failed: The Citus nodes have different cluster names.
+        fix: Give all of them the same `scope`, and distinguish them by `citus.group`.
       - uses: different-citus-credentials
         caps: requirement-not-met
-        failed: The nodes of Citus have different superuser's credentials.
-        fix: Use the same on the coordinator and all workers.
+        failed: The Citus nodes have different superuser credentials.
+        fix: Use the same credentials on the coordinator and all workers.
   - of: patroni-standby.cascade
     example: {cluster: {service: patroni}, workload: {product: postgresql}}
     rules:
@@ -135,4 +135,4 @@ parts:
       - uses: standby-cluster-with-same-names
         caps: requirement-not-met
         failed: Members of the standby cluster have the names of members of the primary cluster.
-        fix: Give every member a `name` of its own.
+        fix: Give every member its own `name`.

@@ -4,7 +4,7 @@ document: endoflife-postgresql
 section: releases
 words: "[the day its support ends, as the data says]"
 unlisted: unknown
-unlisted_why: The data lists what somebody entered, so a release that is not there may well be supported.
+unlisted_why: The data may be incomplete, so an unlisted release may still be supported.
 columns: [workload.release]
 rows:
   - {id: "18", workload.release: "postgresql-18", until: "2030-11-14", published: "2025-09-26"}

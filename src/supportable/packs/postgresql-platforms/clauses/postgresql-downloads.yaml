@@ -10,9 +10,9 @@ clauses:
     words: packages of all supported versions for the most common distributions
     requires: {every: {nodes: {in_matrix: postgresql-downloads.systems}}}
     caps: no-packages
-    failed: The project has no packages of {workload.release} for {nodes.os.release}.
-    fix: Move to a system that the download pages name.
-    why: The pages rule nothing out. Not judged is that the repository serves the last two minor releases of RHEL.
+    failed: The PostgreSQL project has no packages of {workload.release} for {nodes.os.release}.
+    fix: Move to an operating system that the download pages list.
+    why: The pages rule nothing out. This does not evaluate that the repository serves the last two minor releases of RHEL.
     asked:
       - PostgreSQL supported operating systems
       - Are there PGDG RPMs for my RHEL version?

@@ -5,7 +5,7 @@ applies: {some: {nodes: {nodes.hypervisor: proxmox-ve}}}
 clauses:
   - id: pve-ceph.three
     kind: statement
-    says: Ceph on the hosts of Proxmox VE needs at least three of them; three to five may be joined by a full mesh.
+    says: Ceph on the Proxmox VE hosts needs at least three of them; three to five may be joined by a full mesh.
     section: Recommendations for a Healthy Ceph Cluster
     words: you must use at least three (preferably) identical servers
     stance: required

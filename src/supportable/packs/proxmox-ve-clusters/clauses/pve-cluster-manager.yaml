@@ -5,7 +5,7 @@ applies: {some: {nodes: {nodes.hypervisor: proxmox-ve}}}
 clauses:
   - id: pve-cluster-manager.size
     kind: statement
-    says: A cluster of Proxmox VE has no fixed limit of nodes; more than 50 are reported.
+    says: A Proxmox VE cluster has no fixed node limit; more than 50 are reported.
     section: Cluster Manager
     words: no explicit limit for the number of nodes in a cluster
     asked:
@@ -28,7 +28,7 @@ clauses:
 
   - id: pve-cluster-manager.same-version
     kind: statement
-    says: All hosts of a cluster of Proxmox VE should have the same version.
+    says: All hosts of a Proxmox VE cluster should have the same version.
     section: Requirements
     words: All nodes should have the same version
     stance: advice
@@ -52,7 +52,7 @@ clauses:
 
   - id: pve-cluster-manager.latency
     kind: statement
-    says: Hosts of Proxmox VE need latencies under 5 ms between them, also across sites or data centres; more may work with few nodes, without a guarantee.
+    says: Proxmox VE hosts need latencies under 5 ms between them, also across sites or data centres; more may work with few nodes, without a guarantee.
     section: Network Requirements
     words: requires a reliable network with latencies under 5 milliseconds
     asked:
@@ -98,7 +98,7 @@ clauses:
 
   - id: pve-cluster-manager.joining
     kind: statement
-    says: A host that joins a cluster of Proxmox VE cannot hold guests.
+    says: A host that joins a Proxmox VE cluster cannot hold guests.
     section: Adding Nodes to the Cluster
     words: a joining node cannot hold any guests
     stance: not-allowed
@@ -110,7 +110,7 @@ clauses:
 
   - id: pve-cluster-manager.names
     kind: statement
-    says: The name and address of a host of Proxmox VE cannot be changed once the cluster is made.
+    says: The name and address of a Proxmox VE host cannot be changed once the cluster is created.
     section: Preparing Nodes
     words: Changing the hostname and IP is not possible after cluster creation
     stance: not-allowed
@@ -122,7 +122,7 @@ clauses:
 
   - id: pve-cluster-manager.round-trip
     kind: requirement
-    says: The hosts of a cluster of Proxmox VE are less than 5 ms apart, in one site or in several.
+    says: The hosts of a Proxmox VE cluster are less than 5 ms apart, in one site or in several.
     section: Network Requirements
     words: requires a reliable network with latencies under 5 milliseconds
     applies:
@@ -131,7 +131,7 @@ clauses:
     requires: {cluster.round_trip_ms: {below: 5}}
     caps: requirement-not-met
     failed: The hosts are 5 ms or more apart.
-    fix: Make each site a cluster of its own.
+    fix: Use a separate cluster at each site.
     why: With few nodes more may work, without a guarantee.
     asked:
       - Can a Proxmox cluster be stretched over a WAN?

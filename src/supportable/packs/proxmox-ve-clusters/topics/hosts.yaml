@@ -43,7 +43,7 @@ parts:
   - of: pve-cluster-manager.processors
     example: {nodes: [{hypervisor: proxmox-ve}]}
     rules:
-      - {uses: proxmox-live-migration, provided: the processors are of one vendor}
+      - {uses: proxmox-live-migration, provided: the processors are from one vendor}
       - id: different-vendors
         uses: [proxmox-live-migration, different-processor-vendors]
         caps: not-supported
@@ -56,7 +56,7 @@ parts:
         requires: {uses.proxmox-latency-ms: {below: 5}}
         caps: requirement-not-met
         failed: The hosts are 5 ms or more apart.
-        fix: Make each site a cluster of its own.
+        fix: Use a separate cluster at each site.
         examples:
           holds: [{uses: {proxmox-latency-ms: 0}}]
           fails: [{uses: {proxmox-latency-ms: 5}}]
@@ -67,22 +67,22 @@ parts:
       - uses: corosync-on-storage-network
         caps: requirement-not-met
         failed: Corosync shares its network with storage.
-        fix: Give Corosync a network of its own.
+        fix: Give Corosync its own network.
       - {uses: dedicated-corosync-network}
   - of: pve-cluster-manager.joining
     example: {nodes: [{hypervisor: proxmox-ve}]}
     rules:
       - uses: joining-host-with-guests
         caps: not-supported
-        failed: A host that holds guests is to join.
-        fix: Back the guests up with `vzdump`, join, and restore them.
+        failed: A host with existing guests would join the cluster.
+        fix: Back up the guests with `vzdump`, join, and restore them.
       - {uses: joining-proxmox-host, provided: the new host holds no guests}
   - of: pve-cluster-manager.names
     example: {nodes: [{hypervisor: proxmox-ve}]}
     rules:
       - uses: renaming-proxmox-host
         caps: not-supported
-        failed: A host of a cluster is to be renamed.
+        failed: A host in a cluster would be renamed.
         fix: Remove it, install it under the new name, and join it.
   - of: pve-ceph.three
     example: {nodes: [{hypervisor: proxmox-ve}]}
@@ -121,7 +121,7 @@ parts:
   - of: pve-replication.with-ha
     example: {nodes: [{hypervisor: proxmox-ve}]}
     rules:
-      - {uses: zfs-replication, provided: the last writes may be lost}
+      - {uses: zfs-replication, provided: you accept that the last writes may be lost}
   - of: pve-storage.shared
     example: {nodes: [{hypervisor: proxmox-ve}]}
     rules:
@@ -139,7 +139,7 @@ parts:
         caps: not-supported
         failed: Support by Proxmox comes with a Basic, Standard or Premium subscription only.
         fix: Buy one of these.
-      - {uses: enterprise-repository-without-subscription, caps: not-supported, failed: The enterprise repository needs a subscription., fix: Buy one.}
+      - {uses: enterprise-repository-without-subscription, caps: not-supported, failed: The enterprise repository needs a subscription., fix: Buy a subscription.}
       - {uses: proxmox-subscription}
   - of: pve-ha.three-nodes
     example: {nodes: [{hypervisor: proxmox-ve}]}

@@ -4,7 +4,7 @@ procedures:
   - field: nodes.hypervisor_version
     before: {nodes.hypervisor: proxmox-ve}
     how: Back up all guests, then follow Proxmox's guide for this upgrade on one host at a time.
-    order: Upgrade one host at a time, and all of them before the next release.
+    order: Upgrade one host at a time, and finish all hosts before the next release.
     source: Proxmox VE Administration Guide, Frequently Asked Questions, on upgrading to the next major release, 2026-04-30
     address: https://github.com/proxmox/pve-docs/blob/e5010dc/pve-faq.adoc
     rank: 10
@@ -12,7 +12,7 @@ procedures:
 upgrade_paths:
   - field: nodes.hypervisor_version
     before: {nodes.hypervisor: proxmox-ve}
-    why: Proxmox has a guide from each major release to the next, and none for a jump.
+    why: Proxmox has a guide from each major release to the next, and none for skipping a release.
     source: Proxmox VE Administration Guide, Frequently Asked Questions, on upgrading to the next major release, 2026-04-30
     address: https://github.com/proxmox/pve-docs/blob/e5010dc/pve-faq.adoc
 

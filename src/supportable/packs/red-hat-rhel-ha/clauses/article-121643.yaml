@@ -8,10 +8,10 @@ applies:
 clauses:
   - id: article-121643.first-touch-provider
     kind: statement
-    says: Where RHEL and an add-on are supported by different providers, the one who is called first makes a commercially reasonable effort to manage the support experience and to bring in the others.
+    says: Where RHEL and an add-on are supported by different providers, the one that is contacted first makes a commercially reasonable effort to manage the support experience and to bring in the others.
     section: what customers should expect
     words: Commercially reasonable effort from the customer's first-touch support provider
-    why: No fact tells through which channels the subscriptions were bought, so this is no duty of a case.
+    why: No fact shows through which channels the subscriptions were bought, so this is no duty of a case.
     stance: process
     asked:
       - Who owns the ticket when two providers support RHEL and its add-on?
@@ -30,7 +30,7 @@ clauses:
     kind: responsibility
     party: support-provider
     layer: the first handling of an issue, for the provider who was called first
-    says: RHEL from one supporter and the add-on from another is allowed; who is called first takes the issue up, and may send a customer on where it is plain that it belongs to the other.
+    says: RHEL from one support provider and the add-on from another is allowed; the provider that is contacted first takes the issue, and may refer the customer if it clearly belongs to the other.
     section: Example Use Cases
     words: Red Hat's policy to allow for "mixed support" deployments
     asked:

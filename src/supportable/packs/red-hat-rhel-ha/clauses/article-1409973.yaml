@@ -15,7 +15,7 @@ clauses:
     requires: {hardware.rhel_certified: true}
     caps: at-discretion
     failed: The hardware, hypervisor or provider is not certified for this release of RHEL.
-    fix: Look each up in Red Hat's Ecosystem Catalog and move to what is certified, or ask Red Hat whether it helps all the same.
+    fix: Look each up in Red Hat's Ecosystem Catalog and move to a certified one, or ask Red Hat whether it will help anyway.
     why: The article says that such systems are outside support and that Red Hat keeps the right to choose at its discretion. It was read in Japanese.
     asked:
       - RHEL on uncertified hardware supported?

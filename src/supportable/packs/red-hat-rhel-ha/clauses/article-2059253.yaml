@@ -63,7 +63,7 @@ clauses:
 
   - id: article-2059253.no-upgrade-in-place
     kind: statement
-    says: Nodes are not upgraded in place (Leapp) from one major release of RHEL to the next, limited exceptions apart.
+    says: Nodes are not upgraded in place (Leapp) from one major release of RHEL to the next, apart from limited exceptions.
     section: Important Notes
     words: does not support in-place upgrades or rolling-upgrades of cluster nodes
     asked:

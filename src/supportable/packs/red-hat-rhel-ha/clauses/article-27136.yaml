@@ -14,9 +14,9 @@ clauses:
     applies: {cluster.geographically_dispersed: true}
     requires: {some: {nodes: {in_matrix: article-27136.releases}}}
     caps: requirement-not-met
-    failed: The cluster is stretched over several sites, and Red Hat has not agreed to its configuration.
-    fix: Ask Red Hat for an architecture review, or build a cluster at each site and fail over between them by hand.
-    why: The article names RHEL 5 to 7 and supports certain configurations, which were not read. Article 40051 asks for a review of every stretched cluster. Neither names a grade for a cluster without one, or a release from RHEL 8 on.
+    failed: The cluster is stretched over several sites, and Red Hat has not approved its configuration.
+    fix: Ask Red Hat for an architecture review, or build a cluster at each site and fail over between them manually.
+    why: The article names RHEL 5 to 7 and supports certain configurations, which were not read. Article 40051 asks for a review of every stretched cluster. Neither names a support level for a cluster without one, or a release starting with RHEL 8.
     asked:
       - RHEL stretch cluster architecture review?
       - Does Red Hat have to approve a cluster spanning two datacenters?
@@ -40,7 +40,7 @@ clauses:
 
   - id: article-27136.two-clusters
     kind: statement
-    says: Two separate clusters, one a site, are supported if a person fails over from one to the other.
+    says: Two separate clusters, one per site, are supported if failover between them is manual.
     section: Types of Multi-Site Clusters, Multi-Site Disaster Recovery Clusters
     words: failover operation is carried out manually by the cluster administrator
     applies: {some: {nodes: {nodes.os.release: [rhel-6, rhel-7]}}}

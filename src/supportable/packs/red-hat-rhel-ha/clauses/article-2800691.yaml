@@ -8,15 +8,15 @@ applies:
 clauses:
   - id: article-2800691.releases
     kind: requirement
-    says: SBD is supported with the releases of RHEL and pacemaker that run here.
+    says: SBD is supported with the releases of RHEL and pacemaker in use.
     section: Policies, Available/Supported Releases
     words: Supported by Red Hat with RHEL 7.1 or later
     applies: {cluster.sbd: true}
     requires: {every: {nodes: {in_matrix: article-2800691.releases}}}
     caps: not-supported
-    failed: SBD is not supported with the releases of RHEL and pacemaker that run here.
-    fix: "Update to RHEL 7.1 or later (RHEL 6: 6.8) with its current pacemaker, or fence by another device."
-    why: The article names the releases and builds from which SBD is supported; the builds of sbd itself are not judged here.
+    failed: SBD is not supported with the releases of RHEL and pacemaker in use.
+    fix: "Update to RHEL 7.1 or later (RHEL 6: 6.8) with its current pacemaker, or use another fencing device."
+    why: The article names the releases and builds from which SBD is supported; the builds of sbd itself are not evaluated here.
     asked:
       - Minimum RHEL version for SBD?
       - Is fence_sbd supported on RHEL 6?
@@ -57,7 +57,7 @@ clauses:
 
   - id: article-2800691.shared-disk
     kind: statement
-    says: The disk of SBD is shared by all nodes, and each of them can write to it.
+    says: The SBD disk is shared by all nodes, and each of them can write to it.
     section: Policies, Storage device requirements
     words: All nodes must have write access to the shared device
     level_words: adhere to these policies in order to be eligible for support
@@ -73,7 +73,7 @@ clauses:
     kind: responsibility
     party: customer
     layer: whether the shared block device of SBD is adequate in every failure that the cluster must survive
-    says: Red Hat certifies no storage for SBD; that a shared block device is adequate is for the customer to ensure.
+    says: Red Hat certifies no storage for SBD; the customer has to ensure that a shared block device is adequate.
     section: Policies, Storage compatibility
     words: It is up to customer organizations using sbd poison-pill fencing
     applies: {cluster.sbd: true}
@@ -92,15 +92,15 @@ clauses:
 
   - id: article-2800691.plain-disk
     kind: requirement
-    says: The disks of SBD serve nothing else, and lie outside LVM and outside RAID and replication that the nodes run.
+    says: The SBD disks are used for nothing else, and are outside LVM and outside RAID and replication that the nodes run.
     section: Policies, Storage device requirements
     words: The shared block device cannot be managed by LVM
     applies: {cluster.sbd: true}
     requires: {any: [{cluster.sbd_devices: 0}, {cluster.sbd_disk_plain: true}]}
     caps: not-supported
-    why: The policy says "cannot" of LVM and of other uses, and "should not" of RAID and replication. All stand under its storage device requirements, which are conditions of support.
-    failed: "A disk of SBD is not a plain shared disk: LVM, DRBD and RAID run by the nodes are ruled out."
-    fix: Give SBD a small LUN of its own that every node reaches directly.
+    why: The policy says "cannot" of LVM and of other uses, and "should not" of RAID and replication. All are under its storage device requirements, which are conditions of support.
+    failed: "An SBD disk is not a plain shared disk: LVM, DRBD and RAID run by the nodes are ruled out."
+    fix: Give SBD a small dedicated LUN that every node can access directly.
     asked:
       - SBD on a logical volume in RHEL?
       - Can the fence_sbd device sit on DRBD or mdadm software RAID?
@@ -123,7 +123,7 @@ clauses:
 
   - id: article-2800691.disk-from-7.4
     kind: requirement
-    says: SBD with a disk is supported from RHEL 7.4 on.
+    says: SBD with a disk is supported starting with RHEL 7.4.
     section: Policies, Supported releases for sbd poison-pill fencing (the copy for RHEL 6 and 7)
     words: usage of fence_sbd as of RHEL 7 Update 4
     level_words: Supported releases for sbd poison-pill fencing via block-device
@@ -132,7 +132,7 @@ clauses:
     caps: not-supported
     why: Earlier packages do not have the feature.
     failed: SBD uses a disk on a release before RHEL 7.4.
-    fix: Update to RHEL 7.4 or later, or fence in another way.
+    fix: Update to RHEL 7.4 or later, or use another fencing method.
     stance: allowed
     asked:
       - Poison pill fencing minimum RHEL version?

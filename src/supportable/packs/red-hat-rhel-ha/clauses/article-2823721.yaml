@@ -23,7 +23,7 @@ clauses:
     requires: {cluster.round_trip_ms: {at_most: 300}}
     caps: requirement-not-met
     failed: The round trip between the nodes takes more than 300 ms.
-    fix: Connect the sites by a faster network, or build a cluster at each.
+    fix: Connect the sites with a faster network, or build a cluster at each.
     why: The article says "may be unable", and refuses nothing outright.
     asked:
       - Maximum RTT for a RHEL stretch cluster?

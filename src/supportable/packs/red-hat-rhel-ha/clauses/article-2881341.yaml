@@ -8,13 +8,13 @@ applies:
 clauses:
   - id: article-2881341.fencing-enabled
     kind: requirement
-    says: Fencing (STONITH) is on, as it is where nobody switched it off.
+    says: Fencing (STONITH) is enabled, which is the default.
     section: Policies, STONITH/fencing must be enabled
     words: Red Hat does not support clusters having their fencing functionality disabled
     requires: {cluster.fencing_enabled: {is_not: false}}
     caps: no-consideration
-    failed: Fencing (STONITH) is switched off.
-    fix: "Switch it on: `pcs property set stonith-enabled=true`. With cman, take `FENCE_JOIN=no` out of `/etc/sysconfig/cman`."
+    failed: Fencing (STONITH) is disabled.
+    fix: "Enable it: `pcs property set stonith-enabled=true`. With cman, remove `FENCE_JOIN=no` from `/etc/sysconfig/cman`."
     why: With fencing off, the article refuses support on any High Availability concern, related to fencing or not.
     asked:
       - Is stonith-enabled=false supported on RHEL?
@@ -52,7 +52,7 @@ clauses:
             - {every: {nodes: {nodes.fencing_device: true}}}
     caps: no-consideration
     failed: No fencing device is set up[ for {nodes}].
-    fix: "Add one with `pcs stonith create`, and try it: `pcs stonith fence NODE`."
+    fix: "Add one with `pcs stonith create`, and test it: `pcs stonith fence NODE`."
     why: The article makes it a condition of receiving support and consideration. SBD is a supported fencing method by article 2800691, also without a shared device.
     asked:
       - Fence agent needed for each RHEL node?

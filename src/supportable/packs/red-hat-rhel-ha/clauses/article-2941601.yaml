@@ -5,7 +5,7 @@ applies: {all: [{cluster.service: pacemaker}, {some: {nodes: {nodes.os.release: 
 clauses:
   - id: article-2941601.diskless-on-two-nodes
     kind: requirement
-    says: Two nodes that use SBD without a disk have a quorum device, or auto_tie_breaker in place of the two-node mode of corosync.
+    says: Two nodes that use SBD without a disk have a quorum device, or auto_tie_breaker instead of the two-node mode of corosync.
     section: Is the cluster compatible with sbd
     words: watchdog fencing does not make sense
     level_words: must be able to use either qdevice or auto_tie_breaker
@@ -13,8 +13,8 @@ clauses:
     requires: {any: [{cluster.quorum_devices: {at_least: 1}}, {cluster.two_node: false}, {every: {nodes: {in_matrix: article-2941601.without-a-tie-breaker}}}]}
     caps: requirement-not-met
     failed: SBD runs without a disk on two nodes, with neither a quorum device nor auto_tie_breaker.
-    fix: Add a quorum device or a third node, give SBD a shared disk, or use auto_tie_breaker in place of two_node.
-    why: The guide calls it a basic requirement of RHEL 7 to 9 and names no grade. No fact holds auto_tie_breaker; two nodes without the two-node mode are taken to use it.
+    fix: Add a quorum device or a third node, give SBD a shared disk, or use auto_tie_breaker instead of two_node.
+    why: The guide calls it a basic requirement of RHEL 7 to 9 and gives no support level. No fact holds auto_tie_breaker; two nodes without the two-node mode are taken to use it.
     asked:
       - Watchdog-only SBD in a 2-node RHEL cluster?
       - Do I need qdevice for diskless SBD with two servers?
@@ -50,8 +50,8 @@ clauses:
     requires: {every: {nodes: {any: [{nodes.watchdog: {present: true}}, {in_matrix: article-2941601.without-a-watchdog}]}}}
     caps: requirement-not-met
     failed: "SBD runs without a watchdog[ on {nodes}]."
-    fix: Load the driver of a hardware watchdog on every node, or softdog.
-    why: The text makes it a condition of using SBD, and names no grade. It is for RHEL 6 to 9, so a later release without a watchdog is left open.
+    fix: Load a hardware watchdog driver, or softdog, on every node.
+    why: The text makes it a condition of using SBD, and gives no support level. It is for RHEL 6 to 9, so a later release without a watchdog is left open.
     asked:
       - SBD without /dev/watchdog on RHEL?
       - Does poison pill fencing also need a watchdog timer?

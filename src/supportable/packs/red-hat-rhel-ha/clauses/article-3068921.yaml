@@ -12,7 +12,7 @@ clauses:
     applies: {cluster.resilient_storage: true}
     requires: {cluster.links: {at_most: 1}}
     caps: not-supported
-    failed: The cluster uses Resilient Storage (DLM, GFS2) with more than one link of corosync.
+    failed: The cluster uses Resilient Storage (DLM, GFS2) with more than one corosync link.
     fix: Keep a single link, on a bonded interface.
     why: The article refuses RRP on RHEL 6 and 7, and a second ring of knet on RHEL 8 and 9.
     asked:

@@ -8,7 +8,7 @@ applies:
 clauses:
   - id: article-3069031.at-most-32-nodes
     kind: requirement
-    says: The cluster has no more members than this release of RHEL supports (32 from RHEL 7.7 and 8.1 on, 16 before).
+    says: The cluster has no more members than this release of RHEL supports (32 starting with RHEL 7.7 and 8.1, 16 before).
     section: Policies, Maximum cluster size
     words: Support for up to 32 nodes
     requires:
@@ -19,8 +19,8 @@ clauses:
             - {count: {nodes: {at_most: 32}}}
             - {every: {nodes: {in_matrix: article-3069031.releases-with-32-nodes}}}
     caps: not-supported
-    failed: The cluster has more members than Red Hat supports (32 from RHEL 7.7 and 8.1 on, 16 before).
-    fix: Keep to 32 members from RHEL 7.7 and 8.1 on, to 16 before. `pcs cluster node remove NODE` takes one out; remote nodes do not count.
+    failed: The cluster has more members than Red Hat supports (32 since RHEL 7.7 and 8.1, 16 before).
+    fix: Use at most 32 members since RHEL 7.7 and 8.1, and 16 before. `pcs cluster node remove NODE` removes one; remote nodes do not count.
     why: The numbers are those of supported members. "8.1 and later" reaches beyond RHEL 8, for the guides of RHEL 9 and 10 name the same support limit (rhel-9-remote-nodes, rhel-10-remote-nodes). Remote and guest nodes of Pacemaker Remote do not count, and readers do not list them as nodes.
     asked:
       - RHEL HA maximum node count?
@@ -58,7 +58,7 @@ clauses:
     requires: {count: {nodes: {at_most: 16}}}
     caps: not-supported
     failed: The cluster uses Resilient Storage (DLM, GFS2) with more than 16 members.
-    fix: Take members out until 16 are left (`pcs cluster node remove NODE`), or move the shared file systems to a smaller cluster.
+    fix: Reduce the cluster to 16 members (`pcs cluster node remove NODE`), or move the shared file systems to a smaller cluster.
     why: The article calls it the supported limit.
     asked:
       - GFS2 node limit on RHEL?
@@ -82,7 +82,7 @@ clauses:
 
   - id: article-3069031.single-node
     kind: requirement
-    says: The cluster has two members or more; from RHEL 8.2 on one is enough.
+    says: The cluster has two members or more; starting with RHEL 8.2 one is enough.
     section: Policies, Minimum cluster size
     words: "RHEL 8.2 and later: Support for 1 or more nodes"
     requires:
@@ -90,7 +90,7 @@ clauses:
         - {count: {nodes: {at_least: 2}}}
         - {every: {nodes: {in_matrix: article-3069031.releases-with-one-node}}}
     caps: not-supported
-    failed: A cluster of a single member is not supported on this release of RHEL.
+    failed: A single-member cluster is not supported on this release of RHEL.
     fix: Add a second member with `pcs cluster node add NODE`, or update to RHEL 8.2 or later.
     why: The article calls two members the requirement of older releases. Its "and later" is read as for the greatest size, where it reaches to RHEL 10.
     asked:
@@ -125,7 +125,7 @@ clauses:
 
   - id: article-3069031.single-node-without-resilient-storage
     kind: requirement
-    says: A cluster of one member does without DLM and GFS2, unless it is a secondary site for disaster recovery.
+    says: A cluster of one member does not use DLM and GFS2, unless it is a secondary site for disaster recovery.
     section: Policies, Minimum cluster size
     words: Single node clusters do not support DLM and GFS2 filesystems
     applies: {count: {nodes: {at_most: 1}}}
@@ -168,8 +168,8 @@ clauses:
     requires: {count: {nodes: {at_least: 2, at_most: 4}}}
     caps: not-supported
     failed: A cluster of z/VM guests has fewer than two or more than four members.
-    fix: Bring it to two, three or four members.
-    why: The sentence stands among the supported limits.
+    fix: Use two, three or four members.
+    why: The sentence is among the supported limits.
     asked:
       - RHEL z/VM cluster size limit?
       - Can I cluster five RHEL guests on IBM Z?
@@ -194,7 +194,7 @@ clauses:
 
   - id: article-3069031.booth
     kind: statement
-    says: Clusters that coordinate their resources by booth may each have the greatest number of members.
+    says: Clusters that coordinate their resources by booth may each have the maximum number of members.
     section: Policies, Maximum cluster size, notes
     words: a limit of 32 nodes per cluster
     applies: {some: {nodes: {nodes.os.release: [rhel-7, rhel-8]}}}

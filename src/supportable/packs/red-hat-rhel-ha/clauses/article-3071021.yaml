@@ -8,14 +8,14 @@ applies:
 clauses:
   - id: article-3071021.transport
     kind: requirement
-    says: The transport of corosync is supported with the releases of RHEL and corosync that run here.
+    says: The transport of corosync is supported with the releases of RHEL and corosync in use.
     section: Policies, knet transport and udpu transport
     words: The udpu transport is not supported by Red Hat
     applies: {cluster.transport: {present: true}}
     requires: {every: {nodes: {in_matrix: article-3071021.transports}}}
     caps: not-supported
-    failed: The transport {cluster.transport} is not supported with the releases of RHEL and corosync that run here.
-    fix: Set the cluster up with `knet` on RHEL 8 and later, with `udpu` on RHEL 7.
+    failed: The transport {cluster.transport} is not supported with the releases of RHEL and corosync in use.
+    fix: Set up the cluster with `knet` on RHEL 8 and later, and with `udpu` on RHEL 7.
     why: The article says of each pair whether it is supported. What it says of udp with multicast, and of udpu after RHEL 8, was not read.
     asked:
       - udpu or knet on RHEL?
@@ -63,7 +63,7 @@ clauses:
 
   - id: article-3071021.at-most-eight-links
     kind: requirement
-    says: knet carries at most eight links between the nodes.
+    says: knet supports at most eight links between the nodes.
     section: Policies, knet transport
     words: it supports 8 membership rings
     level_words: support for this transport protocol is subject to the following conditions
@@ -71,9 +71,9 @@ clauses:
     applies: {any: [{cluster.transport: knet}, {some: {nodes: {nodes.os.release: {at_least: rhel-8}}}}]}
     requires: {cluster.links: {at_most: 8}}
     caps: not-supported
-    failed: There are {cluster.links} links between the nodes; knet takes eight.
-    fix: "Take links out: `pcs cluster link remove NUMBER`."
-    why: The number stands among the conditions of the support of knet.
+    failed: There are {cluster.links} links between the nodes; knet supports eight.
+    fix: "Remove links: `pcs cluster link remove NUMBER`."
+    why: The number is among the conditions of the support of knet.
     asked:
       - Maximum number of knet links?
       - Can corosync on RHEL use more than 8 rings?
@@ -98,16 +98,16 @@ clauses:
 
   - id: article-3071021.links-on-different-networks
     kind: requirement
-    says: Each link between the nodes has a network of its own.
+    says: Each link between the nodes has its own network.
     section: Policies, knet transport
     words: Each membership ring must be on different network
     level_words: support for this transport protocol is subject to the following conditions
     applies: {cluster.links: {at_least: 2}}
     requires: {cluster.links_on_different_networks: true}
     caps: not-supported
-    failed: Several links of corosync share one network.
-    fix: Give each link a network of its own, or use a single link on a bonded interface.
-    why: It stands among the conditions of the support of knet, in one item with the limit of eight links. Article 3068841 makes the same a policy for RHEL 6 and 7.
+    failed: Several corosync links share one network.
+    fix: Give each link its own network, or use a single link on a bonded interface.
+    why: It is among the conditions of the support of knet, in one item with the limit of eight links. Article 3068841 makes the same a policy for RHEL 6 and 7.
     asked:
       - ring0 and ring1 in the same subnet on RHEL?
       - Can two knet links share one VLAN?
@@ -171,7 +171,7 @@ clauses:
     requires: {cluster.broadcast_over_ipv6: false}
     caps: not-supported
     failed: Corosync broadcasts its messages over IPv6.
-    fix: Connect the nodes by IPv4, or use the transport `udpu` (RHEL 7) or `knet` (RHEL 8 and later).
+    fix: Connect the nodes over IPv4, or use the transport `udpu` (RHEL 7) or `knet` (RHEL 8 and later).
     why: The article makes it a condition of the support of broadcast.
     asked:
       - Corosync broadcast mode with IPv6?

@@ -5,7 +5,7 @@ applies: {all: [{cluster.service: pacemaker}, {some: {nodes: {nodes.os.release: 
 clauses:
   - id: article-3078811.data-disks
     kind: statement
-    says: fence_scsi and fence_mpath (SCSI persistent reservations) count as fencing only if every application uses the shared disks that they control; a disk for fencing alone does not do.
+    says: fence_scsi and fence_mpath (SCSI persistent reservations) count as fencing only if every application uses the shared disks that they control; a disk used only for fencing is not sufficient.
     section: Policies, Storage use-cases
     words: only valid fencing solutions in clusters where all managed applications utilize data
     stance: required

@@ -19,9 +19,9 @@ clauses:
             - {nodes.virtual: false}
             - {in_matrix: article-3131111.platforms}
     caps: not-supported
-    failed: "Red Hat does not list the platform under the virtual machines for clusters[: {nodes.hypervisor} {nodes.hypervisor_version}]."
+    failed: "Red Hat does not list this virtualization platform for clusters[: {nodes.hypervisor} {nodes.hypervisor_version}]."
     fix: Move the nodes to a platform that Red Hat's support policies list, or to physical machines.
-    why: The article calls every platform without a policy not supported. The list of policies was not read; the pages of VMware and OpenStack were, and article 7137046, which supports clusters in five public clouds. Other platforms stay unknown. VMware before 5 is not on its page.
+    why: The article calls every platform without a policy not supported. The list of policies was not read; the pages of VMware and OpenStack were, and article 7137046, which supports clusters in five public clouds. Other platforms remain unknown. VMware before 5 is not on its page.
     asked:
       - Supported hypervisors for RHEL HA?
       - Can I run a Red Hat Pacemaker cluster on Hyper-V, Nutanix AHV or Proxmox?
@@ -77,7 +77,7 @@ clauses:
     requires: {every: {nodes: {any: [{nodes.virtual: false}, {nodes.live_migration: false}]}}}
     caps: nothing-after-live-migration
     failed: "Virtual machines are migrated live while they are active members[: {nodes}]."
-    fix: "Stop the cluster on the node before (`pcs cluster stop NODE`) and start it after (`pcs cluster start NODE`); keep automatic migration off for it."
+    fix: "Stop the cluster on the node before migration (`pcs cluster stop NODE`) and start it afterwards (`pcs cluster start NODE`); keep automatic migration disabled for it."
     why: What comes or may come from the migration gets no support; the rest of the cluster does.
     yields_to:
       - {clause: article-7137046.live-migration-in-public-clouds, rule: narrower-subject, why: The later article is about members in public clouds alone and allows it there.}
@@ -103,7 +103,7 @@ clauses:
 
   - id: article-3131111.nothing-for-live-migration
     kind: statement
-    says: Red Hat gives no support for behaviour that comes from migrating an active member live between hosts.
+    says: Red Hat gives no support for behaviour that results from migrating an active member live between hosts.
     section: Policies, No support for live migration of active cluster nodes
     words: does not provide support for concerns or behaviors arising out of situations
     applies: {some: {nodes: {nodes.virtual: true}}}
@@ -129,7 +129,7 @@ clauses:
     modality: may
     act: request-that-live-migration-is-prevented
     when: [cause-being-determined]
-    says: may ask that live migration is prevented, when a behaviour comes or may come from it
+    says: may ask that live migration is prevented, when a behaviour results or may result from it
     section: Policies, No support for live migration of active cluster nodes
     words: "[Red Hat Support may request that live migrations be prevented]"
     applies: {some: {nodes: {nodes.virtual: true}}}

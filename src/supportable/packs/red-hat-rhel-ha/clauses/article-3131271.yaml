@@ -20,8 +20,8 @@ clauses:
             - {in_matrix: article-3131271.vsphere-releases}
     caps: not-supported
     failed: vSphere {nodes.hypervisor_version} is not on Red Hat's list for clusters.
-    fix: "Upgrade the hosts: 5.x, 6.x and 7.x are on the list as it was read, and Red Hat says whether later ones have joined them."
-    why: The article calls what it does not list not supported. The copy carries no date and ends at 7.x, while Broadcom's article 326919 names 8.0, so releases from 8 on stay unknown; look them up in the article.
+    fix: "Upgrade the hosts: the available copy of the list has 5.x, 6.x and 7.x. Ask Red Hat whether later versions have been added."
+    why: The article calls what it does not list not supported. The copy is undated and ends at 7.x, while Broadcom's article 326919 names 8.0, so releases from 8 on stay unknown; look them up in the article.
     asked:
       - ESXi versions for RHEL HA?
       - Is a Red Hat Pacemaker cluster supported on vSphere 8?
@@ -57,7 +57,7 @@ clauses:
       any:
         - {cluster.shared_storage: none}
         - {in_matrix: article-3131271.shared-storage}
-    why: The article expects these to be compatible and says nothing of others, so others stay unknown and nothing is lowered. VMware's own article allows less; a customer needs what both allow.
+    why: The article expects these to be compatible and says nothing about others, so others stay unknown and nothing is lowered. VMware's own article allows less; a customer needs what both allow.
     asked:
       - RDM or multi-writer VMDK for RHEL cluster?
       - Can Pacemaker VMs on ESXi use in-guest iSCSI?
@@ -103,7 +103,7 @@ clauses:
   - id: article-3131271.general-conditions
     kind: include
     documents: [article-3131111]
-    says: The general conditions for virtual members hold as well.
+    says: The general conditions for virtual members also apply.
     section: Policies
     words: Consider general conditions for support of RHEL High Availability in virtualization environments
     applies: {some: {nodes: {nodes.hypervisor: vmware}}}
@@ -114,7 +114,7 @@ clauses:
   - id: article-3131271.policy-of-vmware
     kind: include
     documents: [KB326919]
-    says: What VMware supports for RHEL High Availability on vSphere is said by its own article, which asks for more (vSphere 7.0 Update 3, at most five nodes with shared disks, physical mappings only).
+    says: What VMware supports for RHEL High Availability on vSphere is stated in its own article, which requires more (vSphere 7.0 Update 3, at most five nodes with shared disks, physical mappings only).
     section: Policies, Cluster-shared-storage configurations
     words: "[VMware answers for the storage that it offers to virtual machines]"
     applies: {some: {nodes: {nodes.hypervisor: vmware}}}

@@ -11,8 +11,8 @@ clauses:
     applies: {all: [{some: {nodes: {nodes.os.release: {at_least: rhel-6}}}}, {some: {nodes: {nodes.cloud: openstack}}}]}
     requires: {count: {nodes: {at_most: 8}}}
     caps: not-supported
-    failed: The cluster has more than eight virtual machines of OpenStack.
-    fix: "Take members out until eight are left: `pcs cluster node remove NODE`."
+    failed: The cluster has more than eight OpenStack virtual machines.
+    fix: "Reduce the cluster to eight members: `pcs cluster node remove NODE`."
     why: The article says that only so many are supported.
     asked:
       - RHEL HA node limit on OpenStack?
@@ -47,9 +47,9 @@ clauses:
             - {nodes.cloud: {is_not: openstack}}
             - {in_matrix: article-3131311.releases}
     caps: not-supported
-    failed: "The RHEL or pacemaker of the members is too old for OpenStack[: {nodes}]."
+    failed: "The RHEL or pacemaker version of the members is too old for OpenStack[: {nodes}]."
     fix: Update to RHEL 8.7 or to RHEL 9, with pacemaker 2.1.4-5 or later.
-    why: The article names the builds from which such members are supported. Of later releases nothing was read, and other packages that it names (resource-agents, fence-agents) are not judged here.
+    why: The article names the builds from which such members are supported. Of later releases nothing was read, and other packages that it names (resource-agents, fence-agents) are not evaluated here.
     asked:
       - Minimum RHEL version for clustering on OpenStack?
       - Can RHEL 7 instances on RHOSP run a supported cluster?
@@ -86,14 +86,14 @@ clauses:
 
   - id: article-3131311.red-hat-openstack-only
     kind: requirement
-    says: Of OpenStack only Red Hat OpenStack Platform, from version 16 on, is supported under a cluster.
+    says: The only OpenStack supported for a cluster is Red Hat OpenStack Platform, version 16 or later.
     section: Limitations
     words: only supports running RHEL-HA cluster on top of Red Hat OpenStack
     applies: {some: {nodes: {nodes.cloud: openstack, nodes.os.release: [rhel-8, rhel-9]}}}
     requires: {every: {nodes: {any: [{nodes.cloud: {is_not: openstack}}, {nodes.guest_listed: true}]}}}
     caps: not-supported
     why: The policy says that it "only supports" this one. A guest does not see whose OpenStack it is, so somebody says whether it is the listed one. It is asked of the releases of RHEL that the policy names.
-    failed: The OpenStack under the nodes is not Red Hat OpenStack Platform 16 or later.
+    failed: The nodes do not run on Red Hat OpenStack Platform 16 or later.
     fix: Move the nodes to Red Hat OpenStack Platform 16 or later, or to another platform that Red Hat lists.
     asked:
       - RHEL HA on upstream OpenStack?

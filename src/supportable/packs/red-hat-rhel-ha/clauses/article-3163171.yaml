@@ -9,14 +9,14 @@ applies:
 clauses:
   - id: article-3163171.two-milliseconds
     kind: requirement
-    says: With Resilient Storage a message between the nodes takes 2 milliseconds at most.
+    says: With Resilient Storage the latency between the nodes is at most 2 milliseconds.
     section: Policies, Max 2ms interconnect latency
     words: consistent peak latency of 2ms or less
     level_words: Red Hat only provides support for Resilient Storage deployments that utilize
     requires: {cluster.round_trip_ms: {at_most: 2}}
     caps: not-supported
-    failed: "The network between the nodes takes {cluster.round_trip_ms}; with Resilient Storage 2 ms are supported."
-    fix: Connect the nodes by a faster network, or do without DLM and GFS2.
+    failed: "The network latency between the nodes is {cluster.round_trip_ms}; with Resilient Storage the limit is 2 ms."
+    fix: Connect the nodes with a faster network, or do not use DLM and GFS2.
     why: The article says that Red Hat only supports such networks.
     asked:
       - Maximum network latency for GFS2?

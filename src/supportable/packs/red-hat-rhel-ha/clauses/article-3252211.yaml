@@ -5,7 +5,7 @@ applies: {all: [{cluster.service: pacemaker}, {some: {nodes: {nodes.os.release: 
 clauses:
   - id: article-3252211.protocols
     kind: statement
-    says: GFS2 may be exported by NFS, by Samba (CIFS) or by CTDB, and by no other protocol.
+    says: GFS2 may be exported with NFS, Samba (CIFS) or CTDB, and with no other protocol.
     section: Policies, Supported gfs2 export protocols
     words: shared or exported only with the following protocols
     stance: required
@@ -17,7 +17,7 @@ clauses:
 
   - id: article-3252211.one-protocol
     kind: statement
-    says: A GFS2 file system is exported by NFS or by Samba (CIFS), not by both.
+    says: A GFS2 file system is exported with NFS or Samba (CIFS), not both.
     section: Policies, Conditions for exporting gfs2
     words: The filesystem can only be exported by a single protocol
     level_words: conditions must be met in order to receive support from Red Hat
@@ -29,7 +29,7 @@ clauses:
 
   - id: article-3252211.one-node
     kind: statement
-    says: A GFS2 file system that is exported by NFS is mounted on one node only (not active/active), with localflocks, and no local process uses it.
+    says: A GFS2 file system that is exported over NFS is mounted on one node only (not active/active), with localflocks, and no local process uses it.
     section: Policies, Conditions for exporting gfs2
     words: Only a single node of the cluster may mount
     level_words: conditions must be met in order to receive support from Red Hat

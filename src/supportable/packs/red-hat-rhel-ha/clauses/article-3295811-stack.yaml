@@ -11,7 +11,7 @@ clauses:
     requires: {cluster.stack: corosync}
     caps: not-supported
     failed: Pacemaker runs on {cluster.stack}, not on corosync.
-    fix: Set the cluster up anew with `pcs cluster setup`.
+    fix: Re-create the cluster with `pcs cluster setup`.
     why: The article supports this one stack.
     asked:
       - Pacemaker with Heartbeat on RHEL 7?

@@ -5,7 +5,7 @@ applies: {all: [{cluster.service: pacemaker}, {some: {nodes: {nodes.os.release: 
 clauses:
   - id: article-3295811.one-stack
     kind: statement
-    says: No second cluster software (Serviceguard, Veritas, Oracle Clusterware) runs on the nodes beside Pacemaker.
+    says: No second cluster software (Serviceguard, Veritas, Oracle Clusterware) runs on the nodes alongside Pacemaker.
     section: Policies
     words: Multiple cluster stacks are unsupported
     stance: required

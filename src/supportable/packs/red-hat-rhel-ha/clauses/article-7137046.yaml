@@ -9,7 +9,7 @@ applies:
 clauses:
   - id: article-7137046.live-migration-in-public-clouds
     kind: statement
-    says: In public clouds live migration of active members is supported, but only where the cluster follows Red Hat's policies and the provider's own rules; those rules were not judged here.
+    says: In public clouds live migration of active members is supported, but only where the cluster follows Red Hat's policies and the provider's own rules; those rules were not evaluated here.
     section: Resolution
     words: Red Hat supports the live migration of RHEL High Availability cluster nodes
     applies: {some: {nodes: {nodes.cloud: [aws, azure, google-cloud, alibaba-cloud, ibm-cloud]}}}
@@ -29,8 +29,8 @@ clauses:
     requires: {every: {nodes: {any: [{nodes.live_migration: false}, {nodes.cloud: [aws, azure, google-cloud, alibaba-cloud, ibm-cloud]}]}}}
     caps: nothing-after-live-migration
     failed: "Virtual machines outside the public clouds are migrated live while they are active members[: {nodes}]."
-    fix: "Stop the cluster on the node before (`pcs cluster stop NODE`) and start it after (`pcs cluster start NODE`)."
-    why: The article names five clouds; elsewhere article 3131111 stands.
+    fix: "Stop the cluster on the node before migration (`pcs cluster stop NODE`) and start it afterwards (`pcs cluster start NODE`)."
+    why: The article names five clouds; elsewhere article 3131111 applies.
     asked:
       - Live migration exception for private cloud?
       - Does Red Hat's cloud live migration support extend to on-premises vMotion?

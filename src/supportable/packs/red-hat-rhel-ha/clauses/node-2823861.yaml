@@ -8,14 +8,14 @@ applies:
 clauses:
   - id: node-2823861.releases
     kind: requirement
-    says: A quorum device is supported with the releases of RHEL and corosync-qdevice that run here.
+    says: A quorum device is supported with the releases of RHEL and corosync-qdevice in use.
     section: Policies, Available/Supported Releases
     words: supported technologies as of RHEL 7.4
     applies: {cluster.quorum_devices: {at_least: 1}}
     requires: {every: {nodes: {in_matrix: node-2823861.releases}}}
     caps: technology-preview
-    failed: The quorum device is only a Technology Preview with the releases of RHEL and corosync-qdevice that run here.
-    fix: "Update to RHEL 7.4 or later with corosync-qdevice 2.4.0-9 or later, or take the device out: `pcs quorum device remove`."
+    failed: The quorum device is only a Technology Preview with the releases of RHEL and corosync-qdevice in use.
+    fix: "Update to RHEL 7.4 or later with corosync-qdevice 2.4.0-9 or later, or remove the device: `pcs quorum device remove`."
     why: The document calls the quorum device of RHEL 7.3 a Technology Preview; Red Hat's scope of coverage lists previews among what it does not support.
     asked:
       - Minimum RHEL version for qdevice?
@@ -90,7 +90,7 @@ clauses:
     requires: {any: [{cluster.quorum_device_heuristics: {is_not: true}}, {every: {nodes: {in_matrix: node-2823861.heuristics}}}]}
     caps: technology-preview
     failed: The quorum device uses heuristics, which are only a Technology Preview.
-    fix: "Take them out: `pcs quorum device heuristics delete`."
+    fix: "Remove them: `pcs quorum device heuristics delete`."
     why: The document names RHEL 7 and 8. What it says of later releases was not read, so heuristics there are not covered.
     asked:
       - qdevice heuristics supported on RHEL?

@@ -12,8 +12,8 @@ clauses:
     requires: never
     caps: requirement-not-met
     failed: SBD has more than three disks, which pcs does not set up.
-    fix: Name one, two or three disks in SBD_DEVICE of `/etc/sysconfig/sbd`.
-    why: The manual of the tool that sets up SBD on RHEL names the limit; Red Hat's policy on SBD names no number, and no grade.
+    fix: Specify one, two or three disks in SBD_DEVICE of `/etc/sysconfig/sbd`.
+    why: The manual of the tool that sets up SBD on RHEL names the limit; Red Hat's policy on SBD names no number, and no support level.
     asked:
       - Maximum SBD devices in pcs?
       - Can I configure four poison pill LUNs on RHEL?

@@ -8,12 +8,12 @@ applies:
 clauses:
   - id: rhel-10-considerations.no-resilient-storage
     kind: requirement
-    says: From RHEL 10 on a cluster does without Resilient Storage (DLM, GFS2, lvmlockd).
+    says: Starting with RHEL 10, a cluster does not use Resilient Storage (DLM, GFS2, lvmlockd).
     section: Support for the RHEL Resilient Storage Add-On has been removed
     words: will no longer be supported starting with Red Hat Enterprise Linux 10
     requires: {cluster.resilient_storage: false}
     caps: not-supported
-    failed: The cluster uses Resilient Storage (DLM, GFS2), which ended with RHEL 9.
+    failed: The cluster uses Resilient Storage (DLM, GFS2), which was discontinued after RHEL 9.
     fix: Stay on RHEL 9 for as long as it is supported, or move the data to another shared file system.
     why: The guide says so; on RHEL 7, 8 and 9 the add-on is supported for their life cycles.
     asked:

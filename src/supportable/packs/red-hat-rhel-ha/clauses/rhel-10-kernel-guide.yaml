@@ -9,7 +9,7 @@ applies:
 clauses:
   - id: rhel-10-kernel-guide.third-party-live-patch
     kind: requirement
-    says: No kernel live patch of another maker is loaded.
+    says: No third-party kernel live patch is loaded.
     section: 8.2 Support for third-party live patching
     words: Red Hat does not support live patches provided by a third party
     level_words: live patches provided by a third party

@@ -10,7 +10,7 @@ clauses:
     words: A quorum device should not be run on an existing cluster node
     applies: {cluster.quorum_devices: 1}
     requires: {cluster.witness.is_member: {is_not: true}}
-    why: The guide says "should not", and names no grade.
+    why: The guide says "should not", and gives no support level.
     asked:
       - qnetd on a RHEL cluster member?
       - May the qdevice server run on a node of the same cluster?
@@ -32,7 +32,7 @@ clauses:
 
   - id: rhel-10-quorum-devices.for-several-clusters
     kind: statement
-    says: One quorum device (qnetd) may serve several clusters, each with an algorithm of its own (ffsplit, lms).
+    says: One quorum device (qnetd) may serve several clusters, each with its own algorithm (ffsplit, lms).
     section: Chapter 27
     words: a single quorum device may be used by several clusters
     stance: allowed

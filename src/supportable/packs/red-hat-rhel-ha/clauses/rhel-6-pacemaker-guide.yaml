@@ -14,7 +14,7 @@ clauses:
     words: network interface that is utilized by the corosync daemons is not supported
     requires: {every: {nodes: {nodes.address_by_dhcp: false}}}
     caps: not-supported
-    failed: The cluster's network interface gets its address by DHCP[ on {nodes}].
+    failed: The cluster's network interface gets its address from DHCP[ on {nodes}].
     fix: Give it a static address.
     why: The guide says so; a renewed address looks like a failed connection and leads to fencing.
     asked:
@@ -37,13 +37,13 @@ clauses:
 
   - id: rhel-6-pacemaker-guide.at-most-16-nodes
     kind: requirement
-    says: A cluster may have up to 16 full members; remote nodes come on top.
+    says: A cluster may have up to 16 full members; remote nodes are additional.
     section: 1.4 Cluster Configuration Considerations
     words: does not support cluster deployments greater than 16 full cluster nodes
     requires: {count: {nodes: {at_most: 16}}}
     caps: not-supported
     failed: The cluster has more than 16 members.
-    fix: Take members out until 16 are left; remote nodes do not count.
+    fix: Reduce the cluster to 16 members; remote nodes do not count.
     why: The guide says so.
     asked:
       - RHEL 6 Pacemaker node limit?

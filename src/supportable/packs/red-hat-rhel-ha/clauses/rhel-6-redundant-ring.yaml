@@ -12,7 +12,7 @@ clauses:
     caps: requirement-not-met
     failed: Corosync has more than two rings.
     fix: Keep two rings, and bond interfaces for more redundancy.
-    why: The guide says "do not" and names no grade.
+    why: The guide says "do not" and gives no support level.
     asked:
       - How many rings can cman have?
       - Several altname entries for a node of RHEL 6

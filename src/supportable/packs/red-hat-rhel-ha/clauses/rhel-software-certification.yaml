@@ -7,11 +7,11 @@ clauses:
   - id: rhel-software-certification.work-with-the-partner
     kind: responsibility
     party: support-provider
-    layer: issues that involve a certified or validated third-party component, together with its maker
-    says: Where a third-party component that is certified or partner-validated for RHEL is involved in an issue, Red Hat works with its maker to resolve it.
+    layer: issues that involve a certified or validated third-party component, together with its vendor
+    says: Where a third-party component that is certified or partner-validated for RHEL is involved in an issue, Red Hat works with its vendor to resolve it.
     section: 1.2 Support responsibilities
     words: Red Hat collaborates with you to resolve it
-    why: No fact tells whether a component is certified, so this is no duty of a case. "You" is the maker.
+    why: No fact shows whether a component is certified, so this is no duty of a case. "You" is the vendor.
     asked:
       - Will Red Hat work with the vendor of certified software on our case?
       - What does a listing in the Red Hat Ecosystem Catalog mean for support?

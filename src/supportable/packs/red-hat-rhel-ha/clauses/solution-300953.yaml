@@ -3,7 +3,7 @@ document: solution-300953
 clauses:
   - id: solution-300953.corosync-only-with-pacemaker
     kind: requirement
-    says: Corosync runs beneath Pacemaker, as Red Hat supports it from RHEL 7 on.
+    says: Corosync runs beneath Pacemaker, as Red Hat supports it starting with RHEL 7.
     section: Policies, Usage outside of a RHEL High Availability cluster
     words: use corosync in a stand-alone manner will not receive support
     applies:
@@ -82,8 +82,8 @@ clauses:
         - {some: {nodes: {nodes.os.release: {at_least: rhel-6}}}}
     requires: {any: [{not: {cluster.token_timeout_ms: {above: 300000}}}, {every: {nodes: {in_matrix: solution-300953.longer-tokens}}}]}
     caps: not-supported
-    failed: The token timeout is {cluster.token_timeout_ms}; 300,000 ms are the most that is supported.
-    fix: "Lower it, for example to 10 seconds: `pcs cluster config update totem token=10000`, before RHEL 8.4 by `token` in `/etc/corosync/corosync.conf`."
+    failed: The token timeout is {cluster.token_timeout_ms}; the supported maximum is 300,000 ms.
+    fix: "Lower it, for example to 10 seconds: `pcs cluster config update totem token=10000`, or before RHEL 8.4 with `token` in `/etc/corosync/corosync.conf`."
     why: The article calls it a supported limit. It names RHEL 6 to 9, so a longer timeout on a later release is not covered.
     asked:
       - Maximum corosync token on RHEL?
@@ -121,7 +121,7 @@ clauses:
         - {some: {nodes: {nodes.os.release: rhel-6}}}
     requires: {not: {cluster.token_timeout_ms: {below: 5000}}}
     caps: not-supported
-    failed: The token timeout is {cluster.token_timeout_ms}; on RHEL 6 it is 5,000 ms at least.
+    failed: The token timeout is {cluster.token_timeout_ms}; on RHEL 6 the minimum is 5,000 ms.
     fix: Raise it to 5,000 ms or more (`totem token` in `/etc/cluster/cluster.conf`).
     why: The article calls it a supported limit.
     asked:

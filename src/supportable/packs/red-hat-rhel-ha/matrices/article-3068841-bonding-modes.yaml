@@ -4,7 +4,7 @@ document: article-3068841
 section: Policies, Network bonding
 words: the RHEL release and update level that these packages must come from
 unlisted: unknown
-unlisted_why: The table was read for RHEL 6 and 7 without its last columns; look other modes and later releases up in the article.
+unlisted_why: The table was read for RHEL 6 and 7 without its last columns; look up other modes and later releases in the article.
 columns: [cluster.bonding_mode, nodes.os.release, nodes.os.minor_release]
 rows:
   - {id: active-backup, cluster.bonding_mode: active-backup}

@@ -32,12 +32,12 @@ parts:
     rules:
       - uses: sbd-disk-not-shared
         caps: not-supported
-        failed: Not every node can write to the disk of SBD.
+        failed: Not every node can write to the SBD disk.
         fix: Share one block device among all nodes, with write access.
   - of: article-2800691.storage-is-the-customers
     example: {cluster: {service: pacemaker, sbd: true}, nodes: [{os: {release: rhel-6}}]}
     rules:
-      - {uses: san, provided: the disk of SBD serves nothing else}
+      - {uses: san, provided: the SBD disk is used for nothing else}
   - of: article-3078811.data-disks
     example: {cluster: {service: pacemaker}, nodes: [{os: {release: rhel-7}}]}
     examples:
@@ -53,13 +53,13 @@ parts:
       - uses: [fencing-only-disk, scsi-fencing]
         id: fencing-only-disk
         caps: not-supported
-        failed: SCSI reservations fence no disk that the applications use.
-        fix: Let the agent control the shared data disks, or fence by power or SBD.
+        failed: SCSI reservations do not fence any disk that the applications use.
+        fix: Let the agent control the shared data disks, or use power fencing or SBD.
       - uses: [cluster-without-shared-disks, scsi-fencing]
         id: no-shared-disks
         caps: not-supported
         failed: Without shared disks, SCSI reservations fence nothing that the applications use.
-        fix: Fence by power or SBD.
+        fix: Use power fencing or SBD.
   - of: rhel-8-quorum.options
     example: {cluster: {service: pacemaker}, nodes: [{os: {release: rhel-7}}]}
     rules:

@@ -30,7 +30,7 @@ parts:
       - uses: container-bundles
         caps: technology-preview
         failed: Bundles are only a Technology Preview on RHEL 7, except for Red Hat OpenStack Platform.
-        fix: Manage the containers by the resource agent `docker`.
+        fix: Manage the containers with the resource agent `docker`.
   - of: rhel-10-considerations.removed
     example: {cluster: {service: pacemaker}, nodes: [{os: {release: rhel-10}}]}
     rules:
@@ -54,18 +54,18 @@ parts:
       - uses: drbd
         caps: third-party-part
         failed: DRBD is third-party software, which Red Hat does not support.
-        fix: Get support for DRBD from its maker, LINBIT, or use shared storage.
+        fix: Get support for DRBD from its vendor, LINBIT, or use shared storage.
       - uses: antivirus
         caps: third-party-part
         failed: Antivirus software is third-party software, which Red Hat does not support.
-        fix: Get support for the antivirus software from its maker.
+        fix: Get support for the antivirus software from its vendor.
   - of: article-3295811.one-stack
     example: {cluster: {service: pacemaker}, nodes: [{os: {release: rhel-7}}]}
     rules:
       - uses: second-cluster-software
         caps: not-supported
-        failed: A second cluster software runs on the nodes beside Pacemaker.
-        fix: Give each cluster software machines of its own.
+        failed: A second cluster product runs on the nodes alongside Pacemaker.
+        fix: Run each cluster product on separate machines.
   - of: article-3295811.corosync-and-pacemaker
     example: {cluster: {service: pacemaker}, nodes: [{os: {release: rhel-7}}]}
     examples:
@@ -136,11 +136,11 @@ parts:
         - {cluster: {service: mscs}, nodes: [{os: {release: rhel-9}}]}
         - {cluster: {service: pacemaker}, nodes: [{os: {release: "windows-nt-4.0"}}]}
     rules:
-      - {uses: booth, provided: each site has a cluster of its own}
+      - {uses: booth, provided: each site has its own cluster}
   - of: article-3069031.booth
     example: {cluster: {service: pacemaker}, nodes: [{os: {release: rhel-7}}]}
     rules:
-      - {uses: booth, provided: each site has a cluster of its own}
+      - {uses: booth, provided: each site has its own cluster}
   - of: article-27136.two-clusters
     example: {cluster: {service: pacemaker}, nodes: [{os: {release: rhel-6}}]}
     examples:
@@ -164,8 +164,8 @@ parts:
         - {cluster: {service: pacemaker}, nodes: [{cloud: openstack}]}
         - {cluster: {service: pacemaker}, nodes: [{cloud: aws, os: {release: "windows-nt-4.0"}}]}
     rules:
-      - {uses: availability-zones, provided: the zones lie in one region}
-      - {uses: aws-overlay-ip, provided: the zones lie in one region}
+      - {uses: availability-zones, provided: the zones are in one region}
+      - {uses: aws-overlay-ip, provided: the zones are in one region}
   - of: powervs-tiebreaker.supported
     example: {cluster: {service: pacemaker}, nodes: [{os: {release: rhel-9}, cloud: ibm-power-virtual-server}]}
     examples:
@@ -176,7 +176,7 @@ parts:
         - {cluster: {service: pacemaker}, nodes: [{os: {release: "windows-nt-4.0"}}]}
         - {cluster: {service: pacemaker}, nodes: [{os: {release: rhel-9}, cloud: openstack}]}
     rules:
-      - {uses: powervs-workspaces, applies: {not: {some: {nodes: {nodes.os.minor_release: {below: 4}}}}}, provided: the zones lie in one region,
+      - {uses: powervs-workspaces, applies: {not: {some: {nodes: {nodes.os.minor_release: {below: 4}}}}}, provided: the zones are in one region,
          examples: {holds: [{nodes: [{os: {minor_release: 4}}]}], not-applicable: [{nodes: [{os: {minor_release: 0}}, {os: {minor_release: 4}}]}]}}
       - {uses: x86-quorum-node, applies: {not: {some: {nodes: {nodes.os.minor_release: {below: 4}}}}}, provided: that node runs no resources,
          examples: {holds: [{nodes: [{os: {minor_release: 4}}]}], not-applicable: [{nodes: [{os: {minor_release: 0}}, {os: {minor_release: 4}}]}]}}

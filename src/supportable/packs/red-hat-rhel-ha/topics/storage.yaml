@@ -53,9 +53,9 @@ parts:
   - of: article-3252211.protocols
     example: {cluster: {service: pacemaker}, nodes: [{os: {release: rhel-7}}]}
     rules:
-      - {uses: gfs2-by-nfs, unless_uses: [gfs2-by-samba, ctdb], provided: "one node at a time mounts it with localflocks, for the export alone"}
-      - {uses: gfs2-by-samba, unless_uses: gfs2-by-nfs, provided: the file system is not also exported by NFS}
-      - {uses: ctdb, unless_uses: gfs2-by-nfs, provided: it is no kind of CTDB that Red Hat has deprecated}
+      - {uses: gfs2-by-nfs, unless_uses: [gfs2-by-samba, ctdb], provided: "one node at a time mounts it with localflocks, only for the export"}
+      - {uses: gfs2-by-samba, unless_uses: gfs2-by-nfs, provided: the file system is not also exported over NFS}
+      - {uses: ctdb, unless_uses: gfs2-by-nfs, provided: it is not a CTDB configuration that Red Hat has deprecated}
   - of: article-3252211.one-protocol
     example: {cluster: {service: pacemaker}, nodes: [{os: {release: rhel-7}}]}
     rules:
@@ -63,7 +63,7 @@ parts:
         applies: {any: [{uses: gfs2-by-samba}, {uses: ctdb}]}
         caps: not-supported
         failed: One GFS2 file system is exported by both NFS and Samba.
-        fix: Export each file system by one protocol.
+        fix: Export each file system over one protocol only.
         examples:
           fails: [{uses: {gfs2-by-samba: true}}, {uses: {ctdb: true}}]
   - of: article-3252211.one-node
@@ -71,7 +71,7 @@ parts:
     rules:
       - uses: gfs2-by-nfs-on-several-nodes
         caps: not-supported
-        failed: GFS2 is exported by NFS from several nodes at once.
+        failed: GFS2 is exported over NFS from several nodes at once.
         fix: Mount and export it on one node at a time, with `localflocks`.
   - of: rhel-8-gfs2-guide.at-most-100-tb
     example: {cluster: {resilient_storage: true}, nodes: [{os: {release: rhel-8}}]}

@@ -11,7 +11,7 @@ choices:
   - field: nodes.os.extended_support
     when: {nodes.os.release: {family: rhel}}
     values: [none, els, eus, enhanced-eus, update-services-for-sap, extended-life-cycle-premium]
-    none: no, nothing
+    none: no, none
     rank: 20
 
   - field: nodes.os.release

@@ -1,21 +1,21 @@
 # What is assumed where nobody gave a fact.
 
 defaults:
-  - says: SBD stands in for the missing fencing device
+  - says: SBD replaces the missing fencing device
     when: {cluster.service: pacemaker, nodes.os.release: {family: rhel}, cluster.fencing_devices: 0}
     assume: {cluster.sbd: [true, false]}
     why: Whether its watchdog fences is asked.
     source: our estimate
     rank: 240
 
-  - says: SBD stands in for the missing fencing device
+  - says: SBD replaces the missing fencing device
     when: {cluster.service: pacemaker, nodes.os.release: {family: rhel}, nodes.fencing_device: false}
     assume: {cluster.sbd: [true, false]}
     why: Whether its watchdog fences is asked.
     source: our estimate
     rank: 240
 
-  - says: a minor release that needs nothing bought
+  - says: a minor release that needs no additional purchase
     when:
       nodes.os.release: [rhel-8, rhel-9, rhel-10]
       nodes.os.minor_release: {present: true}
@@ -25,38 +25,38 @@ defaults:
     source: Red Hat Insights, life-cycle dates of the RHEL roadmap
     rank: 240
 
-  - says: the network of the cluster is bonded
+  - says: the cluster network is bonded
     when: {cluster.service: pacemaker, nodes.os.release: {family: rhel}, cluster.bonding_mode: {present: true}}
     assume: {cluster.link_redundancy: [bonding, teaming, infrastructure]}
-    why: Who names a mode of bonding has a bond.
+    why: A stated bonding mode implies a bond.
     source: our estimate
     rank: 260
 
   - says: at most 300 ms between the nodes
     when: {cluster.service: pacemaker, cluster.round_trip_ms: {present: true}, nodes.os.release: {family: rhel}}
     assume: {cluster.round_trip_ms: {from: 0, to: 300}}
-    why: Above this Red Hat may be unable to help, whether or not anybody speaks of sites.
+    why: Above this Red Hat may be unable to help, whether or not there are several sites.
     source: Red Hat, article 2823721
     rank: 280
 
-  - says: corosync as the distribution sets it up
+  - says: the distribution's default corosync configuration
     when: {cluster.service: pacemaker, nodes.os.release: {at_least: rhel-8}}
     assume: {cluster.transport: knet}
-    why: Default of corosync 3.
+    why: The default in corosync 3.
     source: product default (corosync.conf(5), transport)
     rank: 350
 
-  - says: corosync as the distribution sets it up
+  - says: the distribution's default corosync configuration
     when: {cluster.service: pacemaker, nodes.os.release: rhel-7}
     assume: {cluster.transport: udpu}
     why: "`pcs cluster setup` of this release writes udpu; knet is not supported there, so the newer default would be wrong."
     source: product default (pcs(8) 0.9, --transport)
     rank: 350
 
-  - says: KVM under machines of OpenStack and Oracle Cloud
+  - says: machines in OpenStack and Oracle Cloud run on KVM
     when: {nodes.os.release: {family: rhel}, nodes.cloud: [openstack, oracle-cloud]}
     assume: {nodes.hypervisor: kvm}
-    why: Red Hat lists the cloud, not what is below it.
+    why: Red Hat lists the cloud, not the underlying hypervisor.
     source: our estimate
     rank: 390
 
@@ -65,7 +65,7 @@ defaults:
     assume: {nodes.guest_listed: true}
     question: Is it Red Hat OpenStack Platform, version 16 or later?
     if_so: it is Red Hat OpenStack Platform 16 or later
-    why: Red Hat supports clusters on no other OpenStack, and a guest does not see whose it is.
+    why: Red Hat supports clusters on no other OpenStack, and a guest cannot detect the OpenStack distribution.
     source: our estimate
     rank: 420
 
@@ -79,6 +79,6 @@ defaults:
   - says: hardware that Red Hat certified
     when: {nodes.os.release: {family: rhel}}
     assume: {hardware.rhel_certified: true}
-    why: Servers of the large makers are.
+    why: Servers from the major vendors are certified.
     source: our estimate
     rank: 600

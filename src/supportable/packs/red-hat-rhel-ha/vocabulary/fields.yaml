@@ -1,8 +1,8 @@
 fields:
   cluster.architecture_reviewed:
     kind: boolean
-    meaning: whether the operating system's vendor has looked at the configuration of a cluster over several sites and supports it
-    question: Has the system's vendor agreed to this cluster over several sites?
+    meaning: whether the operating system vendor has reviewed the configuration of a multi-site cluster and supports it
+    question: Has the operating system vendor approved this multi-site cluster?
     collect: ask the administrator for the vendor's review
   cluster.broadcast_over_ipv6:
     kind: boolean
@@ -10,8 +10,8 @@ fields:
     collect: {how: "`broadcast` and the addresses in `/etc/corosync/corosync.conf`", platform: linux, read_by: corosync-conf}
   cluster.disaster_recovery_site:
     kind: boolean
-    meaning: whether the cluster is the secondary site of another and serves disaster recovery only
-    question: Does this cluster serve only the disaster recovery of another?
+    meaning: whether the cluster is the secondary site of another and is used only for disaster recovery
+    question: Is this cluster used only for disaster recovery of another?
   hardware.rhel_certified:
     kind: boolean
     meaning: whether the hardware, hypervisor or provider is certified for the release of RHEL

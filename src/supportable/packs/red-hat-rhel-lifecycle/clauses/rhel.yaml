@@ -7,11 +7,11 @@ clauses:
     says: "Every node runs a release of Red Hat Enterprise Linux that is within its life cycle."
     section: releases
     words: "[the day its support ends, as the data says]"
-    why: The data gives the day on which support ends; what the level is after that day, the tier says.
+    why: The data gives the end-of-support date; the tier gives the level after that date.
     requires: {every: {nodes: {in_matrix: endoflife-rhel.releases}}}
     caps: extended-life-phase
     failed: "Support for {nodes.os.release}[ {nodes.os.service_pack}] ended[ on {end}]."
-    fix: "Move to a release that is still supported, or buy Extended Life Cycle Support as long as it is sold for this one. It needs the last minor release."
+    fix: "Move to a release that is still supported, or buy Extended Life Cycle Support while it is sold for this release. This requires the last minor release."
     asked:
       - "Red Hat Enterprise Linux end of life date"
       - "Is our old Red Hat Enterprise Linux version still supported, or EOL?"
@@ -52,10 +52,10 @@ clauses:
         - {known: "2025-05-21", nodes: [{name: A, os: {release: none}}], as_of: "2035-05-31"}
   - id: endoflife-rhel.within-extended-life-phase
     kind: requirement
-    says: "Every node runs a release of Red Hat Enterprise Linux that is not past the last day that the data gives for it."
+    says: "Every node runs a release of Red Hat Enterprise Linux that is not past its final end date."
     section: releases
     words: "[the day its support ends, as the data says]"
-    why: The data gives the day on which support ends; what the level is after that day, the tier says.
+    why: The data gives the end-of-support date; the tier gives the level after that date.
     requires: {every: {nodes: {in_matrix: endoflife-rhel.extended-life-phase}}}
     caps: ended
     failed: "All support for {nodes.os.release}[ {nodes.os.service_pack}] ended[ on {end}]."
@@ -112,7 +112,7 @@ clauses:
         - {known: "2026-07-08", nodes: [{name: A, os: {release: none}}], as_of: "2039-05-31"}
   - id: endoflife-rhel.additions
     kind: statement
-    says: "Extended Life Cycle Support is sold for this release in these days. It counts only if it was bought. It brings selected urgent fixes and troubleshooting, for the last minor release only."
+    says: "Extended Life Cycle Support is sold for this release during this period. It counts only if it was bought. It provides selected urgent fixes and troubleshooting, for the last minor release only."
     section: releases, eoes
     words: "[the day on which what is sold in addition ends]"
     applies: {all: [{some: {nodes: {in_matrix: endoflife-rhel.additions}}}, {not: {some: {nodes: {any: [{nodes.os.release: rhel-5, nodes.os.minor_release: {below: 11}}, {nodes.os.release: rhel-6, nodes.os.minor_release: {below: 10}}, {nodes.os.release: rhel-7, nodes.os.minor_release: {below: 9}}, {nodes.os.release: rhel-8, nodes.os.minor_release: {below: 10}}]}}}}]}

@@ -4,7 +4,7 @@ document: endoflife-rhel
 section: releases, eoes
 words: "[the day on which what is sold in addition ends]"
 unlisted: fails
-unlisted_why: The data gives these days only for the releases for which something is sold in addition.
+unlisted_why: The data gives these dates only for releases that have a paid extension.
 columns: [nodes.os.release]
 rows:
   - {id: "10-without-end", nodes.os.release: "rhel-10", from: "2035-06-01", published: "2025-05-21", withdrawn: "2026-07-08"}

@@ -4,7 +4,7 @@ document: endoflife-rhel
 section: releases
 words: "[the day its support ends, as the data says]"
 unlisted: unknown
-unlisted_why: The data lists what somebody entered, so a release that is not there may well be supported.
+unlisted_why: The data may be incomplete, so an unlisted release may still be supported.
 columns: [nodes.os.release]
 rows:
   - {id: "10-without-end", nodes.os.release: "rhel-10", published: "2025-05-21", withdrawn: "2026-07-08"}

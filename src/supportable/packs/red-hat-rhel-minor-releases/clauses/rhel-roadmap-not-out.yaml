@@ -18,7 +18,7 @@ clauses:
 
   - id: rhel-roadmap.not-out
     kind: statement
-    says: This minor release of Red Hat Enterprise Linux is planned for a later day.
+    says: This minor release of Red Hat Enterprise Linux is planned for a later date.
     section: OS_LIFECYCLE_DATES, start_date
     words: '[the day for which each minor release is planned]'
     applies: {some: {nodes: {in_matrix: rhel-roadmap.planned}}}

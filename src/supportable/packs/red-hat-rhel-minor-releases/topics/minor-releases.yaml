@@ -23,7 +23,7 @@ parts:
         requires: {every: {nodes: {in_matrix: rhel-roadmap.standard}}}
         caps: no-more-fixes
         failed: "Fixes for {nodes.os.release}, {nodes.os.minor_release}, ended[ on {end}]."
-        fix: Update to the latest minor release, or ask Red Hat whether it still sells EUS or the Update Services for SAP for this one.
+        fix: Update to the latest minor release, or ask Red Hat whether it still sells EUS or Update Services for SAP for this release.
         examples:
           fails: [{as_of: 2026-12-18}]
           holds:
@@ -55,7 +55,7 @@ parts:
         requires: {every: {nodes: {in_matrix: rhel-roadmap.eus}}}
         caps: no-more-fixes
         failed: "Fixes for {nodes.os.release}, {nodes.os.minor_release}, with EUS ended[ on {end}]."
-        fix: Update to the latest minor release, or ask Red Hat whether it still sells fixes for this one.
+        fix: Update to the latest minor release, or ask Red Hat whether it still sells fixes for this release.
         examples:
           fails: [{as_of: 2026-12-18, nodes: [{os: {minor_release: 2}}]}]
           holds:
@@ -86,8 +86,8 @@ parts:
                 - {any: [{nodes.os.release: rhel-8, nodes.os.minor_release: [1, 2, 4, 6, 8]}, {nodes.os.release: [rhel-9, rhel-10], nodes.os.minor_release: [0, 2, 4, 6, 8]}]}
         requires: {every: {nodes: {in_matrix: rhel-roadmap.update-services-for-sap}}}
         caps: no-more-fixes
-        failed: "The last fixes for {nodes.os.release}, {nodes.os.minor_release}, those of the Update Services for SAP, ended[ on {end}]."
-        fix: Update to the latest minor release, or ask Red Hat whether it still sells fixes for this one.
+        failed: "The last fixes for {nodes.os.release}, {nodes.os.minor_release}, from Update Services for SAP, ended[ on {end}]."
+        fix: Update to the latest minor release, or ask Red Hat whether it still sells fixes for this release.
         examples:
           fails: [{as_of: 2026-12-18, nodes: [{os: {minor_release: 2, extended_support: update-services-for-sap}}]}]
           holds:

@@ -1,12 +1,12 @@
 # How a plan speaks of an end that is still to come.
 
 endings:
-  - says: "fixes for {nodes.os.release}, {nodes.os.minor_release}, ends"
+  - says: "fixes for {nodes.os.release}, {nodes.os.minor_release}, end"
     clauses:
       - rhel-roadmap.last-days.by-itself
-  - says: "fixes for {nodes.os.release}, {nodes.os.minor_release}, with EUS ends"
+  - says: "fixes for {nodes.os.release}, {nodes.os.minor_release}, with EUS end"
     clauses:
       - rhel-roadmap.last-days.eus
-  - says: "the last fixes for {nodes.os.release}, {nodes.os.minor_release}, those of the Update Services for SAP, ends"
+  - says: "the last fixes for {nodes.os.release}, {nodes.os.minor_release}, from Update Services for SAP, end"
     clauses:
       - rhel-roadmap.last-days.update-services-for-sap

@@ -1,4 +1,4 @@
-# Who asks whether a minor release is still supported asks whether it gets fixes.
+# A question whether a minor release is still supported is about whether it receives fixes.
 
 context: {nodes.os.release: [rhel-8, rhel-9, rhel-10], nodes.os.minor_release: {at_most: 10}}
 
@@ -14,6 +14,6 @@ implied:
     when: {workload.product: none, cluster.service: none, nodes.virtual: none, nodes.os.extended_support: [none, eus, update-services-for-sap]}
     uses: minor-release-fixes
     because: only a minor release named
-  # Whatever runs on it, who asks whether such an offer still lasts asks about the minor release.
+  # Whatever runs on it, a question whether such an offer still lasts is about the minor release.
   - {near: ["{=<ending>}"], when: {nodes.os.extended_support: [eus, update-services-for-sap]}, uses: minor-release-fixes, because: the end of an offer}
   - {when: {uses: minor-release-fixes, nodes.os.edition: for-sap}, sets: {nodes.os.extended_support: update-services-for-sap}, because: the edition for SAP}

@@ -15,7 +15,7 @@ clauses:
     level_words: Red Hat provides support for RHEL High Availability resource-agents managing SAP
     requires: {every: {nodes: {nodes.os.edition: for-sap}}}
     caps: no-assistance
-    failed: SAP HANA runs on RHEL without a subscription for SAP[ on {nodes}].
+    failed: SAP HANA runs on RHEL without an SAP subscription[ on {nodes}].
     fix: Buy RHEL for SAP Solutions for every node of the cluster.
     why: Without it Red Hat does not assist with the management of SAP HANA. RHEL for SAP HANA, no longer sold, counts as well.
     asked:

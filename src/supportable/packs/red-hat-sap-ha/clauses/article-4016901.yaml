@@ -15,8 +15,8 @@ clauses:
     level_words: Red Hat provides support for RHEL High Availability's resource-agents managing SAP
     requires: {every: {nodes: {nodes.os.edition: for-sap}}}
     caps: no-assistance
-    failed: S/4HANA runs on RHEL without a subscription for SAP[ on {nodes}].
-    fix: Buy RHEL for SAP Solutions for every node of the cluster, or take the cloud's RHEL for SAP with High Availability.
+    failed: S/4HANA runs on RHEL without an SAP subscription[ on {nodes}].
+    fix: Buy RHEL for SAP Solutions for every node of the cluster, or use the cloud's RHEL for SAP with High Availability.
     why: Without it Red Hat does not assist with the management of S/4HANA. The subscription of a public cloud, RHEL for SAP with High Availability and Update Services, counts as well.
     asked:
       - Which RHEL subscription for S/4HANA clustering?

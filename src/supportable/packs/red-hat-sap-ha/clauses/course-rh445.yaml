@@ -18,13 +18,13 @@ clauses:
 
   - id: course-rh445.scale-up-size
     kind: requirement
-    says: A scale-up cluster of SAP HANA has two nodes.
+    says: A scale-up SAP HANA cluster has two nodes.
     section: Supported scenario
     words: Pacemaker supports only two-node
     applies: {workload.topology: scale-up-system-replication}
     requires: {any: [{count: {nodes: {at_most: 2}}}, {every: {nodes: {in_matrix: course-rh445.more-than-two-nodes}}}]}
     caps: no-assistance
-    failed: The scale-up cluster of SAP HANA has more than two nodes.
+    failed: The SAP HANA scale-up cluster has more than two nodes.
     fix: Use two nodes, or ask Red Hat.
     why: The course is for RHEL 8.4. The later guide has no such row in its table, so more nodes stay unknown on later releases.
     asked:

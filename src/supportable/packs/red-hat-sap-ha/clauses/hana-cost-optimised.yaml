@@ -5,13 +5,13 @@ applies: {cluster.service: pacemaker, workload.product: sap-hana}
 clauses:
   - id: hana-cost-optimised.from-8.2
     kind: requirement
-    says: A cost-optimised SAP HANA, scaled up, is supported from RHEL 8.2 on.
+    says: A cost-optimised SAP HANA system, scaled up, is supported starting with RHEL 8.2.
     section: Introduction
     words: supported with RHEL 8.2 and higher releases for SAP HANA
     applies: {all: [{workload.hana_scenario: cost-optimised, workload.topology: scale-up-system-replication}, {some: {nodes: {nodes.os.release: {at_least: rhel-8}}}}]}
     requires: {not: {some: {nodes: {nodes.os.release: rhel-8, nodes.os.minor_release: {below: 2}}}}}
     caps: no-assistance
-    failed: A cost-optimised SAP HANA runs on RHEL 8.0 or 8.1.
+    failed: A cost-optimised SAP HANA system runs on RHEL 8.0 or 8.1.
     fix: Update to RHEL 8.2 or later.
     why: The post says from which release on it is supported, and nothing of RHEL 7.
     stance: allowed

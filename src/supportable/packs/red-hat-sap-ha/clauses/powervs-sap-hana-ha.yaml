@@ -5,15 +5,15 @@ applies: {all: [{cluster.service: pacemaker, workload.product: sap-hana}, {some:
 clauses:
   - id: powervs-sap-hana-ha.angi
     kind: requirement
-    says: From RHEL 9.4 on, the High Availability Add-On has the agents of SAPHanaSR-angi, in the package sap-hana-ha.
+    says: Starting with RHEL 9.4, the High Availability Add-On has the agents of SAPHanaSR-angi, in the package sap-hana-ha.
     section: Prerequisites
     words: minimum supported Red Hat Enterprise Linux (RHEL) version is RHEL 9.4
     applies: {workload.hana_agents: sap-hana-sr-angi}
     requires: {every: {nodes: {in_matrix: powervs-sap-hana-ha.releases}}}
     caps: other-scenario
-    failed: No guide has SAPHanaSR-angi on this release of RHEL.
+    failed: No guide covers SAPHanaSR-angi on this release of RHEL.
     fix: Update to RHEL 9.4 or later, or use the classic agents.
-    why: The guide names this release as the least.
+    why: The guide names this release as the minimum.
     stance: allowed
     asked:
       - Is SAPHanaSR-angi available on RHEL?

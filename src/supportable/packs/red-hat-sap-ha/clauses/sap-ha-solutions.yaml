@@ -41,8 +41,8 @@ clauses:
     requires: {count: {nodes: {at_most: 2}}}
     caps: other-scenario
     failed: The cluster for the central services of SAP NetWeaver has more than two nodes, which needs ENSA2.
-    fix: Use two nodes, or Standalone Enqueue Server 2 (ENSA2), which is judged as S/4HANA.
-    why: The guide treats NetWeaver in its chapter on ENSA1. From 7.51 on NetWeaver can also use ENSA2, which no fact shows, so more nodes do not end support here.
+    fix: Use two nodes, or Standalone Enqueue Server 2 (ENSA2), which is evaluated as S/4HANA.
+    why: The guide treats NetWeaver in its chapter on ENSA1. Starting with 7.51, NetWeaver can also use ENSA2, which no fact shows, so more nodes do not end support here.
     asked:
       - ENSA1 cluster with three nodes?
       - Can a NetWeaver ASCS/ERS cluster on RHEL have more than two servers?
@@ -78,7 +78,7 @@ clauses:
 
   - id: sap-ha-solutions.further-sites
     kind: statement
-    says: A scale-up SAP HANA may replicate to further sites (multi-tier, multi-target), which the cluster does not manage.
+    says: A scale-up SAP HANA system may replicate to further sites (multi-tier, multi-target), which the cluster does not manage.
     section: 2.2 Supported Scenarios
     words: the tertiary site cannot be managed by the cluster
     applies: {all: [{workload.topology: scale-up-system-replication}, {some: {nodes: {nodes.os.release: [rhel-8, rhel-9]}}}]}

@@ -17,7 +17,7 @@ clauses:
     answers: [product-on-system]
     failed: Red Hat has no solution for SAP HANA in a cluster on {nodes.os.release}.
     fix: Use a release of RHEL that Red Hat's article 3397471 lists for SAP HANA.
-    why: The guides of RHEL 8 and 9 come with packages for it. Which minor releases SAP has certified stands in SAP's notes, which are not public.
+    why: The guides of RHEL 8 and 9 come with packages for it. Which minor releases SAP has certified is in SAP's notes, which are not public.
     asked:
       - RHEL versions for HANA HA?
       - Is HANA system replication with Pacemaker supported on RHEL 10?
@@ -38,7 +38,7 @@ clauses:
 
   - id: sap-hana-ha-guide.architectures
     kind: statement
-    says: The solution for SAP HANA is there for x86-64 and for Power (ppc64le).
+    says: The solution for SAP HANA is available for x86-64 and for Power (ppc64le).
     section: 2.1 Subscription and repositories for SAP HANA HA
     words: '[the architectures of the repositories: x86_64, ppc64le]'
     applies: {every: {nodes: {nodes.os.release: rhel-9, nodes.os.architecture: ppc64le}}}

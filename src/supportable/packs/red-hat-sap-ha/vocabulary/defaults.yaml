@@ -4,20 +4,20 @@ defaults:
   - says: the resource agents for SAP HANA that come with the release
     when: {workload.product: sap-hana, cluster.service: pacemaker, nodes.os.release: [rhel-7, rhel-8, rhel-9]}
     assume: {workload.hana_agents: sap-hana-sr}
-    why: No document that was read has SAPHanaSR-angi before RHEL 9.4; who uses it says so.
+    why: No document that was read lists SAPHanaSR-angi before RHEL 9.4; its users usually say so.
     source: our estimate
     rank: 520
 
-  - says: a subscription of RHEL for SAP on every node
+  - says: a RHEL for SAP subscription on every node
     when: {workload.product: [sap-hana, sap-s4hana], nodes.os.release: {family: rhel}}
     assume: {nodes.os.edition: for-sap}
-    question: Does every node have a subscription for RHEL for SAP Solutions?
-    if_so: every node has a subscription for RHEL for SAP
+    question: Does every node have a RHEL for SAP Solutions subscription?
+    if_so: every node has a RHEL for SAP subscription
     why: The resource agents for SAP come from its repositories; Red Hat does not help without it, so it is asked.
     source: RHEL for SAP Solutions 9, Deploying SAP HANA scale-up system replication high availability, chapter 2
     rank: 570
 
-  - says: the edition for SAP on every node
+  - says: the SAP edition on every node
     when: {workload.product: sap-netweaver, cluster.service: pacemaker, nodes.os.release: {family: rhel}}
     assume: {nodes.os.edition: for-sap}
     why: Red Hat describes these clusters among the guides of RHEL for SAP Solutions.

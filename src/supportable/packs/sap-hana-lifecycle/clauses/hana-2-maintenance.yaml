@@ -12,7 +12,7 @@ clauses:
     caps: customer-specific
     failed: Maintenance for this support package stack of SAP HANA 2.0 ended[ on {end}].
     fix: Update to SPS 07 or SPS 08.
-    why: After that day the stack gets no revisions. Of a month the last day is taken.
+    why: After that date the stack gets no revisions. Of a month the last date is taken.
     asked:
       - HANA 2.0 SPS end of maintenance dates
       - Is SAP HANA SPS 05 still supported?

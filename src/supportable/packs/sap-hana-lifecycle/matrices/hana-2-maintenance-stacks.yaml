@@ -3,7 +3,7 @@ document: hana-2-maintenance
 section: Maintenance windows
 words: "[the end of maintenance of each support package stack]"
 unlisted: unknown
-unlisted_why: No day was found for other stacks.
+unlisted_why: No date was found for other stacks.
 columns: [workload.service_pack]
 rows:
   # Le Monde Informatique (hana-2-sps-04).

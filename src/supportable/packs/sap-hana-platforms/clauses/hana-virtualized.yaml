@@ -19,8 +19,8 @@ clauses:
                 - any: [{nodes.cloud: {is_not: none}}, {nodes.hypervisor: {is_not: vmware}}, {in_matrix: hana-virtualized.oldest-vsphere}]
     caps: not-supported
     failed: SAP HANA is not supported on {nodes.hypervisor}.
-    fix: Run it on a platform of the SAP HANA Hardware Directory.
-    why: That the system's vendor supports its guests somewhere says nothing of SAP HANA. Processor generations and instance types are not judged.
+    fix: Run it on a platform from the SAP HANA Hardware Directory.
+    why: That the system's vendor supports its guests somewhere says nothing about SAP HANA. Processor generations and instance types are not evaluated.
     asked:
       - What are the SAP HANA certified hypervisors?
       - Can HANA run on Proxmox or Hyper-V?

@@ -3,7 +3,7 @@ document: hana-virtualized
 section: Overview
 words: support of Hypervisors is specific for Hypervisor releases and CPU generations
 unlisted: unknown
-unlisted_why: SAP's own list was not read; look the platform up in SAP Note 1788665, or in the SAP HANA Hardware Directory.
+unlisted_why: SAP's own list was not read; look up the platform in SAP Note 1788665, or in the SAP HANA Hardware Directory.
 columns: [nodes.cloud, nodes.hypervisor, nodes.hypervisor_version, nodes.virtualisation_certified]
 rows:
   # The page names VMware; "SAP HANA on VMware vSphere Best Practices and Reference Architecture Guide" (2024) goes up to vSphere 8.0.

@@ -3,7 +3,7 @@
 choices:
   - field: workload.hana_scenario
     options:
-      - {text: "no, it serves the takeover alone", facts: {workload.hana_scenario: performance-optimised}}
+      - {text: "no, it is used only for takeover", facts: {workload.hana_scenario: performance-optimised}}
       - {text: "yes, other systems run there", facts: {workload.hana_scenario: cost-optimised}}
     rank: 10
 

@@ -1,10 +1,10 @@
 # What is assumed where nobody gave a fact.
 
 defaults:
-  - says: one scaled-out SAP HANA
+  - says: one scale-out SAP HANA system
     when: {workload.topology: scale-out-system-replication, workload.instances: {present: true}}
     assume: {workload.instances: 1}
-    why: SUSE does not support several SIDs there, and counts no instances.
+    why: SUSE does not support several SIDs there, and gives no number of instances.
     source: Supported High Availability Solutions by SLES for SAP Applications, 2026-08-07
     rank: 300
 
@@ -15,33 +15,33 @@ defaults:
     source: our estimate
     rank: 450
 
-  - says: system replication of SAP HANA, scaled up, with the agents of the release
+  - says: SAP HANA scale-up system replication, with the release's resource agents
     when: {workload.product: sap-hana, cluster.service: pacemaker}
     assume: {workload.hana_agents: as-required, workload.topology: scale-up-system-replication}
-    why: The first configuration in each guide; who scales out says so.
+    why: The first configuration in each guide; users of scale-out usually say so.
     source: our estimate
     rank: 530
 
-  - says: what the second site of SAP HANA is for
+  - says: the purpose of the secondary SAP HANA site
     when: {workload.product: sap-hana, cluster.service: pacemaker, nodes.hana_systems: {at_least: 2}}
     ask_for: [workload.hana_scenario]
-    question: Does the second site of SAP HANA run other systems, too (cost-optimised)?
+    question: Does the secondary SAP HANA site also run other systems (cost-optimised)?
     why: A node has more than one system installed.
     source: our estimate
     rank: 520
 
-  - says: the second site of SAP HANA serves the takeover alone
+  - says: the secondary SAP HANA site is used only for takeover
     when: {workload.product: sap-hana, cluster.service: pacemaker, nodes.hana_systems: 1}
     assume: {workload.hana_scenario: performance-optimised}
     why: No second system was found on the nodes.
     source: our estimate
     rank: 525
 
-  - says: the second site of SAP HANA serves the takeover alone
+  - says: the secondary SAP HANA site is used only for takeover
     when: {workload.product: sap-hana, cluster.service: pacemaker}
     assume: {workload.hana_scenario: performance-optimised}
-    question: Does the second site of SAP HANA run other systems, too (cost-optimised)?
-    if_so: the second site of SAP HANA serves the takeover alone
+    question: Does the secondary SAP HANA site also run other systems (cost-optimised)?
+    if_so: the secondary SAP HANA site is used only for takeover
     why: The first scenario in each guide. The other one is supported only in part, so it is asked.
     source: our estimate
     rank: 530

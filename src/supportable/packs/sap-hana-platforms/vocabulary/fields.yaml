@@ -8,9 +8,9 @@ fields:
       - {id: sap-hana-sr-angi, name: SAPHanaSR-angi, aliases: [angi]}
   workload.hana_scenario:
     kind: name
-    meaning: what the second site of SAP HANA is for
+    meaning: the purpose of the secondary SAP HANA site
     question: Is SAP HANA set up performance-optimised or cost-optimised?
-    collect: ask the administrator what the other systems in `/usr/sap/sapservices` of the second site are for
+    collect: ask the administrator what the other systems in `/usr/sap/sapservices` on the secondary site are for
     values: [performance-optimised, cost-optimised]
   nodes.hana_systems:
     kind: integer
@@ -19,5 +19,5 @@ fields:
     collect: {how: "`cat /usr/sap/sapservices`", platform: linux}
   workload.hana_standby_nodes:
     kind: boolean
-    meaning: whether a scaled-out SAP HANA has standby nodes
+    meaning: whether a scale-out SAP HANA system has standby nodes
     question: Does SAP HANA have standby nodes?

@@ -4,7 +4,7 @@ procedures:
   - field: workload.service_pack
     before: {workload.product: sap-hana}
     title: Update to {value}
-    how: "With the cluster's SAP HANA resource in maintenance mode, update the secondary site first (`hdblcm`), take over, then update the former primary: replication goes from a lower revision to a higher one, never back."
+    how: "With the cluster's SAP HANA resource in maintenance mode, update the secondary site first (`hdblcm`), take over, then update the former primary: replication works only from a lower revision to a higher one."
     order: Update the secondary site first.
     source: SAP Note 1999880, which needs a login, as SAP Community quotes it; SUSE, SAPHanaSR_maintenance_examples(7), 2026-06-17; a secondary source
     address: https://answers.sap.com/questions/410457/upgrade-hana-database-to-20-in-system-replication.html
@@ -44,7 +44,7 @@ upgrade_paths:
     before: {workload.release: sap-hana-2.0, workload.service_pack: [5, 7], nodes.os.release: sles-12}
     after: {nodes.os.release: sles-15}
     via: {nodes.os.release: sles-15, nodes.os.service_pack: 6}
-    why: SLES 15 SP6 carries the old and the new SAP HANA (SPS 05 from revision 59.12, SPS 07 from 77, SPS 08 from 80).
+    why: SLES 15 SP6 supports both the old and the new SAP HANA (SPS 05 from revision 59.12, SPS 07 from 77, SPS 08 from 80).
     source: SAP Note 2235581, version 91, which needs a login, as a blog quotes it for SLES 15 SP6, April 2026; a secondary source
     address: https://sapbasisticks.blogspot.com/2026/04/27-how-to-perform-hana-db-upgrade.html
     no_vendor_document: true
@@ -53,7 +53,7 @@ upgrade_paths:
     before: {workload.release: sap-hana-2.0, workload.service_pack: [5, 7], nodes.os.release: sles-15, nodes.os.service_pack: {at_most: 5}}
     after: {nodes.os.service_pack: {at_least: 6}}
     via: {nodes.os.service_pack: 6}
-    why: SLES 15 SP6 carries the old and the new SAP HANA (SPS 05 from revision 59.12, SPS 07 from 77, SPS 08 from 80).
+    why: SLES 15 SP6 supports both the old and the new SAP HANA (SPS 05 from revision 59.12, SPS 07 from 77, SPS 08 from 80).
     source: SAP Note 2235581, version 91, which needs a login, as a blog quotes it for SLES 15 SP6, April 2026; a secondary source
     address: https://sapbasisticks.blogspot.com/2026/04/27-how-to-perform-hana-db-upgrade.html
     no_vendor_document: true
@@ -61,31 +61,31 @@ upgrade_paths:
 procedure_notes:
   - field: workload.service_pack
     before: {workload.product: sap-hana}
-    says: Look up the pair of revision and operating system in SAP Note 2235581, which needs a login and was not read.
+    says: Look up the combination of revision and operating system in SAP Note 2235581, which needs a login and was not read.
     source: SAP, Understand HANA SPS and supported Operating Systems; undated
     address: https://wiki.scn.sap.com/wiki/display/SAPHANA/Understand+HANA+SPS+and+supported+Operating+Systems
 
   - field: nodes.os.release
     before: {workload.product: sap-hana}
-    says: Look up the pair of revision and operating system in SAP Note 2235581, which needs a login and was not read.
+    says: Look up the combination of revision and operating system in SAP Note 2235581, which needs a login and was not read.
     source: SAP, Understand HANA SPS and supported Operating Systems; undated
     address: https://wiki.scn.sap.com/wiki/display/SAPHANA/Understand+HANA+SPS+and+supported+Operating+Systems
 
   - field: nodes.os.release
     before: {workload.product: sap-hana}
     beside: true
-    says: Look up the pair of revision and operating system in SAP Note 2235581, which needs a login and was not read.
+    says: Look up the combination of revision and operating system in SAP Note 2235581, which needs a login and was not read.
     source: SAP, Understand HANA SPS and supported Operating Systems; undated
     address: https://wiki.scn.sap.com/wiki/display/SAPHANA/Understand+HANA+SPS+and+supported+Operating+Systems
 
   - field: nodes.os.service_pack
     before: {workload.product: sap-hana}
-    says: Look up the pair of revision and operating system in SAP Note 2235581, which needs a login and was not read.
+    says: Look up the combination of revision and operating system in SAP Note 2235581, which needs a login and was not read.
     source: SAP, Understand HANA SPS and supported Operating Systems; undated
     address: https://wiki.scn.sap.com/wiki/display/SAPHANA/Understand+HANA+SPS+and+supported+Operating+Systems
 
   - field: nodes.os.minor_release
     before: {workload.product: sap-hana}
-    says: Look up the pair of revision and operating system in SAP Note 2235581, which needs a login and was not read.
+    says: Look up the combination of revision and operating system in SAP Note 2235581, which needs a login and was not read.
     source: SAP, Understand HANA SPS and supported Operating Systems; undated
     address: https://wiki.scn.sap.com/wiki/display/SAPHANA/Understand+HANA+SPS+and+supported+Operating+Systems

@@ -8,7 +8,7 @@ involved:
 
 not_covered:
   - field: workload.hana_scenario
-    text: Is a {value} SAP HANA supported here?
+    text: Is a {value} SAP HANA system supported here?
 
 questions:
   - id: product-on-system
@@ -17,4 +17,4 @@ questions:
     why: The public lists name major releases only.
     requires: [workload.release, nodes.os.release]
     life_cycle: false
-    fine: "{workload.release} is supported on {nodes.os.release}. Which SPS goes with which update of the system was not checked: see SAP Note 2235581."
+    fine: "{workload.release} is supported on {nodes.os.release}. Which SPS is supported on which operating system update was not checked: see SAP Note 2235581."

@@ -12,7 +12,7 @@ clauses:
     requires: {every: {nodes: {in_matrix: lifekeeper-linux-9.2.systems}}}
     answers: [cluster-on-system]
     caps: not-certified
-    failed: SIOS has not certified this LifeKeeper on {nodes.os.release}.
+    failed: SIOS has not certified this LifeKeeper version on {nodes.os.release}.
     fix: Upgrade LifeKeeper.
     why: The table calls RHEL 6.0 not recommended.
     asked:

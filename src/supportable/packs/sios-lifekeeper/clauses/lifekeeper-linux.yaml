@@ -14,7 +14,7 @@ clauses:
     requires: {every: {nodes: {in_matrix: lifekeeper-linux.systems}}}
     answers: [cluster-on-system]
     caps: not-certified
-    failed: SIOS has not certified this LifeKeeper on {nodes.os.release}.
+    failed: SIOS has not certified this LifeKeeper version on {nodes.os.release}.
     fix: Upgrade LifeKeeper.
     why: The footnotes on RHEL 7.4 to 7.6, 8.6 and 9.0 could not be read.
     asked:

@@ -25,8 +25,8 @@ clauses:
     requires: {same: nodes.cluster_stack_version}
     caps: not-certified
     failed: The nodes run different versions of LifeKeeper.
-    fix: Install one version on all of them; during a rolling upgrade, finish it.
-    why: The guide calls different versions not compatible, and names no grade.
+    fix: Install the same version on all nodes, or finish the rolling upgrade.
+    why: The guide calls different versions not compatible, and gives no support level.
     asked:
       - LifeKeeper version mismatch
       - Must every SIOS node have an identical LifeKeeper release?

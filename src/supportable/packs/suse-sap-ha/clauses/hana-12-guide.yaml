@@ -5,14 +5,14 @@ applies: {all: [{cluster.service: pacemaker, workload.product: sap-hana}, {some:
 clauses:
   - id: hana-12-guide.scale-up
     kind: requirement
-    says: On SLES 12 a scale-up cluster of SAP HANA uses SAPHanaSR and has two nodes, or three with a decision maker.
+    says: On SLES 12 a scale-up SAP HANA cluster uses SAPHanaSR and has two nodes, or three with a decision maker.
     section: Supported Scenarios and Prerequisites
     words: Two-node clusters are standard. Three node clusters are fine
     applies: {workload.topology: scale-up-system-replication}
     requires: {all: [{workload.hana_agents: sap-hana-sr}, {count: {nodes: {at_most: 3}}}]}
     caps: with-a-proof
     answers: [product-on-system]
-    failed: On SLES 12 the scale-up cluster of SAP HANA has more than three nodes, or other agents than SAPHanaSR.
+    failed: On SLES 12, the SAP HANA scale-up cluster has more than three nodes, or uses agents other than SAPHanaSR.
     fix: Use SAPHanaSR on two or three nodes.
     why: The guide limits support to what it lists.
     asked:
@@ -36,7 +36,7 @@ clauses:
 
   - id: hana-12-guide.scenarios
     kind: statement
-    says: On SLES 12 a scale-up SAP HANA may be cost-optimised, have several tenants (MDC), or begin a multi-tier chain.
+    says: On SLES 12 a scale-up SAP HANA system may be cost-optimised, have several tenants (MDC), or begin a multi-tier chain.
     section: Supported Scenarios and Prerequisites
     words: Multi-tenancy (MDC) databases are supported
     applies: {workload.topology: scale-up-system-replication, workload.hana_scenario: {present: true}}
@@ -82,7 +82,7 @@ clauses:
     words: not supported with automated cluster takeover
     requires: {replication.timing: {is_not: asynchronous}}
     caps: non-supported
-    failed: The cluster controls an asynchronous replication of SAP HANA.
+    failed: The cluster controls asynchronous SAP HANA replication.
     fix: Use the mode `sync` or `syncmem` within the cluster.
     why: The guide says so.
     asked:

@@ -5,7 +5,7 @@ applies: {all: [{cluster.service: pacemaker, workload.topology: scale-out-system
 clauses:
   - id: hana-12-scale-out-guide.from-sp2
     kind: statement
-    says: From SLES for SAP 12 SP2 on a cluster may control a scaled-out SAP HANA at two sites.
+    says: Starting with SLES for SAP 12 SP2, a cluster may control a scale-out SAP HANA system at two sites.
     section: Scope of this documentation
     words: scale-out system replication cluster installed on two sites
     applies: {every: {nodes: {nodes.os.service_pack: {at_least: 2}}}}
@@ -19,14 +19,14 @@ clauses:
 
   - id: hana-12-scale-out-guide.agents-and-service-pack
     kind: requirement
-    says: On SLES 12 a scaled-out SAP HANA needs SAPHanaSR-ScaleOut and SP2 or later.
+    says: On SLES 12 a scale-out SAP HANA system needs SAPHanaSR-ScaleOut and SP2 or later.
     section: Important prerequisites
     words: You need at least SAPHanaSR-ScaleOut version 0.161
     requires: {all: [{workload.hana_agents: sap-hana-sr}, {every: {nodes: {nodes.os.service_pack: {at_least: 2}}}}]}
     caps: requirement-not-met
-    failed: On SLES 12 the scaled-out SAP HANA runs before SP2, or with other agents than SAPHanaSR-ScaleOut.
+    failed: On SLES 12, the scale-out SAP HANA system runs on a service pack before SP2, or uses agents other than SAPHanaSR-ScaleOut.
     fix: Use SAPHanaSR-ScaleOut on SLES for SAP 12 SP2 or later.
-    why: The guide says that both are needed, and names no grade.
+    why: The guide says that both are needed, and gives no support level.
     asked:
       - Which resource agents does HANA scale-out need on SLES 12?
       - SAPHanaSR-angi for a multi-host HANA on SUSE 12?
@@ -45,12 +45,12 @@ clauses:
 
   - id: hana-12-scale-out-guide.performance-optimised
     kind: requirement
-    says: On SLES 12 the second site of a scaled-out SAP HANA serves the takeover alone (performance-optimised).
+    says: On SLES 12 the second site of a scale-out SAP HANA system is used only for takeover (performance-optimised).
     section: Important prerequisites
     words: performance optimized setup as it is the only supported scenario
     requires: {workload.hana_scenario: {is_not: cost-optimised}}
     caps: non-supported
-    failed: The scaled-out SAP HANA on SLES 12 is cost-optimised.
+    failed: The scale-out SAP HANA system on SLES 12 is cost-optimised.
     fix: Run no other system on the second site.
     why: The guide supports no other scenario. Its edition for AWS says the same.
     asked:

@@ -5,14 +5,14 @@ applies: {all: [{cluster.service: pacemaker, workload.product: sap-hana, workloa
 clauses:
   - id: hana-aws-guide.two-nodes
     kind: requirement
-    says: In AWS a scale-up cluster of SAP HANA with the classic agents has two nodes.
+    says: In AWS a scale-up SAP HANA cluster with the classic agents has two nodes.
     section: Supported scenarios and prerequisites
     words: Two-node clusters
     level_words: define a Proof of Concept (PoC) with SUSE
     applies: {workload.hana_agents: sap-hana-sr}
     requires: {count: {nodes: {at_most: 2}}}
     caps: with-a-proof
-    failed: A scale-up cluster of SAP HANA in AWS has more than two nodes.
+    failed: An SAP HANA scale-up cluster in AWS has more than two nodes.
     fix: Use two nodes, or agree on a proof of concept with SUSE.
     why: The guide limits support to what it lists, and offers a proof of concept for other scenarios. Unlike the general guide it has no third node.
     asked:
@@ -36,7 +36,7 @@ clauses:
 
   - id: hana-aws-guide.network
     kind: statement
-    says: In AWS the two nodes are in different availability zones of one region, and the overlay IP address lies outside the range of the VPC.
+    says: In AWS the two nodes are in different availability zones of one region, and the overlay IP address is outside the range of the VPC.
     section: Supported scenarios and prerequisites
     words: Each cluster node is in a different Availability Zone (AZ)
     level_words: we limit the support to scale-up (single-box to single-box) system replication

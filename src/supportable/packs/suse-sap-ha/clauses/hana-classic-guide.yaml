@@ -5,7 +5,7 @@ applies: {all: [{cluster.service: pacemaker, workload.product: sap-hana, workloa
 clauses:
   - id: hana-classic-guide.no-manual-actions
     kind: statement
-    says: SAP HANA is not started, stopped or taken over by hand while the cluster controls it.
+    says: SAP HANA is not started, stopped or taken over manually while the cluster controls it.
     section: Supported scenarios and prerequisites
     words: No manual actions must be performed
     effective: {from: "2024-09-26"}

@@ -5,16 +5,16 @@ applies: {all: [{cluster.service: pacemaker, workload.product: sap-hana, workloa
 clauses:
   - id: hana-cost-guide.from-sp2
     kind: requirement
-    says: A cost-optimised SAP HANA with the classic agents runs on SLES for SAP 15 SP2 or later.
+    says: A cost-optimised SAP HANA system with the classic agents runs on SLES for SAP 15 SP2 or later.
     section: Supported scenarios and prerequisites
     words: "[at least SLES for SAP 15 SP2 is needed]"
     effective: {from: "2022-03-09"}
     applies: {workload.hana_agents: sap-hana-sr}
     requires: {every: {nodes: {nodes.os.service_pack: {at_least: 2}}}}
     caps: requirement-not-met
-    failed: A cost-optimised SAP HANA runs on SLES 15 before SP2.
+    failed: A cost-optimised SAP HANA system runs on SLES 15 before SP2.
     fix: Upgrade the nodes to a later service pack.
-    why: The guide says that it is needed, and names no grade.
+    why: The guide says that it is needed, and gives no support level.
     asked:
       - Oldest SLES 15 service pack for cost-optimized HANA?
       - QA on the HANA secondary with SLES 15 SP1

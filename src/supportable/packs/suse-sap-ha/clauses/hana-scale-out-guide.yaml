@@ -5,12 +5,12 @@ applies: {all: [{cluster.service: pacemaker, workload.product: sap-hana, workloa
 clauses:
   - id: hana-scale-out-guide.one-system
     kind: requirement
-    says: The nodes of a scaled-out SAP HANA have one system (SID) installed.
+    says: The nodes of a scale-out SAP HANA system have one system (SID) installed.
     section: Important prerequisites
     words: The cost optimized and MCOS scenarios are currently not supported
     requires: {every: {nodes: {nodes.hana_systems: {at_most: 1}}}}
     caps: non-supported
-    failed: "A node of a scaled-out SAP HANA has more than one system installed[: {nodes}]."
+    failed: "A node of a scale-out SAP HANA system has more than one system installed[: {nodes}]."
     fix: Move the other systems to machines outside the cluster.
     why: The guide says that only one SID is installed, and that the other scenarios are not supported.
     asked:
@@ -31,7 +31,7 @@ clauses:
 
   - id: hana-scale-out-guide.one-failover-group
     kind: statement
-    says: A scaled-out SAP HANA has one failover group, and one active master name server at each site.
+    says: A scale-out SAP HANA system has one failover group, and one active master name server at each site.
     section: Important prerequisites
     words: scale-out system must have only one failover group
     level_words: supports scale-out (multiple-box to multiple-box) system replication with the following configurations
@@ -42,7 +42,7 @@ clauses:
 
   - id: hana-scale-out-guide.as-for-scale-up
     kind: statement
-    says: A scaled-out SAP HANA does not start at boot, starts in one style on all nodes (systemd or SystemV), and replicates to one site outside the cluster at most.
+    says: A scale-out SAP HANA system does not start at boot, starts in one style on all nodes (systemd or SystemV), and replicates to one site outside the cluster at most.
     section: Important prerequisites
     words: instances during system boot must be switched off
     level_words: supports scale-out (multiple-box to multiple-box) system replication with the following configurations

@@ -10,7 +10,7 @@ clauses:
     words: Replication mode async is not supported
     requires: {replication.timing: {is_not: asynchronous}}
     caps: non-supported
-    failed: The cluster controls an asynchronous replication of SAP HANA.
+    failed: The cluster controls asynchronous SAP HANA replication.
     fix: Use the mode `sync` or `syncmem` within the cluster.
     why: The guide says so. A replication to a third site outside the cluster is not meant.
     asked:
@@ -34,13 +34,13 @@ clauses:
 
   - id: hana-scale-up-guide.diskless-with-three-nodes
     kind: requirement
-    says: Under SAP HANA, SBD without a disk (diskless) has three nodes or more.
+    says: Under SAP HANA, SBD without a disk (diskless) has at least three nodes.
     section: Supported scenarios and prerequisites
     words: For diskless SBD, you need at least three cluster nodes
     applies: {cluster.sbd: true, cluster.sbd_devices: 0}
     requires: {count: {nodes: {at_least: 3}}}
     caps: with-a-proof
-    failed: SBD runs without a disk under SAP HANA on fewer than three nodes.
+    failed: Diskless SBD is used with SAP HANA on fewer than three nodes.
     fix: Add a third node as majority maker, or a shared disk for SBD.
     why: The guide limits support to what it lists, and has no exception for a quorum device.
     asked:
@@ -92,7 +92,7 @@ clauses:
 
   - id: hana-scale-up-guide.no-autostart
     kind: statement
-    says: SAP HANA does not start by itself at boot (Autostart).
+    says: SAP HANA does not start automatically at boot (Autostart).
     section: Supported scenarios and prerequisites
     words: during system boot must be switched off
     level_words: we limit the support to scale-up (single-box to single-box) system replication
@@ -133,13 +133,13 @@ clauses:
 
   - id: hana-scale-up-guide.at-most-three-nodes
     kind: requirement
-    says: A scale-up cluster of SAP HANA has two nodes, or three with a majority maker.
+    says: A scale-up SAP HANA cluster has two nodes, or three with a majority maker.
     section: Supported scenarios and prerequisites
     words: Two-node clusters are standard. Three node clusters are fine
     applies: {workload.topology: scale-up-system-replication}
     requires: {count: {nodes: {at_most: 3}}}
     caps: with-a-proof
-    failed: The scale-up cluster of SAP HANA has more than three nodes.
+    failed: The SAP HANA scale-up cluster has more than three nodes.
     fix: Use two or three nodes, or define a proof of concept with SUSE.
     why: The guide limits support to what it lists.
     asked:
@@ -163,7 +163,7 @@ clauses:
 
   - id: hana-scale-up-guide.overlay-addresses
     kind: statement
-    says: In clouds an overlay IP address or a load balancer may take the place of one network segment.
+    says: In clouds an overlay IP address or a load balancer may replace one network segment.
     section: Supported scenarios and prerequisites
     words: overlay IP addresses and load balancer functionality are also fine
     stance: allowed

@@ -51,8 +51,8 @@ clauses:
     requires: {every: {nodes: {in_matrix: sap-ha-support.agents}}}
     caps: non-supported
     failed: "The resource agents for SAP HANA[ ({workload.hana_agents})] are not supported on {nodes.os.release}[ {nodes.os.service_pack}]."
-    fix: Use SAPHanaSR-angi on SLES 16 and SAPHanaSR before SLES 15 SP4; from SP4 on the agents can be exchanged while SAP HANA runs.
-    why: On 16 the table has SAPHanaSR-angi only, on 15 it has it from SP4 on. The classic agents stay supported for the life of 15.
+    fix: Use SAPHanaSR-angi on SLES 16 and SAPHanaSR before SLES 15 SP4; on SP4 and later, the agents can be replaced while SAP HANA runs.
+    why: On 16 the table has SAPHanaSR-angi only, on 15 it has it starting with SP4. The classic agents stay supported for the life of 15.
     asked:
       - SAPHanaSR classic or angi on which SLES?
       - Is the old SAPHanaSR package supported on SLES 16?
@@ -78,13 +78,13 @@ clauses:
 
   - id: sap-ha-support.no-cost-optimised-scale-out
     kind: requirement
-    says: Where SAP HANA is scaled out, the second site serves the takeover alone (performance-optimised).
+    says: Where SAP HANA is scaled out, the second site is used only for takeover (performance-optimised).
     section: Automated HANA SR in HANA scale-out
     words: "[cost-optimised: non-supported]"
     applies: {workload.product: sap-hana, workload.topology: scale-out-system-replication}
     requires: {workload.hana_scenario: {is_not: cost-optimised}}
     caps: non-supported
-    failed: The second site of a scaled-out SAP HANA runs other systems, too (cost-optimised).
+    failed: The secondary site of a scale-out SAP HANA system also runs other systems (cost-optimised).
     fix: Keep the second site free for the takeover, and run test systems elsewhere.
     why: The table for SAPHanaSR-angi says so; that for the classic agents has performance-optimised configurations only.
     asked:
@@ -115,7 +115,7 @@ clauses:
     applies: {workload.product: sap-hana, workload.topology: scale-up-system-replication, workload.hana_agents: sap-hana-sr-angi}
     requires: {workload.hana_scenario: {is_not: cost-optimised}}
     caps: undocumented
-    failed: SUSE supports a cost-optimised SAP HANA with SAPHanaSR-angi, but has no configuration guide for it.
+    failed: SUSE supports a cost-optimised SAP HANA system with SAPHanaSR-angi, but has no configuration guide for it.
     fix: Ask SUSE before you build it; with the classic agents on SLES 15 there is a guide.
     why: The two generations of agents have different tables.
     stance: information
@@ -150,7 +150,7 @@ clauses:
     requires: {any: [{workload.simple_mount: true}, {every: {nodes: {nodes.os.release: {is_not: sles-16}}}}]}
     caps: non-supported
     failed: On SLES 16 the cluster mounts SAP's file systems.
-    fix: Mount them by `/etc/fstab` on every node and take the Filesystem resources out of the cluster ("simple mount").
+    fix: Mount them through `/etc/fstab` on every node, and remove the Filesystem resources from the cluster ("simple mount").
     why: "\"Mandatory\" is one of the categories of support that the document defines. Its table gives it to the simple mount structure on 16; on 15 both structures are supported."
     asked:
       - Simple mount mandatory on SLES 16?
@@ -181,7 +181,7 @@ clauses:
     requires: {any: [{count: {nodes: {at_least: 2, at_most: 3}}}, {every: {nodes: {in_matrix: sap-ha-support.other-sizes}}}]}
     caps: non-supported
     failed: A cluster of this size for NetWeaver is not supported on SLES 16 either.
-    fix: Use two or three nodes of SLES 15.
+    fix: Use two or three nodes with SLES 15.
     why: The tables have clusters of two and of three nodes. They rule out no other size, and the offer of a proof of concept is made for SAP HANA alone.
     asked:
       - ASCS/ERS node count on SUSE?
@@ -258,7 +258,7 @@ clauses:
     applies: {workload.product: sap-hana, workload.topology: scale-out-system-replication}
     requires: {any: [{count: {nodes: {at_most: 13}}}, {all: [{count: {nodes: {at_most: 31}}}, {workload.hana_standby_nodes: true}]}]}
     caps: with-a-proof
-    failed: The scale-out cluster has too many nodes of SAP HANA, more than 12 without standby nodes or more than 30 with them.
+    failed: "The scale-out cluster has too many SAP HANA nodes: more than 12 without standby nodes, or more than 30 with them."
     fix: Use fewer nodes, or define a proof of concept with SUSE.
     why: The tables count nodes of SAP HANA, so one more is allowed for the vote.
     asked:
@@ -351,7 +351,7 @@ clauses:
 
   - id: sap-ha-support.cost-optimised-limits
     kind: statement
-    says: A cost-optimised SAP HANA has neither a read-enabled secondary (Active/Active, logreplay_readaccess) nor several replicated SIDs (MCOS).
+    says: A cost-optimised SAP HANA system has neither a read-enabled secondary (Active/Active, logreplay_readaccess) nor several replicated SIDs (MCOS).
     section: Scale-up, cost-optimized
     words: read-enabled must not be used in this scenario
     why: The page says "must not" of both. The guide to this scenario calls several SIDs not supported.
@@ -378,7 +378,7 @@ clauses:
 
   - id: sap-ha-support.further-hooks
     kind: statement
-    says: The hooks susTkOver.py and susChkSrv.py are supported; a cost-optimised system needs susCostOpt.py and does without susChkSrv.py.
+    says: The hooks susTkOver.py and susChkSrv.py are supported; a cost-optimised system needs susCostOpt.py and does not use susChkSrv.py.
     section: Supported scenarios for HA/DR provider hook scripts
     words: '[susChkSrv.py, scale-up cost-optimized: non-supported]'
     applies: {workload.product: sap-hana}

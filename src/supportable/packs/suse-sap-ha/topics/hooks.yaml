@@ -26,7 +26,7 @@ parts:
         requires: {workload.hana_scenario: performance-optimised}
         caps: non-supported
         failed: A cost-optimised system uses the hook susChkSrv.py.
-        fix: Do without this hook.
+        fix: Do not use this hook.
         examples:
           holds: [{workload: {hana_scenario: performance-optimised}}]
           fails: [{workload: {hana_scenario: cost-optimised}}]

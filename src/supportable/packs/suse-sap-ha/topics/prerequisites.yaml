@@ -12,15 +12,15 @@ parts:
     rules:
       - uses: hana-manual-actions
         caps: non-supported
-        failed: SAP HANA is operated by hand while the cluster controls it.
+        failed: SAP HANA is operated manually while the cluster controls it.
         fix: Follow the maintenance procedures of the guide.
   - of: hana-classic-guide.monitoring
     example: {workload: {product: sap-hana, topology: scale-up-system-replication}, cluster: {service: pacemaker}, nodes: [{os: {release: sles-15}}]}
     rules:
       - uses: hana-monitoring-off
         caps: non-supported
-        failed: The monitor operations for SAP HANA are switched off.
-        fix: Switch them on again.
+        failed: The monitor operations for SAP HANA are disabled.
+        fix: Re-enable them.
   - of: hana-classic-guide.colocation
     example: {workload: {product: sap-hana, topology: scale-up-system-replication}, cluster: {service: pacemaker}, nodes: [{os: {release: sles-15}}]}
     rules:
@@ -33,7 +33,7 @@ parts:
     rules:
       - uses: mixed-sap-init-styles
         caps: non-supported
-        failed: Some nodes start SAP by systemd and others by SystemV.
+        failed: Some nodes start SAP with systemd and others with SystemV.
         fix: Use one style on all nodes.
   - of: hana-classic-guide.one-outside-replication
     example: {workload: {product: sap-hana, topology: scale-up-system-replication}, cluster: {service: pacemaker}, nodes: [{os: {release: sles-15}}]}
@@ -69,11 +69,11 @@ parts:
     rules:
       - uses: hana-autostart
         caps: non-supported
-        failed: SAP HANA starts by itself at boot.
-        fix: Switch Autostart off in the instance profile.
+        failed: SAP HANA starts automatically at boot.
+        fix: Disable Autostart in the instance profile.
       - uses: mixed-sap-init-styles
         caps: non-supported
-        failed: Some nodes start SAP by systemd and others by SystemV.
+        failed: Some nodes start SAP with systemd and others with SystemV.
         fix: Use one style on all nodes.
       - uses: hana-several-outside-sites
         caps: with-a-proof
@@ -101,10 +101,10 @@ parts:
       - uses: hana-in-one-zone
         caps: with-a-proof
         failed: Both nodes are in one availability zone.
-        fix: Put each node into a zone of its own.
+        fix: Put each node into its own zone.
       - uses: overlay-address-inside-vpc
         caps: non-supported
-        failed: The overlay IP address lies within the range of the VPC.
+        failed: The overlay IP address is within the range of the VPC.
         fix: Choose an address outside it.
   - of: hana-aws-guide.one-account
     example: {workload: {product: sap-hana, topology: scale-up-system-replication}, cluster: {service: pacemaker}, nodes: [{os: {release: sles-15}, cloud: aws}]}
@@ -112,4 +112,4 @@ parts:
       - uses: shared-vpc
         caps: non-supported
         failed: The network of the cluster belongs to another AWS account.
-        fix: Keep all parts in one account, and reach other accounts by a Transit Gateway.
+        fix: Keep all components in one account, and reach other accounts through a Transit Gateway.

@@ -4,8 +4,8 @@ parts:
     rules:
       - uses: hana-connected-clusters
         caps: non-supported
-        failed: Two clusters are connected by the system replication of SAP HANA.
-        fix: Keep the further site outside any cluster.
+        failed: Two clusters are connected by SAP HANA system replication.
+        fix: Keep the additional site outside any cluster.
       - uses: hana-third-site-in-cluster
         caps: non-supported
         failed: A third site of SAP HANA is in the cluster.
@@ -14,7 +14,7 @@ parts:
         applies: {workload.topology: scale-out-system-replication}
         caps: non-supported
         failed: A scale-out cluster has several SIDs.
-        fix: Give each SID a cluster of its own.
+        fix: Give each SID its own cluster.
         examples:
           fails: [{workload: {topology: scale-out-system-replication}}]
       - uses: hana-multi-target
@@ -71,7 +71,7 @@ parts:
         requires: {count: {nodes: {at_most: 5}}}
         caps: with-a-proof
         failed: A scale-out system with a read-enabled secondary has more than four nodes of SAP HANA.
-        fix: Do without reading from the secondary, or define a proof of concept with SUSE.
+        fix: Do not read from the secondary, or define a proof of concept with SUSE.
         examples:
           holds: [{}, {nodes: [{}, {}, {}, {}, {}]}]
           fails: [{nodes: [{}, {}, {}, {}, {}, {}]}]
@@ -128,18 +128,18 @@ parts:
       - uses: hana-different-sids
         caps: non-supported
         failed: Primary and secondary differ in SID or instance number.
-        fix: Install the secondary with those of the primary.
+        fix: Install the secondary with the SID and instance number of the primary.
   - of: hana-scale-up-guide.no-autostart
     example: {cluster: {service: pacemaker}, workload: {product: sap-hana, topology: scale-up-system-replication}, nodes: [{os: {release: sles-15}}]}
     rules:
       - uses: hana-autostart
         caps: non-supported
-        failed: SAP HANA starts by itself at boot.
-        fix: Switch its automatic start off; the cluster starts it.
+        failed: SAP HANA starts automatically at boot.
+        fix: Disable its automatic start; the cluster starts it.
   - of: hana-scale-up-guide.no-time-travel
     example: {cluster: {service: pacemaker}, workload: {product: sap-hana, topology: scale-up-system-replication}, nodes: [{os: {release: sles-15}}]}
     rules:
-      - {uses: hana-time-travel, caps: non-supported, failed: SAP HANA uses Secondary Time Travel., fix: Do without it in the cluster.}
+      - {uses: hana-time-travel, caps: non-supported, failed: SAP HANA uses Secondary Time Travel., fix: Do not use it in the cluster.}
   - of: hana-scale-up-guide.modes
     example: {cluster: {service: pacemaker}, workload: {product: sap-hana, topology: scale-up-system-replication}, nodes: [{os: {release: sles-15}}]}
     rules:
@@ -175,4 +175,4 @@ parts:
         - {workload: {topology: scale-out-system-replication, hana_scenario: performance-optimised, hana_agents: sap-hana-sr-angi}, cluster: {service: pacemaker}, nodes: [{os: {release: sles-15}}]}
         - {workload: {topology: scale-up-system-replication, hana_scenario: cost-optimised, hana_agents: sap-hana-sr-angi}, cluster: {service: pacemaker}, nodes: [{os: {release: sles-15}}]}
     rules:
-      - {uses: hana-passive-cluster, provided: you accept a technology preview and take over to it by hand}
+      - {uses: hana-passive-cluster, provided: you accept a technology preview and take over to it manually}

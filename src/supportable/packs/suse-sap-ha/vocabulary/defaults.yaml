@@ -1,14 +1,14 @@
 # What is assumed where nobody gave a fact.
 
 defaults:
-  - says: the system mounts SAP's file systems
+  - says: the operating system mounts SAP's file systems
     when: {workload.product: [sap-s4hana, sap-netweaver], nodes.os.release: sles-16}
     assume: {workload.simple_mount: true}
-    why: The guides for this release know no other way.
+    why: The guides for this release describe no other method.
     source: Supported High Availability Solutions by SLES for SAP Applications, 2026-08-07
     rank: 560
 
-  - says: the edition for SAP on every node
+  - says: the SAP edition on every node
     when: {workload.product: [sap-hana, sap-s4hana, sap-netweaver], cluster.service: pacemaker, nodes.os.release: {family: sles}}
     assume: {nodes.os.edition: for-sap}
     why: SUSE's solutions for SAP in a cluster are those of SLES for SAP Applications.

@@ -14,7 +14,7 @@ clauses:
     caps: requirement-not-met
     failed: Corosync uses multicast in a public cloud.
     fix: "Use unicast: `transport: udpu` in `/etc/corosync/corosync.conf`."
-    why: The guide gives the instruction and names no grade. The clouds themselves generally have no multicast. The note came with commit 8df82f7d.
+    why: The guide gives the instruction and gives no support level. The clouds themselves generally have no multicast. The note came with commit 8df82f7d.
     asked:
       - Corosync multicast in Azure or AWS?
       - Do I need udpu for a SUSE cluster in the cloud?

@@ -10,7 +10,7 @@ clauses:
     words: "[the processor platforms x86, IBM Z and POWER]"
     requires: {every: {nodes: {in_matrix: doc-sleha-concepts.architectures}}}
     caps: requirement-not-met
-    failed: SUSE does not name {nodes.os.architecture} for clusters.
+    failed: SUSE does not list {nodes.os.architecture} for clusters.
     fix: Use x86-64, IBM Z or Power.
     why: That all nodes are alike does not show that their architecture is supported.
     asked:

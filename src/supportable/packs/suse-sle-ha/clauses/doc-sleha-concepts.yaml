@@ -12,7 +12,7 @@ clauses:
     section: Support of local, metro, and Geo clusters
     words: Network latency is usually low
     applies: {cluster.geographically_dispersed: true, cluster.round_trip_ms: {below: 5}}
-    why: The chapter supports one cluster stretched over several sites (a metro cluster) and describes it by this latency and by Fibre Channel between the sites; it does not say what becomes of support beyond it.
+    why: The chapter supports one cluster stretched over several sites (a metro cluster) and describes it by this latency and by Fibre Channel between the sites; it does not say how this affects support beyond it.
     asked:
       - SUSE stretch cluster latency limit?
       - Is 20 ms ping too much for a SLES metro cluster?
@@ -60,7 +60,7 @@ clauses:
 
   - id: doc-sleha-concepts.storage
     kind: statement
-    says: Data may lie on a SAN (Fibre Channel, iSCSI), on OCFS2 or Cluster LVM, or be mirrored by DRBD; shared disks are not required.
+    says: Data may be on a SAN (Fibre Channel, iSCSI), on OCFS2 or Cluster LVM, or be mirrored by DRBD; shared disks are not required.
     section: Storage and data replication
     words: It supports Fibre Channel or iSCSI storage area networks
     stance: allowed
@@ -72,7 +72,7 @@ clauses:
 
   - id: doc-sleha-concepts.cluster-file-system
     kind: statement
-    says: The nodes may share data by OCFS2 and Cluster LVM, which rest on DLM.
+    says: The nodes may share data by OCFS2 and Cluster LVM, which rely on DLM.
     section: Storage and data replication
     words: comes with a cluster-aware file system (OCFS2)
     applies: {cluster.resilient_storage: true}

@@ -50,7 +50,7 @@ clauses:
     caps: requirement-not-met
     failed: The quorum server runs on a node of the cluster.
     fix: Run qnetd on a machine outside the cluster.
-    why: The guide lists it among the requirements, and names no grade.
+    why: The guide lists it among the requirements, and gives no support level.
     asked:
       - QNetd on a SLES 15 cluster node?
       - Can the SUSE witness be co-located with a member?

@@ -46,7 +46,7 @@ clauses:
     applies: {any: [{cluster.fencing_devices: {at_least: 1}}, {some: {nodes: {nodes.fencing_device: true}}}]}
     requires: {any: [{cluster.sbd: true}, {every: {nodes: {nodes.fencing_device: true}}}]}
     caps: requirement-not-met
-    failed: "Fencing does not reach every node, and SBD is not used[: {nodes} has no device]."
+    failed: "Not every node can be fenced, and SBD is not used[: {nodes} has no device]."
     fix: Set up SBD with `crm cluster init sbd`, or add a fencing device with `crm configure primitive`.
     why: The chapter says "must". A cluster without any device fails the clause before.
     asked:
@@ -92,15 +92,15 @@ clauses:
 
   - id: doc-sleha-requirements.startup-fencing
     kind: requirement
-    says: The cluster option startup-fencing is true, as it is where nobody changed it.
+    says: The cluster option startup-fencing is true, which is the default.
     section: Hardware requirements, No Support Without STONITH
     words: When you change them, you lose support
     sentences: [f48ad054f59f3530, 8a895d302061463f]
     requires: {cluster.startup_fencing: {is_not: false}}
     caps: not-supported
-    failed: Fencing at the start of the cluster (startup-fencing) is switched off.
-    fix: "Switch it on: `crm configure property startup-fencing=true`."
-    why: The guide says so of stonith-enabled and of startup-fencing.
+    failed: Fencing at cluster startup (startup-fencing) is disabled.
+    fix: "Enable it: `crm configure property startup-fencing=true`."
+    why: The guide says this about stonith-enabled and of startup-fencing.
     asked:
       - Is startup-fencing=false supported on SLES?
       - Can I stop SUSE Pacemaker from fencing unseen nodes at boot?
@@ -121,7 +121,7 @@ clauses:
 
   - id: doc-sleha-requirements.different-hardware
     kind: statement
-    says: The nodes need no identical hardware (memory, disks), only the same architecture.
+    says: The nodes do not need identical hardware (memory, disks), only the same architecture.
     section: Hardware requirements, Servers
     words: They do not require identical hardware
     sentences: [04c8f96c9616f3be, e2fb3cc38b0df716]
@@ -185,7 +185,7 @@ clauses:
 
   - id: doc-sleha-requirements.sudo
     kind: statement
-    says: Where root may not log in by SSH, a user with sudo may set up and run the cluster, with forwarded SSH keys if need be.
+    says: Where root may not log in over SSH, a user with sudo may set up and run the cluster, with forwarded SSH keys if necessary.
     section: Regulatory requirements
     words: set up the cluster as a user with sudo privileges instead
     sentences: [5366bdacd1dcd81a, eed4f8aa85f6fb7d, 9f8ed432cd26f78c]
@@ -211,7 +211,7 @@ clauses:
 
   - id: doc-sleha-requirements.bonding
     kind: recommendation
-    says: Of the two ways to redundant communication, a network bond is preferred to a second channel of corosync.
+    says: Of the two options for redundant communication, a network bond is preferred to a second channel of corosync.
     section: Hardware requirements, Communication channels
     words: Network Device Bonding (preferred)
     sentences: [a3d6cf6715256a94]
@@ -384,7 +384,7 @@ clauses:
 
   - id: doc-sleha-requirements.ssh
     kind: statement
-    says: The nodes reach each other by SSH. Without passwordless SSH, crm report and Hawk's History Explorer see the current node only.
+    says: The nodes reach each other over SSH. Without passwordless SSH, crm report and Hawk's History Explorer see the current node only.
     section: Other requirements and recommendations, SSH
     words: All cluster nodes must be able to access each other via SSH
     sentences: [23867976193e067d, 32ec085e96858f2d, 195d14222928eb79]

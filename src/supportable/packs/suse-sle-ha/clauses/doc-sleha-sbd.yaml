@@ -91,15 +91,15 @@ clauses:
 
   - id: doc-sleha-sbd.plain-disk
     kind: requirement
-    says: The disks of SBD lie outside LVM, DRBD and RAID that the nodes run.
+    says: The SBD disks are outside LVM, DRBD and RAID that the nodes run.
     section: Requirements and restrictions
     words: must not use host-based RAID, LVM, or DRBD
     applies: {cluster.sbd: true}
     requires: {any: [{cluster.sbd_devices: 0}, {cluster.sbd_disk_plain: true}]}
     caps: requirement-not-met
-    why: The guide says "must not" and names no grade.
-    failed: "A disk of SBD is not a plain shared disk: LVM, DRBD and RAID run by the nodes are ruled out."
-    fix: Give SBD a small LUN of its own that every node reaches directly.
+    why: The guide says "must not" and gives no support level.
+    failed: "An SBD disk is not a plain shared disk: LVM, DRBD and RAID run by the nodes are ruled out."
+    fix: Give SBD a small dedicated LUN that every node can access directly.
     asked:
       - SBD on DRBD in SLES 15?
       - Can the SUSE SBD device be a logical volume?
@@ -128,7 +128,7 @@ clauses:
     caps: not-supported
     why: The number is the maximum of the product.
     failed: SBD has more than three disks.
-    fix: Name one, two or three disks in SBD_DEVICE of `/etc/sysconfig/sbd`.
+    fix: Specify one, two or three disks in SBD_DEVICE of `/etc/sysconfig/sbd`.
     asked:
       - Maximum SBD devices on SLES 15?
       - Can I list four LUNs in SBD_DEVICE?
@@ -173,7 +173,7 @@ clauses:
 
   - id: doc-sleha-sbd.multipath
     kind: statement
-    says: Multipathing and RAID within the storage are recommended for the disks of SBD.
+    says: Multipathing and RAID within the storage are recommended for the SBD disks.
     section: Requirements and restrictions
     words: using storage-based RAID and multipathing is recommended
     applies: {cluster.sbd: true}
@@ -205,8 +205,8 @@ clauses:
     requires: {every: {nodes: {nodes.watchdog: {present: true}}}}
     caps: requirement-not-met
     failed: "SBD runs without a watchdog[ on {nodes}]."
-    fix: Load the driver of a hardware watchdog on every node, or softdog.
-    why: The text makes it a condition of using SBD, and names no grade.
+    fix: Load a hardware watchdog driver, or softdog, on every node.
+    why: The text makes it a condition of using SBD, and gives no support level.
     asked:
       - Watchdog required for SBD on SLES 15?
       - Can systemd or HPE ASR share the watchdog timer with SBD?
@@ -237,7 +237,7 @@ clauses:
 
   - id: doc-sleha-sbd.reachable-disks
     kind: statement
-    says: Every node reaches all disks of SBD.
+    says: Every node reaches all SBD disks.
     section: Requirements and restrictions
     words: the shared storage must be accessible from all nodes
     stance: required

@@ -56,8 +56,8 @@ clauses:
                 - {every: {nodes: {nodes.os.service_pack: [6, 7]}}}
     caps: not-supported
     failed: "The nodes run different service packs[: {nodes.os.service_pack}]."
-    fix: Bring all nodes to one service pack. A rolling upgrade goes to the next service pack only, within a week; to skip one, stop the whole cluster.
-    why: The guide limits a rolling upgrade to the step "from one service pack to the next", and its diagram shows no other. How long it has lasted is not judged here.
+    fix: Upgrade all nodes to the same service pack. A rolling upgrade goes only to the next service pack, within a week; to skip one, stop the whole cluster.
+    why: The guide limits a rolling upgrade to the step "from one service pack to the next", and its diagram shows no other. How long it has lasted is not evaluated here.
     asked:
       - Mixed SP levels in a SUSE cluster?
       - Can SP5 and SP6 nodes run together?
@@ -104,7 +104,7 @@ clauses:
 
   - id: doc-sleha-upgrade.no-way-back
     kind: statement
-    says: After the upgrade to SLE HA 15 there is no supported way back (downgrade, rollback) to 12.
+    says: After the upgrade to SLE HA 15 there is no supported downgrade (rollback) to 12.
     section: No support for mixed clusters and reversion after upgrade
     words: reverting back to product version 12 is not supported
     stance: not-allowed

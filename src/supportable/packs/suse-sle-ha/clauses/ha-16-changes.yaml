@@ -9,7 +9,7 @@ clauses:
     section: Changes in the stack
     words: "[distributed file system, by release]"
     yields_to:
-      - {clause: doc-sleha-gfs2.shared, rule: narrower-subject, why: The table speaks of 15 as a whole; the guide of SP7 has GFS2 take the place of OCFS2.}
+      - {clause: doc-sleha-gfs2.shared, rule: narrower-subject, why: The table refers to 15 as a whole; the guide of SP7 has GFS2 take the place of OCFS2.}
     asked:
       - OCFS2 available on SLES 16?
       - Is GFS2 writable on SUSE 16?

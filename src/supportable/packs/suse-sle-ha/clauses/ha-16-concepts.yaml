@@ -12,7 +12,7 @@ clauses:
     caps: not-supported
     why: The topic gives the number as the limit of what is supported.
     failed: The cluster has more than 32 nodes.
-    fix: Take nodes out until 32 are left.
+    fix: Reduce the cluster to 32 nodes.
     asked:
       - SLE HA 16 node limit?
       - Can a SLES 16 cluster have forty servers?

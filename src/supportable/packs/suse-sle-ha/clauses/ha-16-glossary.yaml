@@ -12,8 +12,8 @@ clauses:
     requires: {every: {nodes: {nodes.watchdog: {present: true}}}}
     caps: requirement-not-met
     failed: "SBD runs without a watchdog[ on {nodes}]."
-    fix: Load the driver of a hardware watchdog on every node, or softdog.
-    why: The text makes it a condition of using SBD, and names no grade.
+    fix: Load a hardware watchdog driver, or softdog, on every node.
+    why: The text makes it a condition of using SBD, and gives no support level.
     asked:
       - SBD watchdog on SLES 16?
       - Can SUSE HA 16 use SBD without a watchdog timer?
@@ -41,7 +41,7 @@ clauses:
     caps: requirement-not-met
     failed: The quorum server runs on a node of the cluster.
     fix: Run qnetd on a machine outside the cluster.
-    why: The guides know no other place for it, and name no grade.
+    why: The guides describe no other place for it, and give no support level.
     asked:
       - QNetd placement on SLES 16?
       - Can a SUSE 16 cluster member host the witness?

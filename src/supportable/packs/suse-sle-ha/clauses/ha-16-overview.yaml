@@ -17,7 +17,7 @@ clauses:
 
   - id: ha-16-overview.storage
     kind: statement
-    says: Data may lie on a SAN (Fibre Channel, iSCSI) or on Cluster LVM, or be mirrored by DRBD.
+    says: Data may be on a SAN (Fibre Channel, iSCSI) or on Cluster LVM, or be mirrored by DRBD.
     section: Capabilities and benefits
     words: supports Fibre Channel or iSCSI storage area networks
     stance: allowed
@@ -53,7 +53,7 @@ clauses:
 
   - id: ha-16-overview.cluster-file-system
     kind: statement
-    says: The nodes may share data by GFS2 and Cluster LVM, which rest on DLM.
+    says: The nodes may share data by GFS2 and Cluster LVM, which rely on DLM.
     section: Storage and data replication
     words: the cluster Logical Volume Manager
     applies: {cluster.resilient_storage: true}

@@ -45,7 +45,7 @@ clauses:
     caps: requirement-not-met
     failed: The nodes are connected by one path only.
     fix: Bond two network interfaces, or add a second ring to `/etc/corosync/corosync.conf`.
-    why: The topic asks for two network cards a node, for this purpose; it does not say what becomes of support with one.
+    why: The topic requires two network cards per node, for this purpose; it does not say how this affects support with one.
     asked:
       - Redundant heartbeat on SLES 16?
       - Is one NIC enough for SUSE HA 16?
@@ -70,7 +70,7 @@ clauses:
 
   - id: ha-16-requirements.hardware-watchdog
     kind: statement
-    says: The software watchdog softdog should be replaced by a hardware watchdog before the cluster serves production.
+    says: The software watchdog softdog should be replaced by a hardware watchdog before the cluster is used in production.
     section: Hardware requirements
     words: "[replace the software watchdog before production]"
     applies: {cluster.sbd: true}
@@ -83,7 +83,7 @@ clauses:
 
   - id: ha-16-requirements.different-hardware
     kind: statement
-    says: The nodes need no identical hardware (memory, disks), only the same architecture.
+    says: The nodes do not need identical hardware (memory, disks), only the same architecture.
     section: Hardware requirements, Servers
     words: They do not require identical hardware
     asked:
@@ -94,15 +94,15 @@ clauses:
 
   - id: ha-16-requirements.different-subnets
     kind: requirement
-    says: A second channel of corosync lies on another subnet.
+    says: A second channel of corosync is on another subnet.
     section: Network Interface Cards (NICs)
     words: the two NICs must be on different subnets
     applies: {cluster.links: {at_least: 2}}
     requires: {cluster.links_on_different_networks: true}
     caps: requirement-not-met
-    failed: Several links of corosync share one network.
-    fix: Give each link a subnet of its own, or bond the interfaces.
-    why: The topic says must and names no grade.
+    failed: Several corosync links share one network.
+    fix: Give each link its own subnet, or bond the interfaces.
+    why: The topic says "must" and gives no support level.
     asked:
       - Two corosync rings in one subnet on SLES 16?
       - Must the second knet link use a separate network?
@@ -143,7 +143,7 @@ clauses:
 
   - id: ha-16-requirements.ssh
     kind: statement
-    says: The nodes reach each other and the QNetd server by SSH, as root or as a user with sudo.
+    says: The nodes reach each other and the QNetd server over SSH, as root or as a user with sudo.
     section: Network requirements
     words: All cluster nodes must be able to access each other
     stance: required

@@ -19,7 +19,7 @@ clauses:
       any:
         - {count: {nodes: {at_least: 3}}}
         - {cluster.quorum_devices: {at_least: 1}}
-    why: The topic says "should" and names no grade, unlike the guides of SLE HA 12 and 15.
+    why: The topic says "should" and gives no support level, unlike the guides of SLE HA 12 and 15.
     asked:
       - Two-node diskless SBD on SLES 16?
       - Does watchdog-only fencing on SUSE 16 need QDevice?
@@ -45,15 +45,15 @@ clauses:
 
   - id: ha-16-sbd.plain-disk
     kind: requirement
-    says: The disks of SBD lie outside LVM, DRBD and RAID that the nodes run.
+    says: The SBD disks are outside LVM, DRBD and RAID that the nodes run.
     section: Limitations and recommendations
     words: The shared storage must not use host-based RAID, LVM
     applies: {cluster.sbd: true}
     requires: {any: [{cluster.sbd_devices: 0}, {cluster.sbd_disk_plain: true}]}
     caps: requirement-not-met
-    why: The guide says "must not" and names no grade.
-    failed: "A disk of SBD is not a plain shared disk: LVM, DRBD and RAID run by the nodes are ruled out."
-    fix: Give SBD a small LUN of its own that every node reaches directly.
+    why: The guide says "must not" and gives no support level.
+    failed: "An SBD disk is not a plain shared disk: LVM, DRBD and RAID run by the nodes are ruled out."
+    fix: Give SBD a small dedicated LUN that every node can access directly.
     asked:
       - SBD on a logical volume in SLES 16?
       - Can the SUSE 16 fencing disk be replicated with DRBD?
@@ -83,7 +83,7 @@ clauses:
     caps: not-supported
     why: The number is the maximum of the product.
     failed: SBD has more than three disks.
-    fix: Name one, two or three disks in SBD_DEVICE of `/etc/sysconfig/sbd`.
+    fix: Specify one, two or three disks in SBD_DEVICE of `/etc/sysconfig/sbd`.
     asked:
       - Maximum SBD devices on SLES 16?
       - Can SUSE HA 16 use four fencing LUNs?

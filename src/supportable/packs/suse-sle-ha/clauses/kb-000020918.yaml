@@ -16,7 +16,7 @@ clauses:
     requires: {every: {nodes: {any: [{nodes.virtual: false}, {nodes.live_migration: false}]}}}
     caps: nothing-after-live-migration
     failed: "Virtual machines are migrated live while they are active nodes[: {nodes}]."
-    fix: "Take the node out before: `crm maintenance on`, `crm cluster stop` on the node; then migrate it, `crm cluster start`, `crm maintenance off`. Keep automatic migration off for it."
+    fix: "First take the node out of service: `crm maintenance on`, then `crm cluster stop` on the node. Migrate it, then run `crm cluster start` and `crm maintenance off`. Keep automatic migration disabled for it."
     why: What may come from the migration gets no support; the rest of the cluster does.
     asked:
       - vMotion supported with SUSE HA?

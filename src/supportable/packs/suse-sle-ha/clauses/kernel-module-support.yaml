@@ -9,14 +9,14 @@ applies:
 clauses:
   - id: kernel-module-support.flag
     kind: requirement
-    says: Every loaded kernel module is supported by SUSE or by its maker.
+    says: Every loaded kernel module is supported by SUSE or by its vendor.
     section: The following rules apply
     words: Tainted kernels are not supported
     requires: {every: {nodes: {nodes.kernel_module_support: [supported, external]}}}
     caps: not-supported
     failed: A kernel module that SUSE does not support is loaded[ on {nodes}].
-    fix: Find it with `modinfo -F supported MODULE`; remove it, or get the supported one from its maker.
-    why: The topic says so. Modules under a licence that is not compatible taint the kernel, too; that is not judged here.
+    fix: Find it with `modinfo -F supported MODULE`; remove it, or get the supported one from its vendor.
+    why: The topic says so. Modules under a licence that is not compatible taint the kernel, too; that is not evaluated here.
     asked:
       - Tainted kernel support on SLES?
       - Does setting allow_unsupported_modules affect SUSE support?

@@ -14,8 +14,8 @@ clauses:
     requires: {count: {nodes: {at_most: 32}}}
     caps: requirement-not-met
     failed: The cluster has more than 32 nodes.
-    fix: Take nodes out until 32 are left, or make the rest remote nodes, which do not count.
-    why: The guide gives the number among its requirements and does not say what becomes of support beyond it. Remote nodes do not count, and readers do not list them as nodes.
+    fix: Reduce the cluster to 32 nodes, or make the rest remote nodes, which do not count.
+    why: The guide gives the number among its requirements and does not say how this affects support beyond it. Remote nodes do not count, and readers do not list them as nodes.
     asked:
       - SLE HA 11 node limit?
       - Can a SLES 11 cluster have forty servers?
@@ -62,7 +62,7 @@ clauses:
 
   - id: sle-ha-11-requirements.fencing
     kind: requirement
-    says: Fencing (STONITH) is on and has a device.
+    says: Fencing (STONITH) is enabled and has a device.
     section: Hardware Requirements, No Support Without STONITH
     words: A cluster without STONITH is not supported
     requires:
@@ -70,8 +70,8 @@ clauses:
         - {cluster.fencing_enabled: {is_not: false}}
         - {cluster.fencing_devices: {at_least: 1}}
     caps: not-supported
-    failed: Fencing (STONITH) is switched off, or no device is set up for it.
-    fix: "Set up a fencing device, and switch fencing on: `crm configure property stonith-enabled=true`."
+    failed: Fencing (STONITH) is disabled, or no device is set up for it.
+    fix: "Set up a fencing device, and enable fencing: `crm configure property stonith-enabled=true`."
     why: The guide says so.
     asked:
       - STONITH required on SLES 11?

@@ -15,7 +15,7 @@ clauses:
     requires: {count: {nodes: {at_most: 32}}}
     caps: not-supported
     failed: The cluster has more than 32 nodes.
-    fix: Take nodes out until 32 are left, or make the rest remote nodes, which do not count.
+    fix: Reduce the cluster to 32 nodes, or make the rest remote nodes, which do not count.
     why: The number is the maximum of the product. This chapter calls it "the 32-node limit"; the words for the level are from the guide's Product Overview. Remote nodes do not count, and readers do not list them as nodes.
     asked:
       - SLE HA 12 node limit?
@@ -106,7 +106,7 @@ clauses:
     effective: {until: 2018-09-26}
     requires: {any: [{cluster.links: {at_least: 2}}, {cluster.link_redundancy: {is_not: infrastructure}}]}
     caps: not-supported
-    failed: The nodes have one path, and only the infrastructure below it is redundant.
+    failed: The nodes are connected by one path, and only the underlying infrastructure is redundant.
     fix: Bond two network interfaces, or add a second ring to `/etc/corosync/corosync.conf`.
     why: Fault tolerance of the infrastructure was added to the guide's source as a third way on 2018-09-27.
     asked:

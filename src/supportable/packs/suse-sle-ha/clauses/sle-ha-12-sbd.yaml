@@ -19,7 +19,7 @@ clauses:
     caps: requirement-not-met
     failed: SBD runs without a disk on fewer than three nodes.
     fix: Give SBD a shared disk, or add a third node.
-    why: The guide of 12 SP5 says "do not" and names no grade. It has no exception for a quorum device.
+    why: The guide of 12 SP5 says "do not" and gives no support level. It has no exception for a quorum device.
     asked:
       - Two-node diskless SBD on SLES 12?
       - Can a SUSE 12 pair use watchdog-only fencing?
@@ -42,15 +42,15 @@ clauses:
 
   - id: sle-ha-12-sbd.plain-disk
     kind: requirement
-    says: The disks of SBD lie outside LVM, DRBD and RAID that the nodes run.
+    says: The SBD disks are outside LVM, DRBD and RAID that the nodes run.
     section: Requirements
     words: must not use host-based RAID, LVM2, or DRBD
     applies: {cluster.sbd: true}
     requires: {any: [{cluster.sbd_devices: 0}, {cluster.sbd_disk_plain: true}]}
     caps: requirement-not-met
-    why: The guide says "must not" and names no grade.
-    failed: "A disk of SBD is not a plain shared disk: LVM, DRBD and RAID run by the nodes are ruled out."
-    fix: Give SBD a small LUN of its own that every node reaches directly.
+    why: The guide says "must not" and gives no support level.
+    failed: "An SBD disk is not a plain shared disk: LVM, DRBD and RAID run by the nodes are ruled out."
+    fix: Give SBD a small dedicated LUN that every node can access directly.
     asked:
       - SBD on DRBD in SLES 12?
       - Can the SUSE 12 fencing disk be a logical volume?
@@ -79,7 +79,7 @@ clauses:
     caps: not-supported
     why: The number is the maximum of the product.
     failed: SBD has more than three disks.
-    fix: Name one, two or three disks in SBD_DEVICE of `/etc/sysconfig/sbd`.
+    fix: Specify one, two or three disks in SBD_DEVICE of `/etc/sysconfig/sbd`.
     asked:
       - Maximum SBD devices on SLES 12?
       - Can SUSE HA 12 use four fencing LUNs?
@@ -119,8 +119,8 @@ clauses:
     requires: {every: {nodes: {nodes.watchdog: {present: true}}}}
     caps: requirement-not-met
     failed: "SBD runs without a watchdog[ on {nodes}]."
-    fix: Load the driver of a hardware watchdog on every node, or softdog.
-    why: The text makes it a condition of using SBD, and names no grade.
+    fix: Load a hardware watchdog driver, or softdog, on every node.
+    why: The text makes it a condition of using SBD, and gives no support level.
     asked:
       - Watchdog required for SBD on SLES 12?
       - Can SUSE HA 12 run SBD with the watchdog disabled?

@@ -15,7 +15,7 @@ clauses:
     requires: {count: {nodes: {at_most: 32}}}
     caps: not-supported
     failed: The cluster has more than 32 nodes.
-    fix: Take nodes out until 32 are left, or make the rest remote nodes, which do not count.
+    fix: Reduce the cluster to 32 nodes, or make the rest remote nodes, which do not count.
     why: The number is the maximum of the product. Remote nodes do not count, and readers do not list them as nodes.
     asked:
       - SLE HA 15 node limit?

@@ -12,7 +12,7 @@ clauses:
     caps: not-supported
     failed: The nodes are guests of KVM or Xen on Power.
     fix: Use another hypervisor, or another architecture.
-    why: The guide says so of SUSE's own hosts, and lists no others for Power. The topic on SLES 16 says the same (sles-16-virtualisation).
+    why: The guide says this about SUSE's own hosts, and lists no others for Power. The topic on SLES 16 says the same (sles-16-virtualization).
     stance: not-allowed
     asked:
       - SLES 15 KVM on ppc64le?

@@ -26,8 +26,8 @@ clauses:
     requires: {every: {nodes: {in_matrix: sles-15-virtualisation.hosts}}}
     caps: requirement-not-met
     failed: "{nodes.os.release} is not listed as a guest of this release of the hypervisor[ ({nodes.hypervisor} {nodes.hypervisor_version})]."
-    fix: Upgrade the hosts to a release that SUSE lists, or look the pair up in SUSE's YES certification database.
-    why: The guide lists what is supported and says of nothing that it is not; for other hosts, older releases included, it points to the YES certification database. KVM and Xen are listed with SLES as the host. The High Availability guide asks for no more of virtual nodes than of physical ones.
+    fix: Upgrade the hosts to a release that SUSE lists, or look up the combination in SUSE's YES certification database.
+    why: The guide lists what is supported and says of nothing that it is not; for other hosts, older releases included, it points to the YES certification database. KVM and Xen are listed with SLES as the host. The High Availability guide requires no more of virtual nodes than of physical ones.
     asked:
       - Supported hypervisors for SLES 15?
       - Does SUSE support SLES guests on Proxmox or Nutanix AHV?
@@ -102,7 +102,7 @@ clauses:
     requires: {every: {nodes: {in_matrix: sles-15-virtualisation.oldest-hosts}}}
     caps: not-supported
     failed: "{nodes.os.release} is not listed as a guest of this release of the hypervisor[ ({nodes.hypervisor} {nodes.hypervisor_version})]."
-    fix: Upgrade the hosts to a release that SUSE lists, or look the pair up in SUSE's YES certification database.
+    fix: Upgrade the hosts to a release that SUSE lists, or look up the combination in SUSE's YES certification database.
     why: The guide rules out no older release; it points to the YES certification database.
     asked:
       - Oldest ESXi for SLES 15?

@@ -44,7 +44,7 @@ clauses:
     says: brings in the partner's support once the partner's kernel module is suspected, or cannot be ruled out, as the cause
     section: Process Agreement
     words: SUSE will involve the partner's support contacts
-    why: The document says will, without a reservation.
+    why: The document says "will", without qualification.
     applies: {some: {nodes: {nodes.kernel_module_support: external}}}
     asked:
       - When does SUSE escalate to the driver vendor?
@@ -89,7 +89,7 @@ clauses:
     when: [case-open]
     until: [component-ruled-out]
     says: tells the customer to contact the vendor of the kernel module about a kernel issue, where it has no joint support agreement with that vendor
-    brief: Without a joint support agreement SUSE cannot find the cause of kernel issues once {component} was loaded, and will tell you to contact {maker}.
+    brief: Without a joint support agreement SUSE cannot find the cause of kernel issues once {component} has been loaded, and will tell you to contact {maker}.
     section: Without a Joint Support Agreement
     words: Customers will be instructed to contact the vendor
     applies: {some: {nodes: {nodes.kernel_module_support: not-set}}}

@@ -9,13 +9,13 @@ applies:
 clauses:
   - id: trento-check-205AF7.fencing-enabled
     kind: requirement
-    says: Fencing (STONITH) is on.
+    says: Fencing (STONITH) is enabled.
     section: remediation, Abstract
     words: Running a HA Cluster without fencing is not supported
     requires: {cluster.fencing_enabled: {is_not: false}}
     caps: not-supported
-    failed: Fencing (STONITH) is switched off.
-    fix: "Switch it on: `crm configure property stonith-enabled=true`."
+    failed: Fencing (STONITH) is disabled.
+    fix: "Enable it: `crm configure property stonith-enabled=true`."
     why: The check says so. It is written for SAP clusters and refers for the rule to the guide of SLE HA, which is for all.
     asked:
       - Why is Trento check 205AF7 failing?

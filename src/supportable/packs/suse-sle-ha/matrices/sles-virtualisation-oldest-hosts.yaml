@@ -4,7 +4,7 @@ document: sles-15-virtualisation
 section: Supported host environments (hypervisors)
 words: The following third-party host environments are supported
 unlisted: unknown
-unlisted_why: The lists begin with a later release of this hypervisor, and point to SUSE's YES certification database for the rest; look the pair up there.
+unlisted_why: The lists begin with a later release of this hypervisor, and point to SUSE's YES certification database for the rest; look up the combination there.
 columns: [nodes.os.release, nodes.hypervisor, nodes.hypervisor_version, nodes.cloud]
 rows:
   - {id: sles-15-on-vmware, nodes.os.release: sles-15, nodes.hypervisor: vmware, nodes.hypervisor_version: {at_least: "6.5"}}

@@ -86,12 +86,12 @@ parts:
   - of: doc-sleha-qdevice.server
     example: {cluster: {service: pacemaker}, nodes: [{os: {release: sles-15}}]}
     rules:
-      - {uses: shared-quorum-server, provided: each cluster has a name of its own}
-      - {uses: same-cluster-name, caps: requirement-not-met, failed: Clusters of the same name share a QNetd server., fix: Give each a name of its own.}
+      - {uses: shared-quorum-server, provided: each cluster has its own name}
+      - {uses: same-cluster-name, caps: requirement-not-met, failed: Clusters of the same name share a QNetd server., fix: Give each cluster a unique name.}
   - of: ha-16-qdevice.server
     example: {cluster: {service: pacemaker}, nodes: [{os: {release: sles-16}}]}
     rules:
-      - {uses: shared-quorum-server, provided: each cluster has a name of its own}
+      - {uses: shared-quorum-server, provided: each cluster has its own name}
   - of: ha-16-requirements.different-hardware
     example: {cluster: {service: pacemaker}, nodes: [{os: {release: sles-16}}]}
     rules:
@@ -119,14 +119,14 @@ parts:
     example: {cluster: {service: pacemaker}, nodes: [{os: {release: sles-15}}]}
     rules:
       - {uses: booth-arbitrator}
-      - {uses: no-booth-arbitrator, unless_uses: automatic-site-failover, provided: "the tickets are moved by hand, or the number of sites is odd"}
+      - {uses: no-booth-arbitrator, unless_uses: automatic-site-failover, provided: "the tickets are moved manually, or the number of sites is odd"}
       - uses: [automatic-site-failover, no-booth-arbitrator]
         id: automatic-failover
         caps: requirement-not-met
         failed: Two sites without an arbitrator cannot fail over automatically.
-        fix: Add an arbitrator at a third site, or move the tickets by hand.
+        fix: Add an arbitrator at a third site, or move the tickets manually.
       - {uses: architecture-per-site, provided: each cluster has one architecture}
   - of: doc-sleha-sbd.reachable-disks
     example: {cluster: {service: pacemaker}, nodes: [{os: {release: sles-15}}]}
     rules:
-      - {uses: sbd-disk-not-shared, caps: requirement-not-met, failed: Not every node reaches the disk of SBD., fix: Present the disk to all nodes.}
+      - {uses: sbd-disk-not-shared, caps: requirement-not-met, failed: Not every node can reach the SBD disk., fix: Present the disk to all nodes.}

@@ -119,7 +119,7 @@ parts:
   - of: doc-sleha-cluster-lvm.no-sanlock
     example: {cluster: {service: pacemaker}, nodes: [{os: {release: sles-15}}]}
     rules:
-      - {uses: sanlock, caps: not-supported, failed: lvmlockd locks by sanlock., fix: Let lvmlockd use DLM.}
+      - {uses: sanlock, caps: not-supported, failed: lvmlockd uses sanlock., fix: Configure lvmlockd to use DLM.}
   - of: doc-sleha-samba.homogeneous
     example: {cluster: {service: pacemaker}, nodes: [{os: {release: sles-12}}]}
     rules:

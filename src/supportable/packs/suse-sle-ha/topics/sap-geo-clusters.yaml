@@ -15,5 +15,5 @@ parts:
     rules:
       - uses: booth
         caps: not-supported
-        failed: Geo clusters support no replication of SAP.
+        failed: Geo clusters do not support SAP replication.
         fix: Use one cluster that is stretched over the sites.

@@ -15,7 +15,7 @@ parts:
       - uses: network-without-multicast
         requires: {cluster.transport: {is_not: udp}}
         caps: requirement-not-met
-        failed: Corosync uses multicast, and the network does not carry it.
+        failed: Corosync uses multicast, and the network does not support it.
         fix: Use unicast, or enable multicast on the switches.
         examples:
           holds: [{cluster: {transport: udpu}}]
@@ -65,7 +65,7 @@ parts:
   - of: doc-sleha-requirements.time
     example: {cluster: {service: pacemaker}, nodes: [{os: {release: sles-12}}]}
     rules:
-      - {uses: no-time-synchronisation, caps: requirement-not-met, failed: The nodes do not synchronise their time., fix: Let them use an NTP server outside the cluster.}
+      - {uses: no-time-synchronisation, caps: requirement-not-met, failed: The nodes do not synchronise their time., fix: Configure them to use an NTP server outside the cluster.}
       - {uses: time-server-in-the-cluster, caps: requirement-not-met, failed: A node is the time server of the cluster., fix: Use an NTP server outside the cluster.}
   - of: doc-sleha-requirements.time-zones
     example: {cluster: {service: pacemaker}, nodes: [{os: {release: sles-12}}]}
@@ -85,11 +85,11 @@ parts:
   - of: doc-sleha-requirements.names
     example: {cluster: {service: pacemaker}, nodes: [{os: {release: sles-12}}]}
     rules:
-      - {uses: nodes-not-in-hosts-file, provided: the nodes always find each other by name}
+      - {uses: nodes-not-in-hosts-file, provided: the nodes can always resolve each other's names}
   - of: doc-sleha-requirements.ssh
     example: {cluster: {service: pacemaker}, nodes: [{os: {release: sles-12}}]}
     rules:
-      - {uses: no-ssh-between-nodes, caps: requirement-not-met, failed: The nodes cannot reach each other by SSH., fix: Allow SSH between all nodes.}
+      - {uses: no-ssh-between-nodes, caps: requirement-not-met, failed: The nodes cannot reach each other over SSH., fix: Allow SSH between all nodes.}
       - {uses: ssh-with-passwords, provided: you accept that crm report collects from one node only}
   - of: doc-sleha-requirements.sudo
     example: {cluster: {service: pacemaker}, nodes: [{os: {release: sles-15, service_pack: 6}}]}
@@ -106,7 +106,7 @@ parts:
   - of: ha-16-requirements.time
     example: {cluster: {service: pacemaker}, nodes: [{os: {release: sles-16}}]}
     rules:
-      - {uses: no-time-synchronisation, caps: requirement-not-met, failed: The nodes do not synchronise their time., fix: Let them use an NTP server outside the cluster.}
+      - {uses: no-time-synchronisation, caps: requirement-not-met, failed: The nodes do not synchronise their time., fix: Configure them to use an NTP server outside the cluster.}
       - {uses: time-server-in-the-cluster, caps: requirement-not-met, failed: A node is the time server of the cluster., fix: Use an NTP server outside the cluster.}
   - of: ha-16-requirements.primary-address
     example: {cluster: {service: pacemaker}, nodes: [{os: {release: sles-16}}]}
@@ -115,5 +115,5 @@ parts:
   - of: ha-16-requirements.ssh
     example: {cluster: {service: pacemaker}, nodes: [{os: {release: sles-16}}]}
     rules:
-      - {uses: no-ssh-between-nodes, caps: requirement-not-met, failed: The nodes cannot reach each other by SSH., fix: Allow SSH between all nodes.}
+      - {uses: no-ssh-between-nodes, caps: requirement-not-met, failed: The nodes cannot reach each other over SSH., fix: Allow SSH between all nodes.}
       - {uses: sudo-user}

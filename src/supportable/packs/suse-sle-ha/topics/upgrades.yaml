@@ -15,7 +15,7 @@ parts:
             - {all: [{uses.os-upgrade-from-service-pack: 4}, {some: {nodes: {nodes.os.service_pack: [5, 6, 7]}}}]}
             - {all: [{uses.os-upgrade-from-service-pack: 5}, {some: {nodes: {nodes.os.service_pack: [6, 7]}}}]}
             - {all: [{uses.os-upgrade-from-service-pack: 6}, {some: {nodes: {nodes.os.service_pack: [7]}}}]}
-        provided: "the old service pack is still supported, and the whole cluster is stopped if one is skipped"
+        provided: "the old service pack is still supported, and the whole cluster is stopped to skip a service pack"
         examples:
           holds:
             - {uses: {os-upgrade-from-service-pack: 0}, nodes: [{os: {service_pack: 1}}]}
@@ -90,7 +90,7 @@ parts:
       - uses: skipped-service-packs
         id: few-skipped
         applies: {uses.skipped-service-packs: {at_most: 2}}
-        provided: "the old service pack is still supported, and the whole cluster is stopped if one is skipped"
+        provided: "the old service pack is still supported, and the whole cluster is stopped to skip a service pack"
         examples:
           holds: [{uses: {skipped-service-packs: 0}}, {uses: {skipped-service-packs: 2}}]
           not-applicable: [{uses: {skipped-service-packs: 3}}]
@@ -130,7 +130,7 @@ parts:
         id: from-earlier
         applies: {any: [{uses.os-upgrade-from: [sles-11, sles-12]}, {uses.os-upgrade-from: sles-15, uses.os-upgrade-from-service-pack: {below: 7}}]}
         caps: not-supported
-        failed: The upgrade to SLES 16.0 starts from another release than 15 SP7.
+        failed: The upgrade to SLES 16.0 starts from a release other than 15 SP7.
         fix: Upgrade to 15 SP7 first.
         examples:
           fails:
@@ -146,8 +146,8 @@ parts:
       - uses: os-downgrade-to
         applies: {all: [{uses.os-downgrade-to: sles-12}, {some: {nodes: {nodes.os.release: sles-15}}}]}
         caps: not-supported
-        failed: The cluster is taken back from SLE HA 15 to 12.
-        fix: Stay on 15; try the upgrade on a staging cluster first.
+        failed: The cluster is downgraded from SLE HA 15 to 12.
+        fix: Stay on 15; test the upgrade on a staging cluster first.
         examples:
           fails:
             - {uses: {os-downgrade-to: sles-12}, nodes: [{os: {release: sles-15}}]}
@@ -159,11 +159,11 @@ parts:
     example: {cluster: {service: pacemaker}, nodes: [{os: {release: sles-15}}]}
     rules:
       - {uses: updating-stopped-nodes, provided: the node is updated only while the cluster is stopped on it}
-      - {uses: maintenance-mode-update, unless_uses: cluster-package-update, provided: the update needs no reboot and touches no package of the cluster}
+      - {uses: maintenance-mode-update, unless_uses: cluster-package-update, provided: the update needs no reboot and changes no cluster package}
       - uses: cluster-package-update
         applies: {any: [{uses: updating-active-nodes}, {uses: maintenance-mode-update}]}
         caps: requirement-not-met
-        failed: Packages of the cluster, or the kernel, are updated while the cluster runs on the node.
+        failed: Cluster packages or the kernel are updated while the cluster is running on the node.
         fix: "Stop it on the node first: `crm cluster stop`."
         examples:
           fails: [{uses: {updating-active-nodes: true}}, {uses: {maintenance-mode-update: true}}]

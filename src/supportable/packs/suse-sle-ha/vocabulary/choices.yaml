@@ -11,5 +11,5 @@ choices:
   - field: nodes.os.extended_support
     when: {nodes.os.release: {family: sles}}
     values: [none, ltss, espos]
-    none: no, nothing
+    none: no, none
     rank: 30

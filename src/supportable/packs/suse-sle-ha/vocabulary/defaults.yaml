@@ -6,58 +6,58 @@ defaults:
     assume: {nodes.guest_listed: true}
     question: Do the hosts run SUSE Linux Enterprise Server, or does SUSE's YES database list them?
     if_so: SUSE lists the hosts
-    why: SUSE lists KVM and Xen of its own hosts; guests of Proxmox VE and others see the same KVM, so it is asked.
+    why: SUSE lists KVM and Xen on its own hosts; Proxmox VE guests and others also report KVM, so this is asked.
     source: SLES 15, Virtualization Guide, Supported host environments; that hosts are listed is our estimate
     rank: 60
 
   - says: less than 5 ms between the nodes
     when: {cluster.service: pacemaker, cluster.round_trip_ms: {present: true}, nodes.os.release: {family: sles}}
     assume: {cluster.round_trip_ms: [0, 1, 2, 3, 4]}
-    why: SUSE describes even its metro clusters by this latency, and is silent on more.
+    why: SUSE gives this latency even for metro clusters, and does not cover higher values.
     source: SLE HA 15, Administration Guide, Support of local, metro, and Geo clusters
     rank: 290
 
-  - says: corosync as the distribution sets it up
+  - says: the distribution's default corosync configuration
     when: {cluster.service: pacemaker, nodes.os.release: [sles-12, sles-15]}
     assume: {cluster.transport: [udpu, udp]}
-    why: These releases have corosync 2, for which the guide knows unicast and multicast.
+    why: These releases have corosync 2, for which the guide describes unicast and multicast.
     source: SLE HA 15, Administration Guide, Support of local, metro, and Geo clusters
     rank: 360
 
-  - says: corosync as the distribution sets it up
+  - says: the distribution's default corosync configuration
     when: {cluster.service: pacemaker, nodes.os.release: sles-16}
     assume: {cluster.transport: knet}
-    why: Default of corosync 3.
+    why: The default in corosync 3.
     source: SLE HA 16, Core concepts
     rank: 360
 
   - says: less than 5 ms between the sites
     when: {cluster.service: pacemaker, nodes.os.release: {family: sles}, cluster.geographically_dispersed: true}
     assume: {cluster.round_trip_ms: [1, 0, 2, 3, 4]}
-    question: How many milliseconds lie between the sites?
+    question: What is the latency between the sites, in milliseconds?
     if_so: the sites are less than 5 ms apart
-    why: SUSE describes the metro clusters that it supports by this latency, and is silent on more.
+    why: SUSE gives this latency for the metro clusters that it supports, and does not cover higher values.
     source: SLE HA 15, Administration Guide, Support of local, metro, and Geo clusters
     rank: 380
 
-  - says: Oracle's own hypervisor under Oracle Cloud
+  - says: Oracle Cloud runs on Oracle's hypervisor
     when: {nodes.os.release: {family: sles}, nodes.cloud: oracle-cloud}
     assume: {nodes.hypervisor: [other, kvm, oracle-linux-kvm]}
     why: Its hosts are neither SUSE's nor VMware's.
     source: our estimate
     rank: 400
 
-  - says: a third party's kernel module
+  - says: a third-party kernel module
     when: {nodes.os.release: {family: sles}, nodes.third_party_kernel_module: true}
     ask_for: [nodes.kernel_module_support]
-    question: Does the third party's kernel module carry SUSE's support flag?
-    why: A module from outside the distribution is supported only where its maker has marked it.
+    question: Does the third-party kernel module have SUSE's support flag?
+    why: A module from outside the distribution is supported only where its vendor has marked it.
     source: the clause on kernel module support in this pack
 
-  - says: a Pacemaker older than that of the last service pack of SLES 15
+  - says: a Pacemaker version older than that in the last service pack of SLES 15
     when: {nodes.os.release: sles-15, cluster.service: pacemaker, cluster.version: {below: "2.1.8"}}
     ask_for: [nodes.os.service_pack]
-    question: Which service pack of SLES 15 is installed? Pacemaker is older than that of SP7.
+    question: Which service pack of SLES 15 is installed? Pacemaker is older than the version in SP7.
     why: SP5 has Pacemaker 2.1.5, SP6 has 2.1.7 and SP7 has 2.1.10.
     source: github.com/SAP/arp142-hana, scripts/lib/check/7015_pacemaker_version.check, commit 82eb99167712
 

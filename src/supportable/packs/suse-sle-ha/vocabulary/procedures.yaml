@@ -5,8 +5,8 @@ procedures:
     before: {nodes.os.release: [sles-11, sles-12], cluster.service: pacemaker}
     after: {nodes.os.release: sles-15}
     title: Upgrade {nodes} to {value}
-    how: From the last service pack of the old release, back up, and upgrade the CIB syntax. The whole cluster is stopped for it (`crm cluster stop` on each node), and there is no way back.
-    order: "Stop the cluster, upgrade all nodes, and start it again: SUSE supports no cluster of both releases."
+    how: From the last service pack of the old release, back up, and upgrade the CIB syntax. The whole cluster is stopped for the upgrade (`crm cluster stop` on each node), and it cannot be rolled back.
+    order: "Stop the cluster, upgrade all nodes, and start it again: SUSE does not support a cluster with both releases."
     work: offline-upgrade
     source: SUSE, SLE High Availability Administration Guide, on upgrading a cluster, 2026-07-17
     address: https://github.com/SUSE/doc-sleha/blob/f2c4725d/xml/ha_migration.xml
@@ -32,7 +32,7 @@ upgrade_paths:
     before: {nodes.os.release: sles-11, nodes.os.service_pack: {at_most: 3}}
     after: {nodes.os.release: {at_least: sles-15}}
     via: {nodes.os.service_pack: 4}
-    why: SLES 15 is installed over SLES 11 only from SP4.
+    why: SLES 11 can be upgraded to SLES 15 only from SP4.
     source: SUSE, SLES Upgrade Guide, Supported upgrade paths; undated
     address: https://github.com/SUSE/doc-sle/blob/00a0d3e8eaa49c2ced5eb539f1943ca38786acbe/xml/sle_update_upgrading.xml
 
@@ -40,7 +40,7 @@ upgrade_paths:
     before: {nodes.os.release: sles-11}
     after: {nodes.os.release: {at_least: sles-15}}
     via: {nodes.os.release: sles-15, nodes.os.service_pack: 3}
-    why: From SLES 11 the way leads through SLES 15 SP3.
+    why: The upgrade path from SLES 11 goes through SLES 15 SP3.
     source: SUSE, SLES Upgrade Guide, Supported upgrade paths; undated
     address: https://github.com/SUSE/doc-sle/blob/00a0d3e8eaa49c2ced5eb539f1943ca38786acbe/xml/sle_update_upgrading.xml
 
@@ -48,7 +48,7 @@ upgrade_paths:
     before: {nodes.os.release: sles-12, nodes.os.service_pack: {at_most: 4}}
     after: {nodes.os.release: {at_least: sles-15}}
     via: {nodes.os.service_pack: 5}
-    why: SLES 15 is installed over SLES 12 only from SP5.
+    why: SLES 12 can be upgraded to SLES 15 only from SP5.
     source: SUSE, SLES Upgrade Guide, Supported upgrade paths; undated
     address: https://github.com/SUSE/doc-sle/blob/00a0d3e8eaa49c2ced5eb539f1943ca38786acbe/xml/sle_update_upgrading.xml
 

@@ -7,11 +7,11 @@ clauses:
     says: "Every node runs a release of SUSE Linux Enterprise Server that is within its life cycle."
     section: releases
     words: "[the day its support ends, as the data says]"
-    why: The data gives the day on which support ends; what the level is after that day, the tier says.
+    why: The data gives the end-of-support date; the tier gives the level after that date.
     requires: {every: {nodes: {in_matrix: endoflife-sles.releases}}}
     caps: ended
     failed: "Support for {nodes.os.release}[ {nodes.os.service_pack}] ended[ on {end}]."
-    fix: "Move to a release that is still supported, or buy Long Term Service Pack Support as long as it is sold for this one."
+    fix: "Move to a release that is still supported, or buy Long Term Service Pack Support while it is sold for this release."
     asked:
       - "SUSE Linux Enterprise Server end of life date"
       - "Is our old SUSE Linux Enterprise Server version still supported, or EOL?"
@@ -140,7 +140,7 @@ clauses:
         - {known: "2026-02-27", nodes: [{name: A, os: {release: none}}], as_of: "2031-07-31"}
   - id: endoflife-sles.additions
     kind: statement
-    says: "Long Term Service Pack Support is sold for this release in these days. It counts only if it was bought."
+    says: "Long Term Service Pack Support is sold for this release during this period. It counts only if it was bought."
     section: releases, eoes
     words: "[the day on which what is sold in addition ends]"
     applies: {some: {nodes: {in_matrix: endoflife-sles.additions}}}

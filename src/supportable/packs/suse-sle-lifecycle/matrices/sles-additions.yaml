@@ -4,7 +4,7 @@ document: endoflife-sles
 section: releases, eoes
 words: "[the day on which what is sold in addition ends]"
 unlisted: fails
-unlisted_why: The data gives these days only for the releases for which something is sold in addition.
+unlisted_why: The data gives these dates only for releases that have a paid extension.
 columns: [nodes.os.release, nodes.os.service_pack]
 rows:
   - {id: "16.0", nodes.os.release: "sles-16", nodes.os.service_pack: 0, from: "2027-12-01", until: "2030-11-30", published: "2026-02-27"}

@@ -4,7 +4,7 @@ document: endoflife-sles
 section: releases
 words: "[the day its support ends, as the data says]"
 unlisted: unknown
-unlisted_why: The data lists what somebody entered, so a release that is not there may well be supported.
+unlisted_why: The data may be incomplete, so an unlisted release may still be supported.
 columns: [nodes.os.release, nodes.os.service_pack]
 rows:
   - {id: "16.0", nodes.os.release: "sles-16", nodes.os.service_pack: 0, until: "2027-11-30", published: "2026-02-27"}

@@ -11,8 +11,8 @@ clauses:
     requires: {every: {nodes: {any: [{nodes.hypervisor: {is_not: xcp-ng}}, {in_matrix: endoflife-xcp-ng.releases}]}}}
     caps: ended
     failed: "Support for XCP-ng {nodes.hypervisor_version} ended[ on {end}]."
-    fix: Upgrade the hosts to a release in support.
-    why: After that day there are no updates.
+    fix: Upgrade the hosts to a supported release.
+    why: After that date there are no updates.
     asked:
       - What are the XCP-ng EOL dates?
       - Is XCP-ng 8.2 LTS still supported?
