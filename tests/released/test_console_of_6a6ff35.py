@@ -34,7 +34,7 @@ def test_the_backup_is_migrated_with_every_row(tmp_path):
     before = stored(folder.database)
 
     assert stored(upgrade(folder.database)) == stored(folder.database) == before
-    assert check_folder(folder) == (2, 2, 1, 1)
+    assert check_folder(folder) == (3, 2, 1, 1)
 
 
 def test_the_database_is_judged_at_the_start_and_again_when_a_date_passes(tmp_path):
