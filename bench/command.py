@@ -54,8 +54,8 @@ REAL = {
 def corosync(nodes: int) -> str:
     """Return a corosync.conf with so many nodes."""
     listed = "".join(
-        f"  node {{\n    ring0_addr: 10.0.{one // 250}.{one % 250 + 1}\n    name: n{one}\n    nodeid: {one + 1}\n  }}\n"
-        for one in range(nodes)
+        f"  node {{\n    ring0_addr: 10.0.{number // 250}.{number % 250 + 1}\n    name: n{number}\n    nodeid: {number + 1}\n  }}\n"
+        for number in range(nodes)
     )
     return f"totem {{\n  version: 2\n  transport: knet\n}}\nnodelist {{\n{listed}}}\nquorum {{\n  provider: corosync_votequorum\n}}\n"
 

@@ -91,7 +91,7 @@ def people(server: Server, seconds: int = 120) -> None:
                 times = sorted(threads.map(server.ask, count(), moments))
             finally:
                 done.set()
-        median, p99, worst = (one / idle for one in (statistics.median(times), times[len(times) * 99 // 100], times[-1]))
+        median, p99, worst = (elapsed / idle for elapsed in (statistics.median(times), times[len(times) * 99 // 100], times[-1]))
         print(f"{many} people, {len(times)} answers, {plans.result()} plans: median {median:.1f}, 99 % {p99:.1f}, worst {worst:.1f} times")
 
 

@@ -122,8 +122,8 @@ def main(count: int = 10_000) -> None:
             times = f"{processor:7.2f} s ({wall:.2f} s wall){processor / reference:7.2f} times"
             print(f"{title:<33}{due:>6} due{advisor.checks:>6} judged{messages:>5} messages{times}", flush=True)
         dates = DueDates(whole_packs((), (), advisor.question().cache))
-        each = [list(due_within_a_year(dates, reading)) for reading in sample]
-        days, mean = len({day for own in each for day in own}), sum(map(len, each)) / len(each)
+        due_dates = [list(due_within_a_year(dates, reading)) for reading in sample]
+        days, mean = len({day for own in due_dates for day in own}), sum(map(len, due_dates)) / len(due_dates)
         print(f"in the year from {FIRST}, one of the first {len(sample)} is due on {days} days; each on {mean:.1f} days on average")
 
 

@@ -106,7 +106,7 @@ def surely(condition: Condition, pack: Pack, wanted: bool) -> Formula:
             made = tuple(surely(part, pack, wanted) for part in parts)
             return And(made) if isinstance(condition, All) is wanted else Or(made)
         case InMatrix(name):
-            matrix = next(one for one in pack.matrices if one.id == name)
+            matrix = next(table for table in pack.matrices if table.id == name)
             listed = merged(matrix, [row for row in matrix.rows if row.listed])
             out = merged(matrix, [row for row in matrix.rows if not row.listed])
             return surely(All((AnyOf((listed, Always(matrix.unlisted))), Not(out))), pack, wanted)
@@ -268,7 +268,7 @@ def pairs(flags: list[Any]) -> Answers:
 
 
 def _list_text(pack: Pack, language: Language) -> str:
-    return "[" + ", ".join(text(one, language) for pair in _formulas(pack) for one in pair) + "]"
+    return "[" + ", ".join(text(formula, language) for pair in _formulas(pack) for formula in pair) + "]"
 
 
 def zen_expression(pack: Pack) -> Peer:
@@ -285,7 +285,7 @@ def zen_two_valued(pack: Pack) -> Peer:
 
     expression = zen.compile_expression("[" + ", ".join(text(fails, ZEN) for _, fails in _formulas(pack)) + "]")
     return Peer(
-        "zen-engine, the same, two-valued", facts_of, expression.evaluate, lambda flags: [FAILS if one else HOLDS for one in flags], True
+        "zen-engine, the same, two-valued", facts_of, expression.evaluate, lambda flags: [FAILS if flag else HOLDS for flag in flags], True
     )
 
 
@@ -294,9 +294,9 @@ def zen_graph(pack: Pack) -> Peer:
     import zen
 
     expressions = [
-        {"id": f"{kind}{number}", "key": f"{kind}{number}", "value": text(one, ZEN)}
+        {"id": f"{kind}{number}", "key": f"{kind}{number}", "value": text(formula, ZEN)}
         for number, pair in enumerate(_formulas(pack))
-        for kind, one in zip("hf", pair, strict=True)
+        for kind, formula in zip("hf", pair, strict=True)
     ]
     graph = {
         "contentType": "application/vnd.gorules.decision",
@@ -311,7 +311,7 @@ def zen_graph(pack: Pack) -> Peer:
         ],
     }
     decision = zen.ZenEngine().create_decision(zen.ZenDecisionContent(json.dumps(graph)))
-    keys = [one["key"] for one in expressions]
+    keys = [node["key"] for node in expressions]
     return Peer(
         "zen-engine, decision graph, one expression node",
         facts_of,
@@ -345,9 +345,9 @@ def cedar_exact(pack: Pack) -> Peer:
     import cedarpy
 
     source = "\n".join(
-        f'@id("{kind}{number}") forbid(principal, action, resource) when {{ {text(one, CEDAR)} }};'
+        f'@id("{kind}{number}") forbid(principal, action, resource) when {{ {text(formula, CEDAR)} }};'
         for number, pair in enumerate(_formulas(pack))
-        for kind, one in zip("hf", pair, strict=True)
+        for kind, formula in zip("hf", pair, strict=True)
     )
     policies, entities, count = cedarpy.PolicySet.from_str(source), cedarpy.Entities.from_json_str("[]"), len(pack.clauses)
 
@@ -377,7 +377,7 @@ def cedar_errors(pack: Pack) -> Peer:
     def answers(result: Any) -> Answers:
         failed = set(result.diagnostics.id_annotations_by_reason.values())
         told = "\n".join(result.diagnostics.errors)
-        return [FAILS if f"f{one}" in failed else OPEN if f"`policy{one}`" in told else HOLDS for one in range(count)]
+        return [FAILS if f"f{number}" in failed else OPEN if f"`policy{number}`" in told else HOLDS for number in range(count)]
 
     return Peer(
         "cedarpy, one `forbid` policy a clause, unknown by error",
@@ -394,8 +394,8 @@ def rego(pack: Pack) -> Peer:
 
     writer = _Rego()
     for number, pair in enumerate(_formulas(pack)):
-        for kind, one in zip(("holds", "fails"), pair, strict=True):
-            bodies = one.parts if isinstance(one, Or) else (one,)
+        for kind, formula in zip(("holds", "fails"), pair, strict=True):
+            bodies = formula.parts if isinstance(formula, Or) else (formula,)
             writer.rules += [f"{kind} contains {number} if {{ {writer.body(part)} }}" for part in bodies]
     source = "package judge\nimport rego.v1\n" + "\n".join(writer.rules)
     builder = regopy.Interpreter()
@@ -440,7 +440,7 @@ def insights(pack: Pack) -> Peer:
     components = []
     for number, (holds_, fails) in enumerate(_formulas(pack)):
         # Text written by `_in_python` from the closed set of formulas; values travel as literals.
-        bodies = tuple(eval(f"lambda get: {_in_python(one)}") for one in (holds_, fails))
+        bodies = tuple(eval(f"lambda get: {_in_python(formula)}") for formula in (holds_, fails))
         components.append(_component(plugins, Given, bodies, number))
     graph: dict[Any, Any] = {}
     for component in components:
@@ -501,7 +501,7 @@ PEERS: dict[str, Callable[[Pack], Peer]] = {
 
 def expected(pack: Pack, deployment: Deployment) -> Answers:
     """What the reference evaluator says of each clause."""
-    matrices = {one.id: one for one in pack.matrices}
+    matrices = {table.id: table for table in pack.matrices}
     found = []
     for clause in pack.clauses:
         assert clause.requires is not None

@@ -63,9 +63,9 @@ def ratio(costs: Sequence[Cost], base: Sequence[Cost]) -> float:
 
 def milliseconds(costs: Sequence[Cost]) -> float:
     """Return the median processor time."""
-    return median(each.milliseconds for each in costs)
+    return median(run.milliseconds for run in costs)
 
 
 def megabytes(costs: Sequence[Cost]) -> float:
     """Return the median peak memory."""
-    return median(each.megabytes for each in costs)
+    return median(run.megabytes for run in costs)

@@ -119,13 +119,13 @@ def installed(pack: Pack) -> list[Row]:
 def wrong(row: Row, deployments: list[Deployment], right: list[peers.Answers]) -> int:
     """Return for how many deployments an engine does not give the right answers."""
     assert row.answers is not None
-    return sum(row.answers(row.call(row.given(one))) != answers for one, answers in zip(deployments, right, strict=False))
+    return sum(row.answers(row.call(row.given(deployment))) != answers for deployment, answers in zip(deployments, right, strict=False))
 
 
 def timed(rows: list[Row], deployments: list[Deployment]) -> dict[str, float]:
     """Return microseconds a decision for each row: blocks in turn, the median of the rounds."""
-    blocks = {row.name: [one for one in deployments if row.only is None or row.only(one)] for row in rows}
-    ready = {row.name: [row.given(one) for one in blocks[row.name][: BLOCK_SLOW if row.slow else BLOCK]] for row in rows}
+    blocks = {row.name: [deployment for deployment in deployments if row.only is None or row.only(deployment)] for row in rows}
+    ready = {row.name: [row.given(deployment) for deployment in blocks[row.name][: BLOCK_SLOW if row.slow else BLOCK]] for row in rows}
     seen: dict[str, list[float]] = {name: [] for name, block in ready.items() if block}
     for _ in range(ROUNDS):
         for row in rows:
@@ -150,7 +150,7 @@ def measure(count: int) -> dict[tuple[str, float], float]:
     differently: dict[tuple[str, float], str] = {}
     for share in SHARES:
         many = workload.deployments(CHECKED, share)
-        right = [peers.expected(pack, one) for one in many]
+        right = [peers.expected(pack, deployment) for deployment in many]
         asked = [row for row in rows if not (share and row.complete_only)]
         for row in asked:
             some = many[: CHECKED_SLOW if row.slow else CHECKED]

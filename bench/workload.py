@@ -74,8 +74,8 @@ def _value(random: Random, name: str) -> str | int | bool:
 def _guards(random: Random) -> list[Condition]:
     """Conditions that say what a clause is about; several clauses share one, as the sentences of one document do."""
     return [
-        *(Is("cluster.service", (one,)) for one in ("mscs", "pacemaker")),
-        *(Is("workload.topology", (one,)) for one in FIELDS["workload.topology"].values),
+        *(Is("cluster.service", (service,)) for service in ("mscs", "pacemaker")),
+        *(Is("workload.topology", (topology,)) for topology in FIELDS["workload.topology"].values),
         *(Order("workload.release", operator, bound) for operator, bound in (("at_most", "2007"), ("at_least", "2010"), ("above", "2013"))),
         Is("cluster.geographically_dispersed", (True,)),
         Any((Is("cluster.stack", ("corosync",)), Is("cluster.transport", ("knet", "udpu")))),

@@ -1,8 +1,7 @@
-"""Every bundle of real evidence -> one table that a specialist signs by reading: what was read, and what each issuer's documents say.
+"""Tabulates each bundle of real evidence for review by a specialist: what was read, and each issuer's verdict.
 
-In: folders of evidence. Out: a text with the different answers first, each with a number, then the bundles; those with the same facts
-stand together, and what differs between them (names, versions, texts) is beside each path. What one would get wrong: a file that no
-reader takes is a bundle, too; its row says why.
+The distinct answers come first, numbered, and then the bundles. Bundles with the same facts are grouped, with their differences (names,
+versions, texts) beside each path. A file that no reader recognises also counts as a bundle, and its row gives the reason.
 """
 
 from __future__ import annotations
@@ -30,7 +29,7 @@ _SEARCHES = Searches()
 
 
 class _Row(NamedTuple):
-    """One bundle: its path, what is its own, the facts it may share with others, and the answer."""
+    """One bundle: its path, its unique facts, the facts that it may share with others, and the answer."""
 
     path: str
     own: str
@@ -39,7 +38,7 @@ class _Row(NamedTuple):
 
 
 def table(evidence: Path, folders: tuple[str, ...], together: tuple[str, ...]) -> str:
-    """Return the table of all bundles below `folders`; those `together` are one bundle each, every other file one of its own."""
+    """Return the table of all bundles below `folders`. Each path in `together` is one bundle, and so is every other file."""
     paths = sorted(bundle for folder in folders for bundle in _bundles(evidence, folder, together))
     rows = [_row(path, check([evidence / path], as_of=DAY, known=DAY, cache=CACHE)) for path in paths]
     answers = {answer: number for number, answer in enumerate(dict.fromkeys(row.answer for row in rows), 1)}
@@ -49,19 +48,19 @@ def table(evidence: Path, folders: tuple[str, ...], together: tuple[str, ...]) -
     lines = [f"{len(rows)} bundles, judged for {DAY} by what was published until {DAY}"]
     for answer, number in answers.items():
         lines += ["", f"Answer {number}, to {_counted(sum(row.answer == answer for row in rows), 'bundle')}"]
-        lines += [one for line in answer for one in _wrapped(line, 2)]
+        lines += [piece for line in answer for piece in _wrapped(line, 2)]
     for (facts, number), alike in groups.items():
         lines += ["", f"{_counted(len(alike), 'bundle')}, answer {number}"]
-        lines += [one for row in alike for one in _wrapped(f"{row.path}: {row.own}" if row.own else row.path, 2)]
-        lines += [one for line in facts for one in _wrapped(line, 4)]
+        lines += [piece for row in alike for piece in _wrapped(f"{row.path}: {row.own}" if row.own else row.path, 2)]
+        lines += [piece for line in facts for piece in _wrapped(line, 4)]
     return "\n".join(lines) + "\n"
 
 
 def _bundles(evidence: Path, folder: str, together: tuple[str, ...]) -> Iterator[str]:
-    yield from (one for one in together if one.startswith(f"{folder}/"))
+    yield from (bundle for bundle in together if bundle.startswith(f"{folder}/"))
     for file in (evidence / folder).rglob("*"):
         path = file.relative_to(evidence).as_posix()
-        if file.is_file() and file.name != "SOURCES.md" and not path.startswith(tuple(f"{one}/" for one in together)):
+        if file.is_file() and file.name != "SOURCES.md" and not path.startswith(tuple(f"{bundle}/" for bundle in together)):
             yield path
 
 
@@ -78,8 +77,8 @@ def _told(path: str, judgement: Judgement, listings: list[str]) -> Iterator[str]
     if readers or judgement.empty:
         yield f"read by {', '.join(readers)}" if readers else "nothing is read"
     unread: dict[str, list[str]] = {}
-    for one in judgement.unread:
-        unread.setdefault(one.reason, []).append(one.file.partition("/")[2])
+    for skipped in judgement.unread:
+        unread.setdefault(skipped.reason, []).append(skipped.file.partition("/")[2])
     for reason, files in unread.items():
         name = "" if files == [""] or path.endswith(tuple(files)) else f" {', '.join(files)}"
         yield f"{'not read' if readers or judgement.empty else 'read in part'}{name}: {reason}"
@@ -91,7 +90,7 @@ def _told(path: str, judgement: Judgement, listings: list[str]) -> Iterator[str]
     for name in listings:
         yield from _listed(name, deployment.listing(name))
     if deployment.unattributed:
-        yield "of a machine that is not named: " + ", ".join(sorted({one.field for one in deployment.unattributed}))
+        yield "of a machine that is not named: " + ", ".join(sorted({observation.field for observation in deployment.unattributed}))
 
 
 def _values(facts: Mapping[str, Fact], *, own: bool) -> list[str]:
@@ -110,7 +109,7 @@ def _shown(fact: Fact) -> str:
 
 
 def _named(name: str, listing: Listing) -> str:
-    return f"{name}: " + ", ".join(one.name + _bracketed(_values(one.facts, own=True)) for one in listing.items)
+    return f"{name}: " + ", ".join(item.name + _bracketed(_values(item.facts, own=True)) for item in listing.items)
 
 
 def _bracketed(told: list[str]) -> str:
@@ -122,8 +121,8 @@ def _listed(name: str, listing: Listing) -> Iterator[str]:
     state = "all of them" if listing.complete else "perhaps not all" + (f": {listing.reason}" if listing.disputed else "")
     yield f"{name}: {len(listing.items)}, {state}"
     counts: dict[tuple[str, ...], int] = {}
-    for one in listing.items:
-        told = tuple(value.removeprefix(f"{name}.") for value in _values(one.facts, own=False))
+    for item in listing.items:
+        told = tuple(value.removeprefix(f"{name}.") for value in _values(item.facts, own=False))
         counts[told] = counts.get(told, 0) + 1
     for told, count in counts.items():
         if told:
@@ -131,7 +130,7 @@ def _listed(name: str, listing: Listing) -> Iterator[str]:
 
 
 def _answers(judgement: Judgement) -> Iterator[str]:
-    """Yield what each issuer says; those that may or may not have something to say in one line for each pair of ends."""
+    """Yield each issuer's verdict. Issuers whose documents may not apply share one line per range of levels."""
     speaking = [verdict for verdict in judgement.verdicts if verdict.applies]
     if judgement.empty:
         yield "nothing to judge"
@@ -154,14 +153,14 @@ def _answers(judgement: Judgement) -> Iterator[str]:
 
 
 def _answer(verdict: Verdict) -> Iterator[str]:
-    """Yield the level or both ends, what fails, what holds, how much is unknown, and what to look at next."""
+    """Yield the level or its range, the failed and passed clauses, the number of unknown ones, and the next facts to find."""
     if verdict.level is not None:
         yield f"{verdict.issuer}: {verdict.level.name.lower()} ({verdict.label})"
     else:
         yield f"{verdict.issuer}: undecided, {_ends(verdict)}"
     if verdict.failed:
-        yield f"  fails: {', '.join(one.clause.id for one in verdict.failed)}"
-    holds = [one.clause.id for one in verdict.findings if one.clause.kind == "requirement" and one.outcome == "true"]
+        yield f"  fails: {', '.join(finding.clause.id for finding in verdict.failed)}"
+    holds = [finding.clause.id for finding in verdict.findings if finding.clause.kind == "requirement" and finding.outcome == "true"]
     if holds:
         yield f"  holds: {', '.join(holds)}"
     if verdict.open:

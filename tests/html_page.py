@@ -40,4 +40,4 @@ class Page(HTMLParser):
         return " ".join(" ".join(self.words).split())
 
     def count(self, tag: str) -> int:
-        return sum(one == tag for one, _ in self.elements)
+        return sum(name == tag for name, _ in self.elements)

@@ -82,7 +82,7 @@ def deployment(
 
 
 def judgement(made: Deployment, *packs: Pack, read: str = "mail.yaml", unread: tuple[Unread, ...] = ()) -> Judgement:
-    compiled = [compile_pack(select(one, (), "2026-11-24", "2026-11-24")) for one in packs]
+    compiled = [compile_pack(select(source, (), "2026-11-24", "2026-11-24")) for source in packs]
     return Judgement(made, judge(made, compiled), "2026-11-24", "2026-11-24", ((read, "deployment-file"),), unread)
 
 
@@ -183,8 +183,8 @@ def hostile() -> Judgement:
 
 
 ALL: dict[str, Callable[[], Judgement]] = {
-    one.__name__: one
-    for one in (
+    build.__name__: build
+    for build in (
         full, limited, unsupported, undecided, scope_unknown, silent, nothing_known, against, nothing_asked, many_nodes, many_unknown,
         several, contradicting, failing_clause, hostile,
     )

@@ -27,8 +27,8 @@ enough = int(sys.argv[3])
 now = lambda: datetime.datetime.now(datetime.timezone.utc).strftime('%Y-%m-%dT%H:%M:%SZ')
 try:
     trials = perform(read_lab(pathlib.Path(sys.argv[1])), pathlib.Path(sys.argv[2]),
-        lambda name, outcomes: len([one for one in outcomes if one != 'no-outcome']) >= enough,
-        lambda one: print(one.step, one.environment, one.number, one.outcome, one.sentence, flush=True), now)
+        lambda name, outcomes: len([outcome for outcome in outcomes if outcome != 'no-outcome']) >= enough,
+        lambda event: print(event.step, event.environment, event.number, event.outcome, event.sentence, flush=True), now)
 except SupportableError as error:
     print(error, flush=True); sys.exit(1)
 except KeyboardInterrupt as error:

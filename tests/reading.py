@@ -27,11 +27,11 @@ def said(module: str, data: str | bytes, name: str = "file") -> dict[str, object
 def table(found) -> dict[str, object]:
     """Return observations as a plain table; two that disagree on one field are a failure of the test."""
     made: dict[str, object] = {}
-    for one in resolve_hints(list(found)):
-        if isinstance(one, Unrecognised):
+    for entry in resolve_hints(list(found)):
+        if isinstance(entry, Unrecognised):
             continue
-        key = f"all {one.listing}" if isinstance(one, Listed) else f"{one.field} of {one.item}" if one.item else one.field
-        value = one.names if isinstance(one, Listed) else one.value
+        key = f"all {entry.listing}" if isinstance(entry, Listed) else f"{entry.field} of {entry.item}" if entry.item else entry.field
+        value = entry.names if isinstance(entry, Listed) else entry.value
         assert made.setdefault(key, value) == value, (key, made[key], value)
     return made
 

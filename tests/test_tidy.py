@@ -117,8 +117,8 @@ def reaches_out(path: Path) -> bool:
     calls = [node.func for node in nodes_of(path) if isinstance(node, ast.Call)]
     return (
         any(name.split(".")[0] not in PURE for name in imports(path))
-        or any(isinstance(one, ast.Name) and one.id in refused for one in calls)
-        or any(isinstance(one, ast.Attribute) and one.attr in CLOCK for one in calls)
+        or any(isinstance(call, ast.Name) and call.id in refused for call in calls)
+        or any(isinstance(call, ast.Attribute) and call.attr in CLOCK for call in calls)
     )
 
 

@@ -39,13 +39,13 @@ def test_every_module_is_imported_without_what_windows_lacks():
         """
 import importlib, json, pkgutil, supportable
 failed = []
-for one in pkgutil.walk_packages(supportable.__path__, "supportable."):
-    if "spark" in one.name or one.name.endswith("__main__"):
+for module in pkgutil.walk_packages(supportable.__path__, "supportable."):
+    if "spark" in module.name or module.name.endswith("__main__"):
         continue
     try:
-        importlib.import_module(one.name)
+        importlib.import_module(module.name)
     except Exception as error:
-        failed.append(f"{one.name}: {error!r}")
+        failed.append(f"{module.name}: {error!r}")
 print(json.dumps(failed))
 """,
         first="import mcp.server  # it asks which system it runs on",

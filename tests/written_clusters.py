@@ -18,5 +18,5 @@ def requirements(pack: Pack, written: str, as_of: str = "2026-12-18", known: str
     assert problems == []
     deployment = example_deployment(Example("holds", tree, Place("cluster")))
     there = select(pack, as_of=as_of, known=known)
-    found = {one.id: WORDS[outcome_of(one, deployment, there.matrices)] for one in there.clauses if one.kind == "requirement"}
+    found = {clause.id: WORDS[outcome_of(clause, deployment, there.matrices)] for clause in there.clauses if clause.kind == "requirement"}
     return {name: outcome for name, outcome in found.items() if outcome != "not-applicable"}

@@ -19,7 +19,7 @@
   condition: {cluster.service: none}
   deployment: {cluster: none}
   truth: "true"
-- law: a field nobody looked at is unknown, not false
+- law: a field without evidence is unknown, not false
   condition: {cluster.service: mscs}
   deployment: {}
   truth: unknown
@@ -67,7 +67,7 @@
   condition: {workload.release: {at_most: "2007"}}
   deployment: {workload: {release: none}}
   truth: "false"
-- law: versions compare by their numbers, zeros in front do not count
+- law: versions compare by their numbers, ignoring leading zeros
   condition: {workload.build: {at_least: 15.1.2375.7}}
   deployment: {workload: {build: 15.01.2375.007}}
   truth: "true"
@@ -83,7 +83,7 @@
   condition: {every: {nodes: {nodes.os.release: windows-server-2003}}}
   deployment: {nodes: {partial: true, items: [{os: {release: windows-server-2003}}]}}
   truth: unknown
-- law: every over nothing looked at is unknown
+- law: every over an unknown list is unknown
   condition: {every: {nodes: {nodes.os.release: windows-server-2003}}}
   deployment: {}
   truth: unknown
@@ -143,7 +143,7 @@
   condition: {some: {nodes: {nodes.os.release: {at_most: windows-server-2003}}}}
   deployment: {nodes: [{os: {release: rhel-8}}]}
   truth: "false"
-- law: nothing is always and never
+- law: always is true and never is false
   condition: {all: [always, {not: never}]}
   deployment: {}
   truth: "true"

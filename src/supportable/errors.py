@@ -1,7 +1,7 @@
 """The exceptions of `supportable`: each says what could not be done, where, and what to do.
 
     SupportableError              message, place, hint
-    ├── UsageError                wrong use of a command or an unknown name (exit code 2)
+    ├── UsageError                incorrect usage or an unknown name (exit code 2)
     ├── EvidenceError             one file of evidence cannot be used
     │   └── UnreadableEvidence    its reader failed; carries the line where it is known
     ├── WrittenEvidenceError      a hand-written file among the evidence has problems; carries all of them

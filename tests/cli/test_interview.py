@@ -56,7 +56,7 @@ def test_what_is_no_answer_is_asked_again_and_the_last_answer_can_be_taken_back(
     """A word that nobody understands gives the choices; `back` asks the question before once more."""
     _, said = talk("blue", "SQL Server", "back", "file server")
 
-    assert "`blue` was not understood" in said
+    assert "`blue` was not recognised" in said
     assert said.count("Which application runs on the cluster?") == 2
 
 
@@ -72,7 +72,7 @@ def test_whoever_leaves_goes_on_where_it_was(talk, tmp_path):
     assert "# ours, since May" in written and "Is fencing" not in written
     kept = read_evidence([file]).deployment
     assert kept.name == "Mail" and kept.fact("cluster.fencing_enabled").value is True  # type: ignore[union-attr]
-    assert [one.values["nodes.virtual"] for one in kept.listing("nodes").items] == [False, False]
+    assert [node.values["nodes.virtual"] for node in kept.listing("nodes").items] == [False, False]
 
 
 @pytest.mark.parametrize(
@@ -94,8 +94,8 @@ def test_answers_get_into_any_file(text, talk, tmp_path):
     kept = beside if beside.exists() else file
 
     assert kept is file or file.read_bytes() == data
-    values = [one.values for one in read_evidence([kept]).deployment.listing("nodes").items]
-    assert values and {(one["nodes.os.release"], one["nodes.os.minor_release"], one["nodes.virtual"]) for one in values} == {
+    values = [node.values for node in read_evidence([kept]).deployment.listing("nodes").items]
+    assert values and {(node["nodes.os.release"], node["nodes.os.minor_release"], node["nodes.virtual"]) for node in values} == {
         ("rhel-9", 6, False)
     }
 
@@ -105,7 +105,7 @@ def test_an_answer_in_words_can_be_kept_and_gone_on_with(command, talk, tmp_path
     runs = [command("ask", "SLES 15 SP7 HA cluster", "--keep", tmp_path / "mail.yaml") for _ in range(2)]
     advice, said = talk("another application", file="mail.yaml")
 
-    assert (runs[0].returncode, runs[1].returncode) == (11, 2) and "is there already" in runs[1].stderr
+    assert (runs[0].returncode, runs[1].returncode) == (11, 2) and "already exists" in runs[1].stderr
     assert "Which operating system" not in said and advice.judgement.deployment.name == "mail"
 
 

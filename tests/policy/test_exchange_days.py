@@ -108,7 +108,7 @@ def test_what_a_dag_of_today_does_not_have_is_no_yes(cluster):
 
 
 def test_a_witness_outside_any_domain_is_outside_the_forest():
-    """Windows allows a witness without a domain; Exchange asks for one in the forest of the DAG."""
+    """Windows allows a witness without a domain; Exchange requires it to be in the forest of the DAG."""
     nodes = [{"name": name, "os": {"release": "windows-server-2022"}} for name in "AB"]
     cluster = {"service": "mscs", "witness": {"kind": "file-share", "in_domain": False}}
     facts = {"workload": {"product": "exchange-server", "release": "subscription-edition"}, "cluster": cluster, "nodes": nodes}

@@ -65,17 +65,22 @@ def test_only_a_failure_has_a_level(judgement):
 def test_every_judged_clause_has_one_result_and_no_unknown_passes(judgement):
     """Each requirement and recommendation has one result; `pass` stands for outcome true and nothing else."""
     results = run_of(judgement)["results"]
-    findings = [one for verdict in judgement.verdicts for one in verdict.findings if one.clause.kind in ("requirement", "recommendation")]
+    findings = [
+        finding
+        for verdict in judgement.verdicts
+        for finding in verdict.findings
+        if finding.clause.kind in ("requirement", "recommendation")
+    ]
 
-    assert [result["ruleId"] for result in results] == [one.clause.id for one in findings]
-    assert [result["kind"] == "pass" for result in results] == [one.outcome == "true" for one in findings]
+    assert [result["ruleId"] for result in results] == [finding.clause.id for finding in findings]
+    assert [result["kind"] == "pass" for result in results] == [finding.outcome == "true" for finding in findings]
 
 
 def test_the_level_of_a_failure_is_that_of_its_cap():
     """What leaves unsupported is an error, what leaves limited a warning, a recommendation a note."""
     results = results_of(unsupported())
 
-    assert {name: (one["kind"], one["level"]) for name, one in results.items()} == {
+    assert {name: (result["kind"], result["level"]) for name, result in results.items()} == {
         "doc1.own-service": ("pass", "none"),
         "doc1.listed": ("fail", "warning"),
         "doc1.members": ("fail", "error"),
@@ -87,7 +92,7 @@ def test_unknown_is_open_and_what_does_not_apply_says_so():
     """A clause without enough facts is `open`; one that cannot fail is `informational`, one that does not apply `notApplicable`."""
     assert results_of(undecided())["doc1.members"]["kind"] == "open"
     assert results_of(scope_unknown())["doc1.members"]["kind"] == "informational"
-    assert {one["kind"] for one in results_of(silent()).values()} == {"notApplicable"}
+    assert {result["kind"] for result in results_of(silent()).values()} == {"notApplicable"}
 
 
 def test_a_location_is_the_telling_fact():
@@ -96,14 +101,14 @@ def test_a_location_is_the_telling_fact():
     physical = result["locations"][0]["physicalLocation"]
 
     assert physical == {"artifactLocation": {"uri": "mail.yaml", "uriBaseId": "%SRCROOT%"}, "region": {"startLine": 11}}
-    assert [one["physicalLocation"]["region"]["startLine"] for one in result["relatedLocations"]] == [3]
+    assert [related["physicalLocation"]["region"]["startLine"] for related in result["relatedLocations"]] == [3]
 
 
 def test_locations_are_relative_and_encoded(judgement):
     """A file is a relative URI reference of allowed characters below a declared base; lines count from 1; there is one main location."""
     run = run_of(judgement)
     placed = [place for result in run["results"] for place in (*result.get("locations", []), *result.get("relatedLocations", []))]
-    placed += [place for one in run["invocations"][0]["toolExecutionNotifications"] for place in one.get("locations", [])]
+    placed += [place for note in run["invocations"][0]["toolExecutionNotifications"] for place in note.get("locations", [])]
 
     for physical in (place["physicalLocation"] for place in placed if "physicalLocation" in place):
         artifact = physical["artifactLocation"]
@@ -120,10 +125,10 @@ def test_code_scanning_gets_what_it_takes(judgement):
     """By default a log has failed and open results only, each with a line of a file, and the rules of these (codeql-action issue 1738)."""
     run = run_of(judgement, full=False)
 
-    assert {one["kind"] for one in run["results"]} <= {"fail", "open"}
+    assert {result["kind"] for result in run["results"]} <= {"fail", "open"}
     assert len(run["tool"]["driver"]["rules"]) == len(run["results"])
     if judgement.read or judgement.unread:
-        placed = [place for one in run["results"] for place in (*one["locations"], *one.get("relatedLocations", []))]
+        placed = [place for result in run["results"] for place in (*result["locations"], *result.get("relatedLocations", []))]
         assert all(place["physicalLocation"]["region"]["startLine"] >= 1 for place in placed)
 
 
@@ -133,14 +138,14 @@ def test_a_waived_result_is_no_alert():
                      clause="doc1.members", ending=Ending("", ""), deployments=(), source=Source("w.yaml", 1))  # fmt: skip
     made = unsupported()._replace(waivers=(WaiverStatus(granted, True),))
 
-    assert "doc1.members" not in {one["ruleId"] for one in run_of(made, full=False)["results"]}
-    assert [one["ruleId"] for one in run_of(made)["results"] if one["suppressions"]] == ["doc1.members"]
+    assert "doc1.members" not in {result["ruleId"] for result in run_of(made, full=False)["results"]}
+    assert [result["ruleId"] for result in run_of(made)["results"] if result["suppressions"]] == ["doc1.members"]
 
 
 def test_files_lie_where_the_repository_has_them():
     """The address of a file is that of the repository; a file that it does not have keeps its name."""
     log = json.loads(sarif.render(unsupported(), places={"mail.yaml": "clusters/mail.yaml"}))
-    uris = {place["physicalLocation"]["artifactLocation"]["uri"] for one in log["runs"][0]["results"] for place in one["locations"]}
+    uris = {place["physicalLocation"]["artifactLocation"]["uri"] for result in log["runs"][0]["results"] for place in result["locations"]}
 
     assert uris == {"clusters/mail.yaml"}
 
@@ -156,23 +161,23 @@ def test_a_file_name_survives_the_encoding():
 def test_messages_are_text():
     """Braces are doubled, links are broken, control characters escaped: a message shows what it says and is no template."""
     texts = [result["message"]["text"] for result in run_of(hostile())["results"]]
-    texts += [one["message"]["text"] for one in run_of(hostile())["invocations"][0]["toolExecutionNotifications"]]
+    texts += [note["message"]["text"] for note in run_of(hostile())["invocations"][0]["toolExecutionNotifications"]]
 
-    assert any(printable(HOSTILE).split("(")[0] in one.replace("\\]", "]") for one in texts)
-    for one in texts:
-        assert re.search(r"(?<!\{)\{(?!\{)|(?<!\})\}(?!\})", one) is None
-        assert re.search(r"(?<!\\)\]\(", one) is None
-        assert "\x1b" not in one
+    assert any(printable(HOSTILE).split("(")[0] in text.replace("\\]", "]") for text in texts)
+    for text in texts:
+        assert re.search(r"(?<!\{)\{(?!\{)|(?<!\})\}(?!\})", text) is None
+        assert re.search(r"(?<!\\)\]\(", text) is None
+        assert "\x1b" not in text
 
 
 def test_unread_files_are_notifications():
     """A file that gave no facts is a warning of the run with its place, and points to a declared notification."""
     run = run_of(judgement(deployment(), pack(), unread=(Unread("logs/x.bin", "no reader knows this format"),)))
-    one = run["invocations"][0]["toolExecutionNotifications"][0]
+    notification = run["invocations"][0]["toolExecutionNotifications"][0]
 
-    assert one["message"]["text"] == "Not read: logs/x.bin: no reader knows this format" and one["level"] == "warning"
-    assert one["locations"][0]["physicalLocation"]["artifactLocation"]["uri"] == "logs/x.bin"
-    assert run["tool"]["driver"]["notifications"][one["descriptor"]["index"]]["id"] == one["descriptor"]["id"]
+    assert notification["message"]["text"] == "Not read: logs/x.bin: no reader knows this format" and notification["level"] == "warning"
+    assert notification["locations"][0]["physicalLocation"]["artifactLocation"]["uri"] == "logs/x.bin"
+    assert run["tool"]["driver"]["notifications"][notification["descriptor"]["index"]]["id"] == notification["descriptor"]["id"]
 
 
 def test_a_clause_that_raises_makes_the_run_unsuccessful():
@@ -180,9 +185,10 @@ def test_a_clause_that_raises_makes_the_run_unsuccessful():
     run = run_of(failing_clause())
 
     assert run["invocations"][0]["executionSuccessful"] is False
-    assert [one["kind"] for one in run["results"] if one["ruleId"] == "doc1.broken"] == ["open"]
+    assert [result["kind"] for result in run["results"] if result["ruleId"] == "doc1.broken"] == ["open"]
     assert any(
-        one["level"] == "error" and "doc1.broken" in one["message"]["text"] for one in run["invocations"][0]["toolExecutionNotifications"]
+        note["level"] == "error" and "doc1.broken" in note["message"]["text"]
+        for note in run["invocations"][0]["toolExecutionNotifications"]
     )
 
 

@@ -149,7 +149,7 @@ class Inspection:
         reads = (*applies.reads, *requires.reads)
         # A complete node list is always assumed, but matters only to a rule on the number of nodes.
         assumed = tuple(sorted(assumed_fields(requires.reads) - (LISTINGS.keys() - _counted(judged))))
-        # A pass by an assumption about the very thing that was asked about is no answer.
+        # A rule that passes only because the fact in question was assumed does not answer the question.
         guessed = tuple(field for field in assumed if field in fields or not fields)
         counts = self._ground.counts(judged)
         if code == FALSE and clause.kind == "requirement":

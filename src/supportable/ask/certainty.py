@@ -48,7 +48,7 @@ def is_recognised(engine: Answer, parsed: Parsed, found: Found, index: Index) ->
     # A bare description may be asked which system it runs on. A question may not: that is rarely its point.
     if engine.status == OPEN and any(question.fields[0] in _IDENTITY for question in engine.questions):
         return not asking and not parsed.passed_over and not found.query.is_story
-    # "Is that supported?" may point at any word of the story, so none may have been passed over.
+    # "Is that supported?" may refer to any word of the surrounding text, so none may have been ignored.
     return not (found.query.is_story and parsed.passed_over) or any(words in sentence for words in stated for sentence in asking)
 
 

@@ -14,7 +14,7 @@ _NEWEST = 4
 def choices_for(field: str, known: Known) -> tuple[Choice, ...]:
     """Return the choices for a field; empty for a number, version, date or text.
 
-    >>> [one.text for one in choices_for("workload.topology", {"workload.product": "sql-server"})]
+    >>> [choice.text for choice in choices_for("workload.topology", {"workload.product": "sql-server"})]
     ['failover cluster instance', 'availability group']
     """
     if field not in FIELDS:
@@ -35,7 +35,7 @@ def has_options(field: str) -> bool:
 
 
 def _values(field: str, names: tuple[str, ...], known: Known) -> tuple[str, ...]:
-    """Return the values of these families or of all, the newest first; of a workload's releases those of the known product."""
+    """Return the values of these families or of all, the newest first; application releases are limited to the known product."""
     own = FIELDS[field]
     if not names and field in ("workload.release", "nodes.workload_release") and "workload.product" in known:
         names = (str(known["workload.product"]),)

@@ -60,7 +60,7 @@ def compatible_releases(deployment: Deployment, packs: Sequence[Compiled]) -> An
 
 
 def _with(deployment: Deployment, values: Mapping[str, str]) -> Deployment:
-    """Return the deployment of one node with these values and what else was said."""
+    """Return the deployment of one node with these values and the question's other facts."""
     whole = {**deployment.facts, **{name: Known(value, (_ASKED,)) for name, value in values.items() if FIELDS[name].listing is None}}
     own = {name: Known(value, (_ASKED,)) for name, value in values.items() if FIELDS[name].listing is not None}
     node = Item("a node", own, values_of(own))

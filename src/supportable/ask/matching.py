@@ -134,7 +134,7 @@ class Text:
             name, word = self.name_at.get(place), self.tokens[place].text
             if name is None and kind != ANY_WORDS and (kind == NAMES or not (word in small or word == COMMA)):
                 return
-            # A template may go on inside a name: `group` of `availability group`.
+            # A template may continue inside a name: `group` of `availability group`.
             yield from (match._replace(last=inner) for inner in range(place + 1, name.last if name else 0))
             place = name.last if name else place + 1
             yield match._replace(last=place)

@@ -128,7 +128,7 @@ def rule_waiting_for(judgement: Judgement, field: str) -> str:
         for finding in verdict.open
         if any(read.field == field for read in finding.missing)
     ]
-    # A rule that asks for the fact says more than one that only applies by it.
+    # A rule that requires the fact is more informative than one that reads it only in `applies`.
     waiting = [finding for finding in waiting if field in fields_required(finding.clause, finding.pack)] or waiting
     # A rule that would apply only through unstated facts is about another system.
     waiting = [

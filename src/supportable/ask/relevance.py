@@ -31,8 +31,8 @@ def changes_meaning(word: str) -> bool:
 def may_decide(words: str, sentence: str) -> bool:
     """Return whether some words of a sentence could be the subject of a vendor's rule.
 
-    >>> told = "We span both towns overnight, on floppies, with ZFS, renamed"
-    >>> [may_decide(one, told) for one in ("span", "towns overnight", "floppies", "ZFS", "renamed")]
+    >>> text = "We span both towns overnight, on floppies, with ZFS, renamed"
+    >>> [may_decide(word, text) for word in ("span", "towns overnight", "floppies", "ZFS", "renamed")]
     [False, False, True, True, True]
     """
     own = words[0].lower() + words[1:] if sentence.startswith(words) else words

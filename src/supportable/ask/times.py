@@ -53,7 +53,7 @@ class Time(NamedTuple):
 def time_asked(text: str, today: str) -> Time | None:
     """Return the time that the asking sentence is about.
 
-    >>> [time_asked(f"Is it supported {one}?", "2026-12-18").day for one in ("in 2028", "after January 2027", "in two years", "in 2026")]
+    >>> [time_asked(f"Is it supported {when}?", "2026-12-18").day for when in ("in 2028", "after January 2027", "in two years", "in 2026")]
     ['2028-12-31', '2027-02-01', '2028-12-18', '2026-12-18']
     """
     sentences = sentences_of(text)

@@ -42,7 +42,7 @@ def file_name(product: str, row: ReleaseRow) -> str:
 
 
 def document_of(row: ReleaseRow, updated: str) -> str:
-    """Return the document of a row; `updated` is a day. The end of a day is its last second in UTC."""
+    """Return the document of a row; `updated` is a date. An end date is written as its last second in UTC."""
     life = row.until if row.added_until is None else row.added_until
     said = {
         "$schema": SCHEMA,

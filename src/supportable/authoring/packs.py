@@ -44,7 +44,7 @@ def without_examples(folder: Path) -> Pack:
 
 
 def named_folders(names: Sequence[str], packs: Sequence[Path | str]) -> list[Path]:
-    """Return the folders that names or folders of packs stand for (all when none is named); raise `UsageError` for an unknown one."""
+    """Resolve pack names or paths to folders (all packs if none is given); raise `UsageError` for an unknown one."""
     folders = {Path(name).resolve().name: Path(name) for name in names if (Path(name) / "pack.yaml").is_file()}
     every = {folder.resolve().name: folder for folder in pack_folders(tuple(Path(path) for path in [*packs, *folders.values()]))}
     wanted = [Path(name).resolve().name if Path(name) in folders.values() else name for name in names]
@@ -56,7 +56,7 @@ def named_folders(names: Sequence[str], packs: Sequence[Path | str]) -> list[Pat
 
 
 def named_packs(names: Sequence[str], packs: Sequence[Path | str]) -> list[Pack]:
-    """Return the packs that names or folders stand for, with their examples; raise `PackError` with the problems of all of them."""
+    """Load packs by name or path, with their examples; raise `PackError` with the problems of all of them."""
     return of_each(named_folders(names, packs), load_pack)
 
 

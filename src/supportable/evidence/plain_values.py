@@ -66,7 +66,7 @@ def with_answers(deployment: Deployment, answers: Answers) -> Deployment:
     The answer for `nodes` is the number of nodes. `None` answers are ignored.
 
     >>> answered = with_answers(deployment_of("a", {}), {"cluster.service": "WSFC", "nodes.os.release": "Windows Server 2025"})
-    >>> answered.fact("cluster.service").value, [one.name for one in answered.listing("nodes").items]
+    >>> answered.fact("cluster.service").value, [node.name for node in answered.listing("nodes").items]
     ('mscs', ['node 1', 'node 2'])
     """
     known = {field: value for field, value in answers.items() if value is not None}

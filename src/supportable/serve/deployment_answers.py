@@ -52,7 +52,7 @@ def _known_nodes_only(deployment: Deployment) -> Deployment | None:
 
 
 def endings_of(judgement: Judgement) -> tuple[Ending, ...]:
-    """Return the end-of-support dates of a deployment. The release of a node ends whatever the nodes run that have not reported."""
+    """Return the end-of-support dates of a deployment. A node's release counts even if other nodes have not reported."""
     endings = life_cycles_of(judgement).endings
     if (known := _known_nodes_only(judgement.deployment)) is None:
         return endings

@@ -72,11 +72,11 @@ class DueDates:
         self._common, self._conditions = sorted(common), list(numbers)
 
     def for_anything(self, day: str) -> str:
-        """Return the first date after a day on which the answer for a system without waivers and contracts can change."""
+        """Return the next date on which the answer for a system without waivers and contracts can change."""
         return min(_first_after(dates, day) for dates in (self._common, *(pack.dates for pack in self._packs)))
 
     def for_reading(self, reading: Reading, day: str) -> str:
-        """Return the first date after a day on which the answer for a deployment can change."""
+        """Return the next date on which the answer for a deployment can change."""
         due = min([_first_after(self._common, day), *(date for date in _own_dates(reading) if date > day)])
         deployment = reading.deployment
         # Contracts end, so they rule nothing out.

@@ -1,6 +1,6 @@
 """Keeps the stored answers current when facts, the date or the policies change.
 
-There is no queue. The work is found by comparing what each source was judged from with what holds now, so a crash loses nothing. One
+There is no queue. The work is found by comparing the inputs of each stored answer with today's inputs, so a crash loses nothing. One
 thread checks for work when it is woken and at intervals. It judges deployments itself, and has fleets judged by workers. On a new date,
 only the answers that are due are judged again (`due_dates.py`). For several servers, see `cooperation.py`.
 """

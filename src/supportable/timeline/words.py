@@ -105,7 +105,7 @@ def _happening(events: Sequence[Event], causes: Sequence[Cause], day: str) -> Ch
         (_cited(event.citation, event.document) for event in events if event.citation is not None and event.document is not None), None
     )
     where = row or cited(first.clause, first.pack)
-    # Where several clauses came with a document, the words of one of them would stand for all; and the event names the document.
+    # If a document introduced several clauses, quoting only one would mislead, and the event already names the document.
     alone = row is not None or len(causes) == 1
     named = {event.name for event in events if event.what == "document"}
     place = f"{first.clause.citation.document}, {first.clause.citation.section}" if named else where.place

@@ -113,8 +113,8 @@ def attribute(
     >>> step = attribute(stack, [], Goal())
     >>> sorted(step.next), step.why
     (['cluster', 'os', 'storage'], 'the issue must be reproduced in the subject environment first')
-    >>> clean = [(frozenset(one), "not-appeared") for one in ([], ["os"], ["os", "storage"]) for _ in range(80)]
-    >>> shown = [(frozenset(one), "appeared") for one in (["cluster", "os", "storage"], ["cluster", "os"], ["cluster"])]
+    >>> clean = [(frozenset(parts), "not-appeared") for parts in ([], ["os"], ["os", "storage"]) for _ in range(80)]
+    >>> shown = [(frozenset(parts), "appeared") for parts in (["cluster", "os", "storage"], ["cluster", "os"], ["cluster"])]
     >>> attribute(stack, clean + shown, Goal()).causes
     ('cluster',)
     """

@@ -156,7 +156,7 @@ class _Walk(NamedTuple):
     bottom: float
 
     def at(self, appeared: int, not_appeared: int) -> float:
-        # Computed from the counts, so that rounding does not add up over the trials; 0 * inf is no number.
+        # Computed from the counts, so that rounding does not add up over the trials; 0 * inf is NaN.
         return (appeared * self.up if appeared else 0.0) - not_appeared * self.down
 
     def tops(self, appeared: int, not_appeared: int) -> bool:

@@ -115,7 +115,7 @@ _DECIDED = DecidingFacts((), True)
 
 
 class Contradiction(NamedTuple):
-    """Two clauses that both speak about this deployment and disagree, and the rule that chose between them."""
+    """Two clauses that both apply to this deployment and disagree, and the rule that chose between them."""
 
     prevailing: Clause
     yielding: Clause

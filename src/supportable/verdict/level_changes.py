@@ -113,7 +113,7 @@ class _Left(NamedTuple):
 
     @property
     def counts(self) -> bool:
-        """Whether the clause counts against the deployment at an end."""
+        """Whether the clause lowers the deployment's best or worst level."""
         return self.ends != (NOT_COUNTED, NOT_COUNTED)
 
 

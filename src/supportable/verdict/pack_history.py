@@ -67,7 +67,7 @@ class PackDays:
                 yield from filter(None, (dates.since, dates.until and next_date(dates.until), *published))
 
     def on(self, day: str) -> Compiled:
-        """Return the pack as it stands on a day; one object for all days between two of `days`."""
+        """Return the pack in effect on a date; all dates between two entries of `days` share one object."""
         if not self._changing:
             return self.base
         period = bisect_right(self.days, day)
@@ -124,7 +124,7 @@ class PackDays:
         return self.base.skipped.open() if self.base.skipped else self.base
 
     def _selected(self, day: str) -> Compiled:
-        """Return the clauses of a day, with a function for those that `base` lacks or has with another precedence."""
+        """Return the clauses in effect on a date, with a function for those that `base` lacks or has with another precedence."""
         kept = {clause.id: clause for clause in self._opened.pack.clauses}
         written = {clause.id: clause for clause in self.whole.clauses}
         added = []
@@ -166,7 +166,7 @@ class PackDays:
 
 
 def _may_apply(clause: Clause, deployment: Deployment) -> bool:
-    """Return whether the facts leave room for a clause, whatever its tables say."""
+    """Return whether a clause can apply given the facts, regardless of its tables."""
     parts = (part for part in conjuncts(clause.applies) if not any(isinstance(condition, InMatrix) for condition in walk(part)))
     return all(evaluate(part, deployment, {}).truth is not Truth.FALSE for part in parts)
 

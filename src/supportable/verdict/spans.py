@@ -34,11 +34,11 @@ class DaysAsked(NamedTuple):
     until: str | None = None
 
     def known_on(self, day: str) -> str:
-        """Return the day up to which publications count for a day."""
+        """Return the publication cut-off for a date."""
         return day if self.known == EACH_DAY else self.known
 
     def has(self, day: str) -> bool:
-        """Return whether a day was asked about."""
+        """Return whether a date is in the requested range."""
         return (self.since or day) <= day <= (self.until or day)
 
 
@@ -77,7 +77,7 @@ class Course(NamedTuple):
         return any(span.verdict.applies for span in self.spans)
 
     def on(self, day: str) -> Span | None:
-        """Return the span of a day, `None` where it was not asked about."""
+        """Return the span that contains a date, or `None` if the date is outside the requested range."""
         within = (span for span in self.spans if (span.first is None or span.first <= day) and (span.last is None or day <= span.last))
         return next(within, None)
 
@@ -160,14 +160,14 @@ class _Judging:
         self.made: dict[int, tuple[Compiled, Outcomes, Mapping[int, str]]] = {}
 
     def days(self) -> list[str]:
-        """Return the days to judge: the first one asked about, or the day before anything is known, and each on which anything changes."""
+        """Return the dates to evaluate: the first requested one, or the day before anything is known, and every date with a change."""
         # `NO_DATE` means "no date" and is handled separately.
         found = {*(day for pack in self.packs for day in pack.days), *waiver_days(self.waivers)} - {NO_DATE}
         start = self.asked.since or add_days(min(found, default=self.asked.as_of), -1)
         return [start, *sorted(day for day in found if day > start and self.asked.has(day))]
 
     def on(self, day: str) -> Moment:
-        """Return what the issuer says on a day."""
+        """Return the issuer's verdict on a date."""
         known = self.asked.known_on(day)
         made = [self._judged(pack.on(day)) for pack in self.packs]
         packs = [compiled.pack for compiled, _, _ in made] if self.waivers else []

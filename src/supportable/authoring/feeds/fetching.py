@@ -96,7 +96,7 @@ def _trusted_signer(root: bytes, keys: Path, trust: str) -> str:
             except (KeyError, UnverifiedSignatureError):
                 raise exceptions.UnsignedMetadataError("root") from None
             return fingerprint
-    # The feed's own fingerprint is not shown: whoever copied it from here would have verified nothing.
+    # The feed's own fingerprint is not shown: a user who copied it from here would have verified nothing.
     what = "the key that you specified" if trust else "a key that you trust"
     hint = "get the key's fingerprint from the publisher, not from the feed, and add `--trust FINGERPRINT`"
     raise SupportableError(f"the feed is not signed with {what}", None, hint)

@@ -1,6 +1,6 @@
 """The case store in one SQLite file. A store belongs to the thread that opened it.
 
-The journal is a rollback journal, not a write-ahead log, so every acknowledged event is in the one file, whoever copies it and however the
+The journal is a rollback journal, not a write-ahead log, so every acknowledged event is in the one file, however it is copied or the
 program ended. `synchronous` is EXTRA, not FULL, so the deletion of the journal, which is the commit, is on the disk before an event is
 acknowledged (sqlite.org/pragma.html#pragma_synchronous).
 """

@@ -39,7 +39,7 @@ class Atom(NamedTuple):
 def atoms(text: str) -> list[Atom]:
     """Return the atoms of a text.
 
-    >>> [one.text for one in atoms("W2K12R2, SLES-15.5")]
+    >>> [atom.text for atom in atoms("W2K12R2, SLES-15.5")]
     ['w', '2012', 'r', '2', 'sles', '15.5']
     """
     plain = _SILENT.sub(lambda silent: " " * len(silent[0]), text)

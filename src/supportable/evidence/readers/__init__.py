@@ -153,7 +153,7 @@ def open_reader(module: str) -> ModuleType:
 def likely_readers(evidence: Evidence) -> Iterator[str]:
     """Yield the names of the modules that may recognise this file, in order, without importing them.
 
-    >>> [one for one in likely_readers(Evidence("a.xml", b"<cib/>")) if READERS[one] != ANY_FILE]
+    >>> [name for name in likely_readers(Evidence("a.xml", b"<cib/>")) if READERS[name] != ANY_FILE]
     ['pacemaker_cib']
     """
     # Drop NUL bytes so that the keywords also match PowerShell's UTF-16 output.

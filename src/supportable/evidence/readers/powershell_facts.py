@@ -23,7 +23,7 @@ from supportable.evidence.readers.windows_storage import storage
 from supportable.facts.fact import THIS_MACHINE, Observation
 
 Objects = Mapping[str, Sequence[PowerShellObject]]
-"""The objects of one output by kind (`powershell_kinds`); a kind that is not there gives an empty list."""
+"""The objects of one output by kind (`powershell_kinds`); a missing kind gives an empty list."""
 
 
 def observed_objects(things: Iterable[tuple[str, PowerShellObject]]) -> Iterator[Found]:

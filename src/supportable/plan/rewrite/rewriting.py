@@ -156,7 +156,7 @@ def _edits(written: LocatedFile, change: Change, wanted: _Wanted) -> list[Edit]:
         return _adding(written, change.field, change.item or "")
     if change.value is REMOVED:
         return _removing(written, change.field, change.item or "")
-    assert not isinstance(change.value, Act), "both acts are told apart above"
+    assert not isinstance(change.value, Act), "both actions are handled above"
     return _setting(written, change, change.value, wanted)
 
 
@@ -231,7 +231,7 @@ def _adding(written: LocatedFile, listing: str, item: str) -> list[Edit]:
 def _removing(written: LocatedFile, listing: str, item: str) -> list[Edit]:
     gone = written.entry(listing, item)
     found = written.list_of(listing)
-    assert found is not None, "an item stands in a list"
+    assert found is not None, "an item is always in a list"
     number = found.entries.index(gone)
     edits = removed(written, found, number)
     if len(found.entries) == 1:

@@ -20,7 +20,7 @@ _SAME_STATUS = {"worse": "a new problem", "better": "a problem was fixed"}
 def change_event(source: Source, change: dict[str, str], before: Summary | None, after: Summary) -> Event:
     """Return the event for a row of the record of changes.
 
-    `before` is `None` if the system had another owner then: the new owner is told only how it stands now.
+    `before` is `None` if the system had another owner then: the new owner sees only the current status.
     """
     label, (cause, wording) = STATUSES[after.status], CAUSES[change["cause"]]
     details = {"status": after.status, "cause": cause, "run": change["run"]}

@@ -144,7 +144,7 @@ class Notifier:
 
     @contextmanager
     def _logged(self, task: str) -> Iterator[None]:
-        """Log an error, once while it stays the same, and go on."""
+        """Log an error unless it repeats the previous one, and continue."""
         try:
             yield
         except Exception as error:

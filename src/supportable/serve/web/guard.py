@@ -53,7 +53,7 @@ def _token_holder(database: Database, settings: Settings, request: Request) -> W
     scheme, _, secret = request.headers.get("authorization", "").partition(" ")
     in_header = scheme.lower() == "bearer"
     key = keys.find_key(database, secret.strip() if in_header else request.query_params.get("token", ""), kind=keys.TOKEN)
-    # Addresses get into logs and other programs: only a token that can read nothing but the calendar may stand in one.
+    # URLs end up in logs and other programs, so only a token that is limited to the calendar may appear in one.
     if key is None or not (in_header or key.may == "calendar"):
         hint = "send `Authorization: Bearer TOKEN`; create a token on the Access page, or with `supportable serve token NAME`"
         raise Refusal(401, "the token is missing, unknown, revoked or expired", hint)

@@ -27,7 +27,7 @@ function search(event) {
   }
   document.querySelector("#packs").hidden = groups.length > 0;
   document.querySelector("[role=status]").textContent = groups.length
-    ? `${found} ${found === 1 ? "row" : "rows"} found. What no table lists is not thereby supported.`
+    ? `${found} ${found === 1 ? "row" : "rows"} found. A combination that no table lists is not necessarily supported.`
     : "";
 }
 
