@@ -1,7 +1,7 @@
-"""What a question costs beside a check: `python bench/ask.py [QUESTIONS] [--against CHECKOUT]`.
+"""Compare the time of `ask` with that of `check`: `python bench/ask.py [QUESTIONS] [--against CHECKOUT]`.
 
-For a seeded sample of the test questions, the processor time of `ask` and of `check` on the file that `ask` keeps, in three rounds with
-warm caches. With `--against`, also `check` of the examples by another checkout.
+For a seeded sample of the test questions, it measures the processor time of `ask`, and of `check` on the file that `ask` saves, in three
+rounds with warm caches. With `--against`, it also times `check` of the examples in another checkout.
 """
 
 from __future__ import annotations
@@ -43,7 +43,7 @@ def main() -> None:
         for question, ask, check in questions(options.questions, ROOT / "src", Path(folder)):
             ratios.append(ratio(ask, check))
             print(f"ask {milliseconds(ask):5.0f} ms  check {milliseconds(check):5.0f} ms  {ratios[-1]:.2f}  {question[:80]}", flush=True)
-        print(f"ask over check: median {median(ratios):.2f}, nine in ten within {quantiles(ratios, n=10)[-1]:.2f}, most {max(ratios):.2f}")
+        print(f"ask over check: median {median(ratios):.2f}, 90th percentile {quantiles(ratios, n=10)[-1]:.2f}, maximum {max(ratios):.2f}")
         for example in EXAMPLES if options.against else ():
             sites = {"now": ROOT / "src", "then": options.against.resolve() / "src"}
             now, then = in_turns({key: Run(site, Path(folder), ["check", str(example), *DAY]) for key, site in sites.items()}, 9).values()

@@ -1,6 +1,6 @@
-"""What a tool costs beyond the library call behind it: `python bench/assistant.py [ROUNDS]`.
+"""Measure the overhead of each MCP tool over its library call: `python bench/assistant.py [ROUNDS]`.
 
-Prints the mean processor time of warm calls in milliseconds: of the library in this process, and of the real server and the SDK's client
+Prints the mean processor time of warm calls in milliseconds, for the library in this process and for the real server and the SDK's client
 together. The goal is at most twice the library call, plus 10 ms.
 """
 

@@ -1,10 +1,10 @@
-"""Stores of cases: an append, a reading and a list, against a bare SQLite table of the same bytes in the same run.
+"""Time appending, reading and listing in the case stores, compared with a plain SQLite table that holds the same bytes.
 
     python bench/cases.py [ROUNDS]
 
-Prints one Markdown table: milliseconds (medians of the rounds, all stores one after the other in each round), and the ratio to
-the bare table, which keeps each event as one line, in one transaction each, with SQLite's own settings. Events are sealed before the clock
-starts. PostgreSQL is a server on this machine with its own settings (`fsync` on); without one its columns stay empty.
+Prints a Markdown table of median milliseconds and the ratio to the plain table. The stores alternate within each round. The plain table
+stores each event as one line in its own transaction, with SQLite's default settings. Events are hashed before timing starts. PostgreSQL is
+a local server with default settings (`fsync` on); without one, its columns are empty.
 """
 
 from __future__ import annotations
@@ -49,7 +49,7 @@ def timed(call: Callable[[], object]) -> float:
 
 
 def in_turn(calls: dict[str, list[Callable[[], object]]]) -> dict[str, float]:
-    """Time the first call of each, then the second of each, ...; return the medians."""
+    """Time the functions alternately, and return the median of each."""
     seen: dict[str, list[float]] = {name: [] for name in calls}
     for turn in range(len(next(iter(calls.values())))):
         for name, own in calls.items():
@@ -88,7 +88,7 @@ def reading(bare: sqlite3.Connection, stores: dict[str, CaseStore], size: int) -
 
 
 def listing(bare: sqlite3.Connection, stores: dict[str, CaseStore]) -> dict[str, float]:
-    """Time the list of 1,000 cases more."""
+    """Time listing after 1,000 cases were added."""
     rounds = min(ROUNDS, 11)
     summary = {"title": "Mail stops after failover", "status": "open", "deployment": "contoso-mail"}
     bare.execute("BEGIN")

@@ -1,10 +1,10 @@
-"""A case as it grows: how long `next` and `conduct` take, and how long it takes to open and list many cases.
+"""Time `next` and `conduct` as a case grows, and opening and listing as the number of cases grows.
 
     python bench/casework.py [--quick]
 
-Prints two Markdown tables. The first has a row a length of the log (10 to 10,000 events): loading the case from an SQLite file with its
-policy, what `next` and `conduct` add to that, each in milliseconds, and against reading the same lines with Python's `json` alone, in the
-same run. The second has a row a number of cases: opening one more (evidence read, judged, kept) and listing all. Medians.
+Prints two Markdown tables of medians. The first has a row per log length (10 to 10,000 events): the milliseconds to load the case and its
+policy from SQLite, the time that `next` and `conduct` add, and the ratio to parsing the same lines with `json`. The second has a row per
+number of cases: opening another (reading, evaluating and storing its evidence), and listing all.
 """
 
 from __future__ import annotations
@@ -41,7 +41,7 @@ nodes: [{name: N1, os: {release: windows-server-2003, edition: enterprise}, doma
 
 
 def command(number: int) -> Command:
-    """Return the command of an event: efforts, acts and trials in turn, a minute after the one before."""
+    """Return the command for an event. Efforts, actions and trials alternate, one minute apart."""
     when = f"2009-{3 + number // 20_000:02}-{2 + number // 1_440 % 27:02}T{number // 60 % 24:02}:{number % 60:02}:00Z"
     match number % 4:
         case 0:
@@ -66,7 +66,7 @@ def opening(file: Path, name: str) -> casework.Opening:
 
 
 def grown(case: casework.CaseFile, count: int) -> tuple[Event, ...]:
-    """Return the log of a case grown to so many events."""
+    """Return a case log with the given number of events."""
     log = list(case.log)
     while len(log) < count:
         # `handle` looks at the first event, at closings and at earlier trials: a short log stands for a long one here.

@@ -1,10 +1,10 @@
-"""The whole command: how much processor time `check` takes as a process, beside `facts` on the same input and a bare interpreter.
+"""Measure the processor time of the `check` process, compared with `facts` on the same input and with Python's start-up time.
 
     python bench/command.py [ROUNDS]
 
-Prints a Markdown table, in bare interpreters. All with the interpreter that runs this file, bytecode compiled, compiled policies in the
-cache, in turns; the least of the rounds, which other work on the machine lengthens least. Evidence beside the checkout is measured where
-it is.
+Prints a Markdown table, in multiples of the start-up time of the interpreter that runs this file. The commands alternate, with bytecode
+compiled and the policies cached. The minimum over the rounds is reported, because other load affects it least. The reference evidence next
+to the checkout is measured too, if present.
 """
 
 from __future__ import annotations

@@ -1,10 +1,10 @@
-"""The console under people who ask while a plan runs, beside one answer of the idle server; and its memory over many requests.
+"""Measure the console's response time while a plan runs, compared with the idle server, and its memory use over many requests.
 
     python bench/console.py people [SECONDS]      10 and 100 people, each asks every ten seconds (default 120 seconds each)
     python bench/console.py memory [REQUESTS]     resident memory after a tenth of the requests and after all (default 100,000)
 
-A real server in its own process, asked for the whole answer page over a new connection each time. Times count from the moment at which
-a question was due, so a slow server does not thin out its own load. The server keeps no answer to a question.
+A real server runs in its own process. Each request fetches the whole answer page over a new connection. Times count from when a request was
+due, so that a slow server does not reduce its own load. The server does not cache answers to questions.
 """
 
 from __future__ import annotations
@@ -80,7 +80,7 @@ def question(number: int) -> str:
 
 def people(server: Server, seconds: int = 120) -> None:
     idle = statistics.median([server.ask(number, time.perf_counter()) for number in range(180)][30:])
-    print(f"idle: {idle * 1000:.1f} ms an answer (median)")
+    print(f"idle: {idle * 1000:.1f} ms per answer (median)")
     for many in (10, 100):
         draw, done, start = random.Random(many), Event(), time.perf_counter() + 1
         # Each person at any moment of each ten seconds, so that they meet as they would.
@@ -96,7 +96,7 @@ def people(server: Server, seconds: int = 120) -> None:
 
 
 def memory(server: Server, requests: int = 100_000) -> None:
-    """Half are questions that never came before, on the page and in the API; the others read what is kept."""
+    """Half of the requests are new questions, on the page and in the API; the others read stored data."""
     resident = []
     for number in range(1, requests + 1):
         words = {"words": f"{question(number)}, ticket {number}"}

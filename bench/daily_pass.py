@@ -1,11 +1,11 @@
-"""The console's daily pass over stored deployments, beside `fleet check` of the same clusters.
+"""Time the console's daily pass over stored deployments, compared with `fleet check` of the same clusters.
 
     python bench/daily_pass.py [DEPLOYMENTS]      default 10000
 
-The clusters are those of `fleet_estate.py`: each has its own names, and there are about a thousand different sets of facts. Passes run in
-this process on SQLite, with notifications for one recipient of all systems and one for each of 300 owners, up to the messages in the
-outbox. `fleet check` is a whole command, with its start. Times are processor time; the wall time of a pass includes its commits.
-The policy update is the same packs under another digest: everything is judged again and nothing changes. It does not include the restart.
+The clusters come from `fleet_estate.py`: each has its own names, and there are about a thousand distinct sets of facts. Passes run in this
+process on SQLite. They include queueing notifications for one recipient of all systems and one for each of 300 owners. `fleet check` is a
+whole command, including its start. Times are processor time; the wall time of a pass includes its commits. The policy update uses the same
+packs under another digest, so everything is evaluated again and nothing changes. It excludes the restart.
 """
 
 from __future__ import annotations

@@ -84,7 +84,7 @@ def _scalars(random: Any, rows: int) -> Any:
 
 
 def _listed(random: Any, rows: int) -> Any:
-    """Whole deployments for the policies that ship: two to four nodes, all of one kind but for one field in ten."""
+    """Complete deployments for the built-in policies: two to four nodes, which differ in one field in ten."""
     table = _scalars(random, rows)
     for listing in LISTINGS:
         counts = random.integers(2, 5, rows) if listing == "nodes" else random.integers(0, 3, rows)
@@ -101,7 +101,7 @@ def _listed(random: Any, rows: int) -> Any:
 
 
 def packs(name: str) -> Pack:
-    """Return a pack by the name that a subprocess is given: a number of made-up clauses, or the policy that ships."""
+    """Return a pack by the name that a subprocess gets: a number of synthetic clauses, or the built-in policy."""
     return (
         select(next(pack for pack in load_packs() if pack.id == "microsoft-exchange-clusters")) if name == "shipped" else policy(int(name))
     )
@@ -122,7 +122,7 @@ def scan(path: Path, tables: Tables) -> tuple[int, int]:
 
 
 def checksum(result: Any) -> int:
-    """The exclusive or of all masks, and of the ends."""
+    """The XOR of all masks and of the best and worst tiers."""
     found = 0
     for at in range(1, result.num_columns):
         values = result.column(at).to_numpy(zero_copy_only=False)

@@ -1,7 +1,7 @@
-"""How long each kind of output takes for the same rows, as a multiple of writing Parquet.
+"""Time each output format for the same rows, as a multiple of writing Parquet.
 
-Rows as `supportable fleet check` gives them: a key, five short words, two lists of 10 clause ids and a list of 2 facts, in batches of
-32,768. The kinds take turns; the number is the median of the rounds. Command line:
+The rows resemble those of `supportable fleet check`: a key, five short words, two lists of 10 clause ids and a list of 2 facts, in batches
+of 32,768. The formats alternate, and the median of the rounds is reported.
 
     python bench/fleet_outputs.py [ROWS ...]          (default: 10000 100000 1000000)
 """

@@ -1,7 +1,7 @@
-"""Spark against the embedded engine: the rows and the summary of `fleet check` over one Parquet file in the normal form, on the same cores.
+"""Compare Spark with the embedded engine on the same cores: the rows and summary of `fleet check` for one normalised Parquet file.
 
-Both run the same lookup tables and write the same rows as Parquet. The session starts before the clock, and a small fleet warms it up.
-"Embedded" is `IssuerJudge` in this process over the batches of the file, as `supportable fleet check` runs it. Command line:
+Both run the same lookup tables and write the same rows as Parquet. The session is started, and warmed up with a small fleet, before timing
+starts. "Embedded" is `IssuerJudge` in this process, run over the file's batches as in `supportable fleet check`.
 
     python bench/fleet_spark.py --rows 1000000 10000000 --cores 1 2
 """
@@ -71,7 +71,7 @@ def on_spark(session, path: Path, policy: str, out: Path) -> tuple[float, float,
 
 
 def one_run(engine: str, cores: int, path: Path, policy: str, rounds: int) -> dict:
-    """Run one engine alone in this process, which may use so many cores: the medians of its rounds, the first to warm left out."""
+    """Run one engine in this process on the given number of cores; return the medians of its rounds, without the warm-up round."""
     os.sched_setaffinity(0, set(sorted(os.sched_getaffinity(0))[:cores]))
     session, started = None, time.perf_counter()
     if engine == "spark":

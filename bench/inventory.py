@@ -129,7 +129,7 @@ _CUSTOMERS = (("Contoso", 30), ("Fabrikam", 22), ("Northwind", 18), ("Tailspin T
 
 
 def rows_of_nodes(rows: int, seed: int = 810986) -> Iterator[Any]:
-    """Yield `rows` rows, one a node."""
+    """Yield `rows` rows, one per node."""
     for chunk, size in _chunks(rows):
         made = _clusters(size, chunk, seed)
         random = numpy.random.default_rng([seed, chunk, 1])
@@ -150,7 +150,7 @@ def rows_of_nodes(rows: int, seed: int = 810986) -> Iterator[Any]:
 
 
 def rows_of_deployments(rows: int, seed: int = 810986) -> Iterator[Any]:
-    """Yield `rows` rows, one a deployment, with up to four nodes spread over columns."""
+    """Yield `rows` rows, one per deployment, with up to four nodes spread over columns."""
     for chunk, size in _chunks(rows):
         made = _clusters(size, chunk, seed)
         random = numpy.random.default_rng([seed, chunk, 2])
@@ -215,7 +215,7 @@ def _customers(count: int, random: Any) -> Any:
 
 
 def _node(made: dict[str, Any], cluster: Any, random: Any) -> dict[str, Any]:
-    """What belongs to one node: mostly the system of its cluster, at times another."""
+    """The node-level columns. A node usually has the operating system of its cluster."""
     rows = len(cluster)
     other = pyarrow.array(random.random(rows) < 0.06)
     return {

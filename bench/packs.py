@@ -1,11 +1,11 @@
-"""How the start of the command grows with packs that have nothing to say: `supportable check` as a process, beside a bare interpreter.
+"""Measure how the start-up time of `supportable check` grows with packs that do not apply.
 
     python bench/packs.py [ROUNDS] [SRC]
 
-Makes packs whose clauses are all about another product, gives none, 10, 40, 100 of them (20 clauses each) and 10 of five times the clauses
-to `check` of a decided deployment, with the compiled policies in the cache, one after the other in each round; and loads packs from YAML.
-Prints medians of the processor time, ratios to the bare interpreter, and what one more pack costs by the least times. SRC is the `src`
-folder of another revision, which takes its turn in each round too.
+It generates packs about another product, and runs `check` on a decided deployment with 0, 10, 40 and 100 packs of 20 clauses, and with 10
+packs of 100 clauses. The variants alternate within each round, with the policies cached. It also times loading packs from YAML. Prints the
+median processor time, its ratio to Python's start-up time, and the cost per additional pack, computed from the minimum times. SRC is the
+`src` folder of another revision to measure in the same rounds.
 """
 
 from __future__ import annotations
@@ -99,7 +99,7 @@ def main() -> None:
 
 
 def processor_ms() -> float:
-    """Return the processor time of all processes that ended; other work on the machine lengthens it less than the time on the wall."""
+    """Return the processor time of all finished child processes, which other load affects less than wall time."""
     used = getrusage(RUSAGE_CHILDREN)
     return (used.ru_utime + used.ru_stime) * 1e3
 
@@ -108,7 +108,7 @@ def show(seen: dict[str, list[float]], rounds: int) -> None:
     """Print how long the command takes."""
     bare, least = median(seen[BARE]), min(seen[BARE])
     print(f"Python {platform.python_version()}, {platform.machine()}, {rounds} rounds, compiled policies in the cache\n")
-    print("| `supportable check` with | ms, median | ms, least | x bare interpreter | bare interpreters more a pack, by the least |")
+    print("| `supportable check` with | ms, median | ms, minimum | x bare interpreter | bare interpreters per pack, by the minimum |")
     print("|---|---:|---:|---:|---:|")
     for name, many in seen.items():
         pack, _, revision = name.partition(",")
@@ -119,7 +119,7 @@ def show(seen: dict[str, list[float]], rounds: int) -> None:
 
 def show_loading(folders: list[Path]) -> None:
     """Print how long packs take to load from YAML, without their examples, as the command does it when the cache has none."""
-    print("\n| pack, from YAML without examples | clauses | ms | ms a clause |")
+    print("\n| pack, from YAML without examples | clauses | ms | ms per clause |")
     print("|---|---:|---:|---:|")
     for folder in folders:
         times = []

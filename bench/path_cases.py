@@ -1,8 +1,8 @@
-"""Made-up policies and clusters for paths, from fixed seeds, and the plain search that proves how short a path can be.
+"""Generate seeded policies and clusters for rollouts, and find the shortest possible rollout by uniform-cost search.
 
-A case has clauses that hold before and after all work, so that only what lies between decides. The plain search (uniform cost, over how
-far each node has come, nodes that are alike in any order) knows no stages: it takes one node out, changes some of what it needs, brings it
-back, and may do anything else in between. It judges whole deployments, by no shortcut that the program takes.
+The clauses of a case hold before and after the work, so only the intermediate states matter. The search runs over the progress of each
+node, treating identical nodes as interchangeable. It has no stages: it takes one node offline, makes some of its changes, brings it back,
+and may do anything else in between. It evaluates whole deployments, without the planner's shortcuts.
 """
 
 from __future__ import annotations
@@ -119,7 +119,7 @@ class Proof(NamedTuple):
 
 
 def shortest(space: SearchSpace, choice: Choice, states_max: int = 200_000) -> Proof:
-    """Return what the best path costs that one can make of single steps; all nodes must be alike."""
+    """Return the cost of the best rollout of single steps. All nodes must be identical."""
     plain = _Plain(Tasks(space, choice))
     start = plain.start
     best: dict[State, tuple[int, int, int]] = {start: (0, 0, 0)}

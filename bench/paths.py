@@ -1,7 +1,7 @@
-"""The order of steps for clusters of 2 to 16 nodes, against the plain search that proves how short a path can be.
+"""Time the rollout search for clusters of 2 to 16 nodes, and compare its results with the optimum from uniform-cost search.
 
-In: nothing. Out: two tables: made-up cases (`path_cases.py`), and one with the full packs, an Exchange cluster of any number of nodes.
-Times are processor time of one call of `path_to`; the plain search stops where it has looked at too many states, and proves nothing then.
+Prints two tables: one for generated cases (`path_cases.py`), and one for an Exchange cluster of growing size with the full packs. Times are
+the processor time of one call of `path_to`. The uniform-cost search gives up after too many states, and then proves nothing.
 """
 
 from __future__ import annotations
@@ -93,7 +93,7 @@ def full_packs(as_of: str) -> None:
     moves += [Move("directory.forest_functional_level", "whole", True), Move("nodes.os.release", "out", True)]
     moves += [Move("nodes.dotnet", "out", True), Move("nodes.os.edition", "out")]
     model = Model(work, {move.field: move for move in moves}, {}, Price(1, 1, 1, 1))
-    print(f"\n| nodes | ms | with deadlines, ms | steps | below the level | stages | deployments told apart (full packs, {as_of}) |")
+    print(f"\n| nodes | ms | with deadlines, ms | steps | below the level | stages | distinct deployments (full packs, {as_of}) |")
     print("|---|---|---|---|---|---|---|")
     for nodes in NODES:
         space, choice = exchange(nodes, model, ground)

@@ -1,13 +1,13 @@
-"""The policy of `workload.py` in the language of each peer, and calls that answer it for one deployment.
+"""Translate the policy of `workload.py` for each of the other rule engines (peers), and evaluate it for one deployment.
 
-A peer without three-valued logic gets every clause as two formulas, "it surely holds" and "it surely fails"; with neither,
-it is unknown. The formulas are free of negation: each atom first asks whether its field is known, which is exact for the
-strong Kleene tables. Rows of the matrix are first merged below their common cells (unions of values in the last column),
-so that no peer scans 229 rows. `single.py` compares the answers with the reference evaluator's (`expected`).
+A peer without three-valued logic gets every clause as two formulas, "certainly holds" and "certainly fails"; if neither is true, the clause
+is unknown. The formulas contain no negation: each atom first tests whether its field is known, which is exact for the strong Kleene tables.
+Rows of the matrix are first merged by their common cells (with unions of values in the last column), so that no peer scans 229 rows.
+`single.py` compares the answers with the reference evaluator's (`expected`).
 
-Known limits, which the tables repeat: Cedar's own way to say "unknown" is a policy that errors, which is not Kleene (the
-first missing attribute hides that a later one decides); cel-python is given complete deployments only where it refuses
-the other form. A field of the workload that is a number or a yes-or-no is never absent; an absent name is the text `none`.
+Known limits, which the tables repeat: Cedar expresses "unknown" as a policy that raises an error, which is not Kleene logic, because the
+first missing attribute hides a later one that would decide. cel-python gets only complete deployments if it rejects the other form. Numeric
+and Boolean fields are never absent; an absent name is the text `none`.
 """
 
 from __future__ import annotations

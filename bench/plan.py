@@ -1,10 +1,10 @@
-"""The cheapest change on the policies that ship: the planner (search, then MaxSAT) against MaxSAT alone, and growth with nodes and clauses.
+"""Compare the planner (search, then MaxSAT) with MaxSAT alone on the built-in policies, for growing numbers of nodes and clauses.
 
     python bench/plan.py [CASES]
 
-Deployments come from fixed seeds (`tests/plan_cases.py`), all below the level: "few faults" were supported but for one to four facts;
-"drawn" have every fact drawn without regard to any policy. Building the model of each deployment (`SearchSpace`, `Planner`) is timed, the
-packs (`Requirements`) are not. The two take turns in one process, in processor time; costs must be equal, and each plan is judged again.
+The deployments come from fixed seeds (`tests/plan_cases.py`), and all are below the target level. "Few faults" are supported except for one
+to four facts; "drawn" have random facts. The processor time includes building the model of each deployment (`SearchSpace`, `Planner`), but
+not that of the packs (`Requirements`). The two alternate in one process. Their costs must be equal, and each plan is evaluated again.
 """
 
 from __future__ import annotations
@@ -67,7 +67,7 @@ def faulty(ground: Requirements, model: Model, cases: int, nodes: int | None = N
 
 
 def drawn(ground: Requirements, model: Model, cases: int) -> list[Deployment]:
-    """Return deployments of facts drawn without regard to any policy, all with something in the way."""
+    """Return deployments with random facts, each with at least one unmet requirement."""
     found: list[Deployment] = []
     seed = 0
     while len(found) < cases:

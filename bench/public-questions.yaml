@@ -1,4 +1,4 @@
-# 80 public questions, retold (no sentence is copied) and model-labelled before the first run. 79 are from GitHub issues; threads were seen
+# 80 public questions, paraphrased (no sentence is copied) and model-labelled before the first run. 79 are from GitHub issues; threads were seen
 # as excerpts. expect: the vendor's answer to `point` on `as_of`. read: whose words the label rests on. rules: the clauses of which any one
 # answers the point; empty where none does. A comment marks a weak label. A measuring set: never copy its wording into packs or code.
 - id: ms01

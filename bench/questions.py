@@ -1,7 +1,7 @@
-"""Measures `ask` on files of labelled questions: `python bench/questions.py FILE... [--misses]`.
+"""Measure `ask` on files of labelled questions: `python bench/questions.py FILE... [--misses]`.
 
-A file is a YAML list. Each entry has `id`, `question`, `as_of`, `expect` (yes, no, limited or depends: the vendor's answer) and `rules`
-(the clauses of which any one answers it; empty where none does).
+A file is a YAML list. Each entry has `id`, `question`, `as_of`, `expect` (the vendor's answer: yes, no, limited or depends) and `rules`
+(the clauses that each answer it; empty if none does).
 """
 
 from __future__ import annotations

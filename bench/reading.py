@@ -1,8 +1,8 @@
-"""Reading, beside another checkout: a deployment file within the process, and the whole `facts` command on clean evidence.
+"""Compare reading speed with another checkout: a deployment file in process, and the whole `facts` command on clean evidence.
 
     python bench/reading.py CHECKOUT [ROUNDS]
 
-Prints a Markdown table of processor time. Both trees in turns, bytecode compiled; the least of the rounds.
+Prints a Markdown table of processor time. The checkouts alternate, with bytecode compiled, and the minimum over the rounds is reported.
 """
 
 from __future__ import annotations

@@ -1,8 +1,8 @@
-"""The fastest peer on the requirements of a pack that ships: `python bench/real_pack.py [PACK] [--quick]`.
+"""Compare with the fastest other rule engine on the requirements of a built-in pack: `python bench/real_pack.py [PACK] [--quick]`.
 
-zen-engine gets each requirement as two formulas, as in `peers.py`, here also with lists of nodes. Both engines are first compared with
-the reference evaluator on the pack's own examples and on the typical systems of `packs/systems.yaml`. They are then timed, as in
-`single.py`, on those typical systems to which the pack surely applies, beside the whole answer by all packs.
+zen-engine gets each requirement as two formulas, as in `peers.py`, but here also with lists of nodes. Both engines are first checked
+against the reference evaluator on the pack's examples and on the typical systems of `packs/systems.yaml`. They are then timed, as in
+`single.py`, on the typical systems to which the pack certainly applies. The complete answer from all packs is timed too.
 """
 
 from __future__ import annotations

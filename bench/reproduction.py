@@ -1,10 +1,10 @@
-"""Trials needed: the sequential test of `supportable reproduce` against fixed-size tests of the same risks.
+"""Compare the number of trials that the sequential test of `supportable reproduce` needs with fixed-size tests of the same risks.
 
     python bench/reproduction.py [CASES]
 
-Prints a Markdown table over goals and true rates of appearance. "Fixed" is the smallest test that keeps both risks by exact
-binomial tails; "fixed, cut short" is the same test, stopped as soon as the trials to come cannot change its answer. All three see the
-same simulated trials, from fixed seeds, so the table is the same on every machine.
+Prints a Markdown table by goal and true rate of appearance. "Fixed" is the smallest test that meets both risks, by exact binomial tails.
+"Fixed, cut short" is the same test, stopped as soon as the remaining trials cannot change its result. All three use the same simulated
+trials from fixed seeds, so the table is the same on every machine.
 """
 
 from __future__ import annotations
@@ -29,7 +29,7 @@ GOALS = (
 def main() -> None:
     """Simulate and print."""
     cases = int(sys.argv[1]) if len(sys.argv) > 1 else 2000
-    print(f"{cases:,} simulated cases a row; `mean` is of trials until the decision.\n")
+    print(f"{cases:,} simulated cases per row; `mean` is the number of trials until the decision.\n")
     heads = ["rate", "background", "alpha, beta", "true rate", "fixed", "fixed, cut short, mean"]
     heads += ["sequential, mean", "of fixed", "reproduced"]
     print(f"| {' | '.join(heads)} | not reproduced |\n|{'---:|' * (len(heads) + 1)}")

@@ -1,4 +1,4 @@
-"""Runs the command as processes, in turns, and tells their processor time and peak memory. For `waiting.py` and `ask.py`."""
+"""Run commands alternately as processes, and measure their processor time and peak memory."""
 
 from __future__ import annotations
 

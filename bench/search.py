@@ -1,8 +1,8 @@
-"""What search costs: `python bench/search.py [ROUNDS]`.
+"""Measure the cost of search: `python bench/search.py [ROUNDS]`.
 
-Prints processor time, the least of the rounds, with warm caches. "Added" is what search adds to `ask`: in a process that has read a
-deployment file and opened its packs, the time to import search, open the index and find thirty rules. The tenfold index has every
-shipped pack ten times, so ten times as many rules match; there the whole command `search` is timed, too.
+Prints the minimum processor time over the rounds, with warm caches. "Added" is what search adds to `ask`: the time to import search, open
+the index and find thirty rules, in a process that has already read a deployment file and loaded its packs. The tenfold index has ten copies
+of every built-in pack, so ten times as many rules match. With that index, the whole `search` command is timed too.
 """
 
 from __future__ import annotations

@@ -1,17 +1,16 @@
-"""One verdict at a time: how long a decision takes here and at the peers. Same policy, same deployments, same run, interleaved.
+"""Time single verdicts in this project and in other rule engines (peers), interleaved, with the same policy and deployments.
 
     python bench/single.py [--quick]
 
-Prints one Markdown table a policy size (42 and 210 clauses), microseconds a decision with no fact unknown and with 10 % of
-the facts unknown, and what became of the goals. Every engine is first compared with the reference evaluator on 200
-deployments (the slow ones on fewer); the table says how many it answers differently.
+Prints a Markdown table per policy size (42 and 210 clauses) with the microseconds per decision, with all facts known and with 10 % unknown,
+and whether the goals are met. Every engine is first checked against the reference evaluator on 200 deployments (slow engines on fewer), and
+the table shows how many answers differ.
 
-How it is timed: in processor time, because others may use the machine. A round gives every engine one block of deployments
-after the other; the number is the median over the rounds of a block's mean, after ten calls that are not timed. Every
-engine gets its input ready-made, in the form it likes best, and its policy compiled. Peers return bare truths; "everything
-touched" is a verdict with both its ends, each finding with its outcome, the facts it rests on with their sources, what is
-missing, and the smallest deciding set. That set is empty for a decided verdict and takes a search for one that is not, so
-the two are timed apart.
+Processor time is measured, because the machine may be shared. In each round, the engines evaluate a block of deployments in turn. The
+result is the median over the rounds of a block's mean, after ten untimed calls. Every engine gets a compiled policy, and its input already
+converted to its preferred form. Peers return only truth values. "Everything touched" is a verdict with its best and worst level, each
+finding with its outcome, facts and sources, the missing facts, and the smallest deciding set. That set is empty for a decided verdict and
+needs a search otherwise, so the two are timed separately.
 """
 
 from __future__ import annotations
@@ -50,9 +49,9 @@ ZEN, CEL = "zen-engine, `compile_expression`, one list", "common-expression-lang
 
 
 class Row(NamedTuple):
-    """An engine: `call` is timed on what `given` makes of a deployment; `answers`, where it is asked, tells its outcomes.
+    """An engine. `call` is timed on the input that `given` builds from a deployment, and `answers` extracts its outcomes.
 
-    `only` says which deployments it is timed on, all when it is `None`.
+    `only` selects the deployments to time; `None` means all.
     """
 
     name: str
@@ -65,7 +64,7 @@ class Row(NamedTuple):
 
 
 def touch(verdicts: Iterable[Verdict], deciding: bool = True) -> None:
-    """Ask a verdict for everything it can say."""
+    """Read every detail of a verdict."""
     for verdict in verdicts:
         verdict.applies, verdict.decided, verdict.worst, verdict.best, verdict.level, verdict.label  # noqa: B018
         for finding in verdict.findings:
@@ -123,7 +122,7 @@ def wrong(row: Row, deployments: list[Deployment], right: list[peers.Answers]) -
 
 
 def timed(rows: list[Row], deployments: list[Deployment]) -> dict[str, float]:
-    """Return microseconds a decision for each row: blocks in turn, the median of the rounds."""
+    """Return the microseconds per decision for each engine, as the median of the rounds."""
     blocks = {row.name: [deployment for deployment in deployments if row.only is None or row.only(deployment)] for row in rows}
     ready = {row.name: [row.given(deployment) for deployment in blocks[row.name][: BLOCK_SLOW if row.slow else BLOCK]] for row in rows}
     seen: dict[str, list[float]] = {name: [] for name, block in ready.items() if block}

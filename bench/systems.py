@@ -1,9 +1,9 @@
-"""The table of systems with 100,000 of them, beside the same with 1,000: the time of filtered pages, and the server's memory.
+"""Compare the table of systems at 100,000 and at 1,000 systems: the time of filtered pages, and the server's memory use.
 
     python bench/systems.py [FEW MANY]      default 1000 100000
 
-Two real servers, each with one estate of `fleet_estate.py` that was uploaded through the API. They are asked in turns, each page 30 times.
-The time is the server's processor time, so other work on the machine does not count. The server keeps no page or count in memory.
+Two real servers each get an estate from `fleet_estate.py` through the API. Requests alternate between them, 30 per page. The server's
+processor time is measured, so other load on the machine does not count. The server caches no pages or counts.
 """
 
 from __future__ import annotations

@@ -1,10 +1,10 @@
-"""Nodes report to a team server while ten people browse: how long all reports take, and the slowest pages beside an idle page.
+"""Measure a team server while nodes report and ten people browse: the time for all reports, and page times compared with the idle server.
 
     python bench/team.py [NODES [SECONDS [postgresql://...]]]      default: 1000 nodes, due within 540 seconds, on SQLite
 
-A real server behind no proxy. The nodes form clusters of four, and every report is a node's first, so each adds a reading. Each person
-opens a page every five seconds on average. A page's time counts from when it was due, so a slow server does not thin out its own load, and
-is divided by the median of the same page on the idle server afterwards. The bundles are those of the tests' stand-in SAP HANA node.
+A real server runs without a proxy. The nodes form clusters of four, and every report is a node's first, so each adds a reading. Each person
+opens a page every five seconds on average. A page's time counts from when it was due, so that a slow server does not reduce its own load.
+It is divided by the median for the same page on the idle server afterwards. The bundles come from the tests' mock SAP HANA node.
 """
 
 from __future__ import annotations

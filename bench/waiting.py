@@ -1,8 +1,9 @@
-"""How long a person waits: `python bench/waiting.py [FILE...] [--against CHECKOUT] [--rounds N] [--questions N]`.
+"""Measure the response time of commands: `python bench/waiting.py [FILE...] [--against CHECKOUT] [--rounds N] [--questions N]`.
 
-Builds the wheel of this checkout and installs it in a temporary folder. Measures its `check` against that of the released commit, and
-`plan`, `timeline`, `ask` and first runs with an empty cache as multiples of `check`: processor time, the commands in turns, the median of
-the ratios within a round, bytecode present. Prints Markdown tables, and each goal as met or missed; nothing fails because it is slow.
+Builds the wheel of this checkout and installs it in a temporary folder. Compares its `check` with that of the released commit, and reports
+`plan`, `timeline`, `ask` and first runs with an empty cache as multiples of `check`. The commands alternate, with bytecode present. Figures
+are medians of the ratios of processor time within a round. Prints Markdown tables, and each goal as met or missed. A slow result is not a
+failure.
 """
 
 from __future__ import annotations
@@ -115,7 +116,7 @@ def report(files: list[Path], new: Path, old: Path, work: Path, options: argpars
         peaks = {name: f"{megabytes(costs[name]):.1f}" + (f" / {before[name]:.1f}" if name in before else "") for name in names}
         row(file.name, f"{milliseconds(costs['paired']):.0f}", *(f"{multiples[file.name][name]:.2f} ({peaks[name]})" for name in names))
     asked = {question: ratio(own, check) for question, own, check in ask.questions(options.questions, new, work)}
-    print(f"\n`ask` of {len(asked)} questions over `check` of the file that it keeps: median {median(asked.values()):.2f}\n")
+    print(f"\n`ask` of {len(asked)} questions over `check` of the file that it saves: median {median(asked.values()):.2f}\n")
     row("goal", "worst", "where", "")
     row("---", "---:", "---", "---")
     for name, limit in GOALS.items():
@@ -130,7 +131,7 @@ def report(files: list[Path], new: Path, old: Path, work: Path, options: argpars
 def main() -> None:
     """Read the arguments, and make the two installations."""
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("files", metavar="FILE", type=Path, nargs="*", help="deployment files (default: four ordinary clusters)")
+    parser.add_argument("files", metavar="FILE", type=Path, nargs="*", help="deployment files (default: four typical clusters)")
     parser.add_argument("--against", metavar="CHECKOUT", type=Path, help=f"the released version (default: commit {RELEASED})")
     parser.add_argument("--rounds", type=int, default=3)
     parser.add_argument("--questions", type=int, default=20)

@@ -1,9 +1,9 @@
-"""A policy and deployments of a chosen size, the same for every run: what `single.py` times and `peers.py` translates.
+"""Generate a reproducible policy and deployments of a given size, which `single.py` times and `peers.py` translates.
 
-One pack of `count` clauses in the shape of real ones (`applies -> requires`, a tier a clause, two in forty-two asking a
-version matrix of 229 rows), over 31 fields of the whole deployment: names, whole numbers and yes-or-no. No listings: peers
-have no partial lists. More clauses are more of the same kind with other thresholds, not copies. Policy and deployments are
-made up; only their shape is taken from published policies.
+The pack has `count` clauses shaped like real ones: `applies` and `requires`, one tier per clause, and two in 42 reading a version matrix of
+229 rows. They use 31 deployment-level fields: names, integers and Booleans. There are no listings, because the other engines have no
+partial lists. Additional clauses have other thresholds and are not copies. Policy and deployments are synthetic; only their shape follows
+published policies.
 """
 
 from __future__ import annotations
@@ -43,7 +43,7 @@ def policy(count: int, seed: int = 810986) -> Pack:
 
 
 def deployments(count: int, unknown: float, seed: int = 1) -> list[Deployment]:
-    """Return deployments of which each fact is unknown with probability `unknown`; a name is known not to be there 4 % of the time."""
+    """Return deployments in which each fact is unknown with probability `unknown`, and 4 % of the names are absent."""
     random = Random(seed)
     return [deployment_of(f"deployment {number}", _facts(random, unknown)) for number in range(count)]
 
