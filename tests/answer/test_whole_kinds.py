@@ -172,7 +172,7 @@ def test_every_release_comes_to_its_end_without_a_service_pack_being_named():
 
 @pytest.fixture(scope="module")
 def findings():
-    """What is the matter with each release of a product or system on a past day, by all that is known."""
+    """The problems of each release of a product or system on a past date, according to today's policy data."""
     return {release: answer(release, day=PAST).findings for family in (*RELEASES, *OF_SYSTEMS) for release in family}
 
 

@@ -280,7 +280,7 @@ def test_no_secret_in_typed_text_is_stored():
 
 
 def test_a_word_of_the_command_line_is_wrong_use():
-    """A word that names nothing is wrong use; what the state of the case forbids is not."""
+    """An unknown name is a usage error; an action that the state of the case forbids is not."""
     with pytest.raises(UsageError):
         recorded(opened(), Perform("nobody", "engage-vendor", at(1)))
 

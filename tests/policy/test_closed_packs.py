@@ -1,4 +1,4 @@
-"""Packs that ship and have nothing to say stay closed, and no report tells; the cache that keeps their heads notices every change."""
+"""Built-in packs that do not apply are not loaded, which changes no report. The cache of their heads detects every change."""
 
 from __future__ import annotations
 

@@ -167,7 +167,7 @@ def test_what_came_from_evidence_is_never_markup(tmp_path):
     ],
 )
 def test_wrong_use_is_reported_in_a_sentence_and_a_hint(arguments, code, parts, monkeypatch, tmp_path, capsys):
-    """Wrong use exits with its code, says what is wrong and what to do, and writes nothing."""
+    """A usage error exits with its code, says what is wrong and what to do, and writes nothing."""
     monkeypatch.chdir(tmp_path)
     assert main(["timeline", str(VOICE), *arguments]) == code
     said = capsys.readouterr()

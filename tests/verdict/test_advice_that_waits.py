@@ -8,7 +8,7 @@ ELSEWHERE = tuple(clause._replace(id=clause.id.replace("doc1", "doc2"), applies=
 
 
 def test_advice_of_documents_that_may_not_apply_waits():
-    """Of two issuers, one of which may have nothing to say, only the other's advice and duties fill the page."""
+    """If one of two issuers' documents may not apply, only the other's recommendations and duties are shown."""
     found = render(judgement(deployment(), pack("vendor"), pack("perhaps", ELSEWHERE)), "text", 200)
 
     assert "doc1.engages" in found

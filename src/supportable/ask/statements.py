@@ -194,7 +194,7 @@ def _names_beside(words: str, hidden: Sequence[Span]) -> ParsedText:
     """Return the names outside some spans. A plain word is not a mistyped name, and `PowerShell` only begins with one."""
     rest = blanked(words, hidden)
     names = mentions_in(rest, final=True)
-    if plain := [typed for typed, _ in names.mended if is_plain(typed)]:
+    if plain := [typed for typed, _ in names.corrections if is_plain(typed)]:
         names = mentions_in(re.sub(rf"(?i)\b(?:{'|'.join(map(re.escape, plain))})\b", lambda word: " " * len(word[0]), rest), final=True)
     rests = {start for start, _ in names.left if rest[start - 1 : start].islower() and rest[start].isupper()}
     return names._replace(said=tuple(said for said in names.said if said.end not in rests or not rest[said.start : said.end].isalpha()))

@@ -104,7 +104,7 @@ def test_a_file_that_is_not_a_store_is_refused_and_left_alone(tmp_path, opened):
 
 @pytest.mark.parametrize("where", ["mysql://host/x", "sqlite:///x", "", "~nobody-of-that-name/x"])
 def test_a_place_of_no_known_kind_is_refused(where):
-    """What cannot name a store is wrong use, with a hint."""
+    """An invalid store location is a usage error with a hint."""
     with pytest.raises(UsageError, match="\nhint: "):
         open_store(where)
 

@@ -159,7 +159,7 @@ def test_a_typo_is_corrected_and_reported(text, field, value):
     made = understand(text)
 
     assert made.fields[field] == value
-    assert made.mended
+    assert made.corrections
 
 
 def test_what_is_known_beside_a_release_decides_whose_it_is():

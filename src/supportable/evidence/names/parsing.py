@@ -40,13 +40,13 @@ class Question(NamedTuple):
 
 
 class ParsedText(NamedTuple):
-    """The recognised, ambiguous and unrecognised (`left`) parts of a text. `mended` pairs each typo with its correction."""
+    """The recognised, ambiguous and unrecognised (`left`) parts of a text. `corrections` pairs each typo with its correction."""
 
     text: str
     said: tuple[NameMention, ...] = ()
     questions: tuple[Question, ...] = ()
     left: tuple[tuple[int, int], ...] = ()
-    mended: tuple[tuple[str, str], ...] = ()
+    corrections: tuple[tuple[str, str], ...] = ()
 
     @property
     def fields(self) -> dict[str, Value | _Absent]:
@@ -82,7 +82,7 @@ def read_text(text: str, field: str | None, known: Mapping[str, Value | _Absent]
         for words, corrected in correct_typos(found, result.left, names):
             again = _read(text, corrected, names, base, known, prose)
             if len(again.left) < len(result.left) and (again.fields or again.questions):
-                result = again._replace(mended=words)
+                result = again._replace(corrections=words)
                 break
     if field and base and field != base:
         return _moved(result, base, field)

@@ -37,7 +37,7 @@ def record_text(text: str, field: str, line: Line, *, item: str | None, known: M
     host = field.startswith(_OF_A_HOST)
     fields = {name: value for mention in result.said for name, value in mention.fields.items() if not host or name.startswith(_OF_A_HOST)}
     implied = {name: value for name, value in result.fields.items() if name not in fields and (not host or name.startswith(_OF_A_HOST))}
-    if _IDENTIFIER.fullmatch(text) and (result.mended or (not fields and nearest(text, FIELDS[field].values))):
+    if _IDENTIFIER.fullmatch(text) and (result.corrections or (not fields and nearest(text, FIELDS[field].values))):
         return False
     if not fields and not implied and field not in OPEN:
         return False

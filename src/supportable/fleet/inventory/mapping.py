@@ -264,7 +264,7 @@ def parse_everyday_name(text: str, fields: tuple[str, ...], *, whole: bool = Fal
     if server is not None and int(server[1]) in BUILDS:
         return {fields[0]: BUILDS[int(server[1])][1]}
     made = understand(text, field=fields[0])
-    if made.mended or made.questions or (made.left and (whole or len(fields) == 1)):
+    if made.corrections or made.questions or (made.left and (whole or len(fields) == 1)):
         return None
     parsed = {field: value for field, value in made.fields.items() if value is not ABSENT or field in EXPLICITLY_ABSENT}
     if made.left and fields[0] in ("nodes.os.release", "workload.product") and fields[0] not in parsed:

@@ -95,7 +95,7 @@ def _names(text: str, table: NamesTable) -> bool:
     if table.gives[0] in (table.meaning(text, whole=True) or {}):
         return True
     made = understand(text, field=table.gives[0]) if table.name == TABLES["system"] else None
-    return made is not None and bool(made.questions) and not made.left and not made.mended
+    return made is not None and bool(made.questions) and not made.left and not made.corrections
 
 
 def _is_truth(text: str) -> bool:

@@ -62,8 +62,10 @@ def _on_the_way(path: Path) -> Iterator[str]:
     elif path.start.met:
         yield f"A rule is not met during the rollout: {_problem(path.below[0].after)}."
     else:
-        mended = max(below, default=0) + 1
-        last = next((at for at, stage in enumerate(path.stages, 1) if any(step.number == mended for step in stage.steps)), len(path.stages))
+        first_met = max(below, default=0) + 1
+        last = next(
+            (at for at, stage in enumerate(path.stages, 1) if any(step.number == first_met for step in stage.steps)), len(path.stages)
+        )
         yield f"All rules are met once {f'stage {last}' if len(path.stages) > 1 else 'this'} is complete."
     for deadline in deadlines(path):
         number = next(at for at, stage in enumerate(path.stages, 1) if any(step.number == deadline.step for step in stage.steps))
