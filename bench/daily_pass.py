@@ -19,13 +19,12 @@ from collections.abc import Iterator
 from functools import partial
 from itertools import groupby, islice
 from pathlib import Path
-from typing import Any
 from unittest.mock import patch
 
 from fleet_courses import measured
 from fleet_estate import COLUMNS, MAPPING, save_estate
 
-from supportable.advisor import Advice, Advisor
+from supportable.advisor import Advisor
 from supportable.evidence.read import Reading
 from supportable.facts.deployment import derive
 from supportable.facts.fact import Source
@@ -43,7 +42,7 @@ from supportable.serve.storage.folder import Folder
 ROOT = Path(__file__).parents[1]
 sys.path.insert(0, str(ROOT / "tests"))
 
-from stored_deployments import add_reading  # noqa: E402 - after the path is set
+from stored_deployments import add_reading, counted_judgements  # noqa: E402 - after the path is set
 
 FIRST = "2027-01-11"
 PASSES = (
@@ -53,14 +52,6 @@ PASSES = (
     ("a policy update", "2027-01-13", "new"),
 )
 RECIPIENTS = (Recipient(MAIL, "all@example.com"), *(Recipient(MAIL, f"k{number}@example.com", (f"K{number}",)) for number in range(300)))
-
-
-class CountingAdvisor(Advisor):
-    checks = 0
-
-    def check(self, *arguments: Any, **options: Any) -> Advice:
-        self.checks += 1
-        return super().check(*arguments, **options)
 
 
 def clusters(file: Path, count: int) -> list[list[dict[str, str]]]:
@@ -103,14 +94,14 @@ def main(count: int = 10_000) -> None:
             database.commit()
         sample = [reading_of(nodes) for nodes in estate[:100]]
         del estate
-        advisor = CountingAdvisor()
+        advisor = Advisor()
         advisor.check(sample[0], as_of=FIRST)
         for title, day, policy in PASSES:
             with patch("supportable.serve.renewal.policy_digest", return_value=policy):
-                renewal, advisor.checks = Renewal(folder, advisor, partial(advisor.question, day), notify=True), 0
+                renewal = Renewal(folder, advisor, partial(advisor.question, day), notify=True)
             gc.freeze()
             gc.set_threshold(10_000, 10, 10)
-            with open_database(folder.database) as database:
+            with open_database(folder.database) as database, counted_judgements() as judged:
                 query = "SELECT count(*) FROM sources WHERE policy = ? AND due > ?"
                 due, before = count - database.rows(query, renewal.policy, day)[0][0], outbox.counts(database)["pending"]
                 started = time.process_time(), time.monotonic()
@@ -120,7 +111,7 @@ def main(count: int = 10_000) -> None:
                 assert database.rows("SELECT count(*) FROM sources WHERE policy = ? AND day = ?", renewal.policy, day)[0][0] == count
                 messages = outbox.counts(database)["pending"] - before
             times = f"{processor:7.2f} s ({wall:.2f} s wall){processor / reference:7.2f} times"
-            print(f"{title:<33}{due:>6} due{advisor.checks:>6} judged{messages:>5} messages{times}", flush=True)
+            print(f"{title:<33}{due:>6} due{len(judged):>6} judged{messages:>5} messages{times}", flush=True)
         dates = DueDates(whole_packs((), (), advisor.question().cache))
         due_dates = [list(due_within_a_year(dates, reading)) for reading in sample]
         days, mean = len({day for own in due_dates for day in own}), sum(map(len, due_dates)) / len(due_dates)

@@ -2,11 +2,15 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+from contextlib import contextmanager
 from hashlib import sha256
+from typing import Any
+from unittest.mock import patch
 
 from supportable.advisor import Advisor
 from supportable.evidence.read import Reading
-from supportable.serve import clock
+from supportable.serve import clock, deployment_answers
 from supportable.serve.renewal import Renewal
 from supportable.serve.storage.database import Database
 from supportable.serve.storage.folder import Folder
@@ -24,6 +28,19 @@ def add_reading(database: Database, name: str, reading: Reading, *, owner: str =
     columns = "tenant, deployment, number, at, person, how, name, status, headline, digest, known"
     values = (name, number, clock.now(), name, sha256(text.encode()).hexdigest(), text)
     database.write(f"INSERT INTO readings ({columns}) VALUES ('local', ?, ?, ?, '', 'sent', ?, '', '', ?, ?)", *values)
+
+
+@contextmanager
+def counted_judgements() -> Iterator[list[str]]:
+    """Yield a list that gets the date of every answer that a pass works out."""
+    days, original = list[str](), deployment_answers.answer_in_context
+
+    def counting(*arguments: Any, **options: Any) -> Any:
+        days.append(options["as_of"])
+        return original(*arguments, **options)
+
+    with patch.object(deployment_answers, "answer_in_context", counting):
+        yield days
 
 
 def renewal_of(folder: Folder, advisor: Advisor, days_ahead: int = 0) -> Renewal:

@@ -7,7 +7,7 @@ import pytest
 import time_machine
 
 from running_console import EXAMPLES
-from stored_deployments import add_reading, renewal_of
+from stored_deployments import add_reading, counted_judgements, renewal_of
 from supportable.advisor import Advisor
 from supportable.evidence.plain_values import deployment_from
 from supportable.evidence.read import Reading, read_evidence
@@ -44,25 +44,14 @@ def advisor():
     return Advisor()
 
 
-class Counting:
-    """An advisor that counts its checks."""
-
-    def __init__(self, advisor):
-        self.question, self._advisor, self.checks = advisor.question, advisor, 0
-
-    def check(self, *arguments, **options):
-        self.checks += 1
-        return self._advisor.check(*arguments, **options)
-
-
 def prepared(tmp_path, advisor, readings):
-    folder, counting = Folder(tmp_path), Counting(advisor)
+    folder = Folder(tmp_path)
     upgrade(folder.database)
     with open_database(folder.database) as database:
         for name, reading in readings.items():
             add_reading(database, name, reading)
         database.commit()
-    return folder, counting, renewal_of(folder, counting)
+    return folder, renewal_of(folder, advisor)
 
 
 def stored(folder):
@@ -99,6 +88,7 @@ def test_judging_only_what_is_due_stores_the_same_as_judging_everything(tmp_path
     readings = {
         "windows": sql("windows", 2019, 2016),
         "sql": sql("sql", 2017, 2022, node={"virtual": True, "hypervisor": "vmware", "hypervisor_version": "8.0"}),
+        "host": sql("host", 2022, 2022, node={"hypervisor": "hyper-v", "hypervisor_version": "2016"}),
         "minor": cluster("minor", {"release": "RHEL 9", "minor_release": 8}, "pacemaker"),
         "suse": cluster("suse", {"release": "SLES 15", "service_pack": 7}, "pacemaker"),
         "waived": waived(advisor),
@@ -109,25 +99,24 @@ def test_judging_only_what_is_due_stores_the_same_as_judging_everything(tmp_path
     days = ["2026-12-30", "2026-12-31", "2027-01-01", "2027-01-12", "2027-01-13", "2027-01-14"]
     days += [f"2027-02-{day:02}" for day in (1, 2, 3, 20, 21, 22)]
     days += [clock.add_days("2027-03-01", offset) for offset in sorted(random.Random(40).sample(range(1000), 6))]
-    folder, counting, renewal = prepared(tmp_path, advisor, readings)
+    folder, renewal = prepared(tmp_path, advisor, readings)
     checks, changed, before = {}, set(), {}
     for day in days:
-        with time_machine.travel(noon(day)):
-            counting.checks = 0
+        with time_machine.travel(noon(day)), counted_judgements() as counted:
             renewal.check()
-            checks[day], now = counting.checks, stored(folder)
+            checks[day], now = len(counted), stored(folder)
             assert now == judged(advisor, readings), day
         changed |= {(name, day) for name in before if before[name][1] != now[name][1]}
         before = now
 
     assert {("windows", "2027-01-13"), ("waived", "2027-02-02"), ("waived", "2027-02-21")} <= changed
     assert {name for name, _ in changed} >= set(readings) - {"contract"}
-    assert checks["2027-02-03"] == 1
+    assert checks["2027-02-03"] == 1 and ("host", "2027-01-13") in changed and checks["2027-01-13"] < len(readings)
     assert checks["2026-12-31"] == checks["2027-01-14"] == 0 and checks["2027-02-02"] == 1
 
 
 def test_equal_facts_are_judged_once_and_each_answer_is_still_its_own(tmp_path, advisor, monkeypatch):
-    """Names and a shared domain make no difference, but an answer that names a node or a domain is not given to another cluster."""
+    """Names and a shared domain make no difference, and an answer names the nodes and domains of its own cluster."""
     monkeypatch.setattr(deployment_answers, "SHARE_FROM", 0)
     monkeypatch.setattr(deployment_answers, "BATCH", 4)
     readings = {}
@@ -135,12 +124,35 @@ def test_equal_facts_are_judged_once_and_each_answer_is_still_its_own(tmp_path, 
         readings[f"{name}1"] = sql(f"{name}1", 2019, 2022, domains=(f"{name}.example",) * 2)
         readings[f"{name}2"] = sql(f"{name}2", 2016, 2022, domains=(f"{name}.example", "other.example"))
         readings[f"{name}3"] = sql(f"{name}3", 2022, 2022, node={"domain_role": "domain controller"})
-    folder, counting, renewal = prepared(tmp_path, advisor, readings)
+        readings[f"{name}4"] = sql(f"{name.upper()}4", 2019, 2012, nodes=("é.example", "if" if name == "beta" else "x"))
+    folder, renewal = prepared(tmp_path, advisor, readings)
 
-    renewal.check()
+    with counted_judgements() as counted:
+        renewal.check()
 
     assert stored(folder) == judged(advisor, readings)
-    assert "beta3-first" in repr(stored(folder)["beta3"]) and counting.checks < len(readings)
+    assert "eta3-first" in repr(stored(folder)["beta3"]) and len(counted) < len(readings)
+
+
+def test_an_unchanged_answer_is_not_confirmed_for_evidence_that_arrived_meanwhile(tmp_path, advisor, monkeypatch):
+    """A reading that is stored while the pass judges the one before leaves its deployment due."""
+    folder, renewal = prepared(tmp_path, advisor, {"db": sql("db", 2022, 2022)})
+    renewal.check()
+    newer, confirm = sql("db", 2019, 2012), deployment_answers.confirm_answer
+
+    def after_a_new_reading(database, *arguments, **options):
+        add_reading(database, "db", newer, number=2)
+        return confirm(database, *arguments, **options)
+
+    with open_database(folder.database) as database:
+        database.write("UPDATE sources SET policy = 'earlier'")
+        database.commit()
+    with monkeypatch.context() as patched:
+        patched.setattr(deployment_answers, "confirm_answer", after_a_new_reading)
+        renewal.check()
+    renewal.check()
+
+    assert stored(folder) == judged(advisor, {"db": newer})
 
 
 def test_the_release_of_one_node_ends_whatever_the_others_run(tmp_path, advisor):
@@ -148,7 +160,7 @@ def test_the_release_of_one_node_ends_whatever_the_others_run(tmp_path, advisor)
     reported = {"name": "first", "os": {"release": "RHEL 9"}}
     lists = {"silent": [reported, {"name": "second"}], "partial": {"partial": True, "items": [reported]}, "none": [{"name": "second"}]}
     facts = {name: deployment_from({"nodes": nodes, "cluster": {"service": "pacemaker"}}) for name, nodes in lists.items()}
-    folder, _, renewal = prepared(tmp_path, advisor, {name: Reading(deployment, (), ()) for name, deployment in facts.items()})
+    folder, renewal = prepared(tmp_path, advisor, {name: Reading(deployment, (), ()) for name, deployment in facts.items()})
 
     with time_machine.travel(noon("2032-05-01")):
         renewal.check()
@@ -161,7 +173,7 @@ def test_the_release_of_one_node_ends_whatever_the_others_run(tmp_path, advisor)
 def test_a_pass_over_many_deployments_is_one_run_and_a_broken_one_stops_no_other(tmp_path, advisor, monkeypatch, caplog):
     """The events of all batches are released together, and the broken deployment is reported."""
     monkeypatch.setattr(deployment_answers, "BATCH", 2)
-    folder, _, renewal = prepared(tmp_path, advisor, {f"db{number}": sql(f"db{number}", 2019, 2016) for number in range(5)})
+    folder, renewal = prepared(tmp_path, advisor, {f"db{number}": sql(f"db{number}", 2019, 2016) for number in range(5)})
     with open_database(folder.database) as database:
         for day in ("2027-01-12", "2027-01-13"):
             with time_machine.travel(noon(day)):

@@ -6,6 +6,7 @@ A default that would make a clause fail is withdrawn and its fact is asked for, 
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
+from typing import cast
 
 from supportable.answer.context import Context
 from supportable.answer.defaults import REQUIRED, Defaulted, doubted, fill_defaults, is_assumed, with_values
@@ -45,6 +46,9 @@ def apply_defaults(ground: Context, *, fixing: bool = False, strict: Sequence[Ju
     With `fixing`, used for plans, defaults that only make a clause apply are kept, because the plan will fix the known facts that break
     it.
     """
+    memory = None if fixing else ground.memory
+    if memory is not None and memory.last_defaults[0] is ground:
+        return cast("WithDefaults", memory.last_defaults[1])
     strict = strict or ground.run(ground.known)
     failing = {outcome.clause.id for outcome in strict if outcome.code == FALSE}
     asked = set(doubted(ground.known))
@@ -62,7 +66,10 @@ def apply_defaults(ground: Context, *, fixing: bool = False, strict: Sequence[Ju
         if not broken - asked:
             break
         asked |= broken
-    return WithDefaults(supposed=supposed, deployment=looks.deployment, looks=looks, judged=tuple(judged), asked=frozenset(asked))
+    found = WithDefaults(supposed=supposed, deployment=looks.deployment, looks=looks, judged=tuple(judged), asked=frozenset(asked))
+    if memory is not None:
+        memory.last_defaults = (ground, found)
+    return found
 
 
 def _broken(ground: Context, judged: Iterable[Judged], failing: set[str], looks: Evaluator, fixing: bool) -> set[str]:

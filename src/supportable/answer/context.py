@@ -95,10 +95,14 @@ def context_of(judgement: Judgement) -> Context:
 
 def context_among_many(deployment: Deployment, packs: Sequence[Compiled], memory: SharedCache) -> Context:
     """Return the context without a judgement or waivers; strict verdicts are computed only for the user's own issuers."""
+    return context_for_packs(deployment, packs, applying=own_issuers_applying(deployment, packs), memory=memory)
+
+
+def own_issuers_applying(deployment: Deployment, packs: Sequence[Compiled], waivers: Sequence[WaiverStatus] = ()) -> Collection[str]:
+    """Return the issuers of the user's own packs whose documents surely apply."""
     listed = involved_issuers()
     own = [pack for pack in packs if pack.pack.issuer not in listed]
-    applying = {verdict.issuer for verdict in judge(deployment, own) if verdict.surely_applies} if own else ()
-    return context_for_packs(deployment, packs, applying=applying, memory=memory)
+    return {verdict.issuer for verdict in judge(deployment, own, waivers) if verdict.surely_applies} if own else ()
 
 
 def context_for_packs(

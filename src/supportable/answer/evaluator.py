@@ -45,6 +45,8 @@ class SharedCache:
         self._judged: dict[int, list[list[Judged]]] = {}
         self.worded: dict[int, _TextInputs] = {}
         self.results: dict[Hashable, Any] = {}
+        self.last_defaults: tuple[object, object] = (None, None)
+        """The last context that defaults were applied to, and the result: its answer and its life cycles both need it."""
 
     def judged(self, pack: Pack, codes: Sequence[int]) -> list[Judged]:
         """Return the clauses of a pack that may apply, with their outcomes."""

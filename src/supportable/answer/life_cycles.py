@@ -8,12 +8,13 @@ from __future__ import annotations
 from typing import NamedTuple
 
 from supportable.answer.consistent_defaults import apply_defaults
-from supportable.answer.context import context_of
+from supportable.answer.context import Context, context_of
 from supportable.answer.end_dates import End, last_day, what_ends
 from supportable.answer.evaluator import Evaluator
 from supportable.answer.findings import failures, matrices_of, problem_of
 from supportable.answer.parts import Problem
 from supportable.answer.required_questions import is_life_cycle
+from supportable.facts.deployment import Deployment
 from supportable.policy.compile import FALSE, TRUE
 from supportable.verdict.judge import Judgement
 
@@ -34,12 +35,16 @@ class LifeCycles(NamedTuple):
 
 def life_cycles_of(judgement: Judgement) -> LifeCycles:
     """Return the life-cycle information for a single machine or a single product."""
-    ground = context_of(judgement)
-    strict = [judged for judged in ground.run(ground.known) if is_life_cycle(judged.pack)]
+    return life_cycles_in(context_of(judgement), judgement.deployment)
+
+
+def life_cycles_in(ground: Context, deployment: Deployment) -> LifeCycles:
+    """Return the life-cycle information for a deployment whose context was already made."""
+    strict = ground._replace(packs=tuple(pack for pack in ground.packs if is_life_cycle(pack.pack))).run(ground.known)
     failed = failures(ground.known, [judged for judged in strict if judged.code == FALSE and ground.counts(judged)], strict)
     ended = {
         problem.text: problem
-        for problem in (problem_of(failure, Evaluator(judgement.deployment)) for failure in failed if not failure.bought)
+        for problem in (problem_of(failure, Evaluator(deployment, ground.memory)) for failure in failed if not failure.bought)
     }
     gone = {what_ends(End("", None), failure.judged, ground.known) for failure in failed}
     settled = apply_defaults(ground)

@@ -7,7 +7,7 @@ a point that no document covers; a missing fact. A vendor that is not involved n
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from typing import Any
 
 from supportable.answer.assumptions import assumptions
@@ -59,30 +59,42 @@ _OF_HOSTS = "only the release and the stated features of the hosts were checked"
 
 def answer_of(judgement: Judgement, memory: SharedCache | None = None) -> Answer:
     """Return the answer for a judgement. A `memory` saves work where similar deployments are answered by the same packs."""
-    whole, alike = with_unattributed(judgement.deployment)
+
+    def context_for(deployment: Deployment) -> Context:
+        return context_of(judgement._replace(deployment=deployment))._replace(memory=memory)
+
+    return answer_in_context(judgement.deployment, context_for, as_of=judgement.as_of, brief=False)
+
+
+def answer_in_context(deployment: Deployment, context_for: Callable[[Deployment], Context], *, as_of: str, brief: bool) -> Answer:
+    """Return the answer for a deployment; `brief` leaves out passed checks and notes on documents.
+
+    `context_for` is called with the deployment, or with one that has further facts by assumption.
+    """
+    whole, alike = with_unattributed(deployment)
     whole, left = with_uncollected_nodes(whole)
-    ground = context_of(judgement._replace(deployment=whole))._replace(memory=memory)
-    answer = _answer(ground, whole, brief=False)._replace(**_typed(whole))
+    ground = context_for(whole)
+    answer = _answer(ground, whole, brief=brief)._replace(**_typed(whole))
     if alike is not None and answer.status != NOT_SUPPORTED:
         answer = answer._replace(assumed=(alike, *answer.assumed))
     if answer.status == OPEN and answer.questions and answer.questions[0].fields == (IDENTITY[0].field,):
-        answer = _with_likely_system(answer, judgement._replace(deployment=whole))
+        answer = _with_likely_system(answer, whole, context_for, as_of=as_of)
     if left is not None and answer.status != NOT_SUPPORTED:
-        questions = (*answer.questions[: QUESTIONS_MAX - 1], collect_question(judgement.deployment))
+        questions = (*answer.questions[: QUESTIONS_MAX - 1], collect_question(deployment))
         answer = answer._replace(assumed=(left, *answer.assumed), questions=questions)
-    return _finished(answer, ground, judgement.as_of)
+    return _finished(answer, ground, as_of)
 
 
-def _with_likely_system(answer: Answer, judgement: Judgement) -> Answer:
+def _with_likely_system(answer: Answer, deployment: Deployment, context_for: Callable[[Deployment], Context], *, as_of: str) -> Answer:
     """Ask whether the operating system is the one that the evidence suggests, and add what follows if it is."""
     # Imported here because most deployments name their system, and the command must start fast.
     from supportable.answer.likely_system import likely_system
 
-    if (likely := likely_system(judgement.deployment)) is None:
+    if (likely := likely_system(deployment)) is None:
         return answer
     name, supposed = likely
-    ground = context_of(judgement._replace(deployment=supposed))
-    then = _finished(_answer(ground, supposed, brief=True), ground, judgement.as_of)
+    ground = context_for(supposed)
+    then = _finished(_answer(ground, supposed, brief=True), ground, as_of)
     remains = then.status == OPEN and then.questions and not then.findings
     outcome = f" If so, the next question is: {then.questions[0].text}" if remains else f" If so: {then.headline}"
     question = answer.questions[0]._replace(text=f"Do the nodes run {name}, for which the cluster software was built?{outcome}")

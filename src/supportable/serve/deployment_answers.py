@@ -3,28 +3,36 @@
 from __future__ import annotations
 
 import logging
-from collections.abc import Hashable, Iterator, Sequence
-from functools import cached_property
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import suppress
+from functools import cached_property, partial
 from typing import NamedTuple
 
 from supportable.advisor import Advice, Advisor
-from supportable.answer.life_cycles import Ending, life_cycles_of
+from supportable.answer.context import Context, context_for_packs, context_of, own_issuers_applying
+from supportable.answer.evaluator import SharedCache
+from supportable.answer.life_cycles import Ending, life_cycles_in
+from supportable.answer.make import answer_in_context
+from supportable.checking import with_packs
 from supportable.errors import Problem, SupportableError
 from supportable.evidence.read import Reading
+from supportable.facts.contracts import with_active_contracts
 from supportable.facts.deployment import Deployment
 from supportable.policy.clauses import Pack
 from supportable.policy.load import whole_packs
+from supportable.policy.question import Question
 from supportable.serve import clock
 from supportable.serve.due_dates import DueDates
-from supportable.serve.equal_facts import EqualFacts, names_a_node
+from supportable.serve.equal_facts import EqualFacts
 from supportable.serve.refusals import Refusal
 from supportable.serve.storage import sources
-from supportable.serve.storage.answers import JudgedSystem, StoreOptions, new_run, store_answers, stored_summary
+from supportable.serve.storage.answers import JudgedSystem, StoreOptions, confirm_answer, new_run, store_answers, stored_summary
 from supportable.serve.storage.database import Database
 from supportable.serve.storage.knowledge import knowledge_from_json
 from supportable.serve.storage.sources import Basis, Source
-from supportable.serve.storage.summaries import Summary, summary_of
+from supportable.serve.storage.summaries import Summary, summary_of, summary_to_json
 from supportable.verdict.judge import Judgement
+from supportable.verdict.waivers import WaiverStatus
 
 BATCH = 100
 """Answers per commit. Requests that write wait for one batch at most."""
@@ -42,6 +50,10 @@ class Result(NamedTuple):
     due: str
 
 
+_Shared = dict[bytes, tuple[Result, str]]
+"""Results for anonymous deployments, each with its summary as JSON."""
+
+
 def _known_nodes_only(deployment: Deployment) -> Deployment | None:
     """Return the deployment with only the nodes whose release is known, if it has such nodes and may have others."""
     nodes = deployment.listing("nodes")
@@ -53,11 +65,15 @@ def _known_nodes_only(deployment: Deployment) -> Deployment | None:
 
 def endings_of(judgement: Judgement) -> tuple[Ending, ...]:
     """Return the end-of-support dates of a deployment. A node's release counts even if other nodes have not reported."""
-    endings = life_cycles_of(judgement).endings
-    if (known := _known_nodes_only(judgement.deployment)) is None:
+    return _endings(judgement.deployment, lambda deployment: context_of(judgement._replace(deployment=deployment)))
+
+
+def _endings(deployment: Deployment, context_for: Callable[[Deployment], Context]) -> tuple[Ending, ...]:
+    endings = life_cycles_in(context_for(deployment), deployment).endings
+    if (known := _known_nodes_only(deployment)) is None:
         return endings
     listed = {ending.text for ending in endings}
-    return (*endings, *(ending for ending in life_cycles_of(judgement._replace(deployment=known)).endings if ending.text not in listed))
+    return (*endings, *(ending for ending in life_cycles_in(context_for(known), known).endings if ending.text not in listed))
 
 
 class DeploymentAnswers:
@@ -79,16 +95,18 @@ class DeploymentAnswers:
     def result_of(self, advice: Advice) -> Result:
         """Return what is stored of an answer."""
         judgement = advice.judgement
-        waivers, day = tuple(status.waiver for status in judgement.waivers), judgement.as_of
-        judged = filter(None, (judgement.deployment, _known_nodes_only(judgement.deployment)))
-        due = min(self.due_dates.for_reading(Reading(deployment, (), (), waivers), day) for deployment in judged)
-        return Result(summary_of(advice.answer, judgement.deployment, endings_of(judgement)), day, due)
+        summary = summary_of(advice.answer, judgement.deployment, endings_of(judgement))
+        return self._result(summary, judgement.deployment, judgement.waivers, judgement.as_of)
+
+    def _result(self, summary: Summary, deployment: Deployment, statuses: Sequence[WaiverStatus], day: str) -> Result:
+        waivers, judged = tuple(status.waiver for status in statuses), filter(None, (deployment, _known_nodes_only(deployment)))
+        return Result(summary, day, min(self.due_dates.for_reading(Reading(variant, (), (), waivers), day) for variant in judged))
 
     def store(self, database: Database, source: Source, result: Result, *, digest: str = "", run: str = "") -> None:
         """Store an answer in the caller's transaction; with a `digest`, only if the last reading still has it."""
         stored = sources.deployment(database, source.tenant, source.deployment)
         if digest in ("", stored.digest):
-            basis, system = Basis(stored.digest, "", result.day, self._policy), JudgedSystem("", stored.name, stored.owner, 0)
+            basis, system = self._basis(stored.digest, result), JudgedSystem("", stored.name, stored.owner, 0)
             store_answers(database, source, basis, [result.summary], [system], sources.Notes(), StoreOptions(result.due, self._notify, run))
 
     def postpone(self, database: Database, source: Source, basis: Basis) -> None:
@@ -99,40 +117,59 @@ class DeploymentAnswers:
 
     def renew(self, database: Database, due: Sequence[Source], day: str) -> Iterator[dict[Source, Problem]]:
         """Judge deployments for a date, `BATCH` of them per step and commit; yield why any of a batch could not be judged."""
-        shared: dict[Hashable, Result] | None = {} if len(due) >= SHARE_FROM else None
-        run = new_run()
+        shared: _Shared | None = {} if len(due) >= SHARE_FROM else None
+        run, memory = new_run(), SharedCache()
         for start in range(0, len(due), BATCH):
-            results, failures = {}, {}
+            results, failures, memory = {}, {}, SharedCache() if memory.full else memory
+            # Today is not passed by name, so that a waiver ends at its exact moment, as on the deployment's page.
+            judge = partial(self._judge, question=self._advisor.question(None if day == clock.today() else day), memory=memory)
             for source in due[start : start + BATCH]:
                 try:
                     stored = sources.deployment(database, source.tenant, source.deployment)
                 except Refusal:
                     continue  # deleted meanwhile
                 try:
-                    results[source] = (stored.digest, self._judge(stored.known, day, shared))
+                    results[source] = (stored, self._shared_result(stored.known, shared, judge) or judge(stored.known))
                 except Exception as error:
                     failures[source] = self._problem(source, error)
-            if results:
-                database.begin()
-            for source, (digest, result) in results.items():
-                try:
-                    self.store(database, source, result, digest=digest, run=run)
-                except Refusal:
-                    continue
+            for source, (stored, result) in results.items():
+                basis = self._basis(stored.digest, result)
+                if not confirm_answer(database, source, basis, result.summary, owner=stored.owner, due=result.due):
+                    with suppress(Refusal):
+                        self.store(database, source, result, digest=stored.digest, run=run)
             database.commit()
             yield failures
 
-    def _judge(self, text: str, day: str, shared: dict[Hashable, Result] | None) -> Result:
-        known = knowledge_from_json(text)
-        key = None if shared is None else self._equal_facts.key(known)
-        if shared is not None and (found := shared.get(key)):
-            return found
-        # Today is not passed by name, so that a waiver ends at its exact moment, as on the deployment's page.
-        as_of = None if day == clock.today() else day
-        result = self.result_of(self._advisor.check(known.reading, answers=dict.fromkeys(known.nobody_knows), as_of=as_of))
-        if shared is not None and len(shared) < SHARED_MAX and not names_a_node(result.summary, known.reading.deployment):
-            shared[key] = result
-        return result
+    def _basis(self, digest: str, result: Result) -> Basis:
+        return Basis(digest, "", result.day, self._policy)
+
+    def _shared_result(self, known: str, shared: _Shared | None, judge: Callable[[str], Result]) -> Result | None:
+        """Return the result of all deployments with these facts, with the names of this one; `None` if it has to be judged alone."""
+        if shared is None or (anonymous := self._equal_facts.anonymous(known)) is None:
+            return None
+        if (found := shared.get(key := anonymous.key)) is None:
+            result = judge(anonymous.known)
+            found = (result, summary_to_json(result.summary))
+            if len(shared) < SHARED_MAX:
+                shared[key] = found
+        result, text = found
+        summary = anonymous.named(result.summary, text)
+        return None if summary is None else result._replace(summary=summary)
+
+    def _judge(self, known: str, *, question: Question, memory: SharedCache) -> Result:
+        """Return the result of `Advisor.check`, without the strict verdicts and the parts of the answer that are not stored."""
+        deployment, packs, waivers, *_ = with_packs(knowledge_from_json(known).reading, self._advisor.packs(question), question)
+        issuers = {issuer: place for place, issuer in enumerate(dict.fromkeys(pack.pack.issuer for pack in packs))}
+        packs.sort(key=lambda pack: issuers[pack.pack.issuer])  # as in verdicts
+        applying = own_issuers_applying(with_active_contracts(deployment, question.as_of), packs, waivers)
+        make_context = partial(context_for_packs, packs=packs, applying=applying, waivers=waivers, memory=memory)
+        ground = make_context(deployment)
+
+        def context_for(other: Deployment) -> Context:
+            return ground if other is deployment else make_context(other)
+
+        answer = answer_in_context(deployment, context_for, as_of=question.as_of, brief=True)
+        return self._result(summary_of(answer, deployment, _endings(deployment, context_for)), deployment, waivers, question.as_of)
 
     def _problem(self, source: Source, error: Exception) -> Problem:
         if isinstance(error, SupportableError):

@@ -1,22 +1,27 @@
 """The first date on which an answer can change while facts and policies stay the same. It may be too early, but is never too late.
 
 An answer depends on the date through the documents, rules and table rows of packs, the age of the policy data, waivers and contracts.
-The rows of a pack count only for deployments that one of its rules can apply to; the other dates of packs are rare, and count for all.
+A row counts only for deployments that it concerns, and that a rule with its table can apply to. The other dates of packs are rare,
+and count for all.
 """
 
 from __future__ import annotations
 
 from bisect import bisect_right
-from collections.abc import Iterable, Iterator, Sequence
-from functools import cache
+from collections.abc import Hashable, Iterable, Iterator, Sequence
+from functools import cache, lru_cache, partial
 from typing import NamedTuple
 
 from supportable.answer.headline import STALE_AFTER_DAYS
 from supportable.evidence.read import Reading
-from supportable.facts.conditions import Condition, InMatrix, conjuncts, walk
+from supportable.facts.conditions import Condition, InMatrix, Matrix, conjuncts, holds, walk
 from supportable.facts.dates import NO_DATE, add_days
+from supportable.facts.deployment import Deployment
+from supportable.facts.fact import Value, _Absent
+from supportable.facts.fields import FIELDS
 from supportable.facts.truth import Truth
-from supportable.policy.clauses import Pack, calendar_of
+from supportable.facts.vocabulary import table
+from supportable.policy.clauses import Clause, Pack, calendar_of
 from supportable.policy.evaluate import evaluate
 from supportable.policy.topics import topics_of
 
@@ -24,12 +29,21 @@ _AROUND_A_MOMENT = range(-1, 3)
 """A waiver ends at a moment in UTC. In any time zone, the first pass after it is on one of these days from its date."""
 
 
-class _DatedPack(NamedTuple):
-    """The dates of a pack, and for each rule the numbers of the undated conditions without which it does not apply."""
+_Cells = tuple[Value | _Absent | None, ...]
+"""The values of a deployment or of one node for the columns of a table; `None` is unknown."""
 
+
+class _DatedTable(NamedTuple):
+    """A table and its dates; `in_requirement` is whether a requirement uses it.
+
+    For each rule that uses it, `rules` has the numbers of the undated conditions without which the rule does not apply.
+    """
+
+    matrix: Matrix
     dates: Sequence[str]
     rules: frozenset[tuple[int, ...]]
     has_topics: bool
+    in_requirement: bool
 
 
 def _dates(pack: Pack) -> list[str]:
@@ -51,29 +65,67 @@ def _own_dates(reading: Reading) -> Iterator[str]:
             yield add_days(until, 1)
 
 
+def _tables_used(clause: Clause, pack: Pack) -> set[str]:
+    """Return the tables that an answer can read for a clause. It reads the dates of minor releases directly, whichever clause applies."""
+    if any(minors.document == first.id for minors in table("minor_releases") for first in pack.documents[:1]):
+        return {matrix.id for matrix in pack.matrices}
+    prevailing = [other.applies for rule in clause.yields_to for other in pack.clauses if other.id == rule.clause]
+    conditions = (clause.applies, clause.requires, clause.offer and clause.offer.bought, *prevailing)
+    return {part.matrix for whole in conditions if whole is not None for part in walk(whole) if isinstance(part, InMatrix)}
+
+
+def _cells(matrix: Matrix, deployment: Deployment) -> set[_Cells]:
+    nodes = [node.values for node in deployment.listing("nodes").items] or [{}]
+    return {tuple((node if FIELDS[name].listing == "nodes" else deployment.values).get(name) for name in matrix.columns) for node in nodes}
+
+
+def _as_seen(matrix: Matrix, values: _Cells, *, can_fail: bool) -> object:
+    """Return all that an answer can take from a table.
+
+    Of a row that does not match, this is its cells for unknown facts, which may be assumed later. If a rule `can_fail` by the table, it is
+    also the columns that differ, which the text of a problem mentions.
+    """
+    matching, reasons = [], set[Hashable]()
+    for lapsed, rows in enumerate((matrix.rows, matrix.ended)):
+        for row in rows:
+            cells = [(cell, value) for cell, value in zip(row.cells, values, strict=True) if cell is not None]
+            differing = [cell.field for cell, value in cells if value is not None and holds(cell, value) is Truth.FALSE]
+            if not differing:
+                matching.append((lapsed, row))
+            elif not lapsed:
+                reasons.update((row.listed, cell) for cell, value in cells if value is None)
+                reasons.update((row.listed, field) for field in differing if can_fail)
+    return matching, reasons
+
+
 class DueDates:
     """Made from packs with all their dates."""
 
     def __init__(self, packs: Iterable[Pack]) -> None:
         numbers: dict[Condition, int] = {}
         common: set[str] = set()
-        self._packs: list[_DatedPack] = []
+        self._tables: list[_DatedTable] = []
         for pack in packs:
             common.update(_dates(pack._replace(matrices=())))
             if pack.documents:
                 common.add(add_days(max(document.retrieved for document in pack.documents), STALE_AFTER_DAYS + 1))
-            if any(matrix.dated for matrix in pack.matrices):
-                undated = (
-                    [part for part in conjuncts(clause.applies) if not any(isinstance(inner, InMatrix) for inner in walk(part))]
-                    for clause in pack.clauses
-                )
-                rules = frozenset(tuple(numbers.setdefault(part, len(numbers)) for part in parts) for parts in undated)
-                self._packs.append(_DatedPack(_dates(pack), rules, bool(pack.topic_rules)))
+            dated = [matrix for matrix in pack.matrices if matrix.dated]
+            rules: dict[str, set[tuple[int, ...]]] = {matrix.id: set() for matrix in dated}
+            required: set[str] = set()
+            for clause in pack.clauses if dated else ():
+                for name in _tables_used(clause, pack) & rules.keys():
+                    parts = (part for part in conjuncts(clause.applies) if not any(isinstance(inner, InMatrix) for inner in walk(part)))
+                    rules[name].add(tuple(numbers.setdefault(part, len(numbers)) for part in parts))
+                    required |= {name} if clause.kind == "requirement" else set()
+            for matrix in dated:
+                dates = _dates(pack._replace(documents=(), clauses=(), matrices=(matrix,)))
+                self._tables.append(_DatedTable(matrix, dates, frozenset(rules[matrix.id]), bool(pack.topic_rules), matrix.id in required))
         self._common, self._conditions = sorted(common), list(numbers)
+        self._next_change = lru_cache(maxsize=4096)(self._find_change)
 
     def for_anything(self, day: str) -> str:
         """Return the next date on which the answer for a system without waivers and contracts can change."""
-        return min(_first_after(dates, day) for dates in (self._common, *(pack.dates for pack in self._packs)))
+        return min(_first_after(dates, day) for dates in (self._common, *(dated.dates for dated in self._tables)))
 
     def for_reading(self, reading: Reading, day: str) -> str:
         """Return the next date on which the answer for a deployment can change."""
@@ -87,9 +139,21 @@ class DueDates:
         def is_possible(number: int) -> bool:
             return evaluate(self._conditions[number], deployment, {}).truth is not Truth.FALSE
 
-        for date, pack in sorted(((_first_after(pack.dates, day), pack) for pack in self._packs), key=lambda pair: pair[0]):
-            if date >= due:
-                break
-            if (has_topics and pack.has_topics) or any(all(map(is_possible, rule)) for rule in pack.rules):
-                return date
+        for number, dated in enumerate(self._tables):
+            if _first_after(dated.dates, day) >= due:
+                continue
+            by_topic = has_topics and dated.has_topics
+            date = min(
+                self._next_change(number, values, day, can_fail=by_topic or dated.in_requirement)
+                for values in _cells(dated.matrix, deployment)
+            )
+            if date < due and (by_topic or any(all(map(is_possible, rule)) for rule in dated.rules)):
+                due = date
         return due
+
+    def _find_change(self, number: int, values: _Cells, day: str, *, can_fail: bool) -> str:
+        """Return the first date after a day on which a table says something else about these values."""
+        matrix, dates, *_ = self._tables[number]
+        seen = partial(_as_seen, values=values, can_fail=can_fail)
+        now = seen(matrix.on(day, day))
+        return next((date for date in dates if date > day and seen(matrix.on(date, date)) != now), NO_DATE)

@@ -5,7 +5,7 @@ Every waiver gets a status. A waiver never changes a clause's outcome: a failed 
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 
 from supportable.evidence.waiver import Waiver
 from supportable.facts.fact import Value, _Absent
@@ -23,8 +23,10 @@ class WaiverStatus(NamedTuple):
     why: str = ""
 
 
-def status_of(waivers: Iterable[Waiver], packs: Sequence[Pack], deployment: str, question: Question) -> tuple[WaiverStatus, ...]:
+def status_of(waivers: Collection[Waiver], packs: Sequence[Pack], deployment: str, question: Question) -> tuple[WaiverStatus, ...]:
     """Return the status of each waiver for the deployment with this name."""
+    if not waivers:
+        return ()
     known = {clause.id: (pack, clause) for pack in packs for clause in pack.clauses}
     set_aside = dict(entry for pack in packs for entry in pack.set_aside)
     return tuple(_status(waiver, known.get(waiver.clause), set_aside.get(waiver.clause), deployment, question) for waiver in waivers)

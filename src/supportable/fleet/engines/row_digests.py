@@ -27,7 +27,10 @@ from supportable.policy.versions import fields_of_assumptions
 
 
 class RowDigester:
-    """Computes row digests from the facts that an answer under these packs can depend on or mention."""
+    """Computes row digests from the facts that an answer under these packs can depend on or mention.
+
+    `columns` are the columns of these facts. Of the fields in `compared`, clauses test only whether the nodes agree.
+    """
 
     def __init__(self, packs: Sequence[Pack], topics: Collection[str] = ()) -> None:
         packs = [with_topics(pack, topics) for pack in packs]
@@ -52,10 +55,10 @@ class RowDigester:
                 exact |= {*fields_in(rest, pack.matrices), *(Counter(fields_in(clause.applies, pack.matrices)) - asked)}
                 exact |= set(re.findall(r"\{([\w.]+)", f"{clause.failed} {clause.fix}")) - own
                 compared |= own | set(asked)
-        self._compared = {name for name in compared - exact if FIELDS[name].kind == "text"}
+        self.compared = {name for name in compared - exact if FIELDS[name].kind == "text"}
         counted |= exact | compared
-        self._columns = {column for name in (*(counted & FIELDS.keys()), *topics) for column in (name, absent_column(name))}
-        self._columns |= {DOUBTS, *map(complete_column, LISTINGS)}
+        self.columns = {column for name in (*(counted & FIELDS.keys()), *topics) for column in (name, absent_column(name))}
+        self.columns |= {DOUBTS, *map(complete_column, LISTINGS)}
 
     def marks(self, batch: Any) -> Any:
         """Return the digest of each row."""
@@ -64,7 +67,7 @@ class RowDigester:
 
         sums = numpy.zeros(batch.num_rows, numpy.uint64)
         for name, column in zip(batch.schema.names, batch.columns, strict=True):
-            if name in self._columns:
+            if name in self.columns:
                 sums += _digests(name, column)
             elif name in FIELDS and implies_cluster(name):
                 # The mere presence of such a fact distinguishes a cluster from a machine.
@@ -82,9 +85,9 @@ class RowDigester:
             return sums
         parents = numpy.repeat(numpy.arange(len(column)), column.value_lengths().fill_null(0).to_numpy(zero_copy_only=False))
         own = numpy.full(len(items), _digest(listing, None), numpy.uint64)
-        for name in (field.name for field in items.type if field.name in self._columns):
+        for name in (field.name for field in items.type if field.name in self.columns):
             digests = _digests(name, items.field(name))
-            if name in self._compared:
+            if name in self.compared:
                 digests[_shared(digests, parents, len(column))] = _digest(name, None)
             own += digests
         # Mix each item's digest (SplitMix64) before summing, or two nodes could swap a fact unnoticed.

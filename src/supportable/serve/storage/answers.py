@@ -141,6 +141,18 @@ def store_answers(
         record_reminders(database, basis.day, stage, source.id)
 
 
+def confirm_answer(database: Database, source: Source, basis: Basis, summary: Summary, *, owner: str, due: str) -> bool:
+    """Move a deployment's answer to a new date and policy if nothing else about it would change; return whether it was moved."""
+    statement = """
+        UPDATE sources SET day = ?, policy = ?, due = ? WHERE tenant = ? AND id = ? AND facts = ? AND EXISTS (
+            SELECT 1 FROM deployments d CROSS JOIN readings r CROSS JOIN systems s
+            WHERE d.tenant = sources.tenant AND d.id = sources.deployment
+            AND r.tenant = d.tenant AND r.deployment = d.id AND r.number = d.number AND r.digest = sources.facts
+            AND s.tenant = d.tenant AND s.id = ? AND s.answer = ? AND s.name = d.name AND s.owner = ? AND d.owner = ?)"""
+    row = (system_id(source, ""), _answer_id(source, summary), term(owner) or NO_OWNER, owner)
+    return bool(database.write(statement, basis.day, basis.policy, due, source.tenant, source.id, basis.facts, *row))
+
+
 def stored_summary(database: Database, source: Source) -> Summary:
     """Return the stored answer of a deployment that has one."""
     return summary_from_json(database.rows("SELECT summary FROM answers WHERE tenant = ? AND source = ?", source.tenant, source.id)[0][0])
