@@ -1,4 +1,4 @@
-"""Logs of cases for the tests, and ways to reach below a store, as somebody with the database's own tools can."""
+"""Case logs for the tests, and helpers that modify a store directly in its database."""
 
 from __future__ import annotations
 

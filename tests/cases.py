@@ -1,4 +1,4 @@
-"""Generated cases: duties of the document the product starts from, and random courses of commands."""
+"""Generated cases: the duties of KB 810986, and random sequences of commands."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The search for deciding facts, once for all verdicts that leave the same clauses open over the same values."""
+"""Caches the search for deciding facts across verdicts with the same undecided clauses and values."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Generated packs and deployments, drawn once for all tests of fleets: to draw one costs more than most tests do with it."""
+"""Generated packs and deployments, shared by all fleet tests because generating them costs more than most tests."""
 
 from __future__ import annotations
 

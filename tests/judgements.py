@@ -1,4 +1,4 @@
-"""Judgements that reports are tried on: decided, undecided, silent, several issuers, many nodes, hostile names."""
+"""Judgements for testing reports: decided, undecided, not covered, several issuers, many nodes and hostile names."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What tests of labs share: a lab on disk, a run of it here or in a process that can be killed, and a look at processes."""
+"""Helpers for lab tests: writing a lab, running it in this process or in one that can be killed, and inspecting processes."""
 
 from __future__ import annotations
 

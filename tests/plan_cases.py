@@ -1,6 +1,6 @@
-"""Deployments to plan for, drawn by a seed over the fields that the policies read: mostly known, of every product and cluster family.
+"""Seeded deployments to plan for, over the fields that the policies read: mostly known, of every product and cluster family.
 
-They are made up, and right-shaped: a value comes from those that the clauses name for its field, nodes are alike with a few exceptions.
+They are synthetic but realistic: each value is one that the clauses name for its field, and nodes are identical with a few exceptions.
 """
 
 from __future__ import annotations

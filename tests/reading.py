@@ -1,4 +1,4 @@
-"""What tests of readers share: a text through its reader as a plain table, and where the real evidence is."""
+"""Helpers for reader tests: the facts of a text as a plain table, and the location of the real evidence."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""A sample inventory of 300 clusters, a row a node, with gaps and names that nobody knows; and its mapping."""
+"""A sample inventory of 300 clusters, one row per node, with gaps and unrecognised names, and its mapping."""
 
 from __future__ import annotations
 

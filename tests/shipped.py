@@ -1,4 +1,4 @@
-"""The packs that ship, and the work on packs that the tests of a run share: parsing, unpickling and compiling."""
+"""The built-in packs, and the work on packs that all tests of a run share: parsing, unpickling and compiling."""
 
 from __future__ import annotations
 

@@ -1,6 +1,6 @@
-"""Small spaces to plan in, drawn by a seed: packs, deployments and models over a few fields, so that every choice can be tried.
+"""Small seeded search spaces for plans: packs, deployments and models over a few fields, so that every choice can be tried.
 
-Drawn by `random`, not by strategies of hypothesis: drawing a pack of strategies takes a hundred times as long as judging by it.
+They use `random`, because generating a pack with Hypothesis takes a hundred times as long as evaluating it.
 """
 
 from __future__ import annotations

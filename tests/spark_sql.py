@@ -1,7 +1,7 @@
-"""Spark judges a fleet by the SQL of `fleet/sql.py`, as a second opinion on the engines that the commands use.
+"""Evaluates a fleet on Spark with the SQL of `fleet/sql.py`, as a cross-check of the engines that the commands use.
 
-In: a Spark session, a table in the normal form of `fleet/rows.py`, and a pack. Out: a data frame with the columns of
-`fleet/engines/arrow.py: RESULTS`. Nothing runs before the data frame is used; the session stays the caller's.
+It takes a Spark session, a table in the normal form of `fleet/rows.py` and a pack, and returns a data frame with the columns of
+`fleet/engines/arrow.py: RESULTS`. Nothing runs until the data frame is used, and the caller owns the session.
 """
 
 from __future__ import annotations

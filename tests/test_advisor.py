@@ -29,7 +29,7 @@ def advisor() -> Advisor:
     return Advisor()
 
 
-def test_every_way_in_comes_to_the_same_answer(advisor, tmp_path):
+def test_every_kind_of_input_gives_the_same_answer(advisor, tmp_path):
     """Values, a deployment, names and bytes, an archive among them, and a file on disk say the same of the same cluster."""
     path = ROOT / "examples" / "file-server" / "today.yaml"
     packed = BytesIO()
@@ -61,15 +61,15 @@ def test_sources_keep_file_names_as_given():
     assert {source.file for fact in reading.deployment.facts.values() for source in fact.sources} == {"a/etc/corosync/corosync.conf"}
 
 
-def test_bytes_beyond_the_limit_are_left_and_named():
-    """A server can say how much it reads."""
+def test_bytes_beyond_the_limit_are_skipped_and_reported():
+    """A server can limit how much it reads."""
     reading = read_files({"a.txt": b"x" * 900, "b.txt": b"x" * 900}, bytes_max=1_000)
 
     assert "limit of 1000 bytes" in " ".join(unread.reason for unread in reading.unread)
 
 
 def test_all_mistakes_in_values_are_named_at_once_with_their_pointers():
-    """Each problem says where it stands, as a JSON pointer; a number with a point is refused, for it has lost its last zero."""
+    """Each problem has a JSON pointer; a float is refused, because it may have lost a trailing zero."""
     with pytest.raises(SupportableError) as caught:
         deployment_from({"clutser": {}, "nodes": [{"name": "a", "os": 9.10}]})
 
@@ -80,8 +80,8 @@ def test_all_mistakes_in_values_are_named_at_once_with_their_pointers():
     assert [problem.place.file for problem in caught.value.problems if problem.place] == ["/clutser", "/nodes/0/virtual"]
 
 
-def test_what_is_not_known_is_never_none():
-    """`None` adds no fact, `"none"` says that it is not there."""
+def test_unknown_is_never_treated_as_absent():
+    """`None` adds no fact, and `"none"` means absent."""
     made = deployment_from({"nodes": [{"name": "a", "hypervisor": None}, {"name": "b", "hypervisor": "none"}]})
 
     assert [dict(node.values).get("nodes.virtual") for node in made.listing("nodes").items] == [None, False]
@@ -131,8 +131,8 @@ def test_an_unrecognised_answer_lists_the_choices(advisor):
     assert "SQL Server" in str(caught.value.hint)
 
 
-def test_threads_get_what_one_gets(advisor):
-    """Several threads ask about several days at once and come to the answers that one thread comes to."""
+def test_concurrent_threads_get_the_same_answers(advisor):
+    """Several threads that ask about several dates at once get the same answers as a single thread."""
     asked = [(words, f"2026-12-{day}") for words in ("RHEL 9 cluster", "Exchange 2019 DAG", "SLES 15 SP6 HA cluster") for day in (10, 20)]
 
     def ask(pair: tuple[str, str]) -> str:
@@ -159,7 +159,7 @@ def test_the_programs_of_the_page_run_as_written(capsys, monkeypatch):
 
 
 def test_the_calls_of_the_page_give_an_answer(advisor, tmp_path, monkeypatch):
-    """Each call in the table of ways in, with the file and the names that it speaks of."""
+    """This runs each call in the page's table of inputs, with the file and the names that it mentions."""
     monkeypatch.chdir(tmp_path)
     with tarfile.open("bundle.tar.gz", "w:gz") as archive:
         archive.add(ROOT / "examples" / "contoso-mail", "contoso-mail")

@@ -1,4 +1,4 @@
-"""The contract: `contract/cases.yaml` as it stands, through the real command."""
+"""Runs the cases of `contract/cases.yaml`, unmodified, through the real command."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ def deployment_text(name: str) -> str:
     return "\n".join(line.removeprefix("    ") for line in lines[first:last]) + "\n"
 
 
-def test_the_contract_is_there(shared):
+def test_the_contract_has_ten_cases(shared):
     """The cases are read and there are ten of them."""
     assert len(NAMES) == 10
 

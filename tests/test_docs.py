@@ -14,7 +14,7 @@ from supportable.policy.parse_conditions import _FORMS
 ROOT = Path(__file__).parents[1]
 
 
-def test_the_readme_shows_what_its_example_is_answered(command):
+def test_the_readme_shows_the_real_output_of_its_example(command):
     """The first example of the README is a file of `examples/`, and the answer beside it is what `check` prints for its day."""
     page = (ROOT / "README.md").read_text()
     blocks = re.findall(r"(?ms)^```(\w*)\n(.*?)^```$", page)
@@ -27,7 +27,7 @@ def test_the_readme_shows_what_its_example_is_answered(command):
 
 
 def test_the_readme_names_the_two_commands_and_the_makefile_has_them():
-    """`make demo` and `make test` stand on the first screen of the README and in the Makefile, and CI calls the second."""
+    """`make demo` and `make test` are on the first screen of the README and in the Makefile, and CI calls the second."""
     top = "\n".join((ROOT / "README.md").read_text().splitlines()[:45])
 
     assert "make demo" in top and "make test" in top
@@ -36,7 +36,7 @@ def test_the_readme_names_the_two_commands_and_the_makefile_has_them():
 
 
 def test_the_language_page_names_every_form_operator_kind_and_confidence():
-    """Whatever the parser accepts stands in `docs/language.md`."""
+    """Everything that the parser accepts is in `docs/language.md`."""
     page = (ROOT / "docs" / "language.md").read_text()
 
     words = [*_FORMS, *OPERATORS, "is", "is_not", "one_of", "none_of", "present", *KINDS, *CONFIDENCES]

@@ -103,8 +103,8 @@ def test_a_gigabyte_of_nonsense_is_not_read(tmp_path):
     assert "are not read" in " ".join(run(file).stdout.split())
 
 
-def test_what_is_no_file_is_listed_and_nothing_waits(tmp_path):
-    """A pipe, a link and a loop of links in a directory are named and left."""
+def test_special_files_are_listed_without_blocking(tmp_path):
+    """A pipe, a link and a loop of links in a directory are reported and skipped."""
     os.mkfifo(tmp_path / "pipe")
     (tmp_path / "link").symlink_to("/etc/passwd")
     (tmp_path / "loop").symlink_to(tmp_path)

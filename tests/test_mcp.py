@@ -237,7 +237,7 @@ def test_coverage_has_subjects_and_gaps(call):
     assert call("coverage")["vendors"][0].startswith("Microsoft")
 
 
-def test_what_is_guessed_wrong_or_too_large_is_refused_with_a_way_out(call):
+def test_invalid_or_oversized_arguments_are_refused_with_a_hint(call):
     """Each refusal is small and names what is right."""
     deep = json.loads('{"a":' * 50 + "1" + "}" * 50)
     for tool, arguments, expected in (
@@ -284,7 +284,7 @@ def test_evidence_comes_back_as_facts_without_secrets(call):
     assert reply["unread"] and "hunter2" not in json.dumps([reply, mistaken])
 
 
-def test_no_argument_is_taken_for_a_path_and_no_address_is_opened(served, call):
+def test_no_argument_is_treated_as_a_path_and_no_address_is_opened(served, call):
     """The server opens nothing in its working folder, and uses no socket and no other program in all tests so far."""
     file = served.home / "mine.yaml"
     file.write_text("cluster: {service: pacemaker, fencing_enabled: false}\n")
@@ -325,7 +325,7 @@ def test_the_api_describes_facts_by_the_same_schema(served):
 
 
 def test_an_older_client_gets_only_protocol_and_the_rules_of_a_pack():
-    """Every line on standard output is JSON-RPC, also after a line that is none; the server ends when its input does."""
+    """Every line on standard output is JSON-RPC, even after invalid input; the server exits when its input ends."""
     hello = {"protocolVersion": "2025-06-18", "capabilities": {}, "clientInfo": {"name": "test", "version": "1"}}
     check = {"name": "check", "arguments": {"facts": {"cluster.service": "PowerHA", "nodes": 40, "nodes.os": "AIX 7.3"}, "as_of": DAY}}
     line = [sys.executable, "-m", "supportable", "mcp", "--pack", str(EXAMPLES / "powerha")]

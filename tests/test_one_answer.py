@@ -107,7 +107,7 @@ def assert_agrees(checked: list[Checked], said: dict[str, object], expected=lamb
 
 
 def test_sarif_and_junit(checked):
-    """Both have an alert exactly where the answer is no yes."""
+    """Both have an alert exactly if the answer is not "supported"."""
     sarif, junit = {}, {}
     for entry in checked:
         run = json.loads(checking.render(entry.judgement, "sarif", full=False))["runs"][0]
@@ -138,7 +138,7 @@ def test_plan(checked):
 
 
 def test_case(checked):
-    """With the last of the vendors that are involved, where it has a say. The store keeps nothing."""
+    """The case is opened with the last involved vendor, if its policy applies. Nothing is stored."""
     store, text = SimpleNamespace(cases=tuple, append=lambda *_: None), reporter("text", WIDE, str)
     said, speaking = {}, []
     for entry in checked:

@@ -122,8 +122,8 @@ def reaches_out(path: Path) -> bool:
     )
 
 
-def test_only_the_named_modules_reach_out():
-    """Files, processes, clock, network and environment stay where they are named; who needs them no more is named no more."""
+def test_only_the_listed_modules_have_side_effects():
+    """Only listed modules use files, processes, the clock, the network or the environment, and the list has no stale entries."""
     found: dict[str, list[str]] = {}
     for path in sorted(SRC.rglob("*.py")):
         folder = str(path.relative_to(SRC).parent).removeprefix(".")
@@ -133,8 +133,8 @@ def test_only_the_named_modules_reach_out():
     assert {folder: " ".join(names) for folder, names in found.items()} == OUTER
 
 
-def test_no_module_outgrows_one_reading():
-    """500 lines a module, 60 a function, 200 the reference evaluator; what is longer is two things."""
+def test_modules_and_functions_stay_within_their_size_limits():
+    """The limits are 500 lines per module, 60 per function, and 200 for the reference evaluator."""
     long = [str(path.relative_to(SRC)) for path in SRC.rglob("*.py") if len(path.read_text().splitlines()) > 500]
     for path in SRC.rglob("*.py"):
         for node in nodes_of(path):
@@ -153,12 +153,12 @@ def test_no_modules_import_each_other():
     assert set(TopologicalSorter(imported).static_order()) == graph.modules
 
 
-def test_nothing_is_named_for_nothing():
-    """No module is called for what it might hold one day."""
+def test_no_module_has_a_generic_name():
+    """Names such as `utils` and `helpers` do not say what a module does."""
     assert [path.name for path in SRC.rglob("*.py") if path.stem in ("utils", "common", "base", "manager", "service", "helpers")] == []
 
 
-def test_every_module_and_public_function_says_what_it_is_for():
+def test_every_module_and_public_function_has_a_docstring():
     """Modules, public classes and public functions have a docstring, which opens with a sentence."""
     silent = []
     for path in SRC.rglob("*.py"):
@@ -172,8 +172,8 @@ def test_every_module_and_public_function_says_what_it_is_for():
     assert silent == []
 
 
-def test_every_test_states_its_law():
-    """Each test function has a sentence above its body."""
+def test_every_test_has_a_docstring():
+    """The docstring states what the test checks."""
     silent = [
         f"{path.name}: {node.name}"
         for path in (ROOT / "tests").rglob("test_*.py")

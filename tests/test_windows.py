@@ -1,4 +1,4 @@
-"""What Windows lacks is missed by no command: modules and functions are taken away, and every module and command starts."""
+"""Every module and command starts without the modules and functions that Windows lacks."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ def like_windows(program: str, *arguments: str, first: str = "", **environment: 
 
 
 def test_every_module_is_imported_without_what_windows_lacks():
-    """No module needs it at its beginning; only the collector for Linux and Spark, which brings its own, are left out."""
+    """No module needs them at import time, except the Linux collector and Spark, which are excluded."""
     done = like_windows(
         """
 import importlib, json, pkgutil, supportable
@@ -97,7 +97,7 @@ print(json.dumps(codes))
     assert json.loads(done.stdout) == {}
 
 
-def test_what_a_program_reads_is_utf_8_whatever_the_console():
+def test_output_for_programs_is_utf_8_on_any_console():
     """On a console that knows Latin letters only, JSON keeps every character; a text for people shows a question mark."""
     program = "from supportable.cli.commands import main; sys.exit(main(sys.argv[1:]))"
     words = ["ask", "RHEL 9 cluster Überwachung 監視", "--exit-zero", "--full"]

@@ -1,4 +1,4 @@
-"""Two sample packs that send a customer to each other: a support provider's and a cluster vendor's."""
+"""Two sample packs that refer a customer to each other: a support provider's and a cluster vendor's."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""A cluster written in one line x a pack on a day -> what each requirement of the pack says of it."""
+"""Evaluates each requirement of a pack, on a date, for a cluster that is described in one line."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""How answers behave: a fault never helps, the worst problem leads, nothing known is asked for, and no date is invented."""
+"""Properties of answers: a fault never helps, the worst problem comes first, known facts are not asked for, and no date is invented."""
 
 from __future__ import annotations
 
@@ -81,7 +81,7 @@ def systems(request):
 
 
 def test_one_more_fault_never_improves_the_status(systems):
-    """Not supported stays, limited stays or gets worse, and nothing becomes supported."""
+    """An unsupported answer stays so, a limited one stays or gets worse, and none becomes supported."""
     improved, tried = [], 0
     for number, (deployment, before) in enumerate(systems):
         known = set(deployment.values).union(*(node.facts for node in deployment.listing("nodes").items))
@@ -128,7 +128,7 @@ def test_a_known_fact_is_neither_asked_for_nor_a_condition(systems):
         ("SQL Server 2017 on Windows Server 2012 R2 failover cluster on VMware", "limited"),
     ],
 )
-def test_on_a_system_past_its_end_only_a_product_in_support_keeps_limited_support(system, status):
+def test_on_an_expired_system_only_a_supported_product_has_limited_support(system, status):
     """Microsoft grants it to "a product within its life cycle"; a milder fault elsewhere changes nothing."""
     assert ask(system).status == status
 
@@ -149,7 +149,7 @@ def test_servers_of_two_releases_are_not_judged_as_one(shared):
 
 
 def test_the_headline_names_the_worst_problem():
-    """The end of a release comes before its old update, and an end that may leave no support before one that limits it."""
+    """An expired release comes before an outdated update, and a possible loss of all support before a limitation."""
     hana = {"workload": "SAP HANA 2.0 SPS05", "cluster": "Pacemaker", "os": "SLES for SAP 12 SP5", "nodes": NODES}
 
     assert "Exchange Server 2019 ended on 14 October 2025" in ask("Exchange 2019 CU9 DAG on Windows Server 2019").headline
@@ -165,8 +165,8 @@ def test_the_first_question_is_about_what_a_rule_that_applies_requires(system, f
     assert answer({"cluster": "Pacemaker", "os": system, "nodes": NODES}).questions[0].text.startswith(first)
 
 
-def test_fencing_that_is_on_is_no_condition():
-    """What remains open is whether it reaches every node."""
+def test_enabled_fencing_is_not_listed_as_a_condition():
+    """The remaining question is whether it covers every node."""
     found = answer({"cluster": {"service": "Pacemaker", "stonith": True}, "os": "RHEL 9", "nodes": NODES})
 
     assert "every node can be fenced" in found.conditions and "fencing is enabled" not in found.conditions
@@ -209,7 +209,7 @@ def test_updates_are_not_assumed_to_be_current_against_an_old_build(facts, field
         ({"workload": {**SQL_2014, "version": "12.0.6024.0"}, **each(workload_build="12.0.5000.0")}, "(SP2)"),
     ],
 )
-def test_the_oldest_build_tells_the_service_pack(facts, level):
+def test_the_oldest_build_determines_the_service_pack(facts, level):
     """Where a table knows the build, the service pack is judged and not asked for."""
     found = answer({**WINDOWS, "os": "Windows Server 2019", **facts})
 
@@ -230,7 +230,7 @@ def test_the_oldest_build_tells_the_service_pack(facts, level):
     ],
 )
 def test_a_build_that_the_packs_know_decides_without_a_question(facts, status):
-    """A version that goes on where the product's name stops does not contradict the name."""
+    """A version that is more precise than the product's name does not contradict the name."""
     assert answer({**WINDOWS, **facts}).status == status
 
 
@@ -272,8 +272,8 @@ def test_without_a_life_cycle_only_known_releases_are_supported(around, key, nam
         {"cluster": "Pacemaker", "os": "RHEL 9", "workload": "SAP HANA 2.0 SPS12"},
     ],
 )
-def test_a_release_that_no_life_cycle_knows_is_not_covered(facts):
-    """Silence is not support."""
+def test_a_release_without_a_life_cycle_is_not_covered(facts):
+    """A missing entry does not mean support."""
     assert answer({**WINDOWS, **facts}).status == "not-covered"
 
 
@@ -301,7 +301,7 @@ def test_a_hypervisor_that_is_named_as_the_operating_system_means_its_hosts(syst
     assert {field for assumed in found.assumed for field in assumed.fields} <= {"cluster.geographically_dispersed"}
 
 
-def test_hosts_of_ahv_go_by_aos_and_hyper_v_server_by_its_windows():
+def test_ahv_hosts_follow_aos_and_hyper_v_server_follows_windows():
     """Neither is asked for another operating system."""
     hyper_v = ADVISOR.check({**WINDOWS, "os": "Hyper-V Server 2019"}, as_of=DAY, known=DAY)
     node = hyper_v.judgement.deployment.listing("nodes").items[0].values
@@ -313,7 +313,7 @@ def test_hosts_of_ahv_go_by_aos_and_hyper_v_server_by_its_windows():
 
 
 @pytest.mark.parametrize(("bought", "words"), [({}, "that SLES for SAP includes"), ({"extended_support": "LTSS"}, "purchased")])
-def test_what_an_edition_includes_is_not_called_bought(bought, words):
+def test_support_included_in_an_edition_is_not_called_a_purchase(bought, words):
     """SLES for SAP includes three more years for SP6."""
     nodes = [{"name": name, "os": {"release": "SLES for SAP 15 SP6", **bought}} for name in NODES]
 
@@ -321,7 +321,7 @@ def test_what_an_edition_includes_is_not_called_bought(bought, words):
 
 
 def test_machines_with_shared_disks_are_a_cluster_and_only_written_words_are_quoted():
-    """What the reader inferred stands apart from what it read."""
+    """Inferred facts are shown separately from those that were read."""
     shared = ADVISOR.ask("SQL Server 2019 on two Windows 2019 VMs in VMware with shared disks", as_of=DAY, known=DAY)
     single = ADVISOR.ask("SQL Server 2019 on Windows Server 2019", as_of=DAY, known=DAY).render(width=200)
 

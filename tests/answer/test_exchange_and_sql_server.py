@@ -1,4 +1,4 @@
-"""What `check` has to know of Exchange and SQL Server, each as a law over the releases that it is about."""
+"""Rules for Exchange and SQL Server, each tested on all releases to which it applies."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ def failed(found):
 @pytest.mark.parametrize("service", ["none", "mscs"])
 @pytest.mark.parametrize("release", ["2010", "2013", "2016", "2019", "subscription-edition"])
 def test_exchange_needs_a_writable_domain_controller(release, service):
-    """Read-only controllers alone are a cited no, in a DAG or not; to have no cluster says nothing about them."""
+    """Only read-only controllers are not supported, with a citation, whether or not there is a DAG or a cluster."""
     clause = "exchange-requirements.writable-domain-controller"
 
     assert clause in failed(answer(release, cluster={"service": service, "writable_domain_controller": False}))
@@ -62,7 +62,7 @@ def test_synchronous_replicas_have_a_limit(year, system, service, most):
         ("sql-server-2022", "service_pack", 0, 1),
     ],
 )
-def test_an_update_that_does_not_exist_is_no_yes(release, field, real, invented):
+def test_an_update_that_does_not_exist_is_never_supported(release, field, real, invented):
     """The answer asks whether there is such an update, where a real one is supported."""
     good, bad = (answer(release, day="2025-09-01", **{field: update}) for update in (real, invented))
 
@@ -79,8 +79,8 @@ def test_two_updates_of_exchange_2019_are_in_support_on_any_day(day, oldest):
 
 
 @pytest.mark.parametrize(("pack", "day", "end"), [(1, "2010-01-01", "14 April 2009"), (2, DAY, "14 July 2015")])
-def test_an_ended_service_pack_of_windows_names_its_day(pack, day, end):
-    """Each service pack of Windows Server 2003 R2 ends on a day of its own."""
+def test_an_expired_windows_service_pack_is_reported_with_its_date(pack, day, end):
+    """Each service pack of Windows Server 2003 R2 has its own end-of-support date."""
     found = answer("sql-server-2008", f"Windows Server 2003 R2 SP{pack}", day=day)
 
     assert any(end in finding.text for finding in found.findings)
@@ -101,7 +101,7 @@ def test_upgrades_are_answered_as_their_clause_says(year):
 
 
 @pytest.mark.parametrize(("release", "system", "update"), [("2016", "Windows Server 2016", 24), ("2019", "Windows Server 2022", 16)])
-def test_an_update_after_the_last_of_exchange_is_no_yes(release, system, update):
+def test_an_update_after_the_last_of_exchange_is_never_supported(release, system, update):
     """No table lists an update after the last one of a release."""
     assert answer(release, system, day="2025-09-01", cumulative_update=update).status != "supported"
 
@@ -120,7 +120,7 @@ def test_a_topic_rule_says_no_more_than_its_clause(question):
 
 
 @pytest.mark.parametrize(("release", "update", "system"), [("2013", 24, "2012 R2"), ("2016", 24, "2016"), ("2019", 16, "2022")])
-def test_an_update_that_never_came_is_no_fault_of_something_else(release, update, system):
+def test_a_nonexistent_update_is_not_reported_as_another_problem(release, update, system):
     """The answer asks whether there is such an update, and blames no table that ends before it."""
     found = answer(release, f"Windows Server {system}", day="2023-01-01", cumulative_update=update)
 
@@ -146,7 +146,7 @@ def test_paid_updates_prolong_only_the_editions_for_which_they_are_sold(year, la
         ("Exchange 2010 SP3 with NTFS compression", "Understanding Storage Configuration"),
     ],
 )
-def test_what_later_releases_restrict_is_no_yes_where_the_page_was_not_read(words, title):
+def test_a_feature_that_later_releases_restrict_is_not_covered_without_its_page(words, title):
     """The answer is not covered, and names the page."""
     found = ADVISOR.ask(f"{words} on Windows Server 2012 R2", as_of="2019-03-01", known=DAY).answer
 
@@ -154,8 +154,8 @@ def test_what_later_releases_restrict_is_no_yes_where_the_page_was_not_read(word
 
 
 @pytest.mark.parametrize(("day", "status"), [("2023-01-10", "supported"), ("2023-01-11", "not-supported")])
-def test_an_older_neighbour_needs_the_update_of_the_day(day, status):
-    """Exchange 2016 CU22 stands beside 2019 until CU23 is its only update in support."""
+def test_coexistence_needs_a_currently_supported_update(day, status):
+    """Exchange 2016 CU22 can coexist with 2019 until CU23 is its only supported update."""
     assert ADVISOR.ask("Can Exchange 2019 coexist with Exchange 2016 CU22?", as_of=day, known=DAY).answer.status == status
 
 
@@ -167,8 +167,8 @@ def test_an_older_neighbour_needs_the_update_of_the_day(day, status):
         (2019, "Ubuntu 20.04", "2021-04-05", "2021-04-06"),
     ],
 )
-def test_a_distribution_counts_from_the_day_of_its_update(year, system, last_without, first_with):
-    """Updates are assumed to be current only where the one that is needed had come out."""
+def test_a_distribution_is_supported_from_the_release_of_the_required_update(year, system, last_without, first_with):
+    """Updates are assumed to be current only if the required one had been released."""
     before, then = (answer(f"sql-server-{year}", system, day=day) for day in (last_without, first_with))
 
     assert (failed(before), then.status) == ({"kb5122767.released"}, "supported")
@@ -196,7 +196,7 @@ def test_replicas_of_two_releases_are_not_supported(system, service):
 
 
 def test_a_question_about_sles_shows_where_sql_server_runs():
-    """Nobody means SLES 16, which no release has; the service packs that the table names stand in the answer, or in what was looked for."""
+    """SLES 16, which no release supports, is not assumed; the answer shows the table's service packs or the missing document."""
     any_release, newest = (ADVISOR.ask(f"SQL 2022 AG on {system}", as_of=DAY, known=DAY).answer for system in ("SLES", "SLES 15 SP7"))
 
     assert "SP1 to SP4" in summary_of(any_release)
@@ -214,8 +214,8 @@ def test_mount_points_are_left_open_with_the_reason():
 @pytest.mark.parametrize(
     "stated", [{"edition": "developer", "production": True}, {"edition": "enterprise", "basic_availability_group": True}]
 )
-def test_what_an_edition_is_not_for_is_no_yes(stated):
-    """Developer edition serves no production, and basic groups belong to Standard edition."""
+def test_an_edition_is_not_supported_outside_its_purpose(stated):
+    """Developer edition is not for production, and basic groups belong to Standard edition."""
     assert group("Windows Server 2022", "mscs", [2022, 2022], **stated).status != "supported"
 
 
@@ -248,8 +248,8 @@ def checked(facts, node, count=2):
         ({**GROUP, "workload.edition": "standard"}, WINDOWS, 3, "workload.synchronous_replicas", 2, 3),
     ],
 )
-def test_one_fact_that_the_vendor_rules_out_ends_the_yes(usual, node, count, field, within, beyond):
-    """An ordinary cluster is supported with a value that the vendor allows, and not with the next that it rules out."""
+def test_one_value_beyond_the_vendors_limit_prevents_support(usual, node, count, field, within, beyond):
+    """A typical cluster is supported with a value that the vendor allows, and not with the next one."""
 
     def status(value):
         stated = ({**usual, field: value}, node) if "." in field else (usual, {**node, field: value})
@@ -269,8 +269,8 @@ def test_one_fact_that_the_vendor_rules_out_ends_the_yes(usual, node, count, fie
         ({**INSTANCE, "workload.own_group": False}, {}),
     ],
 )
-def test_a_no_for_every_windows_needs_none_to_be_named(facts, node):
-    """The cluster service of Windows says enough where the release of Windows cannot turn the answer."""
+def test_a_failure_on_every_windows_release_needs_no_release(facts, node):
+    """The Windows cluster service is enough information if the Windows release cannot change the answer."""
     assert checked(facts, node, 11).status in ("limited", "not-supported")
 
 
@@ -305,7 +305,7 @@ def test_more_nodes_than_an_instance_may_have_ask_for_its_owners(facts, node, mo
     ],
 )
 def test_local_disks_serve_an_instance_only_pooled_or_replicated(facts, status):
-    """Direct-attached disks are no yes by themselves where the nodes have to share their storage."""
+    """Direct-attached disks are never supported by themselves where the nodes have to share their storage."""
     assert checked(facts, {**WINDOWS, "data_storage": "direct-attached"}).status == status
 
 
@@ -319,7 +319,7 @@ def test_local_disks_serve_an_instance_only_pooled_or_replicated(facts, status):
         ({**GROUP, "cluster.service": "pacemaker", "workload.release": "sql-server-2017"}, {"os": "RHEL 8"}, "supported"),
     ],
 )
-def test_what_a_page_decides_is_decided(facts, node, status):
+def test_a_clearly_documented_fact_gets_a_decided_answer(facts, node, status):
     """A stated fact on which a page is clear is neither open nor not covered."""
     assert checked(facts, node, 3).status == status
 
@@ -351,8 +351,8 @@ CCR, SCC = "cluster-continuous-replication", "single-copy-cluster"
         (CCR, 2, {"witness": {"kind": "cloud"}}, {}, "not-covered"),
     ],
 )
-def test_exchange_2007_on_windows_server_2008_goes_by_validation(topology, count, cluster, node, status):
-    """Nobody is asked for a catalogue that lists no such cluster; what is not covered names a document."""
+def test_exchange_2007_on_windows_server_2008_depends_on_validation(topology, count, cluster, node, status):
+    """There is no question about a catalogue that lists no such cluster; an uncovered point names a document."""
     workload = {"product": "exchange-server", "release": "2007", "topology": topology}
     nodes = [{"name": f"n{number}", "os": "Windows Server 2008", **node} for number in range(count)]
     found = ADVISOR.check({"workload": workload, "cluster": {"service": "mscs", **cluster}, "nodes": nodes}, as_of="2011-06-30", known=DAY)
@@ -370,19 +370,19 @@ def test_exchange_2007_on_windows_server_2008_goes_by_validation(topology, count
     ],
 )
 def test_exchange_has_no_editions_of_sql_server(release, system, day):
-    """An edition that Exchange never had gets no yes."""
+    """An edition that Exchange never had is not supported."""
     assert answer(release, system, day=day, edition="standard").status == "supported"
     assert answer(release, system, day=day, edition="web").status == "not-covered"
 
 
 @pytest.mark.parametrize(("release", "day"), [("2003", "2015-01-01"), ("2007", "2018-01-01")])
-def test_an_end_was_known_when_it_came(release, day):
-    """Asked with what was published by then, a release past its end has ended."""
+def test_an_end_of_support_was_known_on_its_date(release, day):
+    """An expired release is also reported as expired with only the data published by then."""
     facts = {"workload": {"product": "exchange-server", "release": release}, "cluster": "none"}
 
     assert "glo-lifecycle-dates.exchange" in failed(ADVISOR.check(facts, as_of=day, known=day).answer)
 
 
-def test_coexistence_tells_that_the_older_release_has_ended():
+def test_coexistence_reports_that_the_older_release_has_expired():
     """A supported answer for two releases in one organisation says that one of them is out of support."""
     assert "ended on 14 October 2025" in summary_of(ADVISOR.ask("Can Exchange SE coexist with Exchange 2019 CU15?", as_of=DAY).answer)

@@ -1,4 +1,4 @@
-"""The small inputs on knowledge and on the examples of KB 810986 in the folder `shared`, each with what it has to lead to."""
+"""Small reference inputs from the folder `shared`, including the examples of KB 810986, with their expected results."""
 
 from __future__ import annotations
 
@@ -16,8 +16,8 @@ DAY = "2026-12-18"
 
 
 @pytest.mark.parametrize("case", CASES, ids=[case["run"] for case in CASES])
-def test_an_input_leads_to_what_is_expected_of_it(case, command):
-    """The status of the answer is the one that is named, and both ends of the strict verdict are among the levels that are right."""
+def test_each_input_gives_its_expected_result(case, command):
+    """The answer has the expected status, and the best and worst level of the strict verdict are among the accepted ones."""
     days = [word for flag in ("--as-of", "--known") if flag not in case["run"] for word in (flag, DAY)]
     report = json.loads(command(*shlex.split(case["run"]), *days, "--format", "json", cwd=FOLDER).stdout)
     ends = {verdict["issuer"]: {verdict["worst"], verdict["best"]} for verdict in report["verdicts"]}

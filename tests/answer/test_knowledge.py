@@ -1,4 +1,4 @@
-"""What the packs that ship have to know, each as a law over all releases that it is about."""
+"""Rules that the built-in packs must contain, each tested on all releases to which it applies."""
 
 from __future__ import annotations
 
@@ -58,8 +58,8 @@ def test_defaults_break_no_clause_for_the_newest_release(system, workload, node)
 
 
 @pytest.mark.parametrize("year", ["2005", "2008", "2008-r2", "2012", "2014", "2016"])
-def test_a_release_whose_every_service_pack_has_ended_has_ended(year):
-    """Nobody is asked for a service pack that could change nothing."""
+def test_a_release_has_expired_if_all_its_service_packs_have(year):
+    """The service pack is not asked for if it could not change the answer."""
     found = advice("Windows Server 2016", sql_server(year)).answer
 
     assert "endoflife-mssqlserver.within-life-cycle" in [finding.clause for finding in found.findings]
@@ -67,8 +67,8 @@ def test_a_release_whose_every_service_pack_has_ended_has_ended(year):
 
 @pytest.mark.parametrize("known", ["2024-01-01", "2026-10-01"])
 @pytest.mark.parametrize(("system", "workload"), [("Windows Server 2019", sql_server(2016)), ("RHEL 7.9", None), ("SLES 12 SP5", None)])
-def test_what_has_ended_is_not_supported_by_what_was_known_earlier(system, workload, known):
-    """An end counts from the day it was published, and before that a missing life cycle is no yes."""
+def test_an_expired_release_is_not_supported_by_older_policy_data(system, workload, known):
+    """An end-of-support date applies from its publication; before that, a missing life cycle does not mean support."""
     found = advice(system, workload, day="2026-10-01", known=known).answer
 
     assert found.status != "supported"
@@ -79,19 +79,19 @@ def test_what_has_ended_is_not_supported_by_what_was_known_earlier(system, workl
     ("system", "workload"), [("Windows Server 2019", sql_server(2016)), ("RHEL 7.9", None), ("SLES 15 SP5", None), ("Ubuntu 20.04", None)]
 )
 def test_extended_support_offers_are_in_the_headline(system, workload):
-    """What is sold after an end is named in the headline, not in a note that nobody reads."""
+    """Paid support after the end of support is named in the headline, not only in a note."""
     assert "unless you bought" in advice(system, workload).answer.headline
 
 
 @pytest.mark.parametrize(("system", "status"), [("RHEL 7.9", "supported"), ("RHEL 7", "supported"), ("RHEL 7.6", "limited")])
 def test_extended_life_cycle_support_is_for_the_last_minor_release(system, status):
-    """What was bought lifts an end only where it is sold."""
+    """Purchased support extends only the releases for which it is sold."""
     assert ADVISOR.ask(f"{system} cluster with ELS", as_of=DAY, known=DAY).answer.status == status
 
 
 @pytest.mark.parametrize("topology", ["single-copy-cluster", "cluster-continuous-replication"])
 @pytest.mark.parametrize("pack", [1, 2, 3])
-def test_a_table_is_not_closed_at_its_date(pack, topology):
+def test_a_table_does_not_exclude_later_service_packs(pack, topology):
     """Every service pack of Exchange 2007 in support has a supported cluster, also those after KB 810986."""
     exchange = {"product": "exchange-server", "release": "2007", "edition": "enterprise", "service_pack": pack, "topology": topology}
 
@@ -101,8 +101,8 @@ def test_a_table_is_not_closed_at_its_date(pack, topology):
 
 
 @pytest.mark.parametrize("hypervisor", ["proxmox-ve", "nutanix-ahv", "xcp-ng"])
-def test_a_hypervisor_is_not_taken_for_what_it_is_built_on(hypervisor):
-    """Of these no policy of Red Hat was found, whatever it says of its own KVM."""
+def test_a_kvm_based_hypervisor_is_not_treated_as_kvm(hypervisor):
+    """No Red Hat policy was found for these, regardless of its policy for its own KVM."""
     assert advice("RHEL 9", node={"hypervisor": hypervisor}).answer.status == "not-covered"
 
 
@@ -119,8 +119,8 @@ def test_sbd_needs_a_plain_disk(system):
 
 
 @pytest.mark.parametrize(("milliseconds", "status"), [(1, "supported"), (4, "supported"), (5, "not-covered"), (40, "not-covered")])
-def test_beyond_what_suse_describes_of_two_sites_nothing_is_said(milliseconds, status):
-    """A description is no limit of support, and silence is no support."""
+def test_two_sites_beyond_suses_description_are_not_covered(milliseconds, status):
+    """A description neither limits support nor grants it for other configurations."""
     assert advice("SLES 15 SP7", geographically_dispersed=True, round_trip_ms=milliseconds).answer.status == status
 
 
@@ -134,12 +134,12 @@ def test_beyond_what_suse_describes_of_two_sites_nothing_is_said(milliseconds, s
     ],
 )
 def test_a_fact_that_a_vendor_rules_out_is_never_supported(system, workload, facts):
-    """What is refused in words does not pass in a file."""
+    """A configuration that fails as a question also fails as a deployment file."""
     assert advice(system, workload, **facts).answer.status != "supported"
 
 
 def test_a_count_is_asked_for_in_a_sentence_of_its_own():
-    """ "How many" before the meaning of a field is no English."""
+    """Putting "How many" before a field's description would be ungrammatical."""
     assert [field for field in FIELDS if not FIELDS[field].question and question_of(field).startswith(("How many", "Please say"))] == []
 
 
@@ -157,8 +157,8 @@ def test_a_guest_needs_a_host_that_is_new_enough(guest, oldest, host):
 
 @pytest.mark.parametrize("host", ["2008", "2012 R2", "Windows Server 2016", "6.3", "10.0.14393"])
 @pytest.mark.parametrize("guest", ["Windows Server 2025", "SLES 16.0"])
-def test_an_old_host_passes_under_no_name(guest, host):
-    """Only a host that the vendor names carries a guest."""
+def test_an_old_host_is_not_supported_under_any_name(guest, host):
+    """A guest is supported only on hosts that the vendor lists."""
     assert advice(guest, node={"hypervisor": "hyper-v", "hypervisor_version": host, "cloud": "none"}).answer.status != "supported"
 
 
@@ -180,7 +180,7 @@ def test_sql_server_needs_a_host_within_its_life_cycle(host, day, status):
 
 @pytest.mark.parametrize("reviewed", [True, False])
 @pytest.mark.parametrize("release", [8, 9, 10])
-def test_no_document_speaks_of_stretched_clusters_after_rhel_7(release, reviewed):
+def test_no_document_covers_stretched_clusters_after_rhel_7(release, reviewed):
     """An article neither refuses nor supports a release that it does not name."""
     assert advice(f"RHEL {release}", geographically_dispersed=True, architecture_reviewed=reviewed).answer.status == "not-covered"
 
@@ -188,36 +188,36 @@ def test_no_document_speaks_of_stretched_clusters_after_rhel_7(release, reviewed
 @pytest.mark.parametrize(
     ("system", "workload"), [("Oracle Linux 6", None), ("Oracle Linux 8", {"product": "oracle-database", "release": "oracle-database-18c"})]
 )
-def test_oracle_sustains_what_has_ended(system, workload):
+def test_expired_oracle_releases_have_sustaining_support(system, workload):
     """Sustaining Support is limited support, not none."""
     assert advice(system, workload).answer.status == "limited"
 
 
 @pytest.mark.parametrize("topology", ["failover-cluster-instance", "availability-group"])
-def test_sql_servers_own_policy_speaks_for_its_cluster_software(topology):
+def test_sql_servers_own_policy_is_cited_for_its_cluster_software(topology):
     """A clause that names a question is cited before one that only reads its field."""
     fine = advice("Windows Server 2022", sql_server(2022, topology)).answer.fine
 
     assert [check.clause for check in fine if check.text.startswith("SQL Server is supported on")] == ["kb327518.own-cluster-service"]
 
 
-def test_an_answer_holds_until_the_first_row_that_lists_it_ends():
-    """A row that has ended rules out what a wider row still lists, so its day is the last."""
+def test_an_answer_is_valid_until_the_first_matching_row_expires():
+    """An expired row overrides a wider row that still matches, so its date is the last one."""
     day = "2026-12-18"
     found = ADVISOR.ask("SQL Server 2022 AG on Windows Server 2022, Nutanix AOS 7.3", as_of=day, known=day).answer
 
     assert (found.until, found.ends) == ("2027-06-30", "Nutanix AOS 7.3 reaches end of support")
 
 
-def test_azure_local_outside_its_catalogue_is_no_yes():
-    """Hardware that is listed nowhere is not taken for certified."""
+def test_azure_local_outside_its_catalogue_is_never_supported():
+    """Unlisted hardware is not assumed to be certified."""
     found = advice("Azure Local", {"product": "hyper-v"}, service="mscs", hardware={"catalog_listing": "none"}).answer
 
     assert found.status in NO
 
 
 @pytest.mark.parametrize(("product", "releases"), [("postgresql", ("16", "17")), ("mariadb", ("10.11", "11.4"))])
-def test_different_releases_of_a_database_are_never_supported_from_silence(product, releases):
+def test_mixed_database_releases_are_not_supported_without_a_rule(product, releases):
     """Where no clause compares the nodes' releases, the answer names that question."""
     nodes = [{"name": release, "os": "RHEL 9", "workload_release": f"{product}-{release}"} for release in releases]
     facts = {"workload": {"product": product, "release": f"{product}-{releases[0]}"}, "cluster": {"service": "pacemaker"}, "nodes": nodes}

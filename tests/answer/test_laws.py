@@ -1,4 +1,4 @@
-"""The laws of the answer, over ordinary systems with facts that people add, by the packs that ship."""
+"""Properties of the answer with the built-in packs, for typical systems with additional facts."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from supportable.verdict.judge import Judgement, judge
 
 @pytest.fixture(scope="module")
 def answer():
-    """Answer for facts: `answer(facts)`, by the packs that ship on one day."""
+    """Answer for facts: `answer(facts)`, by the built-in packs on one day."""
     packs = prepare(shipped_packs(), as_of=DAY, known=DAY)
 
     @cache

@@ -1,4 +1,4 @@
-"""Where only the build of Pacemaker suggests the operating system, the answer asks for it and says what then holds."""
+"""If only the Pacemaker build suggests the operating system, the answer asks for confirmation and shows the likely result."""
 
 from __future__ import annotations
 
@@ -10,8 +10,8 @@ Online: [ a b ]
 """
 
 
-def test_the_answer_says_what_holds_on_the_system_of_the_build(command, tmp_path):
-    """It stays open, and a system that is named is not guessed."""
+def test_the_answer_shows_the_result_for_the_likely_system(command, tmp_path):
+    """The answer remains undecided, and a stated system is never replaced by a guess."""
 
     def said() -> str:
         return " ".join(command("check", str(tmp_path), "--as-of", "2026-06-01").stdout.split())

@@ -1,4 +1,4 @@
-"""Answers for clusters of Linux that hang on one more fact, on a minor release, or on a system that no policy names."""
+"""Answers for Linux clusters that depend on one more fact, on a minor release, or on a system that no policy covers."""
 
 from __future__ import annotations
 
@@ -70,8 +70,8 @@ def test_another_system_is_not_covered(checked, tmp_path, name):
         ("RHEL for SAP 8.8", DAY, "supported", "31 May 2027"),
     ],
 )
-def test_a_minor_release_has_days_of_its_own(release, day, status, said):
-    """A minor release of RHEL gets fixes until its own last day, or that of what was bought for it."""
+def test_a_minor_release_has_its_own_dates(release, day, status, said):
+    """A minor release of RHEL gets fixes until its own end date, or until the end of purchased extended support."""
     answer = ADVISOR.ask(f"Is {release} still supported?", as_of=day).answer
 
     assert answer.status == status
@@ -80,7 +80,7 @@ def test_a_minor_release_has_days_of_its_own(release, day, status, said):
 
 @pytest.mark.parametrize("system", ["rhel-9, minor_release: 6", "sles-15, service_pack: 7", "sles-16, service_pack: 0"])
 @pytest.mark.parametrize("product", ["sap-hana", "sap-s4hana", "sap-netweaver"])
-def test_sap_without_the_edition_for_sap_is_no_yes(checked, product, system):
+def test_sap_without_the_edition_for_sap_is_never_supported(checked, product, system):
     """Both vendors describe clusters of SAP for their editions for SAP alone."""
     assert checked(f"{{release: {system}, edition: standard}}", workload=f"product: {product}").status != "supported"
 
@@ -96,7 +96,7 @@ def test_sap_without_the_edition_for_sap_is_no_yes(checked, product, system):
         ({"transport": "udpu"}, {}, "3071021"),
     ],
 )
-def test_what_red_hat_leaves_open_names_the_missing_policy(facts, node, missing):
+def test_an_uncovered_red_hat_answer_names_the_missing_policy(facts, node, missing):
     """An answer that is not covered names the one policy that would decide it."""
     nodes = [{"name": name, "os": "RHEL 9.6", **node} for name in "ab"]
     answer = ADVISOR.check({"cluster": {"service": "pacemaker", **facts}, "nodes": nodes}, as_of=DAY, known=DAY).answer
@@ -107,7 +107,7 @@ def test_what_red_hat_leaves_open_names_the_missing_policy(facts, node, missing)
 
 @pytest.mark.parametrize("system", ["SLES 15 SP7", "SLES 16.0", "RHEL 9.6"])
 def test_a_cluster_file_system_is_answered_by_facts_alone(checked, system):
-    """Where a vendor ships DLM and what rests on it, the fact is covered without the words of a question."""
+    """If a vendor ships DLM and the components that need it, the facts are covered without a typed question."""
     assert checked(system, cluster=", resilient_storage: true").status == "supported"
 
 
@@ -120,8 +120,8 @@ def test_a_cluster_file_system_is_answered_by_facts_alone(checked, system):
         ({"cluster": {"service": "pacemaker"}, "workload": {"product": "sap-hana"}}, {"os": "RHEL 9.5"}),
     ],
 )
-def test_what_is_refused_in_words_is_refused_by_the_same_facts(facts, node):
-    """A no needs no further fact in a file where it needs none in a question."""
+def test_a_failing_question_also_fails_as_facts(facts, node):
+    """A deployment file needs no more facts than the question to be reported as not supported."""
     nodes = [{"name": name, "os": "RHEL 9.6", **node} for name in "ab"]
 
     assert ADVISOR.check({**facts, "nodes": nodes}, as_of="2025-06-01", known=DAY).answer.status in ("limited", "not-supported")
@@ -161,8 +161,8 @@ EUS = {"release": "rhel-9", "extended_support": "eus"}
         ("Oracle Linux 8", {**RAC, "edition": "express"}, {"service": "oracle-clusterware"}, {}, "not-covered"),
     ],
 )
-def test_one_fact_that_a_vendor_rules_out_is_no_yes(system, workload, cluster, node, status):
-    """A stated fact beyond what the documents allow takes the yes from a cluster that is otherwise ordinary."""
+def test_one_excluded_fact_prevents_support(system, workload, cluster, node, status):
+    """An otherwise typical cluster is not supported if one stated fact exceeds what the documents allow."""
     nodes = [{"name": name, "os": system, **node} for name in "ab"]
     facts = {"workload": workload or {"product": "other"}, "cluster": {"service": "pacemaker", **cluster}, "nodes": nodes}
 
@@ -173,7 +173,7 @@ def test_one_fact_that_a_vendor_rules_out_is_no_yes(system, workload, cluster, n
     ("sbd", "status"), [({}, "not-supported"), ({"sbd": True}, "open"), ({"watchdog_fencing": True}, "supported")], ids=str
 )
 def test_one_node_without_a_fencing_device_needs_the_watchdog(sbd, status):
-    """Where some nodes have a device and one has none, only SBD that was named can stand in."""
+    """If one node has no fencing device while others do, only explicitly stated SBD can replace it."""
     nodes = [{"os": "RHEL 9", "fencing_device": has_device} for has_device in (True, True, False)]
 
     assert ADVISOR.check({"cluster": {"service": "pacemaker", **sbd}, "nodes": nodes}, as_of=DAY, known=DAY).answer.status == status
@@ -190,7 +190,7 @@ def test_rac_is_not_asked_for_its_cluster_software():
     ("system", "ended"), [("RHEL 9.3", True), ("RHEL 9.4", True), ("RHEL 9.4 for SAP", False), ("RHEL 8.10", False), ("RHEL 9", False)]
 )
 def test_a_supported_answer_says_that_the_fixes_of_the_minor_release_ended(checked, system, ended):
-    """A cluster is judged by its major release, and hears of its minor one."""
+    """The status follows the major release, and a note mentions the minor release."""
     answer = checked(system)
 
     assert (answer.status, f"fixes for {system[:8]} ended" in summary_of(answer).replace("Fixes", "fixes")) == ("supported", ended)

@@ -1,4 +1,4 @@
-"""What stands under and beside a cluster of Linux: hypervisors, clouds, processors, watchdogs and quorum servers."""
+"""The platform of a Linux cluster: hypervisors, clouds, processors, watchdogs and quorum servers."""
 
 from __future__ import annotations
 
@@ -54,8 +54,8 @@ def test_sbd_needs_a_watchdog_and_qnetd_a_machine_of_its_own(system):
         ({"os": "Ubuntu 24.04"}, {"service": "serviceguard"}, {"release": "sql-server-2025", "topology": "availability-group"}),
     ],
 )
-def test_silence_is_no_yes_and_names_a_document(node, cluster, workload):
-    """What no list has is not covered, and the answer says which document is silent or missing."""
+def test_an_unlisted_platform_is_not_covered_and_names_a_document(node, cluster, workload):
+    """The answer says which document omits the platform or is missing."""
     found = answer(node, cluster=cluster, workload=workload)
 
     assert found.status == "not-covered"
@@ -69,7 +69,7 @@ def test_without_a_fencing_device_sbd_is_asked_for(node, cluster):
 
 
 def test_oracle_12_2_had_a_time_of_limited_fixes():
-    """The life-cycle data has only the end of that time."""
+    """The life-cycle data has only the end of that period."""
     rac = {"release": "oracle-database-12.2", "topology": "real-application-clusters"}
     days = ("2020-11-30", "2020-12-01")
     found = [answer({"os": "RHEL 7.9"}, cluster={"service": "oracle-clusterware"}, workload=rac, day=day).status for day in days]

@@ -1,4 +1,4 @@
-"""Advice that a deployment does not follow is shown, and changes no status."""
+"""A recommendation that a deployment does not follow is shown, and does not change the status."""
 
 from __future__ import annotations
 
@@ -40,8 +40,8 @@ def test_every_format_shows_advice_that_is_not_followed(command, tmp_path):
         "Windows Server 2022 file server cluster with dynamic disks",
     ],
 )
-def test_what_a_vendor_advises_against_is_no_plain_yes(words):
-    """The words are not passed over: the advice is a note, or a condition in the headline."""
+def test_a_discouraged_practice_is_always_mentioned(words):
+    """The recommendation appears as a note, or as a condition in the headline."""
     answer = Advisor().ask(words, as_of="2026-12-26").answer
 
     assert answer.advice or any("advises against" in condition for condition in answer.conditions)

@@ -25,8 +25,8 @@ def on_rhel(advisor: Advisor, *releases: str, **more: bytes) -> Advice:
     return advisor.check(read_files({"status": STATUS, **files, **more}), **DAY)
 
 
-def test_one_unnamed_machine_stands_for_all_and_two_that_differ_for_none(advisor):
-    """The answer uses a fact whose machine nobody named and says so, while the strict deployment stays without it."""
+def test_one_unnamed_machine_applies_to_all_nodes_and_two_that_differ_to_none(advisor):
+    """The answer uses a fact from an unnamed machine and says so; the strict verdicts do not use it."""
     single, two = on_rhel(advisor, "9.6"), on_rhel(advisor, "9.6", "8.10")
 
     assert single.answer.involved == ("red-hat",)
@@ -35,8 +35,8 @@ def test_one_unnamed_machine_stands_for_all_and_two_that_differ_for_none(advisor
     assert (two.answer.status, two.answer.questions[0].fields) == ("open", ("nodes.os.release",))
 
 
-def test_the_foot_says_what_was_left_and_where_to_read_on(advisor):
-    """A file that gave nothing is never passed over in silence, and the age of the documents is always shown."""
+def test_the_footer_lists_unread_files_and_further_commands(advisor):
+    """A file that gave no facts is always mentioned, and the age of the documents is always shown."""
     foot = on_rhel(advisor, "9.6", notes=b"some words\n").render(width=200).splitlines()[-1]
 
     assert foot.startswith("  1 file was not fully read. Policy data as of ")
@@ -55,7 +55,7 @@ def windows(release: str, **node: object) -> dict[str, object]:
     return {"workload": {"product": "other"}, "cluster": {"service": "mscs"}, "nodes": nodes}
 
 
-def test_a_question_that_waits_for_a_fact_is_open(advisor):
+def test_a_missing_fact_gives_a_question_instead_of_not_covered(advisor):
     """Virtual machines on an unknown hypervisor are asked about, not said to be covered by no document."""
     answer = advisor.check(windows("2016", virtual=True), **DAY).answer
 
@@ -68,7 +68,7 @@ def test_an_end_of_support_names_only_a_stated_release(advisor):
     assert "vSphere" not in advisor.check(windows("2022", hypervisor="vmware"), **DAY).answer.ends
 
 
-def test_what_is_unusual_on_the_system_of_the_nodes_needs_a_document(advisor):
+def test_a_value_that_is_unusual_for_the_nodes_system_needs_a_document(advisor):
     """A fact of the whole cluster is compared with the defaults for its nodes."""
     nodes = [{"name": name, "os": "SLES 15 SP7"} for name in "ab"]
     cluster = {"service": "pacemaker", "geographically_dispersed": True, "round_trip_ms": 40}
@@ -76,7 +76,7 @@ def test_what_is_unusual_on_the_system_of_the_nodes_needs_a_document(advisor):
     assert advisor.check({"cluster": cluster, "nodes": nodes}, **DAY).answer.status == "not-covered"
 
 
-def test_words_count_however_their_deployment_is_checked(advisor):
+def test_unrecognised_words_count_in_every_kind_of_check(advisor):
     """A deployment made from a question is not supported if any word was not recognised."""
     words = "RHEL 9 Pacemaker with frobnicated disks"
 

@@ -1,4 +1,4 @@
-"""What an answer says of its documents: which are silent, which are missing, and which of two counts."""
+"""How an answer describes its documents: which omit a point, which are missing, and which of two takes precedence."""
 
 from __future__ import annotations
 
@@ -25,8 +25,8 @@ def shown(words, form):
 
 
 @pytest.mark.parametrize("form", ["text", "markdown", "html"])
-def test_what_is_not_covered_names_the_document_that_is_silent_and_the_one_that_is_missing(form):
-    """In every report for people."""
+def test_an_uncovered_point_names_the_incomplete_and_the_missing_document(form):
+    """This holds in every human-readable report."""
     answer, report = ADVISOR.ask(SILENT, **DAY).answer, shown(SILENT, form)
 
     assert answer.status == "not-covered"
@@ -35,7 +35,7 @@ def test_what_is_not_covered_names_the_document_that_is_silent_and_the_one_that_
 
 
 def test_a_missing_document_on_another_subject_is_not_named():
-    """Of a cluster whose hypervisor is open, nobody is told about the page on the number of nodes; of a yes, about none."""
+    """A question about the hypervisor does not mention the page on node limits, and a supported answer mentions none."""
     assert not [text for text in ADVISOR.ask(SILENT, **DAY).answer.looked_for if "size" in text]
     assert ADVISOR.ask("RHEL 9 cluster", **DAY).plain().keys().isdisjoint({"looked_for", "silent", "contradictions"})
 
@@ -59,7 +59,7 @@ def test_a_contradiction_is_shown_with_both_pages_and_the_rule_that_chose(form):
     ],
 )
 def test_a_contradiction_is_shown_only_where_it_affects_the_answer(words, disputed):
-    """For a yes as for a no; an older revision of the same page is none."""
+    """This holds for supported and unsupported answers; an older revision of the same page is not a contradiction."""
     assert bool(ADVISOR.ask(words, **DAY).answer.contradictions) == disputed
 
 
@@ -78,7 +78,7 @@ def test_a_mistake_in_the_upkeep_of_a_pack_stops_no_answer(tmp_path):
 
 
 def test_a_stated_fact_is_not_listed_as_an_assumption():
-    """Domain controllers are not taken for member servers in the line below the finding."""
+    """Domain controllers are not assumed to be member servers in the line below the finding."""
     taken = [assumption.text for assumption in ADVISOR.ask(DISPUTED, **DAY).answer.assumed if "member servers" in assumption.text]
 
     assert taken == ["the nodes are member servers of one domain (except as stated)"]

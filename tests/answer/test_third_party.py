@@ -23,8 +23,8 @@ def answer_of(listed, machine="virtual: no", release="2022"):
     return ADVISOR.check(read_files({"d.yaml": text.encode()}), as_of=DAY).answer
 
 
-def test_each_component_has_one_line_that_names_it_and_its_maker():
-    """The lines stand in the order of the kinds, with their placeholders filled."""
+def test_each_component_has_one_line_that_names_it_and_its_vendor():
+    """The lines are ordered by kind, with their placeholders filled in."""
     answer = answer_of("[{kind: antivirus, product: Acme Shield, maker: Acme Inc}, DataKeeper]", "hypervisor: VMware")
 
     assert [note.component.id for note in answer.third_party] == ["datakeeper", "acme-shield", "vmware"]

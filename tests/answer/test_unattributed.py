@@ -1,4 +1,4 @@
-"""What nobody named (application, release, topology, Windows) is not asked for where the answer is no with each; days before a release."""
+"""An unstated application, release, topology or Windows version is not asked for if all values fail. Also dates before a release."""
 
 from __future__ import annotations
 
@@ -42,8 +42,8 @@ def with_fewer_names(system):
 
 
 @pytest.mark.parametrize(("system", "fault"), FAULTS)
-def test_what_fails_with_every_release_needs_none_to_be_named(system, fault):
-    """A fact that is ruled out for each release in support is a no, whichever of release, topology and system is left out."""
+def test_a_failure_on_every_release_needs_no_release(system, fault):
+    """A fact that every supported release excludes fails, even if the release, topology or system is unstated."""
     for facts in with_fewer_names(system):
         found = answer(facts | fault)
         assert found.status == "not-supported" and "Not met" not in found.headline, facts
@@ -51,7 +51,7 @@ def test_what_fails_with_every_release_needs_none_to_be_named(system, fault):
 
 @pytest.mark.parametrize("system", ["exchange-se", "sql-2022", "windows"])
 def test_an_unstated_release_is_not_a_problem(system):
-    """That some releases have ended, or do not go together, makes no finding where none was named."""
+    """Expired or incompatible releases cause no finding if no release was stated."""
     assert [facts for facts in with_fewer_names(system) if answer(facts).findings] == []
 
 
@@ -73,7 +73,7 @@ def test_a_fault_for_most_applications_asks_which_one_runs():
     ],
 )
 def test_nothing_is_supported_before_its_life_cycle_begins(facts, before, first):
-    """Up to the day before `releaseDate` of endoflife.date (commit a70eca337600) a release or service pack gets no yes."""
+    """A release or service pack is not supported before its `releaseDate` on endoflife.date (commit a70eca337600)."""
     assert "had not begun yet" in " ".join(answer(facts, before).not_covered)
     assert "had not begun yet" not in " ".join(answer(facts, first).not_covered)
 
@@ -87,7 +87,7 @@ def test_no_check_passes_while_a_clause_on_it_is_undecided():
 
 
 def test_support_through_a_purchase_names_the_offer():
-    """The headline of a release that lives on an offer names the offer, and what it gives where a document says that."""
+    """If a release is supported only through a paid offer, the headline names it, and its scope if that is documented."""
     bought = {"workload.release": "sql-server-2016", "workload.service_pack": 3, "workload.extended_support": "extended-security-updates"}
     found = answer(SYSTEMS["sql-2022"] | bought | {"nodes.os.release": "windows-server-2019"})
 

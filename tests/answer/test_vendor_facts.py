@@ -1,4 +1,4 @@
-"""What facts alone, without the words of a question, come to with the makers of hosts, clouds, databases and cluster software."""
+"""Answers from facts alone, without a typed question, for the vendors of hosts, clouds, databases and cluster software."""
 
 from __future__ import annotations
 
@@ -48,8 +48,8 @@ def answer(workload, cluster, nodes, day=DAY):
         ),
     ],
 )
-def test_a_practice_that_a_field_holds_is_a_cited_no(clause, workload, cluster, nodes):
-    """What a question is refused for in words, a deployment is refused for by its facts."""
+def test_an_excluded_practice_in_a_field_fails_with_a_citation(clause, workload, cluster, nodes):
+    """A configuration that fails as a question also fails as a deployment."""
     assert [finding.clause for finding in answer(workload, cluster, nodes).findings] == [clause]
 
 
@@ -68,8 +68,8 @@ def test_a_typical_cluster_lacks_no_facts(workload, cluster, nodes):
     assert answer(workload, cluster, nodes).status == "supported"
 
 
-def test_a_release_tells_its_product():
-    """A database that is named by its release alone is not taken for an application without rules."""
+def test_a_release_identifies_its_product():
+    """A database that is named only by its release is not treated as an application without rules."""
     assert answer({"release": "mysql-8.4"}, {"service": "pacemaker"}, [RHEL] * 2).status == "not-covered"
 
 

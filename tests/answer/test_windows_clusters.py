@@ -1,4 +1,4 @@
-"""The answer for Windows clusters: supported as people build them, and no fact that Microsoft refuses is passed over."""
+"""Answers for Windows clusters: common configurations are supported, and no fact that Microsoft excludes is ignored."""
 
 from __future__ import annotations
 
@@ -50,19 +50,19 @@ def status():
 
 
 @pytest.mark.parametrize("facts", REFUSED.values(), ids=REFUSED)
-def test_what_microsoft_refuses_is_never_supported(status, facts):
-    """One fact that a document refuses is enough, with everything else as usual: the answer is no, or asks what could make it a yes."""
+def test_configurations_that_microsoft_excludes_are_never_supported(status, facts):
+    """One excluded fact in a typical cluster is enough: it is not supported, or the answer asks about an exception."""
     assert status(facts) in ("not-supported", "limited", "open")
 
 
 @pytest.mark.parametrize("facts", USUAL.values(), ids=USUAL)
-def test_what_people_build_is_supported(status, facts):
+def test_common_configurations_are_supported(status, facts):
     """A file server as described in the guides is supported with the facts of the question alone."""
     assert status(facts) == "supported"
 
 
-def test_a_windows_past_its_end_needs_no_application_to_be_named():
-    """What fails whatever runs there is said although nobody named the application, and a system past its end has ended."""
+def test_an_expired_windows_is_reported_without_an_application():
+    """A failure that is independent of the application is reported even if no application is stated."""
     facts = {"cluster.service": "mscs", "nodes.os.release": "windows-server-2012-r2"}
     made = deployment(facts)
     answer = answer_of(Judgement(made, judge(made, prepare(shipped_packs(), as_of=DAY, known=DAY)), DAY, DAY))

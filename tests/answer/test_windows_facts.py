@@ -1,4 +1,4 @@
-"""What facts alone, without the words of a question, come to for clusters of Windows."""
+"""Answers for Windows clusters from facts alone, without a typed question."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ def answer(cluster, node, *, product="file-server", release="windows-server-2019
         ("snapshot-limitations.shared-disks", {"shared_storage": "rdm-physical"}, {**VSPHERE, "virtual_machine_snapshots": True}),
     ],
 )
-def test_a_fault_of_storage_is_a_cited_no(clause, cluster, node):
+def test_a_storage_fault_fails_with_a_citation(clause, cluster, node):
     """The facts that name a fault are enough for the finding, and without them the cluster is supported."""
     assert [finding.clause for finding in answer(cluster, node).findings] == [clause]
     assert answer({}, {}).status == "supported"
@@ -43,7 +43,7 @@ def test_a_major_change_needs_a_new_validation(product, run, status):
 
 
 def test_the_release_of_a_host_counts_outside_azure_only():
-    """Nothing is asked or supposed of the hosts of Azure; elsewhere an old host is a no."""
+    """Nothing is asked or assumed about Azure's hosts; elsewhere an old host is not supported."""
     in_azure = answer({}, {"cloud": "azure"}, release="windows-server-2025")
     at_home = answer({}, {"hypervisor": "hyper-v", "hypervisor_version": "2019"}, release="windows-server-2025")
 
@@ -65,13 +65,13 @@ def test_five_nodes_share_disks_on_vsphere():
         ("azure-local-comparison.one-site", {"geographically_dispersed": True}, {"release": "azure-local"}),
     ],
 )
-def test_what_is_a_no_in_words_is_one_by_facts(clause, cluster, more):
+def test_a_failing_question_also_fails_as_facts(clause, cluster, more):
     """A fault for which there is a field is found in a deployment file, too."""
     assert [finding.clause for finding in answer(cluster, {}, product="hyper-v", **more).findings] == [clause]
 
 
 def test_a_guest_is_supported_no_longer_than_its_host():
-    """On a host that reaches end of support before its guest, the answer lasts until the host's last day."""
+    """If the host reaches end of support before its guest, the answer is valid until the host's date."""
     assert answer({}, {"hypervisor": "hyper-v", "hypervisor_version": "2016"}).until == "2027-01-12"
 
 
@@ -84,7 +84,7 @@ def test_no_release_of_azure_local_is_supported_after_its_six_months(release):
 
 
 def test_a_san_beside_the_pool_is_supported_with_a_condition():
-    """From Windows Server 2022 on a SAN may stand beside the pool, never in it, and where nobody said which, that is asked."""
+    """From Windows Server 2022, a SAN may be used alongside the pool but not in it; if that is unstated, it is asked."""
     on_a_san = {"virtual": False, "data_storage": "iscsi"}
     beside, pooled = (answer({**POOL, **more}, on_a_san, release="windows-server-2022") for more in ({}, {"san_in_pool": True}))
 
@@ -126,6 +126,6 @@ ON_RDM = {"shared_storage": "rdm-physical"}
         ("not-supported", {}, {"os": {}}, {"size": 65}),
     ],
 )
-def test_one_fact_beside_the_guides_takes_the_yes_away(status, cluster, node, more):
-    """A fact that the guides rule out or do not describe never passes for supported, and its neighbour that they describe does."""
+def test_one_fact_outside_the_guides_prevents_support(status, cluster, node, more):
+    """A value that the guides exclude or omit is never supported, while a similar one that they describe is."""
     assert answer(cluster, node, **more).status == status

@@ -1,4 +1,4 @@
-"""Laws on the nodes of Windows clusters: how many share disks, in what they may differ, and which facts a strict verdict waits for."""
+"""Rules for Windows cluster nodes: how many may share disks, how they may differ, and which facts a strict verdict needs."""
 
 from __future__ import annotations
 
@@ -22,8 +22,8 @@ def windows(release, **more):
 
 @pytest.mark.parametrize(("version", "day"), [("6.5", "2019-06-01"), ("8.0.3", TODAY), (None, TODAY)])
 @pytest.mark.parametrize("cluster", [{}, {"shared_storage": "rdm-physical"}])
-def test_what_is_left_unsaid_lets_no_eight_nodes_share_disks_on_vsphere(version, day, cluster):
-    """Neither an unnamed release of vSphere nor an unnamed way of sharing is taken for one that no guide limits."""
+def test_unstated_facts_do_not_allow_eight_nodes_to_share_disks_on_vsphere(version, day, cluster):
+    """An unstated vSphere release or sharing method is not assumed to be one without a limit."""
     node = {**windows(2016), "hypervisor": "vmware", **({"hypervisor_version": version} if version else {})}
 
     assert [check([node] * size, cluster, day=day).answer.status == "supported" for size in (5, 8)] == [True, False]
@@ -40,15 +40,15 @@ def test_what_is_left_unsaid_lets_no_eight_nodes_share_disks_on_vsphere(version,
         (*({"os": {"release": "azure-local"}, "domain": name} for name in ("a.example", "b.example")), TODAY),
     ],
 )
-def test_nodes_that_a_page_wants_alike_may_not_differ(first, other, day):
-    """Two of one kind are supported, and one of each is a cited no."""
+def test_nodes_that_must_match_may_not_differ(first, other, day):
+    """Two of one kind are supported, and one of each fails with a citation."""
     alike, mixed = (check([first, second], day=day, product="other").answer for second in (first, other))
 
     assert (alike.status, bool(mixed.findings)) == ("supported", True)
 
 
 @pytest.mark.parametrize("product", ["sql-server", "file-server", None])
-def test_listed_parts_make_no_listed_cluster_whatever_runs(product):
+def test_listed_parts_do_not_make_a_listed_cluster(product):
     """Before Windows Server 2008 only a cluster that is listed as a whole is supported."""
     found = check([windows(2003)] * 2, day=THEN, product=product, hardware={"catalog_listing": "components-only"})
 
@@ -63,7 +63,7 @@ def test_listed_parts_make_no_listed_cluster_whatever_runs(product):
         (2022, {"storage_spaces": False}, "cluster.s"),
     ],
 )
-def test_a_strict_verdict_waits_for_no_fact_that_cannot_be(release, cluster, needless):
+def test_a_strict_verdict_asks_for_no_impossible_fact(release, cluster, needless):
     """What the release or another fact rules out is not asked for."""
     node = {**windows(release), "virtual": False, "domain_role": "member-server"}
     findings = [finding for verdict in check([node] * 2, cluster).judgement.verdicts for finding in verdict.findings]
@@ -87,8 +87,8 @@ def test_a_strict_verdict_waits_for_no_fact_that_cannot_be(release, cluster, nee
         ({"os": {"release": "azure-local"}}, {"workgroup": True}, TODAY),
     ],
 )
-def test_what_is_not_covered_names_a_document(node, cluster, day):
-    """The answer says which page is silent, or which was looked for."""
+def test_an_uncovered_point_names_a_document(node, cluster, day):
+    """The answer says which page omits the point, or which could not be found."""
     found = check([node] * 2, cluster, day=day, product="hyper-v" if "workgroup" in cluster else "other").answer
 
     assert (found.status, bool(found.looked_for)) == ("not-covered", True)
@@ -103,6 +103,6 @@ def test_what_is_not_covered_names_a_document(node, cluster, day):
         ("open", "all components are on the HCL"),
     ],
 )
-def test_words_tell_listed_parts_from_a_listed_whole(status, words):
-    """That parts are listed is a no only where the whole is said not to be, and never supported."""
+def test_questions_distinguish_listed_parts_from_a_listed_cluster(status, words):
+    """Listed parts fail only if the cluster is stated to be unlisted, and are never enough for support."""
     assert ADVISOR.ask(f"Windows Server 2003 cluster, {words}", as_of=THEN, known=TODAY).answer.status == status

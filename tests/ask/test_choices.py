@@ -1,4 +1,4 @@
-"""What can be chosen: fields and values that exist, and names that are read as what they stand for."""
+"""The choices of questions use existing fields and values, and their names are parsed correctly."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ def test_the_tables_name_fields_and_values_that_exist():
 
 
 @pytest.mark.parametrize("field", sorted(FIELDS))
-def test_each_choice_states_something_of_its_own(field):
+def test_each_choice_gives_distinct_facts(field):
     """A question about any field reads each of its choices as the facts behind it, and no two are called the same."""
     answers = {entry.field: None for entry in asked_first() if entry.field != field}
     judgement = Judgement(deployment_of("a", {}), (), "2026-12-18", "2026-12-18")

@@ -118,13 +118,13 @@ def test_a_sum_is_judged_at_its_total(words):
         (f"{DAG} in east.example.com with the witness in west.example.com", "nodes.domain"),
     ],
 )
-def test_the_place_of_something_else_does_not_make_nodes_differ(words, field):
-    """Users and witnesses are no nodes."""
+def test_the_location_of_something_else_does_not_make_nodes_differ(words, field):
+    """Users and witnesses are not nodes."""
     assert field not in stated_facts(parse(words).deployment)
 
 
-def test_a_list_of_more_than_four_gets_no_yes():
-    """Its members are not judged."""
+def test_a_list_of_more_than_four_is_never_supported():
+    """Its members are not evaluated."""
     assert answer("SQL Server 2014, 2016, 2017, 2019 or 2022 on Windows Server 2019").status != "supported"
 
 

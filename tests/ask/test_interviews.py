@@ -1,4 +1,4 @@
-"""Twenty systems, asked about from nothing: few questions, none about what is known already, and an answer."""
+"""Interviews about twenty systems, starting without facts: few questions, none redundant, and an answer."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ def test_there_are_twenty():
 
 @pytest.mark.parametrize("name", SYSTEMS)
 def test_seven_questions_are_enough(advisor, name):
-    """After at most seven questions the answer is other than open, and none of them was about a fact that followed from an earlier one."""
+    """The answer is decided after at most seven questions, and none asks for a fact that follows from an earlier one."""
     answers: dict[str, object] = {}
     advice = advisor.check({}, as_of=DAY, known=DAY)
     asked = []

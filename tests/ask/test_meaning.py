@@ -44,20 +44,20 @@ def answer(words):
         ("Our lease runs until 2029. Is SQL 2019 supported?", ""),
     ],
 )
-def test_the_time_that_is_asked_about_is_the_day_that_is_judged(words, day):
-    """A time that holds today, dates something else, may be a release or does not exist leaves the day as it is."""
+def test_the_date_in_a_question_is_the_evaluation_date(words, day):
+    """A time that includes today, dates something else, may be a release or is invalid does not change the date."""
     assert parse(words, DAY).day == day
 
 
-def test_a_day_of_the_story_may_be_the_day_of_asking():
-    """With `--as-of` on that very day its words are understood, too."""
+def test_a_date_in_the_text_may_equal_the_evaluation_date():
+    """The date is also recognised if `--as-of` is that same date."""
     words = "On 1 June 2024 we ran Exchange 2016 CU23. Was that supported then?"
 
     assert ADVISOR.ask(words, as_of="2024-06-01", known=DAY).answer.status == "supported"
 
 
-def test_an_answer_for_another_day_says_so(command):
-    """Command and library judge that day, and headline and JSON name it."""
+def test_an_answer_for_another_date_names_it(command):
+    """The command and the library use that date, and the headline and JSON show it."""
     words = "Was Exchange 2016 CU23 supported in March 2024?"
     report = json.loads(command("ask", words, "--as-of", DAY, "--known", DAY, "--format", "json").stdout)
 
@@ -83,7 +83,7 @@ def test_an_answer_for_another_day_says_so(command):
     ],
 )
 def test_nodes_are_added_up(words, nodes):
-    """The cluster is judged at the size that it comes to; numbers of other things do not change it."""
+    """The cluster is evaluated at its total size; counts of other things do not change it."""
     assert len(parse(words).deployment.listing("nodes").items) == nodes
 
 
@@ -120,7 +120,7 @@ def test_nodes_are_added_up(words, nodes):
     ],
 )
 def test_a_question_is_about_the_system_that_somebody_has_or_wants(words, plainly):
-    """What is left behind, turned down or only talked of is not judged; the answer is that of the plain question, and decided."""
+    """Former, rejected and merely mentioned systems are ignored; the answer is that of the plain question, and decided."""
     assert answer(words).headline == answer(plainly).headline
     assert answer(words).status not in ("open", "not-covered")
 
@@ -132,7 +132,7 @@ def test_a_question_is_about_the_system_that_somebody_has_or_wants(words, plainl
         ("I heard that GFS2 is dropped in RHEL 10. We run GFS2 on four RHEL 9 nodes. Supported?", "GFS2 on four RHEL 9 nodes"),
     ],
 )
-def test_hearsay_never_turns_the_answer_around(words, plainly):
+def test_reported_speech_never_reverses_the_answer(words, plainly):
     """The reply is the verdict of the plain question, or the closest rules without a status."""
     found = answer(words)
 
@@ -149,8 +149,8 @@ def test_hearsay_never_turns_the_answer_around(words, plainly):
         ("Does Broadcom support a RHEL 9 cluster without fencing on vSphere 8?", "not-supported"),
     ],
 )
-def test_the_vendor_who_is_asked_answers_where_only_another_is_silent(words, status):
-    """The silence of the other is noted below the headline, and its no still counts."""
+def test_the_named_vendor_answers_if_only_another_has_no_rule(words, status):
+    """The other vendor's lack of a rule is noted below the headline, and its prohibitions still apply."""
     assert answer(words).status == status
     assert status == "not-supported" or "RHEL 9 supported as a guest on VMware vSphere 8?" in summary_of(answer(words))
 
@@ -161,7 +161,7 @@ def test_a_word_that_only_begins_with_a_name_states_nothing():
 
 
 def test_a_supported_answer_names_what_was_not_checked():
-    """The asker sees at once where the question was taken for another."""
+    """The user can see at once whether the question was misinterpreted."""
     assert answer("Can we move our RHEL 9 cluster from AWS to Azure?").details[-1] == "Not checked: `AWS`."
 
 
@@ -186,7 +186,7 @@ def test_a_supported_answer_names_what_was_not_checked():
     ],
 )
 def test_nothing_that_the_system_has_is_left_out(words):
-    """What stays beside the new, is only compared, or is done all the same keeps the answer from being "supported"."""
+    """Something that remains in use, is only compared, or is done anyway prevents the answer "supported"."""
     assert answer(words).status != "supported"
 
 
@@ -199,7 +199,7 @@ def test_nothing_that_the_system_has_is_left_out(words):
     ],
 )
 def test_no_release_is_blamed_that_the_system_does_not_have(words):
-    """Neither that of the former host, nor a service pack of the system taken for one of the product."""
+    """This covers a former host's release, and a system's service pack that could be mistaken for the product's."""
     assert not answer(words).findings
 
 
@@ -208,8 +208,8 @@ def test_no_system_is_asked_for_where_none_would_decide():
     assert answer("SQL 2022 FCI on vSphere 9").status == "not-covered"
 
 
-def test_a_question_for_mainstream_support_gets_both_ends():
-    """Past the first phase support is limited, and goes on (Microsoft's life cycle data)."""
+def test_a_question_about_mainstream_support_gets_both_dates():
+    """After the first phase, support continues with limits (Microsoft's life-cycle data)."""
     found = answer("Is Windows Server 2019 still in mainstream support?")
 
     assert found.status == "limited" and "9 January 2024" in found.headline and found.until == "2029-01-09"

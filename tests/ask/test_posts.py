@@ -1,4 +1,4 @@
-"""Questions as they stand in posts and mails: with typos, with a story around them, with several things asked at once."""
+"""Questions as written in posts and emails: with typos, with background text, and with several questions at once."""
 
 from __future__ import annotations
 
@@ -38,8 +38,8 @@ def test_the_text_around_a_question_does_not_change_its_answer(post, question, s
     assert (found.status, found.headline) == (status, answer(question).headline)
 
 
-def test_what_was_passed_over_or_corrected_is_shown():
-    """Nothing is dropped or changed without a word."""
+def test_ignored_and_corrected_words_are_shown():
+    """Nothing is dropped or changed silently."""
     found = answer("We have SQL Server 2014. Our bakery waits. Is SQL Sever 2022 suported on Windows Server 2025?")
 
     assert found.status == "supported" and found.details[-1] == "Not checked: `SQL Server 2014`."
@@ -69,7 +69,7 @@ def test_what_was_passed_over_or_corrected_is_shown():
     ],
     ids=lambda post: post[:60],
 )
-def test_no_yes_passes_over_what_the_question_is_about(post):
+def test_a_supported_answer_never_ignores_the_subject_of_the_question(post):
     """Words that may be the point of a question (referred to, planned, stated, or past the length limit) prevent "supported"."""
     assert answer(post).status != "supported"
 
@@ -85,7 +85,7 @@ def test_no_yes_passes_over_what_the_question_is_about(post):
     ],
 )
 def test_each_member_of_a_list_is_answered(words, status, headline):
-    """One status only where all have it; else the headline says which has which, and each no has its source."""
+    """There is one status only if all share it; otherwise the headline gives each status, and each failure has its source."""
     found = answer(words)
 
     assert found.status == status and headline in found.headline
@@ -93,7 +93,7 @@ def test_each_member_of_a_list_is_answered(words, status, headline):
 
 
 def test_an_answer_that_is_given_counts_for_every_member_of_a_list():
-    """Who is asked back and names the release gets the answer for it."""
+    """A release given in reply to a follow-up question applies to each."""
     assert answer("SQL 2025 on Windows Server 2016 or 2019", answers={"nodes.os.release": "windows-server-2019"}).status == "supported"
 
 
@@ -108,8 +108,8 @@ def test_an_answer_that_is_given_counts_for_every_member_of_a_list():
         ("Can SQL 2022 run on Windows Server 2025 or do we have to stay with 2022?", YES),
     ],
 )
-def test_a_question_for_a_limit_or_a_duty_is_one_for_what_would_break_it(words, plainly):
-    """It is decided, and as its plain form is."""
+def test_a_question_about_a_limit_or_requirement_tests_its_violation(words, plainly):
+    """It gets the same decided answer as its plain form."""
     assert answer(words).headline == answer(plainly).headline
     assert answer(words).status != "open"
 
@@ -121,19 +121,19 @@ def test_a_question_for_a_limit_or_a_duty_is_one_for_what_would_break_it(words, 
         "Can I keep the primary on SQL Server 2019 and a secondary on SQL Server 2022 in the same AG permanently?",
     ],
 )
-def test_releases_that_stand_apart_are_mixed_where_they_are_to_run_together(post):
+def test_separately_named_releases_are_mixed_if_they_run_together(post):
     """They are judged as two kinds of nodes."""
     assert "different releases" in answer(post).headline
 
 
 def test_a_question_that_names_no_platform_is_answered_for_the_usual_ones():
-    """A no needs all of them, and a yes names them."""
+    """An unsupported answer must hold for all of them, and a supported one names them."""
     assert answer("Can I run Pacemaker without STONITH?").headline.startswith("Not supported by Red Hat and SUSE")
     assert "it runs on VMware" in answer("Can SQL Server 2022 run in a Windows Server 2022 VM?").headline
     assert "if it runs on RHEL or SLES" in answer("Pacemaker").headline
 
 
-def test_rules_on_groups_do_not_speak_for_releases_before_them():
+def test_rules_on_availability_groups_do_not_apply_to_earlier_releases():
     """While both were in support, a group is supported on SQL Server 2012 and not covered on 2008 R2."""
     words = "SQL Server {} SP3 Enterprise availability group on Windows Server 2012 R2"
     statuses = [ADVISOR.ask(words.format(release), as_of="2016-01-01").answer.status for release in ("2012", "2008 R2")]
@@ -141,8 +141,8 @@ def test_rules_on_groups_do_not_speak_for_releases_before_them():
     assert statuses == ["supported", "not-covered"]
 
 
-def test_an_open_answer_shows_the_rules_that_have_the_words_left(command):
-    """They are of the product that was named, have their source, and change no status."""
+def test_an_undecided_answer_shows_rules_related_to_the_unrecognised_words(command):
+    """They are about the named product, have their source, and do not change the status."""
     words = "SQL Server 2022 availability group with a Klingon collation"
     found = json.loads(command("ask", words, "--as-of", DAY, "--format", "json").stdout)["answer"]
 
@@ -152,7 +152,7 @@ def test_an_open_answer_shows_the_rules_that_have_the_words_left(command):
 
 
 def test_the_page_of_a_question_names_no_file(command):
-    """Facts from words were seen in none."""
+    """Facts from a question have no source file."""
     page = command("ask", NO, "--as-of", DAY, "--format", "html").stdout
 
     assert "<h2>Problems" in page and "Found in" not in page

@@ -52,7 +52,7 @@ def test_a_typed_question_is_answered_as_the_document_does_and_as_check_does(fil
     assert [f"{case['ask']!r} {fault}" for case in FILES[file] for fault in faults_of(case)] == []
 
 
-def test_few_questions_have_another_yes_or_no_than_in_the_released_version():
+def test_few_questions_change_their_answer_since_the_released_version():
     """At most one in twenty. A move between limited and not supported follows the rule on wording, and is only listed."""
     decided = [question for question, row in RELEASED.items() if row["status"] not in STATUS["open"]]
     statuses = {question: {RELEASED[question]["status"], ADVISOR.ask(question, as_of=DAY, known=DAY).answer.status} for question in CHANGED}

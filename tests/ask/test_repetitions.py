@@ -1,4 +1,4 @@
-"""Words that add nothing leave a yes alone, words that only look like them do not; days and kinds of nodes, wherever they are told."""
+"""Redundant words do not prevent "supported", but similar significant ones do. Dates and kinds of nodes are found anywhere."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ def answer(words):
     ],
 )
 def test_repetitions_and_everyday_words_keep_the_answer_supported(words):
-    """A word that says again what was understood, a denial about the asker, a town and a word of daily life decide nothing."""
+    """A repetition, a negation about the writer, a town and an everyday word do not affect the answer."""
     assert answer(words).status == "supported"
 
 
@@ -49,13 +49,13 @@ def test_repetitions_and_everyday_words_keep_the_answer_supported(words):
         f"Can I defragment an {DAG}?",
     ],
 )
-def test_what_only_looks_needless_is_no_yes(words):
-    """The same number of something else, a denial that points back, what a system runs on, and unknown words still keep a yes away."""
+def test_words_that_only_look_redundant_prevent_supported(words):
+    """This covers the same count of something else, a negation that refers back, a platform, and unknown words."""
     assert answer(words).status != "supported"
 
 
-def test_no_word_of_daily_life_denies_counts_or_compares():
-    """Such a word would be passed over in the question itself."""
+def test_no_everyday_word_negates_counts_or_compares():
+    """Such a word would be ignored in the question itself."""
     assert [word for word in sorted(word_list("everyday")) if changes_meaning(word) and not word.startswith("un")] == []
 
 
@@ -72,7 +72,7 @@ def test_no_word_of_daily_life_denies_counts_or_compares():
     ],
 )
 def test_the_date_may_be_anywhere_in_a_question(words, day):
-    """A time is that of the question before its verb and in a note, and not where it dates the system."""
+    """A time before the verb or in a note is the question's date; one that dates the system is not."""
     assert parse(words, DAY).day == day
 
 
@@ -89,7 +89,7 @@ def test_the_date_may_be_anywhere_in_a_question(words, day):
     ],
 )
 def test_two_kinds_of_nodes_are_found_however_far_apart_they_are_mentioned(words, problem):
-    """Releases, updates, domains and towns that are told of some nodes and of the others are a difference between nodes."""
+    """Releases, updates, domains and towns that are given for some nodes and for the others are a difference between nodes."""
     assert problem in answer(words).headline
 
 
@@ -102,14 +102,14 @@ def test_two_kinds_of_nodes_are_found_however_far_apart_they_are_mentioned(words
     ],
 )
 def test_a_release_that_was_only_tried_is_not_named(words, tried):
-    """An answer for any release speaks of the series, and never of one that had not come out on its day."""
+    """An answer for any release names the series, and never a release that did not exist on its date."""
     found = answer(words)
 
     assert tried not in " ".join((found.headline, found.ends or "", *(fine.text for fine in found.fine if "SQL" not in fine.text)))
 
 
-def test_the_yes_of_others_is_not_that_of_the_maker_who_was_asked():
-    """Who asks the maker of a hypervisor hears that its documents are silent, though the others say yes."""
+def test_support_by_other_vendors_does_not_answer_for_the_named_one():
+    """A question to the hypervisor's vendor reports that its documents do not cover the case, although others do."""
     found = answer("Does Nutanix support a Windows Server 2022 file server cluster in guests of AHV?")
 
     assert found.status == "not-covered" and "the maker of Nutanix AHV" in found.not_covered[0]
@@ -155,7 +155,7 @@ def test_an_abbreviation_is_not_the_singular_of_another(words, field):
     assert read.values["cluster.service"] == ("mscs" if "Windows" in words else "pacemaker")
 
 
-def test_releases_with_or_between_them_are_no_mixed_cluster():
+def test_alternative_releases_are_not_a_mixed_cluster():
     """A list that is quoted from a page and a question about another release describe no nodes."""
     found = answer("The page says a cluster needs Windows Server 2012 or 2012 R2. Does a cluster work on 2019 and on 2022, too?")
 

@@ -28,7 +28,7 @@ STORY = (
 
 @pytest.mark.parametrize(("statement", "words"), [(statement, words) for statement in STATEMENTS for words in statement["questions"]])
 def test_each_statement_of_kb_810986_is_answered_within_15_lines(statement, words):
-    """In any of four wordings, the sentence that answers stands whole on the first screen."""
+    """In each of four wordings, the whole sentence that answers the question is on the first screen."""
     advice = ADVISOR.ask(words, **THEN)
     first = " ".join(" ".join(advice.render().splitlines()[:15]).split())
     answer = advice.answer
@@ -122,8 +122,8 @@ def test_no_verdict_is_about_something_that_was_not_asked(words):
         ("We run a RHEL 9 Pacemaker cluster.", "open"),
     ],
 )
-def test_a_story_fails_only_by_the_system_that_it_describes(told, status):
-    """A mention fails nothing, and a reply with rules is never supported."""
+def test_a_post_fails_only_because_of_the_system_that_it_describes(told, status):
+    """A mere mention causes no failure, and a reply with rules is never "supported"."""
     advice = ADVISOR.ask(STORY.format(told), **DAY)
 
     assert (advice.answer.kind, advice.answer.status) == ("rules", status)
@@ -143,7 +143,7 @@ def test_the_rule_that_was_asked_about_comes_first_also_when_it_passes():
 
 @pytest.mark.parametrize(("system", "status"), [("other", "limited"), ("Windows Server 2022", "supported"), (None, "open")])
 def test_one_rule_asks_for_its_fact_and_is_then_judged(system, status):
-    """The number and the id of a rule are the same; what nobody knows is not asked twice."""
+    """A rule can be selected by number or id; a question answered with "don't know" is not repeated."""
     rule = "exchange-manage-dags.witness-windows"
     number = [found.clause for found in ADVISOR.ask(WITNESS, **DAY).answer.passages].index(rule) + 1
     asked = ADVISOR.ask(WITNESS, rule=number, **DAY)
@@ -173,7 +173,7 @@ def test_any_rule_asks_only_for_facts_that_it_reads():
 
 
 @pytest.mark.parametrize("rule", [0, 6, "9" * 5000, "no-such.rule", "²"])
-def test_a_rule_that_is_not_there_is_refused_with_a_hint(rule):
+def test_an_unknown_rule_is_refused_with_a_hint(rule):
     """No other rule is judged in its place."""
     with pytest.raises(SupportableError) as refused:
         ADVISOR.ask(WITNESS, rule=rule, **DAY)

@@ -1,4 +1,4 @@
-"""The deployment file to start from: it reads back as what is known, and asks the relevant questions."""
+"""The starter deployment file reads back as the known facts, and asks the relevant questions."""
 
 from __future__ import annotations
 
@@ -14,8 +14,8 @@ from supportable.evidence.read import read_evidence
     "words",
     ["rhel ha", "exchange dag", "SQL Server 2022 failover cluster on Windows Server 2025, 3 nodes", "SLES 15 SP6, two nodes, diskless SBD"],
 )
-def test_the_file_reads_back_as_what_is_known(words, tmp_path):
-    """Every fact stands in the file by a name that is read as the same value, and what is asked reads as unknown."""
+def test_the_file_reads_back_as_the_known_facts(words, tmp_path):
+    """Every fact is written with a name that parses to the same value, and every question reads as unknown."""
     known = deployment_of_words(words)
     file = tmp_path / "cluster.yaml"
     questions = [
@@ -32,7 +32,7 @@ def test_the_file_reads_back_as_what_is_known(words, tmp_path):
     assert all("nodes.os.server_core" not in node.values for node in made.listing("nodes").items)
 
 
-def test_init_writes_no_file_that_is_there(command, tmp_path):
+def test_init_does_not_overwrite_a_file(command, tmp_path):
     """`init -o` writes a new file, and refuses one that exists."""
     file = tmp_path / "mine.yaml"
     runs = [command("init", "rhel ha", "-o", file) for _ in range(2)]

@@ -1,4 +1,4 @@
-"""Topics, words that nothing understood, and questions that name no release."""
+"""Topics, unrecognised words, and questions that name no release."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ def answer(words, known=DAY):
     return ADVISOR.ask(words, as_of=DAY, known=known).answer
 
 
-def test_every_topic_in_a_phrase_is_read_by_a_clause_that_ships():
+def test_every_topic_in_a_phrase_is_read_by_a_built_in_clause():
     """No yes or no is given without a citation, so a topic that no clause reads would never be answered."""
     rules = [(rule, pack) for pack in shipped_packs() for rule in (*pack.clauses, *pack.topic_rules)]
     read = {field for rule, pack in rules for part in (rule.applies, rule.requires) for field in fields_in(part, pack.matrices)}
@@ -51,15 +51,15 @@ def test_a_topic_says_nothing_before_its_document_was_published():
     assert (answer(words).status, answer(words, known="2026-10-01").status) == ("supported", "not-covered")
 
 
-def test_to_do_without_what_is_ruled_out_is_no_fault():
-    """A denied topic does not count as used."""
+def test_not_using_an_excluded_feature_is_not_a_problem():
+    """A negated topic does not count as used."""
     assert answer("Windows Server 2022 cluster, no dynamic disks").status == "supported"
 
 
 @pytest.mark.parametrize("more", ["with Frobnicator", "without DNS", "with different firmware", "built in 2011"])
 @pytest.mark.parametrize("words", YES)
-def test_what_was_not_understood_is_never_supported(words, more):
-    """Any yes becomes open by words that may carry meaning, and the answer names them."""
+def test_unrecognised_words_prevent_supported(words, more):
+    """Words that may be significant make a supported answer undecided, and the answer names them."""
     found = answer(f"{words} {more}")
 
     assert found.status == "open" and more.split()[-1] in " ".join(found.not_understood)
@@ -67,7 +67,7 @@ def test_what_was_not_understood_is_never_supported(words, more):
 
 @pytest.mark.parametrize("words", YES)
 def test_small_talk_changes_nothing(words):
-    """The answer is that of the bare question, which needs no packs but those that its facts open."""
+    """The answer is that of the question alone, which loads only the packs that its facts need."""
     found = answer(f"Hi all, my boss isn't sure about this: {words}? Thanks in advance!")
     question = Question(as_of=DAY, known=DAY, cache=cache_folder(os.environ))
     alone = reply(words, question, packs=compiled_packs, index=index_for(question, {}), given={})
@@ -76,7 +76,7 @@ def test_small_talk_changes_nothing(words):
 
 
 def test_unrecognised_words_are_noted_in_the_saved_file():
-    """The deployment of a question is no yes either, and its file says what it leaves out."""
+    """The question's deployment is not "supported" either, and its file lists what it omits."""
     advice = ADVISOR.check(deployment_of_words("RHEL 9 cluster with Frobnicator"), as_of=DAY, known=DAY)
 
     assert advice.answer.status == "open"
@@ -97,8 +97,8 @@ def test_unrecognised_words_are_noted_in_the_saved_file():
         ("file server cluster with Windows Server 2019 and 2022 nodes", "except while the cluster is upgraded"),
     ],
 )
-def test_the_headline_holds_what_was_asked_for(words, said):
-    """A condition, a limit, a day or the rule that waits is in the headline or directly below it."""
+def test_the_headline_contains_what_was_asked_for(words, said):
+    """A condition, a limit, a date or the undecided rule is in the headline or directly below it."""
     assert said in summary_of(answer(words))
 
 
@@ -125,10 +125,10 @@ def test_the_headline_holds_what_was_asked_for(words, said):
     ],
 )
 def test_familiar_words_in_an_unfamiliar_place_are_never_supported(words):
-    """A denial, a place or a part of another kind of cluster is not passed over because each word of it is known."""
+    """A negation, a location or a part of another kind of cluster is not ignored just because its words are known."""
     assert answer(words).status != "supported"
 
 
-def test_a_system_without_a_release_is_understood():
-    """The headline does not call the name of the series that was tried not understood."""
+def test_a_system_without_a_release_is_recognised():
+    """The headline does not list the name of the series as unrecognised."""
     assert "recognised" not in summary_of(answer("SQL Server 2022 on Windows"))

@@ -1,4 +1,4 @@
-"""Questions in a person's words: the facts that they state, what is left over, and what they are answered."""
+"""Typed questions: the facts that they state, the unrecognised words, and their answers."""
 
 from __future__ import annotations
 
@@ -65,7 +65,7 @@ def test_a_sentence_states_what_a_person_would_read_in_it(text):
 @pytest.mark.parametrize(
     "text", ["RHEL 9 and RHEL 8 nodes in one cluster", "a cluster of RHEL 8 and 9 nodes", "RHEL 8 and RHEL 9 servers, one cluster"]
 )
-def test_a_release_before_nodes_is_no_number_of_nodes(text):
+def test_a_release_before_nodes_is_not_a_node_count(text):
     """`RHEL 8 nodes` are nodes with RHEL 8, not eight."""
     nodes = deployment_of_words(text).listing("nodes")
 
@@ -124,7 +124,7 @@ def test_ask_answers_at_once(words, status, command):
     assert all(place["file"] is None and place["words"] in words for finding in found["findings"] for place in finding["where"])
 
 
-def test_nothing_asked_is_wrong_use(command):
+def test_an_empty_question_is_a_usage_error(command):
     """`ask` without words says what to write."""
     run = command("ask")
 

@@ -21,7 +21,7 @@ def packs():
     return [pack for pack in shipped_packs() if pack.id == "suse-sle-lifecycle"]
 
 
-def test_what_ends_without_a_successor_is_a_dead_end_and_its_witness_shows_it(packs):
+def test_a_release_that_expires_without_a_successor_is_a_dead_end_with_a_witness(packs):
     """The witness of a dead end is at the best tier until its last day and below it afterwards; its clauses are unmet."""
     found = dead_ends(packs, DAY, load_model(None))
 
@@ -35,8 +35,8 @@ def test_what_ends_without_a_successor_is_a_dead_end_and_its_witness_shows_it(pa
         assert set(flaw.clauses) <= {finding.clause.id for finding in levels[2].failed}
 
 
-def test_where_nothing_can_be_changed_every_end_is_a_dead_end(packs):
-    """Without any move, as many values are dead ends as have an end; with the moves that ship, not more."""
+def test_without_allowed_changes_every_end_of_support_is_a_dead_end(packs):
+    """Without any move, every expiring value is a dead end; the built-in moves never add to them."""
     model = load_model(None)
     fixed = dead_ends(packs, DAY, Model(model.work, {}, {}, model.weights))
     free = dead_ends(packs, DAY, model)

@@ -134,7 +134,7 @@ def test_an_older_or_expired_feed_is_refused(feed, tmp_path):
     assert code == 1 and "is older than" in text and feed.installed() == []
 
 
-def test_a_revision_from_the_future_is_refused_and_keeps_nothing_out(feed):
+def test_a_revision_from_the_future_is_refused_and_blocks_no_update(feed):
     """By the publisher, signed or unsigned; one that an earlier version installed is replaced."""
     before = feed.installed()
     with time_machine.travel(datetime(2099, 1, 2, tzinfo=UTC)):

@@ -94,7 +94,7 @@ def test_a_witness_is_found_exactly_if_there_is_one(first, other):
         assert truth(first, made) is TRUE and truth(other, made) is TRUE
 
 
-def test_a_search_that_came_to_its_bound_says_nothing():
+def test_a_search_that_reaches_its_limit_is_inconclusive():
     """With too few tries there is neither a witness nor the certainty that there is none."""
     apart = [Is(PACK, (1,)), Is(MODE, ("active-active",)), Is(BACK, (True,))]
 
@@ -135,7 +135,7 @@ def test_documents_contradict_exactly_if_each_can_hold_and_never_both(applies, f
 
 
 def test_two_documents_that_contradict_are_found_and_precedence_settles_it():
-    """A text that wants two service packs and one that forbids them contradict; where one yields to the other there is nothing to say."""
+    """A text that requires two service packs contradicts one that forbids them, unless one yields to the other."""
     wants = clause("d1.wants", Present(MODE), Order(PACK, "at_least", 2), "worst")
     forbids = clause("d2.forbids", Present(MODE), Order(PACK, "below", 2), "middle", "D2")
     settled = forbids._replace(yields_to=(YieldsTo("d1.wants", "later-document", ""),))
@@ -235,7 +235,7 @@ def test_rows_of_a_table_are_judged_as_looking_at_every_combination_says(written
     ],
 )
 def test_a_gap_in_a_range_is_reported_with_a_value_in_it(low, high, hole):
-    """Between a range and the next row that is alike nothing is left out unseen; a list of single values has no holes."""
+    """Every gap between a range and the next similar row is found; a list of single values has no gaps."""
     rows = (Row("low", (low, Is(BACK, (True,)))), Row("high", (high, Is(BACK, (True,)))))
     found = [flaw for flaw in table_flaws(Matrix("m", (low.field, BACK), rows, FALSE)) if flaw.kind == "table has a hole"]
 
@@ -287,8 +287,8 @@ def test_packs_judge_otherwise_exactly_if_a_deployment_is_judged_otherwise(appli
             assert levels[0] != levels[1] or not (effect.before.decided and effect.after.decided)
 
 
-def test_a_row_that_is_dropped_changes_a_verdict_on_its_days():
-    """A table under one name in both packs is two tables: a row that ended earlier is seen on the days between."""
+def test_a_dropped_row_changes_a_verdict_on_its_dates():
+    """Tables with the same name in both packs are kept apart, so an earlier end date shows on the dates between."""
 
     def with_row(until):
         table = Matrix("m", (PACK,), (Row("one", (Is(PACK, (1,)),), True, Dates(until=until)),), UNKNOWN)
@@ -305,8 +305,8 @@ def test_a_row_that_is_dropped_changes_a_verdict_on_its_days():
 
 
 @pytest.mark.parametrize(("until", "lapses", "repeats"), [("2020-01-01", False, False), ("2020-01-01", True, True), (None, False, True)])
-def test_a_row_within_another_says_something_if_it_rules_out_sooner(until, lapses, repeats):
-    """The end of a row is a statement of its own, unless rows only lapse."""
+def test_a_row_within_another_is_not_redundant_if_it_expires_sooner(until, lapses, repeats):
+    """A row's end date is a statement in itself, unless rows only lapse."""
     inner, outer = Row("inner", (Is(PACK, (1,)),), True), Row("outer", (Is(PACK, (1, 2)),), True)
     rows = (inner._replace(dates=inner.dates._replace(until=until)), outer)
 

@@ -1,4 +1,4 @@
-"""What became of cited texts, by small repositories that are made here."""
+"""Detecting changes to cited documents, using small repositories that the tests create."""
 
 from __future__ import annotations
 
@@ -120,7 +120,7 @@ def test_a_rewrapped_relinked_or_redated_text_is_unchanged(vendor, asked):
 
 
 def test_a_changed_paragraph_names_its_clause_and_shows_the_difference(vendor, asked, command):
-    """The other clauses are not named, but for one that quotes nothing: nobody knows where it stood."""
+    """Other clauses are not named, except one without a quotation, whose paragraph is unknown."""
     renew(vendor, "at most 16 nodes", "at most 32 nodes")
 
     code, state, clauses, document = asked()
@@ -130,8 +130,8 @@ def test_a_changed_paragraph_names_its_clause_and_shows_the_difference(vendor, a
     assert "policy.size: its quotation was removed" in text and "+ A cluster has at most 32 nodes." in text
 
 
-def test_a_changed_row_names_the_clauses_that_ask_a_table(vendor, asked):
-    """A release more in the table is no change of the other clauses."""
+def test_a_changed_row_names_the_clauses_that_read_a_table(vendor, asked):
+    """An additional release in the table does not affect the other clauses."""
     renew(vendor, "| RHEL 8 | yes |", "| RHEL 8 | yes |\n| RHEL 9 | yes |")
 
     assert asked()[:3] == (10, "changed", ["policy.systems"])

@@ -1,4 +1,4 @@
-"""Gaps in the texts of all parties are found from the packs, and each witness shows its gap when it is judged again."""
+"""Support gaps between all parties' policies are found from the packs, and each witness reproduces its gap."""
 
 from __future__ import annotations
 
@@ -97,7 +97,7 @@ def test_a_witness_has_no_fact_too_many():
         assert finding.outcome == "unknown"
 
 
-def test_two_texts_that_send_to_each_other_are_a_circle(tmp_path, command):
+def test_two_policies_that_refer_to_each_other_are_a_circle(tmp_path, command):
     """The provider's text refers to the cluster vendor and the vendor's, of another pack, refers back: a circle."""
     folders = circle(tmp_path)
     found = find_gaps(packs(*folders))
@@ -112,8 +112,8 @@ def test_two_texts_that_send_to_each_other_are_a_circle(tmp_path, command):
     assert "circle" in [kind for kind, _ in gap_kinds(rehearsed.stdout)], rehearsed.stderr
 
 
-def test_the_text_of_a_vendor_ends_its_silence(tmp_path):
-    """Where the vendor has a text of its own, nobody is sent to a silent vendor; where it has none, the customer is."""
+def test_a_vendor_with_its_own_policy_is_not_a_silent_vendor(tmp_path):
+    """A referral is reported as going to a silent vendor only if that vendor has no policy."""
     provider, vendor = circle(tmp_path)
     alone, both = find_gaps(packs(provider)), find_gaps(packs(provider, vendor))
     silent = [next(iter([gap for gap in found.gaps if gap.gap.kind == "silent vendor"]), None) for found in (alone, both)]
@@ -124,7 +124,7 @@ def test_the_text_of_a_vendor_ends_its_silence(tmp_path):
 
 
 def test_an_unconditional_duty_to_help_leaves_no_gap_of_help(tmp_path):
-    """A provider who must help in every open case is there for every issue; without that clause nobody is."""
+    """A provider that must help in every open case covers every issue; without that clause, no party does."""
     helping = write_pack(
         tmp_path / "a", "alpha", duty("alpha", "support-provider", "must", "help-troubleshoot", "case-open", "{present: true}")
     )
@@ -135,7 +135,7 @@ def test_an_unconditional_duty_to_help_leaves_no_gap_of_help(tmp_path):
 
 
 def test_reaching_the_search_limit_is_reported():
-    """With fewer combinations than there are, the result is not whole and the report says how many were looked at."""
+    """With a limit below the number of combinations, the report says that it is incomplete and how many were examined."""
     compiled = packs()
     found = find_gaps(compiled, limit=7)
 
@@ -145,7 +145,7 @@ def test_reaching_the_search_limit_is_reported():
 
 
 def test_the_witnesses_are_written_and_mistakes_are_reported(command, tmp_path):
-    """`--witnesses` writes one file a gap; a folder that is not there, a format or a name too many is one sentence."""
+    """`--witnesses` writes one file per gap; a missing folder, a wrong format or an extra name gives one sentence."""
     made = command("policy", "gaps", *SMALL, "--witnesses", tmp_path, "--format", "json")
     files = sorted(path.name for path in tmp_path.iterdir())
 
@@ -193,15 +193,15 @@ def test_a_deployment_file_reads_back_as_the_facts_it_was_written_from(facts):
         assert listing is None or made.listing(listing).complete == expected.listing(listing).complete
 
 
-def test_acts_that_send_to_another_party_are_known_acts():
-    """The acts by which the search sees that a text points elsewhere are in the catalogue of acts."""
+def test_referring_actions_are_known_actions():
+    """The actions that the search treats as referrals are in the catalogue of actions."""
     from supportable.case.rehearsal import _POINTING
 
     assert set(_POINTING) <= set(ACTS)
 
 
-def test_makers_of_whom_nothing_was_found_are_named():
-    """Where a maker's own word is missing, the report says so: silence is not left to be read as agreement."""
+def test_vendors_without_any_document_are_named():
+    """The report says so, so that a missing statement is not read as agreement."""
     report = render(find_gaps([]), [], "2026-12-18", 200, not_found=not_found_of_makers(shipped_packs()))
 
     assert [name for name in ("InfoScale", "LifeKeeper", "EXPRESSCLUSTER", "Serviceguard", "DH2i") if name not in report] == []

@@ -1,4 +1,4 @@
-"""Importing life-cycle dates: every shape of the data, every mistake at once, and a pack that judges."""
+"""Importing life-cycle dates: every input format, all errors reported at once, and a working pack."""
 
 from __future__ import annotations
 
@@ -67,8 +67,8 @@ def judged(command, pack, deployment, day):
 
 
 @pytest.mark.parametrize("name", ["file.md", "answer.json", "msexchange.json"])
-def test_a_pack_made_of_any_shape_judges_the_last_day_and_the_next(command, sources, name):
-    """The release is supported from the day of its end and not on the day after, and the report says which row ended when."""
+def test_a_pack_from_any_format_decides_the_last_day_and_the_next(command, sources, name):
+    """The release is supported on its end date and not on the day after, and the report names the row and the date."""
     pack, deployment = sources / "packs" / "microsoft-lifecycle", sources / "deployment.yaml"
     deployment.write_text(DEPLOYMENT)
     made = command("policy", "import-dates", sources / name, "-o", pack)
@@ -88,7 +88,7 @@ def test_a_pack_made_of_any_shape_judges_the_last_day_and_the_next(command, sour
 
 
 def test_a_newer_pack_replaces_the_built_in_one(command, sources):
-    """An end that was moved counts as soon as a pack of the same folder name says so; under another name the older one still judges."""
+    """A changed end date applies if the pack has the same folder name; under another name the older pack still applies."""
     deployment = sources / "deployment.yaml"
     deployment.write_text(DEPLOYMENT)
     (sources / "moved.md").write_text(FILE.replace("2025-10-14", "2035-10-14"))
@@ -177,7 +177,7 @@ def test_the_real_files_give_packs_without_survivors(command, shared, tmp_path, 
     ("name", "pack"),
     [("rhel", "red-hat-rhel-lifecycle"), ("sles", "suse-sle-lifecycle"), ("mssqlserver", "microsoft-sql-server-lifecycle")],
 )
-def test_the_packs_that_ship_are_what_the_importer_makes(shared, name, pack):
+def test_the_built_in_packs_are_what_the_importer_makes(shared, name, pack):
     """A pack that says it was imported is the import of the real file, byte for byte; the days of its history are taken from the pack."""
     made = [path for path in (SHIPPED / pack).rglob("*.yaml") if path.parent.name not in ("vocabulary", "topics")]
     shipped = {path.relative_to(SHIPPED / pack).as_posix(): path.read_text() for path in made}
@@ -217,7 +217,7 @@ def test_a_linux_cluster_is_judged_by_the_life_cycle_of_its_release(command, tmp
 
 
 def test_a_real_file_of_a_product_that_no_field_names_is_refused(command, shared, tmp_path):
-    """A product is never taken for another."""
+    """One product is never mistaken for another."""
     run = command("policy", "import-dates", shared / "evidence" / "endoflife.date" / "products" / "ibm-db2.md", "-o", tmp_path / "x")
 
     assert run.returncode == 1 and "unknown product `ibm-db2`" in run.stderr

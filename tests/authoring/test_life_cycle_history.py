@@ -1,4 +1,4 @@
-"""The history of a file with life cycles: since when a day is known, and that a changed day is noticed."""
+"""The history of a life-cycle file: when each date was first published, and detecting changed dates."""
 
 from __future__ import annotations
 
@@ -57,8 +57,8 @@ def published(folder):
     return {(table, row.id): row.dates.published for table, row in rows if table in ("releases", "additions")}
 
 
-def test_an_end_is_known_from_the_oldest_commit_that_has_it(file, tmp_path):
-    """Whatever file, key and release were called then; a day that no commit has is known from today, and every mutant is noticed."""
+def test_an_end_date_is_known_from_the_oldest_commit_that_has_it(file, tmp_path):
+    """Renamed files, keys and releases are followed. A date in no commit is known from today, and every mutant is detected."""
     told = import_dates([file], tmp_path / "pack", TODAY)
 
     assert "oldest commit that contains it: 2020-01-02 to 2023-04-05" in told
@@ -85,7 +85,7 @@ def test_a_shallow_history_is_reported(file, tmp_path):
 
 
 def test_no_imported_release_is_supported_or_ended_before_its_end_was_known():
-    """In every imported table that ships an end has its own day, before which no row says the same of that release."""
+    """In every built-in imported table, each end date has a publication date, before which no row states it."""
     imported = [pack for pack in shipped_packs() if (SHIPPED / pack.id / "pack.yaml").read_text().startswith(MADE_BY)]
     tables = [matrix for pack in imported for matrix in pack.matrices if matrix.id.endswith(".releases")]
 
@@ -105,7 +105,7 @@ def test_no_imported_release_is_supported_or_ended_before_its_end_was_known():
         ("SLES 12 SP5 Pacemaker cluster", "2025-01-01", "ended on 31 October 2024"),
     ],
 )
-def test_an_end_that_was_known_on_a_day_is_in_the_answer_of_that_day(question, day, words):
+def test_an_end_date_that_was_published_is_in_the_answer_for_that_date(question, day, words):
     """Later entries of the same file do not hide it."""
     assert words in Advisor().ask(question, as_of=day, known=day).answer.headline
 
@@ -119,7 +119,7 @@ def test_an_end_that_was_known_on_a_day_is_in_the_answer_of_that_day(question, d
         ('"8.9", latestReleaseDate: 2023-11-14', '"8.10", latestReleaseDate: 2024-05-22', []),
     ],
 )
-def test_a_changed_day_of_a_life_cycle_is_a_change_and_a_new_patch_is_none(file, tmp_path, old, new, difference):
+def test_a_changed_life_cycle_date_is_a_change_and_a_new_patch_is_not(file, tmp_path, old, new, difference):
     """The difference is the release before and after."""
     import_dates([file], tmp_path / "pack", TODAY)
     file.write_text(NOW.replace(old, new))
@@ -130,7 +130,7 @@ def test_a_changed_day_of_a_life_cycle_is_a_change_and_a_new_patch_is_none(file,
     assert [line[: len(start)] for line, start in zip(document.lines, difference, strict=True)] == difference
 
 
-def test_days_that_could_not_be_compared_are_not_called_unchanged(file, tmp_path):
+def test_dates_that_could_not_be_compared_are_not_called_unchanged(file, tmp_path):
     """A life cycle quotes no words, so without the cited commit nothing is known of it."""
     import_dates([file], tmp_path / "pack", TODAY, revision="commit 0123456789ab")
 

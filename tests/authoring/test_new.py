@@ -1,4 +1,4 @@
-"""An author's way: a pack from a document by the guide of the docs alone, what lint says, what a change comes to, the table of packs."""
+"""The author's workflow: creating a pack by following the guide, lint, comparing packs, and the table of packs."""
 
 from __future__ import annotations
 
@@ -60,8 +60,8 @@ def follow_the_guide(run, folder: str = "contoso-care") -> Path:
     return Path(folder)
 
 
-def test_a_pack_that_was_started_loads_and_says_what_is_left(run):
-    """`policy new` lays out every sentence with its hash and at most twelve words, encodes nothing, and lint counts what is left."""
+def test_a_new_pack_loads_and_lists_the_remaining_tasks(run):
+    """`policy new` lists every sentence with its hash and at most twelve words, encodes nothing, and lint counts them."""
     Path("agreement-2026.txt").write_text(document() + "One two three four five six seven eight nine ten eleven twelve thirteen.\n")
     code, said, _ = run(
         "policy",
@@ -95,8 +95,8 @@ def test_a_pack_that_was_started_loads_and_says_what_is_left(run):
     assert max(map(len, linted[1].splitlines())) <= 80
 
 
-def test_the_guide_followed_word_for_word_gives_a_pack_that_judges(run):
-    """The YAML of the guide, put where it says, is a pack without problems and without survivors, and judges as it says."""
+def test_following_the_guide_gives_a_working_pack(run):
+    """The guide's YAML gives a pack without problems or surviving mutants, whose verdicts are as described."""
     pack = follow_the_guide(run)
     code, said, _ = run("policy", "lint", pack)
     mutated = run("policy", "mutate", pack)
@@ -124,7 +124,7 @@ def test_the_guide_followed_word_for_word_gives_a_pack_that_judges(run):
         (("-o", "x", "--published", "soon"), b"A sentence.", "`soon` is not a date"),
     ],
 )
-def test_what_cannot_be_started_is_one_sentence_and_nothing_is_written(run, tmp_path, arguments, content, part):
+def test_invalid_input_gives_one_sentence_and_nothing_is_written(run, tmp_path, arguments, content, part):
     """Any error in the text, the folder or an option is one sentence, and no file is created."""
     Path("there").mkdir()
     Path("there/kept").write_text("kept")
@@ -179,7 +179,7 @@ def test_documents_that_contradict_are_shown_by_a_deployment(run, tmp_path):
     assert judged[0] == 10 and "Alpha: limited support" in judged[1] and "alpha.other-service: limited support" in judged[1]
 
 
-def test_the_packs_that_ship_have_no_flaw(run):
+def test_the_built_in_packs_have_no_flaw(run):
     """Lint of the built-in packs finds no error, and every note names what it is about; deep, of an issuer with few documents, too."""
     code, said, _ = run("policy", "lint", "--notes")
     deep = run("policy", "lint", "suse-sle-ha", "oracle-virtualisation", "--deep", "--as-of", "2026-11-25")

@@ -114,14 +114,14 @@ def test_timestamps_must_be_in_the_order_of_the_standard(said, message):
 
 @pytest.mark.parametrize("stem", ["7", "rhel", "rhel@", "rhle@7"])
 def test_a_document_whose_file_names_no_product_is_refused(stem):
-    """The format names no product, so a file whose name does not is never taken for one."""
+    """The format has no product name, so a file whose name lacks one is never guessed."""
     life, problems = read(json.dumps(RIGHT), stem)
 
     assert life is None and len(problems) == 1 and "does not identify a product" in problems[0].message
 
 
-def test_a_pack_goes_out_and_comes_in_by_the_command(command, tmp_path):
-    """`export-dates` writes with one document per release of a pack that ships, and `import-dates` makes of them a pack that judges."""
+def test_a_pack_can_be_exported_and_imported_with_the_command(command, tmp_path):
+    """`export-dates` writes one document per release of a built-in pack, and `import-dates` makes a working pack of them."""
     written = command("policy", "export-dates", "red-hat-rhel-lifecycle", "--format", "openeox", "-o", tmp_path / "out")
     assert written.returncode == 0 and "the format cannot say who gets it" in written.stdout
     documents = sorted((tmp_path / "out").iterdir())

@@ -1,4 +1,4 @@
-"""What time leaves behind in packs: releases that no table names, revisions that another pack has newer, tables used too widely."""
+"""Outdated packs: releases that no table lists, documents with a newer revision in another pack, and tables used too widely."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ def found(packs, upkeep=None, shipped=("own", "sql", "old")):
     return {name: [(flaw.kind, flaw.severity) for flaw in many] for name, many in flaws.items() if many}
 
 
-def test_a_release_in_support_that_no_table_names_is_an_error_in_a_pack_that_ships():
+def test_a_release_in_support_that_no_table_names_is_an_error_in_a_built_in_pack():
     """In a user's own pack it is a note; a table that is closed names every release."""
     cycles = life_cycle("rhel-8", "rhel-9", "rhel-10")
 
@@ -41,7 +41,7 @@ def test_a_release_in_support_that_no_table_names_is_an_error_in_a_pack_that_shi
     assert found([cycles, systems("rhel-8", "rhel-9", unlisted=FALSE)]) == {}
 
 
-def test_a_recorded_search_is_no_flaw():
+def test_a_recorded_search_is_not_a_flaw():
     """It excuses the release and the clause that it names, and no other release."""
     sought = LookedFor("a newer copy", DAY, ((SYSTEM, Is(SYSTEM, ("rhel-10",))),), ("on-system",))
     cycles = life_cycle("rhel-8", "rhel-9", "rhel-10")
@@ -50,8 +50,8 @@ def test_a_recorded_search_is_no_flaw():
     assert found([cycles, systems("rhel-8")], {"own": Upkeep(looked_for=(sought,))}) == {"own": [("release in no table", "error")]}
 
 
-def test_a_release_past_its_end_need_not_be_named():
-    """What has left support on the day is no hole."""
+def test_an_expired_release_need_not_be_listed():
+    """A release that is out of support on the date is not a gap."""
     cycles = life_cycle("rhel-8", "rhel-9")
     (table,) = cycles.matrices
     ended = table._replace(rows=(table.rows[0], table.rows[1]._replace(dates=Dates(until="2025-05-31"))))
@@ -75,8 +75,8 @@ def test_a_document_of_which_another_pack_has_a_newer_revision_is_an_error(by):
     assert found([first._replace(documents=(old, new._replace(id="DOC2", address=address)))]) == {}
 
 
-def test_a_pack_whose_revision_is_older_than_what_it_read_is_an_error():
-    """By the revision an update knows what is newer; one that is no day is the author's own count."""
+def test_a_pack_revision_older_than_its_documents_is_an_error():
+    """Updates compare revisions to find the newer pack; a revision that is not a date is the author's own numbering."""
     read = document("DOC1", retrieved="2025-12-31")
 
     assert found([pack("vendor", documents=(read,))._replace(id="own", revision="2025-12-30")]) == {
@@ -96,7 +96,7 @@ def sql(*cells: object, answers: tuple[str, ...] = ()):
     return pack("vendor", (rule, other))._replace(matrices=(table,), id="sql")
 
 
-def test_a_table_that_says_yes_to_a_release_it_does_not_name_is_an_error():
+def test_a_table_that_supports_an_unlisted_release_is_an_error():
     """A row without a release would answer for the next one, too; so would a clause that answers the question without asking for it."""
     named = Is(RELEASE, ("sql-server-2022",))
     newest = Is(RELEASE, ("sql-server-2025",))

@@ -1,4 +1,4 @@
-"""Releases in support that the documents of an issuer leave out."""
+"""Supported releases that an issuer's documents omit."""
 
 from __future__ import annotations
 
@@ -42,8 +42,8 @@ def test_nothing_is_reported_if_all_are_named_or_a_release_has_no_life_cycle():
     assert list(release_gaps([life_cycle(*RELEASES), policy("rhel-8", "rhel-9"), policy("rhel-10")])) == []
 
 
-def test_a_requirement_without_words_for_its_failure_is_a_note():
-    """`failed` and `fix` are asked for; with both there is nothing to say."""
+def test_a_requirement_without_a_failure_message_is_a_note():
+    """`failed` and `fix` are expected; with both, there is no note."""
     bare = clause("a", requires=Is("cluster.fencing_enabled", (True,)))
     worded = bare._replace(id="b", failed="Fencing is off.", fix="Switch it on.")
 

@@ -61,12 +61,12 @@ def test_most_typical_systems_are_decided(found):
 
 
 def test_public_questions_are_answered_as_the_vendors_answer(found):
-    """Where a vendor's document says no the answer is no or "in part", and where it says yes it is yes, from these facts alone."""
+    """From the facts alone, the answer is unsupported or limited if the vendor says no, and supported if it says yes."""
     assert [name for name in VENDORS_SAY_NO if found[name].answer.status not in ("not-supported", "limited")] == []
     assert [name for name in VENDORS_SAY_YES if found[name].answer.status != "supported"] == []
 
 
-def test_a_system_that_is_open_names_the_fact_it_waits_for(found):
+def test_an_undecided_system_names_the_missing_fact(found):
     """Each system that is neither decided nor left out by the documents asks a question."""
     waiting = [outcome for outcome in found.values() if outcome.answer.status == "open"]
 
@@ -100,7 +100,7 @@ def test_only_an_uncovered_system_without_a_recorded_search_is_a_failure(found, 
 
 
 def test_every_mistake_in_a_list_of_systems_is_reported_at_once():
-    """An unknown key, a day that is none, a fact that is none and a name that is used twice are named with their places."""
+    """An unknown key, an invalid date, an invalid fact and a duplicate name are reported with their locations."""
     problems = Problems()
     tree, _ = read_marked(
         "systems:\n"

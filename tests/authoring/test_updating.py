@@ -1,4 +1,4 @@
-"""Bringing packs up to date from a file: what is newer counts at once, and what this version does not understand is refused whole."""
+"""Updating packs from a file: newer packs apply at once, and an update that this version cannot read is refused entirely."""
 
 from __future__ import annotations
 
@@ -58,8 +58,8 @@ def end_of_rhel_9(told):
 
 
 @pytest.mark.parametrize("form", ["folder", "whl", "tar.gz"])
-def test_a_newer_pack_counts_as_soon_as_it_was_brought(release, told, tmp_path, form):
-    """From a folder, a wheel or an archive; the pack that is no newer is left, and `--undo` goes back."""
+def test_a_newer_pack_applies_as_soon_as_it_is_installed(release, told, tmp_path, form):
+    """The source is a folder, a wheel or an archive. A pack that is not newer is skipped, and `--undo` reverts."""
     source = release
     if form != "folder":
         kind = "zip" if form == "whl" else "gztar"
@@ -87,8 +87,8 @@ def test_a_pack_that_this_version_does_not_understand_is_refused_and_nothing_cha
     assert not (tmp_path / "updates").exists()
 
 
-def test_a_pack_with_a_stale_example_is_refused_as_that(release, tmp_path):
-    """It was understood, so no newer program is advised."""
+def test_a_pack_with_a_failing_example_is_refused_for_that_reason(release, tmp_path):
+    """The pack was parsed, so upgrading the program is not suggested."""
     table = release / "supportable" / "packs" / NAME / "matrices" / "rhel.yaml"
     table.write_text(table.read_text().replace("2033-05-31", "2034-05-31"))
     with pytest.raises(SupportableError, match="fails its own examples") as raised:
@@ -98,7 +98,7 @@ def test_a_pack_with_a_stale_example_is_refused_as_that(release, tmp_path):
 
 
 def test_an_older_program_says_that_a_pack_is_newer_than_itself(release, command, tmp_path):
-    """Before all that is unknown in it: whoever names such a pack learns that the program is what is old."""
+    """This comes before the errors about unknown keys, so that the user learns that the program is outdated."""
     folder = release / "supportable" / "packs" / NAME
     change(folder, "nodes.os.release", "nodes.os.moon_phase")
     (tmp_path / "cluster.yaml").write_text("cluster: Pacemaker\nos: RHEL 9\nnodes: [A, B]\n")
@@ -116,8 +116,8 @@ def test_a_program_that_was_upgraded_uses_its_own_newer_packs(release):
     assert updated_packs(folder) == updated_packs(folder / "none") == updated_packs(None) == ()
 
 
-def test_what_holds_no_pack_is_refused(told, command, tmp_path):
-    """With what would do."""
+def test_a_source_without_packs_is_refused(told, command, tmp_path):
+    """The hint lists the accepted sources."""
     (tmp_path / "notes.txt").write_text("nothing")
 
     assert told("policy", "update", tmp_path / "notes.txt")[0] == 2

@@ -20,7 +20,7 @@ looked_for:
 
 
 def test_every_mistake_is_reported_at_once():
-    """Names that the pack does not have, and texts that are no repository, path, commit, day or field."""
+    """This covers unknown names, and invalid repositories, paths, commits, dates and fields."""
     problems = Problems()
     tree, _ = read_marked(WRONG, "upkeep.yaml")
     parse_upkeep(tree, next(pack for pack in shipped_packs() if pack.id == "microsoft-sql-server-clusters"), problems)
@@ -29,7 +29,7 @@ def test_every_mistake_is_reported_at_once():
     assert "did you mean `KB2681562`?" in str(problems[0])
 
 
-def test_the_upkeep_that_ships_is_right():
+def test_the_built_in_upkeep_files_are_valid():
     """Every file loads, and none repeats what an address already gives."""
     for pack in shipped_packs():
         upkeep = load_upkeep(SHIPPED / pack.id, pack)
@@ -48,7 +48,7 @@ def test_a_github_address_gives_the_source_of_the_text():
 
 
 def test_a_mistake_in_the_upkeep_fails_the_check_of_its_pack(command, tmp_path):
-    """Of a user's own pack, too, with the place."""
+    """Of a user's own pack, too, with the location."""
     shutil.copytree(SHIPPED / "red-hat-sap-ha", tmp_path / "own")
     (tmp_path / "own" / "upkeep.yaml").write_text(WRONG)
     run = command("policy", "lint", tmp_path / "own")

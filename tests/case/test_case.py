@@ -34,8 +34,8 @@ def held(log, today: str = "2009-03-02") -> list[tuple[str, str]]:
     return [(objected.objection.kind, objected.objection.act) for objected in conduct(log, duties(), today)]
 
 
-def test_every_case_condition_of_the_language_has_a_truth():
-    """What a pack may write in `when` and `until` is what a case can tell, no more and no less."""
+def test_every_case_condition_of_the_language_can_be_evaluated():
+    """A case can evaluate exactly the conditions that a pack may write in `when` and `until`."""
     assert set(CONDITION_OF) == set(CASE_CONDITIONS)
     assert all(condition.truth(State()) in (0, 1, 2) for condition in CONDITION_OF.values())
 
@@ -162,8 +162,8 @@ def test_a_vendor_that_is_involved_brings_duties_for_both_sides():
     assert held(recorded(done, Close("referred", "support-provider", at(20)))) == []
 
 
-def test_a_deadline_that_passed_is_not_met_also_when_it_was_made_up_for():
-    """A duty agreed for a day is not met from the day after, for as long as it is not done, and for good when it was done late."""
+def test_a_missed_deadline_stays_missed_after_late_completion():
+    """A duty is unmet from the day after its due date, and permanently if it was done late."""
     until = Record("deadline", "customer", at(2), {"party": "customer", "act": "engage-vendor", "until": "2009-03-01"})
     log = recorded(opened(), Record("vendor", "customer", at(1), {"text": "y"}), until)
 
@@ -229,7 +229,7 @@ REFUSED = [
 
 
 @pytest.mark.parametrize("command", REFUSED, ids=lambda command: f"{type(command).__name__}-{command[0]}")
-def test_what_cannot_be_recorded_is_refused_in_one_sentence(command):
+def test_an_invalid_entry_is_refused_in_one_sentence(command):
     """Bad input raises an error with a sentence and a hint, and the log stays as it was."""
     log = opened()
 
@@ -279,7 +279,7 @@ def test_no_secret_in_typed_text_is_stored():
     assert "eva@contoso.example" in log[0].body["title"]
 
 
-def test_a_word_of_the_command_line_is_wrong_use():
+def test_an_unknown_name_on_the_command_line_is_a_usage_error():
     """An unknown name is a usage error; an action that the state of the case forbids is not."""
     with pytest.raises(UsageError):
         recorded(opened(), Perform("nobody", "engage-vendor", at(1)))
@@ -297,8 +297,8 @@ def test_a_correction_takes_an_entry_back_and_can_be_taken_back():
     assert corrected[: len(wrong)] == wrong
 
 
-def test_a_closed_case_goes_on_when_it_is_reopened():
-    """What had resolved the issue did not last; a note may be added without reopening; the clock of who closed it may be fast."""
+def test_a_closed_case_can_be_reopened():
+    """The fix did not last. A note can be added without reopening, and the clock of the person who closed it may be fast."""
     solved = Record("effort", "customer", at(1), {"effort": "restart", "outcome": "resolved"})
     closed = recorded(opened(), solved, Close("resolved", "customer", at(9)))
     noted = recorded(closed, Record("note", "customer", at(10), {"text": "thanks"}))

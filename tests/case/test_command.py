@@ -1,4 +1,4 @@
-"""Cases through the real command: the same on both stores, whole or not at all, and one clear sentence when the place fails."""
+"""Cases through the real command: the same on both stores, atomic, and with one clear sentence if the store fails."""
 
 from __future__ import annotations
 
@@ -63,13 +63,13 @@ def test_an_old_case_can_be_extended_and_erased(case, place):
 
 
 def test_a_second_case_about_the_same_issue_is_noticed(case):
-    """Two open cases about one issue of one deployment are mostly a slip; the second is opened, and names the first."""
+    """Two open cases about one issue of one deployment are usually a mistake; the second is opened, and names the first."""
     assert case(*OPEN).stderr == ""
     assert "`contoso-mail-1` is already open for the same issue" in case(*OPEN).stderr
 
 
 def test_a_packet_can_follow_new_evidence_after_a_removal(case, tmp_path):
-    """What the removal was asked for is owed for what is there after it, in the case and in its packet."""
+    """The duty behind the removal request applies to the deployment after the removal, in the case and in its packet."""
     case(
         "case", "open", STORIES / "mail.yaml", "--issue", "Mail stops", "--related", "yes", "--as-of", "2009-03-02", "--issuer", "microsoft"
     )
@@ -116,7 +116,7 @@ def test_a_case_moves_between_stores_and_is_still_the_same(command, case, server
     assert answers[0] == answers[1]
 
 
-def test_the_verdict_comes_out_as_it_was_when_the_policy_has_changed(command, tmp_path):
+def test_the_verdict_is_unchanged_when_the_policy_changes(command, tmp_path):
     """A case follows its stored copy of the policy, even if the pack has since changed."""
     pack = tmp_path / "agreement"
     (pack / "clauses").mkdir(parents=True)
@@ -164,8 +164,8 @@ def test_of_two_commands_at_once_none_is_lost(command, case, place):
     assert case("case", "verify", "contoso-mail-1").returncode == 0
 
 
-def test_a_change_behind_our_back_is_found(case, place):
-    """Somebody who rewrites an event in the database file is found by `verify`, which names the event."""
+def test_a_direct_change_to_the_database_is_detected(case, place):
+    """`verify` detects an event that was rewritten in the database file, and names it."""
     case(*OPEN)
     case("case", "record", "contoso-mail-1", "effort", "restart", "--outcome", "not-resolved")
     database = sqlite3.connect(place)
@@ -246,7 +246,7 @@ def test_a_server_that_is_down_is_reported_in_a_sentence(command, refusing_port)
 
 
 def test_json_and_text_say_the_same(case):
-    """Every clause that the text of `next` and `conduct` names stands in the JSON, and the other way round."""
+    """The text of `next` and `conduct` names the same clauses as the JSON."""
     case(*OPEN)
     case("case", "act", "contoso-mail-1", "support-provider", "refuse-help")
     for word in ("next", "conduct"):
@@ -257,7 +257,7 @@ def test_json_and_text_say_the_same(case):
         assert words and all(word in page for word in words), word
 
 
-def test_no_case_command_starts_slowly_for_others(command):
+def test_check_does_not_import_the_code_for_cases(command):
     """`check` loads nothing of cases, labs or stores of cases."""
     program = (
         "import sys; from supportable.cli import main; main(['check', sys.argv[1], '--exit-zero']); "
@@ -270,7 +270,7 @@ def test_no_case_command_starts_slowly_for_others(command):
 
 
 def test_a_case_begins_with_the_answer_of_check_and_is_run_by_its_own_vendor(case, tmp_path):
-    """A host out of support stands first, also when only new evidence names it; Microsoft still owes help, and the packet omits why."""
+    """An expired host comes first, even if only new evidence names it; Microsoft must still help, and the packet omits why."""
     file, days = tmp_path / "shop.yaml", ("--as-of", "2026-12-18", "--known", "2026-12-18")
     written = "deployment: shop\nworkload: SQL Server 2022\ncluster: WSFC\nos: Windows Server 2022\nnodes: [a, b]\n"
     file.write_text(written)

@@ -143,8 +143,8 @@ def test_commands_without_a_component_stay_with_a_third_party_cluster_service(ca
     assert run("act c microsoft require-reproduction-without-hypervisor")["event"]["body"]["component"]["id"] == "vmware"
 
 
-def test_a_packet_has_nothing_about_the_other_makers(case, tmp_path):
-    """What is suspected of one maker is none of the other's business."""
+def test_a_packet_omits_the_other_vendors(case, tmp_path):
+    """A suspicion about one vendor is not disclosed to another."""
     run = case(SQL + nodes() + "third_party: [DataKeeper, {kind: antivirus, product: Acme Shield, maker: Acme}]")
     run("record c attribution suspected --basis unsigned --component acme")
     run("record c attribution shown --basis lock --component sios")
@@ -177,7 +177,7 @@ def test_every_kind_of_component_can_be_rehearsed(typed, tmp_path):
         ("act c microsoft refer-to-hypervisor-vendor", ""),
     ],
 )
-def test_a_component_that_cannot_be_meant_is_refused_in_a_sentence(case, typed, line, message):
+def test_an_invalid_component_is_refused_in_a_sentence(case, typed, line, message):
     """Nothing is recorded, and the message names what was typed. A referral to any vendor can be recorded, as it happened."""
     case(SQL + nodes() + "third_party: [DataKeeper]")
     done = typed(f"case {line}")

@@ -1,4 +1,4 @@
-"""Cases about clusters of today, as a support engineer works on them: what is owed, where the next step leads, and that nothing is lost."""
+"""Everyday cases about current clusters: the duties, the next steps, and that no input is lost."""
 
 from __future__ import annotations
 
@@ -70,8 +70,8 @@ def begin(case):
         ("exchange-2019", set()),
     ],
 )
-def test_help_is_owed_as_the_answer_has_it(begin, case, name, held):
-    """To refuse help is against the policy where there is support, not shown to be allowed while that is open, and else allowed."""
+def test_the_duty_to_help_follows_the_answer(begin, case, name, held):
+    """Refusing help breaches the policy if the system is supported, is undecided while the answer is, and is otherwise allowed."""
     issuer = begin(name)["opening"]["issuer"].replace("-", " ").title()
 
     assert {objection["kind"] for objection in case(f"act c '{issuer}' refuse-help")["objections"]} == held
@@ -112,8 +112,8 @@ def test_another_issuer_fills_gaps_and_gives_no_right_to_refuse(case):
     assert case("evidence c workload.release=2017")["case"]["answer"]["status"] == "not-covered"
 
 
-def test_an_open_answer_asks_its_question(begin, case, typed):
-    """What decides whether help is owed is the next step, and one line answers it; lists follow the answer, and its correction."""
+def test_an_undecided_answer_makes_its_question_the_next_step(begin, case, typed):
+    """One command supplies the missing fact; the lists of cases follow the answer and its correction."""
     assert begin("sql-2016")["next_step"]["command"].startswith("supportable case evidence c workload.extended_support=")
     assert "to fix: " in typed("case next c").stdout
 
@@ -155,8 +155,8 @@ def test_a_vendor_s_reply_persists_and_is_exported(begin, case):
     assert request["problemSummary"] == "stops (red-hat: SUPPORTED)"
 
 
-def test_a_packet_gives_no_reason_that_is_not_so(begin, case):
-    """A referral made too early is not put down to a removal that nobody asked for."""
+def test_a_packet_gives_no_false_reason(begin, case):
+    """A premature referral is not attributed to a removal that was never requested."""
     begin("2009")
     case("refer c")
     case("packet c --to cluster-vendor -o p.zip")
@@ -174,7 +174,7 @@ def test_an_option_that_is_ignored_causes_a_warning(begin, typed):
 
 
 def test_unused_input_is_rejected_or_stored(begin, case, typed):
-    """No option and no value is taken and then lost in silence."""
+    """No option or value is accepted and then silently lost."""
     begin("rhel")
     for line in (
         "ask c customer logs --by 2020-01-01",
@@ -217,7 +217,7 @@ def test_a_case_of_the_first_release_takes_new_evidence(case):
 
 
 def test_a_fast_clock_outweighs_no_later_entry():
-    """What is written after an entry of somebody whose clock is fast counts after it."""
+    """An entry that is written after one from a fast clock takes effect after it."""
     log = opened()
     for command in (
         Record("effort", "customer", at(50), {"effort": "restart", "outcome": "pending"}),

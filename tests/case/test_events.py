@@ -75,7 +75,7 @@ def test_a_rate_survives_to_the_last_bit(rate):
         ({"a": 1 << 2000}, "more than 1024 bits"),
     ],
 )
-def test_what_json_could_not_give_back_is_refused(value, said):
+def test_values_that_json_cannot_round_trip_are_refused(value, said):
     """A value that would come back as another, or not at all, has no canonical form."""
     with pytest.raises(EventError, match=said):
         canonical(value)
@@ -105,8 +105,8 @@ def test_an_event_that_cannot_be_hashed_never_verifies():
     assert not events.has_valid_hashes(event)
 
 
-def test_a_bottomless_value_is_refused():
-    """Nesting has an end below that of Python's reader."""
+def test_excessive_nesting_is_refused():
+    """The nesting limit is below that of Python's parser."""
     value: list = []
     value.append(value)
 
@@ -311,7 +311,7 @@ def test_no_text_makes_the_reader_stumble(text):
         ("c", AT, "opened", {"rate": math.nan}, "`rate` is not a finite number"),
     ],
 )
-def test_an_event_that_no_store_could_keep_is_refused(case, at, kind, body, said):
+def test_an_event_that_cannot_be_stored_is_refused(case, at, kind, body, said):
     """Names, times and bodies are validated before an event is hashed."""
     with pytest.raises(EventError, match=said):
         append([], case, at, kind, body)

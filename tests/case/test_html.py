@@ -1,4 +1,4 @@
-"""The pages about cases stand alone, escape everything, and hold what the JSON reports hold."""
+"""The pages about cases are self-contained, escape everything, and contain the same data as the JSON reports."""
 
 from __future__ import annotations
 
@@ -194,7 +194,7 @@ def test_every_clause_of_the_json_report_is_on_the_page(reports, name):
 
 
 def test_every_event_is_on_the_page_with_the_reader_s_time(kept, reports):
-    """Each event of the log stands on the page in words, with its time in the reader's zone and never in UTC."""
+    """Each event of the log is described on the page, with its time in the reader's zone and never in UTC."""
     case, _ = kept
     made = Page(reports["show"][0]).text
 
@@ -228,7 +228,7 @@ def test_only_the_asked_party_is_shown(kept):
     assert "engage Veritas" in text and "Support provider (Microsoft)" not in text and "gives Veritas" not in text
 
 
-def test_conduct_is_grouped_by_party_and_kind(reports):
+def test_compliance_problems_are_grouped_by_party_and_kind(reports):
     """Each party has a heading, with one subheading for each kind of compliance problem."""
     made = reports["conduct"][0]
     headings = re.findall(r"<h([23])>([^<]*)", made)

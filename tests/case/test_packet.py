@@ -1,4 +1,4 @@
-"""Packets through the real command: the same bytes anywhere, nothing in them that names anybody, whole or not at all."""
+"""Packets through the real command: reproducible, anonymised, and written atomically."""
 
 from __future__ import annotations
 
@@ -92,7 +92,7 @@ def made(kept, target: Path, *more: object, to: str = "cluster-vendor", **enviro
 
 
 def test_the_same_case_gives_the_same_bytes(kept, tmp_path):
-    """In another folder, time zone and locale a packet is the same, byte for byte, and tells neither time nor place of its making."""
+    """A packet is byte-identical in another folder, time zone and locale, and does not reveal when or where it was made."""
     (tmp_path / "there").mkdir()
     first, second = tmp_path / "one.zip", tmp_path / "there" / "two.zip"
     made(kept, first, TZ="UTC", LANG="C.UTF-8")
@@ -107,7 +107,7 @@ def test_the_same_case_gives_the_same_bytes(kept, tmp_path):
 
 @pytest.mark.parametrize("to", ["cluster-vendor", "storage-vendor", "customer"])
 def test_nothing_in_a_packet_names_anybody(kept, tmp_path, to):
-    """No name, secret or mail address, wherever it stood: in facts, free text, names of files, places in evidence, the id of the case."""
+    """It has no name, secret or email address from facts, free text, file names, source locations or the case id."""
     members = made(kept, tmp_path / "p.zip", to=to)
     whole = b"\n".join(members.values()).decode().casefold()
 
@@ -116,7 +116,7 @@ def test_nothing_in_a_packet_names_anybody(kept, tmp_path, to):
 
 
 def test_a_packet_says_what_happened_and_what_is_left_out(kept, tmp_path):
-    """Trials with their decision, the clauses, duties of both sides and the recipient, and how much of what is not there; no conduct."""
+    """It has the trials and their decision, the clauses, all parties' duties and counts of omitted data, but no compliance report."""
     members = made(kept, tmp_path / "p.zip")
     packet = json.loads(members["packet.json"])
 
@@ -153,7 +153,7 @@ def test_a_recorded_referral_is_cited_with_its_clause(kept, command, tmp_path):
     assert packet["duties"] == [] and packet["case"]["state"]["end"] == "referred"
 
 
-def test_the_manifest_vouches_for_the_members_and_carries_the_receipt(kept, tmp_path):
+def test_the_manifest_has_the_members_hashes_and_the_receipt(kept, tmp_path):
     """Each other member with its SHA-256, and the receipt that `verify` takes."""
     members = made(kept, tmp_path / "p.zip")
     manifest = json.loads(members["MANIFEST.json"])
@@ -205,7 +205,7 @@ def refused(done: subprocess.CompletedProcess[str], words: str) -> None:
     assert words in done.stderr and len(done.stderr.splitlines()) <= 3
 
 
-def test_what_cannot_be_is_refused_in_one_sentence(kept, tmp_path):
+def test_invalid_input_is_refused_in_one_sentence(kept, tmp_path):
     """Nothing is written for an unknown party, the provider itself, an unknown case, an existing file or a missing folder."""
     there = tmp_path / "there.zip"
     there.write_bytes(b"mine")
@@ -225,7 +225,7 @@ def test_what_cannot_be_is_refused_in_one_sentence(kept, tmp_path):
 
 
 def test_a_full_disk_leaves_nothing(kept, tmp_path):
-    """Where a file cannot grow, neither packet nor mapping is there, what was there before is, and one sentence says so."""
+    """Neither packet nor mapping is written, existing files are unchanged, and one sentence reports the error."""
     files = [(tmp_path / "names.json", 10), (tmp_path / "packet.zip", 50_000)]
     (tmp_path / "packet.zip").write_bytes(b"before")
     program = (

@@ -1,4 +1,4 @@
-"""Redacted facts are judged as the facts were, and nothing that names anybody is left in them."""
+"""Redacted facts give the same verdict as the original ones, and contain no identifying names."""
 
 from __future__ import annotations
 
@@ -133,8 +133,8 @@ def test_names_are_replaced_in_free_text_as_whole_words_whatever_their_case():
     assert redact_text("see Fabrikam at exn2.fabrikam.net") == "see domain-2 at node-2.domain-2"
 
 
-def test_a_pseudonym_is_nobody_s_name():
-    """Where a machine is called as a pseudonym would be, the pseudonym has another number."""
+def test_a_pseudonym_never_equals_a_real_name():
+    """If a machine's real name looks like a pseudonym, the pseudonym gets another number."""
     assert redact_text("node-1 is not exn1", "exn1", "node-1") == "node-3 is not node-2"
 
 
@@ -177,7 +177,7 @@ def test_a_value_that_a_clause_names_is_kept():
     assert redaction.value("cluster.name", "other") != "contoso_mail"
 
 
-def test_two_efforts_stay_two():
+def test_efforts_with_the_same_redacted_text_stay_separate():
     """Efforts that read the same without names keep their own outcomes."""
     redaction = Redaction(names_of((mail("exn1", "exn2"),), [], "customer", ()), ())
     log = [append((), "c", "2026-01-01T00:00:00Z", "opened", {})]
@@ -192,7 +192,7 @@ def test_two_efforts_stay_two():
 
 
 def test_a_contract_with_the_recipient_keeps_its_name_and_others_do_not():
-    """Whom the customer has contracts with is the business of that party only."""
+    """A contract is disclosed only to the vendor that it is with."""
     items = tuple(
         Item(name, {"contracts.party": Known(party)}, {"contracts.party": party})
         for name, party in (("Veritas gold", "cluster-vendor"), ("Fabrikam care", "hardware-vendor"))
@@ -210,5 +210,5 @@ def test_a_contract_with_the_recipient_keeps_its_name_and_others_do_not():
 
 @pytest.mark.parametrize("word", ["x", "A", "aB1-", "password", "a.b", '"a', "a@b+", "api key "])
 def test_a_long_text_is_cleaned_like_a_short_one(word):
-    """A dump of a megabyte costs what a megabyte costs: were a pattern to try every letter of a long word, this would take an hour."""
+    """Redacting a megabyte takes linear time; a pattern that retried at every letter of a long word would take an hour."""
     assert without_secrets(word * 250_000 + " , password=hunter2").endswith("[secret]")

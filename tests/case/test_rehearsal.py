@@ -20,8 +20,8 @@ def explored(service: str = "veritas-cluster-server"):
     return explore(duties(service=service))
 
 
-def test_the_exploration_is_closed_and_whole():
-    """Every state that a step leads to was explored itself, and a course leads to each from the start."""
+def test_the_exploration_is_complete():
+    """Every state that a step leads to was explored, and each is reachable from the start."""
     found = explored()
 
     assert len(found.steps) > 500
@@ -120,7 +120,7 @@ def test_every_path_of_the_model_can_be_recorded_in_a_case(choices):
 
 
 def test_the_worst_and_the_best_outcome_are_known():
-    """The ends come best first, each with a course that reaches it."""
+    """The outcomes are ordered best first, each with a path that reaches it."""
     found = rehearse(duties())
 
     assert [end for end, _ in found.ends] == [end for end in END_ORDER if end in dict(found.ends)]
@@ -135,8 +135,8 @@ def test_the_platforms_own_cluster_service_has_no_such_paths():
     assert all(request.course is None for request in found.asked)
 
 
-def test_a_picture_never_leads_back():
-    """The edges of the picture lead from earlier stages to later ones, and every stage but the first is led to."""
+def test_the_diagram_never_leads_back():
+    """Edges lead from earlier stages to later ones, and every stage but the first has an incoming edge."""
     edges = picture(explored())
 
     assert {edge.origin for edge in edges} - {edge.target for edge in edges} == {"open"}

@@ -1,4 +1,4 @@
-"""Support relationships: known, ended, missing and not known are four things."""
+"""Support contracts are active, expired, missing or unknown."""
 
 from __future__ import annotations
 
@@ -42,8 +42,8 @@ def found(text: str) -> dict[str, tuple[str, str]]:
         ('contracts: [{party: cluster-vendor, until: "2026-11-24"}, {party: cluster-vendor}]\n', ("known", "")),
     ],
 )
-def test_a_contract_that_nobody_named_is_missing_only_in_a_complete_list(contracts, state):
-    """Nothing written is not known; a complete list without the vendor is missing; a contract counts until the day it ends."""
+def test_an_unlisted_contract_is_missing_only_in_a_complete_list(contracts, state):
+    """Without a list it is unknown; a listed contract is active until its end date."""
     assert found(HEAD + contracts)["cluster-vendor"] == state
 
 

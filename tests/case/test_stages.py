@@ -1,4 +1,4 @@
-"""The picture of a rehearsal shows exactly what can happen, legibly, and its Mermaid form is one."""
+"""The diagram of a rehearsal shows exactly the possible transitions, is legible, and is valid in Mermaid."""
 
 from __future__ import annotations
 
@@ -48,7 +48,7 @@ def rehearsed(request, tmp_path_factory):
 
 
 def test_the_arrows_are_exactly_the_possible_transitions(rehearsed):
-    """Every way between two stages is an arrow, from the stage or from a group that it leaves wholly; and no arrow is more than that."""
+    """Every transition has an arrow, from its stage or from a group whose stages all have it, and there are no other arrows."""
     shown = diagram(rehearsed.rehearsal)
     drawn = {(stage, way.target, number) for way in shown.ways for stage in members(way.origin, shown.stages) for number in way.numbers}
     numbers = {(entry.party, entry.words, entry.clause, entry.kind): entry.number for entry in shown.entries}
@@ -71,7 +71,7 @@ def test_stages_that_cannot_be_reached_are_left_out(rehearsed):
 
 
 def test_a_number_means_one_thing(rehearsed):
-    """Numbers run from 1, each is explained once, and an arrow is by a clause when what it stands for is."""
+    """Numbers start at 1, each is explained once, and an arrow is marked as based on a clause if its event is."""
     shown = diagram(rehearsed.rehearsal)
     entries = {entry.number: entry for entry in shown.entries}
 
@@ -90,8 +90,8 @@ def test_the_highlighted_path_leads_to_the_request(rehearsed):
         assert shown.marked == () and marked == []
 
 
-def test_nothing_lies_on_anything_else(rehearsed):
-    """Boxes do not overlap, numbers lie neither on a box nor on each other, and everything is inside the picture."""
+def test_nothing_overlaps(rehearsed):
+    """Boxes and numbers do not overlap, and everything is inside the diagram."""
     drawn = draw(diagram(rehearsed.rehearsal))
     boxes = [(box.x - drawn.half_wide, box.y - drawn.half_high, box.x + drawn.half_wide, box.y + drawn.half_high) for box in drawn.boxes]
     badges = [(arrow.x - 9, arrow.y - 9, arrow.x + 9, arrow.y + 9) for arrow in drawn.arrows]
@@ -174,7 +174,7 @@ def test_the_mermaid_form_has_every_arrow(rehearsed):
     assert sum(" --> " in line for line in mermaid(rehearsed)) == len(shown.ways) + 1 + ends
 
 
-def test_a_hostile_name_is_no_mermaid(tmp_path):
+def test_a_hostile_name_cannot_inject_mermaid_syntax(tmp_path):
     """The name of a deployment cannot end its line, begin a directive or close a label."""
     for name in (HOSTILE, "%%{init: {'securityLevel': 'loose'}}%%", "a\nstate b", '" as x {'):
         file = tmp_path / "d.yaml"
@@ -184,8 +184,8 @@ def test_a_hostile_name_is_no_mermaid(tmp_path):
         assert not set(plain(name)) & set(";:#%{}\"'`<>")
 
 
-def test_the_command_prints_it(process):
-    """`case rehearse --format mermaid` is the report, twice the same."""
+def test_the_command_prints_the_mermaid_diagram(process):
+    """`case rehearse --format mermaid` prints the report, identically each time."""
     first, second = (process("case", "rehearse", MAIL, "--document", "KB810986", "--format", "mermaid") for _ in range(2))
 
     assert first.stdout.startswith("stateDiagram-v2\n") and first.stdout == second.stdout and first.returncode == 0

@@ -1,8 +1,8 @@
 """Transcripts of complete cases, run step by step with the real command.
 
-A story is a text file in `tests/scenarios/cases`. Lines that begin with `# ` describe it; those with `$ supportable` are run, and
-what the command prints stands below, `[exit N]` after it where it is not 0. After each step that records something, lines that begin with
-`| ` say in short what `next` and `conduct` answer at that moment. `UPDATE_GOLDEN=1` rewrites the answers, for a reviewer to read.
+A story is a text file in `tests/scenarios/cases`. Lines that begin with `# ` are comments. Lines with `$ supportable` are run; their output
+follows, with `[exit N]` if the exit code is not 0. After each step that records something, lines that begin with `| ` summarise the output
+of `next` and `conduct`. `UPDATE_GOLDEN=1` rewrites the output, which must then be reviewed.
 """
 
 from __future__ import annotations
@@ -118,8 +118,8 @@ def test_every_process_sentence_of_the_first_document_has_its_story():
 
 
 @pytest.mark.parametrize("story", [story for story in STORIES if story.stem.startswith("short-")], ids=lambda path: path.stem)
-def test_an_ordinary_case_is_short(story):
-    """From opening to closing: at most eight commands, and five hundred words to read; nothing is held against anybody."""
+def test_a_typical_case_is_short(story):
+    """It takes at most eight commands and five hundred words of output, and has no compliance problem."""
     lines = story.read_text().splitlines()
     commands = [line for line in lines if line.startswith("$ ")]
     answers = [line for line in lines if line and line[0] not in "$#|"]
@@ -130,7 +130,7 @@ def test_an_ordinary_case_is_short(story):
 
 
 @pytest.mark.parametrize("name", ["datakeeper", "oracle-on-vsphere", "drbd", "exchange-on-nutanix", "virus-scanner"])
-def test_a_case_about_a_third_party_runs_to_its_end_by_its_hints(name):
+def test_a_third_party_case_can_be_completed_by_following_its_hints(name):
     """At most ten commands, each entry the one that the case named as next, and no objection to any of them."""
     lines = (FOLDER / f"third-party-{name}.txt").read_text().splitlines()
     commands = [(number, shlex.split(line)[3:]) for number, line in enumerate(lines) if line.startswith("$ ")]

@@ -36,7 +36,7 @@ def file(tmp_path):
     return write
 
 
-def test_exit_codes_tell_the_answer(process, file):
+def test_exit_codes_reflect_the_answer(process, file):
     """0 met, 10 not met, 11 undecided, 3 nothing to check, whatever the format."""
     full, limited = file(FULL), file(VCS, "v.yaml")
     undecided = file(FULL.replace("hardware: {catalog_listing: cluster-system}", ""), "u.yaml")

@@ -58,7 +58,7 @@ def test_values_are_those_that_the_option_takes():
 
 @pytest.mark.parametrize("shell", SHELLS)
 def test_a_shell_completes(shell, tmp_path):
-    """The shell itself takes the script, and gets options, commands of a group, and files where nothing else fits."""
+    """The real shell loads the script, and completes options, subcommands, and otherwise files."""
     prerequisites.program(shell)
     (tmp_path / "examples").mkdir()
     program = tmp_path / "bin" / "supportable"

@@ -11,7 +11,7 @@ from supportable.cli.commands import every_command
 PAGE = Path(__file__).parents[2] / "docs" / "supportable.1"
 
 
-def test_help_about_a_command_is_its_own(command):
+def test_help_for_a_command_equals_its_help_option(command):
     """`help check` is `check --help`, with groups, too."""
     assert command("help", "check").stdout == command("check", "--help").stdout != ""
     assert command("help", "case", "open").stdout == command("case", "open", "--help").stdout != ""

@@ -1,4 +1,4 @@
-"""`ask` without words: one question at a time, and a file that keeps what was answered."""
+"""`ask` without a question: one question at a time, with the answers saved in a file."""
 
 from __future__ import annotations
 
@@ -43,8 +43,8 @@ def talk(advisor, tmp_path):
     return run
 
 
-def test_numbers_names_and_nobody_knows_lead_to_an_answer(talk):
-    """A number, a name in one's own words, Enter; after each answer the headline stands there, and what was understood."""
+def test_numbers_names_and_dont_know_lead_to_an_answer(talk):
+    """After each answer (a number, free text or Enter), the headline and the recognised facts are shown."""
     advice, said = talk("another application", "RHEL 9.4", "1", "off", "")
 
     assert advice.answer.status == "not-supported"
@@ -52,16 +52,16 @@ def test_numbers_names_and_nobody_knows_lead_to_an_answer(talk):
     assert "So far: Not supported by Red Hat: Fencing (STONITH) is disabled" in said
 
 
-def test_what_is_no_answer_is_asked_again_and_the_last_answer_can_be_taken_back(talk):
-    """A word that nobody understands gives the choices; `back` asks the question before once more."""
+def test_an_invalid_answer_is_asked_again_and_the_last_answer_can_be_undone(talk):
+    """An unrecognised word shows the choices; `back` repeats the previous question."""
     _, said = talk("blue", "SQL Server", "back", "file server")
 
     assert "`blue` was not recognised" in said
     assert said.count("Which application runs on the cluster?") == 2
 
 
-def test_whoever_leaves_goes_on_where_it_was(talk, tmp_path):
-    """The file has every answer; the next time only the rest is asked, and what somebody wrote into it stays."""
+def test_an_interrupted_interview_can_be_resumed(talk, tmp_path):
+    """The file has every answer; only the remaining questions are asked next time, and manual edits are preserved."""
     talk("another application", "SLES 15 SP7", "Pacemaker", "stop")
     file = tmp_path / "cluster.yaml"
     file.write_text(file.read_text().replace("deployment: my cluster\n", "deployment: Mail  # ours, since May\n"))
@@ -85,8 +85,8 @@ def test_whoever_leaves_goes_on_where_it_was(talk, tmp_path):
         "deployment: Büro\ncluster: {service: Pacemaker}\nnodes: [{name: n1}]\n",
     ],
 )
-def test_answers_get_into_any_file(text, talk, tmp_path):
-    """A file without nodes, JSON, a partial list, bare names: each has the answers, or stays as it is and they stand beside it."""
+def test_answers_are_saved_for_any_kind_of_file(text, talk, tmp_path):
+    """A file without nodes, JSON, a partial list or only names gets the answers, or is unchanged and they go into a second file."""
     file, beside = tmp_path / "cluster.yaml", tmp_path / "cluster-2.yaml"
     data = text.encode("utf-16" if "ü" in text else "utf-8")
     file.write_bytes(data)
@@ -100,8 +100,8 @@ def test_answers_get_into_any_file(text, talk, tmp_path):
     }
 
 
-def test_an_answer_in_words_can_be_kept_and_gone_on_with(command, talk, tmp_path):
-    """`ask WORDS --keep FILE` writes what was understood; the questions that are left are asked from there. No file is written over."""
+def test_a_typed_question_can_be_saved_and_continued(command, talk, tmp_path):
+    """`ask WORDS --keep FILE` saves the recognised facts, and the remaining questions follow. No file is overwritten."""
     runs = [command("ask", "SLES 15 SP7 HA cluster", "--keep", tmp_path / "mail.yaml") for _ in range(2)]
     advice, said = talk("another application", file="mail.yaml")
 

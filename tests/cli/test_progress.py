@@ -26,6 +26,6 @@ def test_nothing_is_drawn_in_the_first_second_and_nothing_stays(capsys, monkeypa
     assert capsys.readouterr().err == ""
 
 
-def test_a_script_sees_none_of_it(process):
+def test_no_progress_is_written_without_a_terminal(process):
     """Nothing is written if standard error is not a terminal."""
     assert process("policy", "list").stderr == ""

@@ -1,4 +1,4 @@
-"""The same input gives the same bytes in another process, where every set of texts has another order."""
+"""The same input gives the same bytes in another process, in which sets of strings have a different order."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""`check --report-wrong`: a file that the project can run, and that names nobody."""
+"""`check --report-wrong` writes an anonymised file that reproduces the answer."""
 
 from __future__ import annotations
 
@@ -15,8 +15,8 @@ nodes:
 """
 
 
-def test_the_file_answers_the_same_and_names_nobody(command, tmp_path):
-    """No name of a machine, domain, cluster or customer; `check` comes to the same answer by the facts that are left."""
+def test_the_file_gives_the_same_answer_and_contains_no_names(command, tmp_path):
+    """It names no machine, domain, cluster or customer, and `check` gives the same answer from the remaining facts."""
     (tmp_path / "mine.yaml").write_text(CLUSTER)
     before = command("check", "mine.yaml", "--report-wrong", "wrong.yaml", "--quiet", *DAYS, cwd=tmp_path)
     text = (tmp_path / "wrong.yaml").read_text()

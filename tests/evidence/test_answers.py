@@ -36,8 +36,8 @@ PARTS = {
 
 
 @pytest.mark.parametrize("name", PARTS)
-def test_every_bundle_is_answered_as_it_was_signed(name, shared):
-    """Facts and answers of all bundles are those that a specialist read beside the evidence."""
+def test_every_bundle_has_its_reviewed_answer(name, shared):
+    """The facts and answers of all bundles match those that were reviewed against the evidence."""
     found, kept = table(shared / "evidence", *PARTS[name]), KEPT / f"{name}.txt"
     if os.environ.get("UPDATE_GOLDEN"):
         kept.write_text(found)
@@ -46,7 +46,7 @@ def test_every_bundle_is_answered_as_it_was_signed(name, shared):
 
 
 def test_no_folder_of_evidence_is_left_out(shared):
-    """Each folder of evidence is in one of the tables, but for the one that holds dates of products and no machine."""
+    """Each folder of evidence is in one of the tables, except for the one that holds dates of products and no machine."""
     folders = [folder for part in PARTS.values() for folder in part.folders]
 
     assert sorted(folders) == sorted(

@@ -51,7 +51,7 @@ def test_nothing_is_overwritten_and_an_invalid_path_is_rejected(place, tmp_path)
     assert sorted((str(path), path.is_file() and path.read_bytes()) for path in tmp_path.rglob("*")) == before
 
 
-def test_killed_at_any_moment_there_is_no_half_a_bundle(tmp_path):
+def test_a_killed_collection_leaves_no_partial_bundle(tmp_path):
     """A collection that is killed leaves either no bundle or a complete one."""
     program = (
         "import sys; from supportable.evidence.bundle_writing import save_bundle\n"

@@ -119,7 +119,7 @@ def test_the_argument_may_be_a_link(tmp_path: Path) -> None:
 
 
 def test_links_inside_a_directory_are_not_followed(tmp_path: Path) -> None:
-    """A link to a file, to a directory, to nothing or around in a circle is named and left."""
+    """A link to a file, to a directory, to nothing or around in a circle is reported and skipped."""
     file_of(tmp_path / "secret", b"1")
     bundle = tmp_path / "bundle"
     bundle.mkdir()
@@ -131,7 +131,7 @@ def test_links_inside_a_directory_are_not_followed(tmp_path: Path) -> None:
 
 
 def test_special_files_are_never_opened(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """A pipe, a socket and a device are named and left: to open a pipe would wait for ever."""
+    """A pipe, a socket and a device are reported and skipped: to open a pipe would wait for ever."""
     os.mkfifo(tmp_path / "pipe")
     monkeypatch.chdir(tmp_path)
     expected = {"pipe": "a named pipe, which is not read", "socket": "a socket, which is not read"}
@@ -144,7 +144,7 @@ def test_special_files_are_never_opened(tmp_path: Path, monkeypatch: pytest.Monk
         assert reasons(tmp_path) == {f"{tmp_path.name}/{name}": reason for name, reason in expected.items()}
 
 
-def test_a_special_file_as_the_argument_is_wrong_use(tmp_path: Path) -> None:
+def test_a_special_file_as_the_argument_is_a_usage_error(tmp_path: Path) -> None:
     """A named pipe that the user names is refused with a hint, not waited for."""
     os.mkfifo(tmp_path / "pipe")
     with pytest.raises(UsageError, match="is a named pipe") as raised:
@@ -153,7 +153,7 @@ def test_a_special_file_as_the_argument_is_wrong_use(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("name", ["missing", "file/below", "nul\0byte"])
-def test_a_missing_path_is_wrong_use(name: str, tmp_path: Path) -> None:
+def test_a_missing_path_is_a_usage_error(name: str, tmp_path: Path) -> None:
     """A path that leads nowhere is an error with a hint, whatever is wrong with it."""
     file_of(tmp_path / "file", b"")
     with pytest.raises(UsageError, match="no such file or directory:") as raised:
@@ -197,7 +197,7 @@ def test_no_permission_inside_a_directory_stops_nothing_else(tmp_path: Path, mon
     assert opened(bundle) == [Unopened("bundle/closed", reason), Unopened("bundle/secret", reason), Member("bundle/zebra", b"1")]
 
 
-def test_a_file_without_read_permission_is_left(tmp_path: Path) -> None:
+def test_a_file_without_read_permission_is_skipped(tmp_path: Path) -> None:
     """A file with mode 000 is reported and skipped; root can read everything, so the test switches user."""
     file_of(tmp_path / "secret", b"1").chmod(0)
     for folder in (tmp_path, *(parent for parent in tmp_path.parents if parent.name.startswith(("pytest-", "popen-")))):
@@ -214,7 +214,7 @@ def test_a_file_without_read_permission_is_left(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("becomes", ["link", "pipe", "other"])
-def test_a_file_replaced_after_it_was_looked_at_is_not_read(becomes: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_file_replaced_after_stat_is_not_read(becomes: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """A file that is replaced by a link, a pipe or another file after `stat` is skipped without blocking."""
     bundle = tmp_path / "bundle"
     bundle.mkdir()
@@ -243,8 +243,8 @@ def test_a_name_is_safe_to_print(tmp_path: Path) -> None:
     assert names(tmp_path / "bundle") == ["bundle/a\\x1b[31m\\n", "bundle/b\\u202etxt", "bundle/c\\udcff", "bundle/d é"]
 
 
-def test_a_huge_file_is_left_without_being_read(tmp_path: Path, peak_mib: Callable[[], float]) -> None:
-    """A file of 1 GiB is left by its size alone, in a directory and as the argument, and takes no memory."""
+def test_a_huge_file_is_skipped_without_being_read(tmp_path: Path, peak_mib: Callable[[], float]) -> None:
+    """A file of 1 GiB is skipped by its size alone, in a directory and as the argument, and takes no memory."""
     with (tmp_path / "huge").open("wb") as file:
         file.truncate(1024 * MIB)
     reason = "it is 1.0 GiB; files over 64 MiB are not read"
@@ -273,7 +273,7 @@ def test_a_file_is_read_to_its_end_whatever_size_it_claims() -> None:
 
 
 def test_depth_is_limited(tmp_path: Path) -> None:
-    """A directory deeper than 64 is named and left; what lies above it is read."""
+    """A directory deeper than 64 is reported and skipped; what lies above it is read."""
     deepest = tmp_path.joinpath(*["d"] * 66)
     deepest.mkdir(parents=True)
     file_of(deepest / "below", b"")
@@ -298,7 +298,7 @@ def test_the_number_of_files_is_limited(tmp_path: Path, monkeypatch: pytest.Monk
 
 
 @pytest.mark.parametrize("form", ["folder", "zip"])
-def test_logs_do_not_use_up_what_evidence_needs(form, tmp_path, monkeypatch):
+def test_logs_do_not_use_up_the_limit_before_evidence(form, tmp_path, monkeypatch):
     """A folder of logs is read after everything beside it, so that a limit leaves out logs."""
     monkeypatch.setattr(members, "FILES_MAX", 2)
     for file in ("x/logs/a", "x/logs/b", "x/n1/cib.xml", "x/n2/cib.xml"):
@@ -320,7 +320,7 @@ def test_a_directory_with_too_many_entries_is_cut_in_the_order_of_its_names(tmp_
 
 
 def test_twenty_thousand_members_of_an_archive_are_read_and_the_rest_counted(tmp_path: Path) -> None:
-    """The limit that ships holds inside an archive, and the rest is counted exactly."""
+    """The default limit holds inside an archive, and the rest is counted exactly."""
     *read, rest = opened(zip_of(tmp_path / "a.zip", {f"{number:05}": b"" for number in range(20_003)}))
     assert len(read) == 20_000
     assert rest == Unopened("a.zip", "the limit of 20,000 files was reached, and 3 more were left unread")
@@ -390,7 +390,7 @@ def test_long_and_foreign_names_in_a_tar_are_read(form: int, mode: str, tmp_path
 
 
 @pytest.mark.parametrize("pack", [gzip.compress, bz2.compress, lzma.compress])
-def test_a_compressed_file_that_is_no_tar_is_left(pack: Callable[[bytes], bytes], tmp_path: Path) -> None:
+def test_a_compressed_file_that_is_not_a_tar_is_skipped(pack: Callable[[bytes], bytes], tmp_path: Path) -> None:
     """A single compressed file is named with what to do about it."""
     path = file_of(tmp_path / "pe-input.bz2", pack(b"<cib/>"))
     assert opened(path) == [Unopened("pe-input.bz2", "a compressed file, not an archive: decompress it first")]
@@ -400,7 +400,7 @@ def test_a_compressed_file_that_is_no_tar_is_left(pack: Callable[[bytes], bytes]
     ("head", "kind"),
     [(b"7z\xbc\xaf\x27\x1c", "7-zip"), (b"Rar!\x1a\x07\x01", "rar"), (b"MSCF\0\0\0\0", "cabinet"), (b"\x28\xb5\x2f\xfd", "zstd")],
 )
-def test_a_packing_that_is_not_opened_is_named(head: bytes, kind: str, tmp_path: Path) -> None:
+def test_an_unsupported_archive_format_is_named(head: bytes, kind: str, tmp_path: Path) -> None:
     """An unsupported archive format is reported by name and not passed to the readers."""
     path = file_of(tmp_path / "x", head + bytes(600))
     assert opened(path) == [Unopened("x", f"{kind} archives are not supported: extract it and specify the directory")]
@@ -427,7 +427,7 @@ ESCAPES = ["../x", "a/../../x", "/etc/passwd", "C:\\x", "c:/x", "\\\\host\\share
 
 
 @pytest.mark.parametrize("kind", ["zip", "tar", "tar.gz"])
-def test_a_name_that_points_out_of_its_archive_is_left(kind: str, tmp_path: Path) -> None:
+def test_a_name_that_points_out_of_its_archive_is_skipped(kind: str, tmp_path: Path) -> None:
     """A member that claims to lie elsewhere is named below its archive and left; the others are read."""
     path = tmp_path / "x"
     if kind == "zip":
@@ -479,8 +479,8 @@ def test_control_characters_in_an_archive_are_escaped_and_long_names_refused(kin
 
 
 @pytest.mark.parametrize("mode", ["w", "w:gz"])
-def test_links_devices_and_pipes_in_a_tar_are_left(mode: str, tmp_path: Path) -> None:
-    """Whatever is not a regular file in a tar is named and left, and what comes after it is read."""
+def test_links_devices_and_pipes_in_a_tar_are_skipped(mode: str, tmp_path: Path) -> None:
+    """Whatever is not a regular file in a tar is reported and skipped, and what comes after it is read."""
     special = {
         "char": (tarfile.CHRTYPE, "a device, which is not read"),
         "block": (tarfile.BLKTYPE, "a device, which is not read"),
@@ -494,8 +494,8 @@ def test_links_devices_and_pipes_in_a_tar_are_left(mode: str, tmp_path: Path) ->
     assert names(path) == ["x/z"]
 
 
-def test_links_in_a_zip_are_left(tmp_path: Path) -> None:
-    """A zip made on Unix can hold a link; it is named and left."""
+def test_links_in_a_zip_are_skipped(tmp_path: Path) -> None:
+    """A zip made on Unix can hold a link; it is reported and skipped."""
     path = tmp_path / "x"
     with zipfile.ZipFile(path, "w") as archive:
         link = zipfile.ZipInfo("link")
@@ -505,8 +505,8 @@ def test_links_in_a_zip_are_left(tmp_path: Path) -> None:
     assert opened(path) == [Unopened("x/link", "a symbolic link, which is not followed"), Member("x/plain", b"1")]
 
 
-def test_a_sparse_file_in_a_tar_is_left_and_the_next_one_read(tmp_path: Path) -> None:
-    """A sparse file of GNU tar, which claims any size for a few bytes, is named and left."""
+def test_a_sparse_file_in_a_tar_is_skipped_and_the_next_one_read(tmp_path: Path) -> None:
+    """A sparse file of GNU tar, which claims any size for a few bytes, is reported and skipped."""
     info = entry("sparse", b"x" * 512)[0]
     header = bytearray(info.tobuf(tarfile.GNU_FORMAT))
     header[156:157] = tarfile.GNUTYPE_SPARSE
@@ -521,7 +521,7 @@ def test_a_sparse_file_in_a_tar_is_left_and_the_next_one_read(tmp_path: Path) ->
 
 
 def test_a_zip_bomb_is_stopped_while_it_unpacks(tmp_path: Path, peak_mib: Callable[[], float]) -> None:
-    """A member that unpacks to over 200 times its size is left after a dozen MiB, and the next is read."""
+    """A member that unpacks to over 200 times its size is skipped after a dozen MiB, and the next is read."""
     path = zip_of(tmp_path / "x.zip", {"bomb": bytes(60 * MIB), "ok": b"1"})
     tracemalloc.reset_peak()
     found = opened(path)
@@ -572,7 +572,7 @@ def test_a_bomb_in_a_compressed_tar_is_stopped_while_it_unpacks(
     assert peak_mib() < 60
 
 
-def test_text_that_repeats_itself_is_no_bomb(tmp_path: Path) -> None:
+def test_text_that_repeats_itself_is_not_a_bomb(tmp_path: Path) -> None:
     """A log of many like lines compresses well, and is read."""
     log = b"".join(b"2026-01-01T00:00:%02d node%d corosync: token received %d\n" % (n % 60, n % 3, n * 7919 % 65521) for n in range(50_000))
     for mode in ("w:gz", "w:bz2", "w:xz"):
@@ -622,8 +622,8 @@ def test_a_header_that_claims_any_size_takes_no_memory(
     assert peak_mib() < 5
 
 
-def test_ten_thousand_headers_of_headers_do_not_nest(tmp_path: Path) -> None:
-    """Headers that only speak about the next header are passed one by one, not by recursion."""
+def test_ten_thousand_extended_headers_cause_no_recursion(tmp_path: Path) -> None:
+    """Headers that only describe the next header are processed in a loop."""
     header = tarfile.TarInfo._create_pax_generic_header({"comment": "x"}, tarfile.XHDTYPE, "utf-8")
     path = file_of(tmp_path / "x", header * 10_000 + tar_bytes(entry("a", b"1")))
     assert opened(path) == [Member("x/a", b"1")]
@@ -669,12 +669,12 @@ def test_a_tar_without_its_end_mark_says_so(tmp_path: Path) -> None:
 
 @pytest.mark.parametrize("mode", ["w", "w:gz"])
 def test_data_after_the_end_of_a_tar_is_reported(mode: str, tmp_path: Path) -> None:
-    """Two tars in one file: the second is not read, and not passed over in silence."""
+    """If a file contains two tars, the second is not read, and this is reported."""
     path = file_of(tmp_path / "x", tar_bytes(entry("a", b"1"), mode=mode) + tar_bytes(entry("b", b"2"), mode=mode))
     assert opened(path) == [Member("x/a", b"1"), Unopened("x", "data after the end of the archive was not read")]
 
 
-def test_an_xz_that_wants_gigabytes_of_memory_is_left(tmp_path: Path) -> None:
+def test_an_xz_that_wants_gigabytes_of_memory_is_skipped(tmp_path: Path) -> None:
     """The dictionary that an xz header asks for is bounded; the header could ask for 4 GiB."""
     filters = [{"id": lzma.FILTER_LZMA2, "preset": 1, "dict_size": 256 * MIB}]
     path = file_of(tmp_path / "x", lzma.compress(tar_bytes(entry("a", b"1")), filters=filters))
@@ -689,7 +689,7 @@ def test_a_compressed_tar_in_several_streams_is_one_archive(tmp_path: Path) -> N
         assert opened(path) == [Member("x/a", b"1"), Member("x/b", b"2")]
 
 
-def test_an_encrypted_member_is_left_and_the_others_read(tmp_path: Path) -> None:
+def test_an_encrypted_member_is_skipped_and_the_others_read(tmp_path: Path) -> None:
     """A member that needs a password is named with what to do about it."""
     data = bytearray(zip_of(tmp_path / "x", {"a": b"1", "b": b"2"}, zipfile.ZIP_STORED).read_bytes())
     data[data.index(b"PK\x01\x02") + 8] |= 1
@@ -699,7 +699,7 @@ def test_an_encrypted_member_is_left_and_the_others_read(tmp_path: Path) -> None
 
 
 @pytest.mark.parametrize("method", [zipfile.ZIP_BZIP2, zipfile.ZIP_LZMA, 9, 97])
-def test_a_zip_method_that_cannot_be_bounded_or_is_unknown_is_left(method: int, tmp_path: Path) -> None:
+def test_a_zip_method_that_cannot_be_bounded_or_is_unknown_is_skipped(method: int, tmp_path: Path) -> None:
     """Only stored and deflated members are read, and the method of another one is named."""
     real = method if method in (zipfile.ZIP_BZIP2, zipfile.ZIP_LZMA) else zipfile.ZIP_STORED
     data = bytearray(zip_of(tmp_path / "x", {"a": b"1"}, real).read_bytes())
@@ -724,7 +724,7 @@ def test_a_zip_cut_anywhere_says_so(tmp_path: Path) -> None:
 
 
 def test_a_huge_table_of_contents_is_not_read(tmp_path: Path, peak_mib: Callable[[], float]) -> None:
-    """A zip whose table of contents alone is over 8 MiB is left before it is parsed."""
+    """A zip whose table of contents alone is over 8 MiB is skipped before it is parsed."""
     size = 40 * MIB
     end = struct.pack("<4s4H2LH", b"PK\x05\x06", 0, 0, 1, 1, size, 4, 0)
     with (tmp_path / "x").open("wb") as file:
@@ -737,7 +737,7 @@ def test_a_huge_table_of_contents_is_not_read(tmp_path: Path, peak_mib: Callable
 
 
 def test_an_archive_over_the_limit_of_all_bytes_is_not_opened(tmp_path: Path) -> None:
-    """A tar of many GiB is left by its size alone, without a walk through it."""
+    """A tar of many GiB is skipped by its size alone, without a walk through it."""
     path = file_of(tmp_path / "x", tar_bytes(entry("a", b"1")))
     with path.open("r+b") as file:
         file.truncate(3000 * MIB)

@@ -1,4 +1,4 @@
-"""`supportable collect`, and what becomes of its bundles when they are read: the facts, what is missing, and what was changed."""
+"""`supportable collect`, and reading its bundles: the facts, missing items and modified files."""
 
 from __future__ import annotations
 
@@ -135,7 +135,7 @@ def test_a_damaged_manifest_is_reported_and_the_rest_is_read(tmp_path):
 
 
 def test_facts_show_what_was_not_collected(tmp_path, capsys):
-    """Each item that failed with its reason; what is not on the machine in one line; nothing of it in silence."""
+    """Each failed item is listed with its reason, and those that are not on the machine share one line."""
     failing = Item("x", (), (Run("pcs_status.txt", ("sh", "-c", "echo broken >&2; exit 3")),))
     place = bundle(f"{tmp_path}/a.tar.gz", "n1", tmp_path / "n1", failing, Item("y", (), (Run("v.txt", ("no-such-command",)),)))
 
@@ -196,7 +196,7 @@ def test_the_command_collects_on_this_machine(tmp_path, capsys, monkeypatch):
         (["-o", "no/such/folder.zip"], "create the folder first"),
     ],
 )
-def test_wrong_use_is_refused_before_anything_runs(arguments, hint, tmp_path, capsys, monkeypatch):
+def test_invalid_arguments_are_refused_before_anything_runs(arguments, hint, tmp_path, capsys, monkeypatch):
     """Exit code 2, one sentence and what to do, nothing written."""
     monkeypatch.chdir(tmp_path)
 
@@ -247,14 +247,14 @@ def test_a_manifest_is_read_back_as_written_and_damage_is_one_sentence(entries, 
         "[" * 100_000,
     ],
 )
-def test_a_manifest_that_says_nothing_sensible_is_refused(text):
-    """A sentence, whatever is wrong."""
+def test_an_invalid_manifest_is_refused(text):
+    """Each error gives one sentence."""
     with pytest.raises(EvidenceError) as refused:
         list(READER.read(Evidence("MANIFEST.json", text.encode())))
     assert refused.value.hint
 
 
-def test_two_manifests_speak_of_their_own_folders(tmp_path):
+def test_two_manifests_apply_to_their_own_folders(tmp_path):
     """A folder of bundles: each manifest is compared with the files beside it only, and names its own machine."""
     for host in ("n1", "n2"):
         bundle(f"{tmp_path}/all-{host}/", host, tmp_path / host)

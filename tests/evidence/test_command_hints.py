@@ -108,7 +108,7 @@ def test_the_printed_output_of_a_named_command_is_read(command: str):
 
 
 def test_a_suggested_command_that_is_not_read_is_reported_with_its_field():
-    """What no reader takes, a person writes down: the answer names the field."""
+    """If no reader recognises the output, the answer names the field to fill in."""
     assert set(READ) <= named()
     for command in named() - set(READ):
         assert "add the value to a deployment file" in field_hint([command]), command

@@ -46,7 +46,7 @@ def test_relevant_files_are_read_beyond_the_limit(kind, tmp_path, monkeypatch):
 
 
 def test_relevant_files_have_a_limit_too(tmp_path, monkeypatch):
-    """Their names are anybody's to choose."""
+    """Any file can be given a relevant name."""
     monkeypatch.setattr(members, "FILES_MAX", 2)
     monkeypatch.setattr(members, "WANTED_FILES_MAX", 3)
 

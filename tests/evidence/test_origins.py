@@ -1,4 +1,4 @@
-"""How a field came about: what an account of it must show, whatever the observations are."""
+"""The origins of a field, as `facts --why` reports them, for any observations."""
 
 from __future__ import annotations
 
@@ -55,7 +55,7 @@ def test_missing_evidence_and_conflicting_sources_are_different_reasons():
     assert [origin.fact for origin in origins("cluster.name", [first]).origins] == [Known("a", (Source("x", 1),))]
 
 
-def test_what_belongs_to_no_machine_is_shown_as_such():
+def test_an_unassigned_observation_is_shown_as_such():
     """Between two machines named equally near, an observation counts for neither, and the fact says so."""
     named = [Observation("nodes", name, Source(f"{name}/a", 1), name) for name in ("n1", "n2")]
     stray = Observation("nodes.virtual", True, Source("z", 1), THIS_MACHINE)
@@ -65,8 +65,8 @@ def test_what_belongs_to_no_machine_is_shown_as_such():
     assert [origin.why_unknown for origin in result.origins] == ["machine-not-named", "machine-not-named"]
 
 
-def test_a_name_that_is_neither_field_nor_listing_is_a_mistake_of_the_caller():
-    """The use case checks the name; here there is no such field."""
+def test_a_name_that_is_neither_field_nor_listing_is_a_programming_error():
+    """The caller validates the name first."""
     with pytest.raises(KeyError):
         origins("cluster.nme", [])
 

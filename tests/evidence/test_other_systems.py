@@ -30,7 +30,7 @@ def still_known(text: bytes) -> list[str]:
 
 @pytest.mark.parametrize("text", OF_N1)
 def test_another_system_is_unknown_with_its_line(text: bytes):
-    """Each reader of systems says where it found one that no policy names, and that ends the old system of this node alone."""
+    """Each reader reports where it found a system that no policy names, which clears the old system of that node only."""
     fact = read_files({"new.txt": text}).deployment.listing("nodes").items[0].fact(RELEASE)
 
     assert isinstance(fact, Unknown)
@@ -38,8 +38,8 @@ def test_another_system_is_unknown_with_its_line(text: bytes):
     assert still_known(text) == ["n2"]
 
 
-def test_it_ends_the_old_system_of_each_node_that_it_may_be_of():
-    """A file without a machine may be of any; a text that names no system ends none."""
+def test_another_system_clears_the_old_system_of_each_possible_node():
+    """A file without a machine name may be from any node; a text that names no system clears none."""
     assert still_known(OS_RELEASE) == []
     assert still_known(b"[root@n2 ~]# cat /etc/os-release\n" + OS_RELEASE) == ["n1"]
     assert still_known(b"Static hostname: n1\n") == ["n1", "n2"]

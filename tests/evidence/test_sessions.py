@@ -50,7 +50,7 @@ def test_fences_of_markdown_hold_outputs():
     assert read_file(Evidence("a.md", text)).known == ("pcs-config", "corosync-conf")
 
 
-def test_a_filter_takes_away_what_would_say_otherwise():
+def test_nothing_is_inferred_from_what_a_filtered_output_omits():
     """Nothing is concluded from what a filtered output does not show; what it shows counts."""
     text, found = PCS_CONFIG, "cluster.no_quorum_policy"
     whole, part = (facts(b"[root@n1 ~]# pcs config" + end + b"\n" + text) for end in (b"", b" | grep -v stonith-enabled"))
@@ -67,7 +67,7 @@ def test_a_comment_that_looks_like_a_command_splits_no_deployment_file():
     assert read_file(Evidence("a.yaml", text)).known == ("deployment-file",)
 
 
-def test_a_page_that_shows_a_deployment_file_is_none():
+def test_a_page_that_quotes_a_deployment_file_is_not_one():
     """A document beside the evidence must not stop the reading of everything else with a mistake in YAML."""
     page = "# How to\n\nwaivers: see below.\n\n```yaml\ncluster: {service: x\n```\n"
     seen = read_file(Evidence("howto.md", page.encode()))

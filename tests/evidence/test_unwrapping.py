@@ -1,4 +1,4 @@
-"""What people's programs put around a text is taken off before any reader sees it, and every line stays where it was."""
+"""Text that terminals, mail programs and web pages add is removed before reading, and line numbers are preserved."""
 
 from __future__ import annotations
 
@@ -61,7 +61,7 @@ def test_xml_in_utf_16_is_read_whatever_its_first_line_declares():
 
 
 @pytest.mark.parametrize("data", [b"", b"\n", b"\0\1", b"a\n> b\nc\n", b"1 a\n3 b\n9 c\n", b"  a\nb\n", b"<a>\xc2\xa0</a>"])
-def test_what_has_nothing_around_it_is_left_alone(data: bytes):
+def test_unwrapped_text_is_unchanged(data: bytes):
     """A few quote marks, non-consecutive numbers and partial indentation are part of the text, which is not even copied."""
     evidence = Evidence("a", data)
 

@@ -86,7 +86,7 @@ def test_a_listing_says_whether_it_is_complete_and_who_lists(bundle, capsys):
     assert "The list of nodes is incomplete: no evidence gives the complete list." in text
 
 
-def test_json_has_the_same(bundle, capsys):
+def test_json_has_the_same_origins(bundle, capsys):
     """The same account as data."""
     made = json.loads(told(capsys, "nodes.hypervisor", bundle, "--format", "json"))
     (fact,) = made["facts"]
@@ -118,7 +118,7 @@ def test_no_secret_is_in_an_account(tmp_path, capsys):
     assert "ann@" not in told(capsys, "cluster.name", tmp_path / "d.yaml", "--format", "json")
 
 
-def test_a_field_that_does_not_exist_is_wrong_use(capsys):
+def test_a_field_that_does_not_exist_is_a_usage_error(capsys):
     """The nearest name is offered."""
     assert main(["facts", "--why", "cluster.nme"]) == 2
     assert "unknown field `cluster.nme`\nhint: did you mean `cluster.name`?" in capsys.readouterr().err

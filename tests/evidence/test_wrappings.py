@@ -1,4 +1,4 @@
-"""The table of `docs/pasted-text.md` on texts as people have them is what the readers do; `UPDATE_GOLDEN=1` writes it anew."""
+"""The table in `docs/pasted-text.md` matches the behaviour of the readers; `UPDATE_GOLDEN=1` regenerates it."""
 
 from __future__ import annotations
 
@@ -24,21 +24,21 @@ def documents() -> dict[str, dict[str, str]]:
     return outcomes(documents=True)
 
 
-def test_every_format_is_crossed(found, documents):
+def test_every_format_is_in_the_table(found, documents):
     """No reader of what a program prints is left out of the tables."""
     readers = {open_reader(module).READER.name for module in READERS if module not in WRITTEN}
 
     assert all({*found[wrapping], *documents[wrapping]} == readers for wrapping in WRAPPINGS)
 
 
-def test_only_a_cut_takes_facts_away(found, documents):
-    """Each wrapping leaves each format all its facts, and no cut gives another."""
+def test_only_truncation_removes_facts(found, documents):
+    """No wrapping loses a fact of any format, and truncation never gives a wrong one."""
     for wrapping in WRAPPINGS:
         states = {*found[wrapping].values(), *documents[wrapping].values()}
         assert "false" not in states if wrapping in CUTS else states == {"same"}, wrapping
 
 
-def test_the_page_has_what_is_read(found, documents):
+def test_the_page_matches_the_readers(found, documents):
     """What the documentation promises of pasted texts was tried."""
     text = PAGE.read_text()
     tables = f"{table(found)}\n\nXML and JSON documents:\n\n{table(documents)}"
@@ -50,7 +50,7 @@ def test_the_page_has_what_is_read(found, documents):
 
 
 def test_nearly_all_wrapped_texts_give_the_same_facts_and_none_gives_more(found):
-    """95 in 100 give the same facts, a cut text but for those of its lost line, and none gives another."""
+    """95 in 100 give the same facts, a cut text except for those of its lost line, and none gives another."""
     every = [state for row in found.values() for state in row.values()]
     kept = [state for wrapping, row in found.items() if wrapping not in CUTS for state in row.values()]
 

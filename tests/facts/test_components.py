@@ -122,7 +122,7 @@ def test_every_cluster_service_and_hypervisor_is_a_product_and_every_product_is_
     assert not is_called(component_named("DataKeeper"), "LifeKeeper")
 
 
-def test_mistakes_say_what_to_write():
+def test_errors_have_a_hint():
     """Each mistake in the listing is one problem with a hint."""
     kinds = ", ".join(kind.id for kind in component_kinds())
     mistakes = {

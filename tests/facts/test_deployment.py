@@ -1,4 +1,4 @@
-"""How observations add up: agreement, disagreement, machines without a name, lists that do not match."""
+"""Merging observations: agreement, disagreement, unnamed machines, and lists that do not match."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ def test_versions_agree_by_number():
     assert isinstance(fact, Known)
 
 
-def test_absence_is_a_fact_and_silence_is_not():
+def test_absence_is_a_fact_and_missing_evidence_is_not():
     """An absent observation gives `Absent`; no observation gives `Unknown`."""
     made = assemble("d", [Observation("cluster.service", ABSENT, A)])
 

@@ -63,7 +63,7 @@ def test_a_stated_fact_wins():
     assert deployment.fact("cluster.service") == Known("expresscluster", (Source("a.yaml", 2),))
 
 
-def test_it_names_what_it_rests_on():
+def test_a_derived_fact_cites_its_source():
     """The source is the line of the fact that it follows from, with the reason."""
     found = fact(made(("nodes.virtual", False)), "nodes.hypervisor")
 
@@ -86,8 +86,8 @@ def test_a_hypervisor_under_a_physical_machine_is_a_contradiction(first, second,
     assert value(deployment, "nodes.cloud") is None
 
 
-def test_what_is_only_usual_is_for_the_answer():
-    """Verdicts do not count on it; the answer asks for it."""
+def test_usual_values_are_not_derived():
+    """Verdicts do not rely on them; the answer asks about them."""
     deployment = made(
         ("workload.product", "exchange-server"), ("workload.release", "2019"), ("cluster.service", "mscs"), ("nodes.virtual", True)
     )
@@ -107,8 +107,8 @@ def test_each_rule_gives_a_value_of_its_field(rule):
     assert rule.why
 
 
-def test_a_product_is_no_contradiction_to_what_it_is_built_on():
-    """A guest sees KVM; who says Proxmox VE says more. Two products, or Xen under it, remain a contradiction."""
+def test_a_product_does_not_contradict_the_hypervisor_it_is_built_on():
+    """A guest sees KVM, and Proxmox VE is more specific. Two products, or Xen under it, remain a contradiction."""
     kvm, proxmox, xen = (("nodes.hypervisor", hypervisor) for hypervisor in ("kvm", "proxmox-ve", "xen"))
 
     assert value(made(kvm, proxmox), "nodes.hypervisor") == "proxmox-ve"

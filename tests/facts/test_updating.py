@@ -1,4 +1,4 @@
-"""Newer evidence over what was known."""
+"""Updating a deployment with newer evidence."""
 
 from supportable import read_files
 from supportable.evidence.plain_values import deployment_from
@@ -15,7 +15,7 @@ def first(deployment):
 
 
 def test_new_facts_replace_old_ones_and_the_others_stay():
-    """What new evidence does not speak of stays as it was."""
+    """Facts that the new evidence does not mention are unchanged."""
     old = deployment_from({"cluster": {"service": "Pacemaker", "stonith": False}})
 
     found = with_newer(old, deployment_from({"cluster": {"stonith": True}})).values
@@ -23,7 +23,7 @@ def test_new_facts_replace_old_ones_and_the_others_stay():
     assert (found["cluster.service"], found["cluster.fencing_enabled"]) == ("pacemaker", True)
 
 
-def test_what_belonged_to_a_replaced_fact_goes():
+def test_facts_that_depended_on_a_replaced_fact_are_dropped():
     """Minor release and paid support of an old release, and the hypervisor of what is physical now, are no longer known."""
     assert first(with_newer(node(os="RHEL 8.10"), node(os="RHEL 9"))) == first(node(os="RHEL 9"))
     assert first(with_newer(node(os="RHEL 9.4"), node(os="RHEL 9"))) == first(node(os="RHEL 9.4"))

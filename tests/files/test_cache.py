@@ -35,7 +35,7 @@ def entries(folder: Path | None, source: Path, also: object = None) -> Entries:
     return Entries(folder, [str(source.parent)], also)
 
 
-def test_what_was_prebuilt_outlives_an_installation(source, tmp_path):
+def test_prebuilt_entries_survive_installation(source, tmp_path):
     """With new modification times it is found, with or without a cache folder, and a cache folder has it from then on."""
     os.utime(source, (1, 1))
 
@@ -45,7 +45,7 @@ def test_what_was_prebuilt_outlives_an_installation(source, tmp_path):
 
 
 @pytest.mark.parametrize("change", ["edited", "added", "renamed", "also"])
-def test_a_change_outdates_what_was_prebuilt_and_its_copy(source, tmp_path, change):
+def test_a_change_invalidates_a_prebuilt_entry_and_its_copy(source, tmp_path, change):
     """After any change the entry is missing; made again, it replaces the old one in the cache folder, and leaves the package alone."""
     assert entries(tmp_path / "cache", source).load("made") == "prebuilt"
     prebuilt, also = list(cache.PREBUILT.iterdir()), change == "also" or None
@@ -66,7 +66,7 @@ def test_a_change_outdates_what_was_prebuilt_and_its_copy(source, tmp_path, chan
 @with_users
 @pytest.mark.parametrize("mode", [0o020, 0o002])
 @pytest.mark.parametrize("which", ["file", "folder"])
-def test_what_others_may_write_is_not_read(source, tmp_path, which, mode):
+def test_entries_that_other_users_can_write_are_not_read(source, tmp_path, which, mode):
     """Not from the cache folder; and from the package only where they may write the program as well."""
     entries(tmp_path / "cache", source).save("own", "kept")
     for folder in (tmp_path / "cache", cache.PREBUILT):

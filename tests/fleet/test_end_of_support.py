@@ -45,7 +45,7 @@ def forecast(asked):
     return over_time.forecast_fleet(asked, "2027-12-31", lambda _: None)
 
 
-def test_a_release_ends_for_each_cluster_that_has_it(forecast):
+def test_an_end_of_support_counts_each_cluster_with_that_release(forecast):
     """This includes clusters that are already unsupported or mostly unknown; one with two nodes counts once."""
     assert [(loss.day, loss.text, loss.keys, loss.groups) for loss in forecast.losses] == [
         ("2027-01-12", "Windows Server 2016 reaches end of support", ("A", "B"), (("Contoso", 1), ("Fabrikam", 1))),
@@ -54,7 +54,7 @@ def test_a_release_ends_for_each_cluster_that_has_it(forecast):
 
 
 def test_every_form_of_a_forecast_names_the_loss(forecast):
-    """Text, page, calendar and JSON say the same of the same day."""
+    """Text, HTML, calendar and JSON report the same for the same date."""
     said = "Windows Server 2016 reaches end of support on 12 January 2027, affecting 2 clusters of 2 customers"
     assert said in " ".join(over_time.render_forecast(forecast, "text", 100).split())
     assert f"<h1>{said}.</h1>" in over_time.render_forecast(forecast, "html", 100)
@@ -73,7 +73,7 @@ def test_a_level_drop_without_an_end_of_support_is_also_reported(forecast):
     assert "From 13 January 2027: a requirement of Microsoft" in over_time.render_forecast(forecast._replace(losses=()), "text", 100)
 
 
-def test_support_that_was_bought_ends_too(asked):
+def test_extended_support_expires_too(asked):
     """Extended support is reported with its last day. A fleet without answers says why, and how to get them."""
     bought = asked.mapping.with_name("bought.yaml")
     bought.write_text(MAPPING.replace("WSFC", "WSFC, workload.extended_support: ESU"), encoding="utf-8")

@@ -99,7 +99,7 @@ def test_a_fix_with_a_remark_is_the_same_action(checked):
     assert (action.steps, action.deployments) == ((answer.findings[0].fix,), 2 * alike.labels.total())
 
 
-def test_the_first_page_is_for_a_board(checked):
+def test_the_first_page_is_a_management_summary(checked):
     """One picture, three actions, one noun, the owners as text; no clause, field or unread cell."""
     found, _ = checked
     first, rest = parts_of(found)
@@ -119,7 +119,7 @@ def test_no_line_ends_inside_a_number(checked):
     assert "of 60\N{NO-BREAK SPACE}000 machines" in parts_of(found._replace(report=found.report._replace(deployments=60_000)))[0]
 
 
-def test_one_owner_is_no_split(checked):
+def test_a_single_owner_gives_no_breakdown(checked):
     """Nothing is split by a label that all share."""
     found, _ = checked
     alone = found.answers._replace(standings_by_group={"South": summary.whole_row(found.answers).counts})

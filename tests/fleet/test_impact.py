@@ -1,4 +1,4 @@
-"""The order of changes counts what it lifts, and what the best sets lift is what trying all of them finds."""
+"""The ranking of changes counts the deployments that they fix, and the best sets match exhaustive search."""
 
 from __future__ import annotations
 
@@ -58,7 +58,7 @@ def test_each_plan_is_listed_with_the_number_that_it_lifts(found):
     assert [count for _, count in told] == sorted((count for _, count in told), reverse=True)
 
 
-def test_beyond_few_changes_nothing_is_claimed(monkeypatch):
+def test_no_best_set_is_claimed_for_too_many_changes(monkeypatch):
     """With too many sets to try, no best set is reported, and the order is unchanged."""
     found = [Liftable(at + 1, 1, (frozenset([change]),)) for at, change in enumerate(CHANGES)]
     whole = ChangeRanker(found).rounds()

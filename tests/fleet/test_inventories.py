@@ -419,7 +419,7 @@ def test_a_row_without_a_key_is_skipped(tmp_path):
     assert report.reasons == (("no key in `customer` and `id`", 2),)
 
 
-def test_secrets_in_free_texts_stay_in_the_inventory(tmp_path):
+def test_secrets_in_free_text_are_not_output(tmp_path):
     """Passwords and email addresses in text columns or unrecognised values reach neither the rows nor the report."""
     mapping = "mapping: m\nrows: deployment\nkey: id\ncolumns: {name: cluster.name, sw: cluster.service}\n"
     rows, report = read(file_of(tmp_path, "a.csv", b"id,name,sw\n1,EX password=hunter2,ask ann@contoso.example\n"), mapping)

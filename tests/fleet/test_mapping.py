@@ -106,8 +106,8 @@ def test_no_word_means_absent_unless_the_mapping_says_so(name, word):
         assert meaning is None
 
 
-def test_the_words_of_a_mapping_are_obeyed():
-    """`absent`, `unknown` and `values` say what they say; no service pack is service pack 0."""
+def test_the_value_keys_of_a_mapping_are_applied():
+    """`absent`, `unknown` and `values` work as documented; no service pack means service pack 0."""
     column = Column(
         "c", ("cluster.service",), {"vcs": {"cluster.service": "veritas-cluster-server"}}, frozenset({"?"}), frozenset({"none"})
     )
@@ -154,7 +154,7 @@ def test_the_names_of_the_table_of_kb_810986_are_known(shared):
     ],
 )
 def test_names_of_exports_are_read_as_people_read_them(table, text, meaning):
-    """A name says what it says and no more; a range, two releases, a wrong letter and `none` are counted as not known."""
+    """A name gives only what it states; a range, two releases, a typo and `none` are counted as unrecognised."""
     found = load_names()[table].meaning(text) or {}
 
     assert {str(value) for value in found.values()} == set(meaning.split())

@@ -162,7 +162,7 @@ def rows_by(mapping: str, content: str, folder: Path) -> list[dict]:
         return [row for batch in Fleet(inventory, made) for row in batch.to_pylist()]
 
 
-def test_a_fact_of_the_whole_fleet_hides_no_doubt(tmp_path):
+def test_a_fleet_wide_fact_does_not_hide_uncertain_values(tmp_path):
     """It overrides neither unrecognised text nor conflicting rows, and only virtual machines get the hypervisor."""
     mapping = "rows: node\neverywhere: {cluster.service: WSFC, nodes.hypervisor: vSphere 8.0, nodes.os.extended_support: none}\n"
     mapping += "columns: {s: cluster.service, v: nodes.virtual, h: nodes.hypervisor}"

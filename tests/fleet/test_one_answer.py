@@ -127,7 +127,7 @@ def test_a_plan_begins_with_the_answer(fleet, tmp_path):
 
 
 def test_a_forecast_begins_with_the_answer_and_gives_findings(fleet):
-    """Each day until which an answer holds is a day of the forecast. A fall is explained by a finding, not by its rule."""
+    """Each date until which an answer is valid is in the forecast. A drop is explained by a finding, not by its rule."""
     asked, answers = fleet
     found = over_time.forecast_fleet(asked, "2032-12-31", quietly)
     falls = [reason for issuer in found.issuers for turn in issuer.turns for reason in turn.falls_because]
@@ -141,7 +141,7 @@ def test_a_forecast_begins_with_the_answer_and_gives_findings(fleet):
         assert "not past its final end date" not in words
 
 
-def test_what_is_remembered_of_other_clusters_changes_no_answer(tmp_path, monkeypatch):
+def test_cached_results_of_other_clusters_change_no_answer(tmp_path, monkeypatch):
     """In a messy inventory, where nodes differ and findings recur, each cluster has the answer that it gets by itself."""
     monkeypatch.syspath_prepend(Path(__file__).parents[2] / "bench")
     inventory = pytest.importorskip("inventory")

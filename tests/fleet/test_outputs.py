@@ -219,7 +219,7 @@ def test_csv_quotes_only_what_needs_it(output):
 
 
 @pytest.mark.parametrize("kind", KINDS)
-def test_what_fails_in_the_middle_leaves_nothing(kind, output, server):
+def test_a_failure_during_writing_leaves_no_file(kind, output, server):
     """When the block raises after many rows, the error is the block's, and there is neither an output nor a file beside it."""
     place = output(kind)
     with pytest.raises(ZeroDivisionError), open_output(place, SCHEMA) as opened:
@@ -558,7 +558,7 @@ def test_a_table_created_meanwhile_is_not_touched(kind, output, server):
 
 
 @pytest.mark.parametrize("kind", DATABASES)
-def test_rows_can_go_beside_those_that_are_read(kind, output, server):
+def test_the_output_can_be_in_the_inventorys_database(kind, output, server):
     """The inventory may be another table of the same database, if it is closed before the output ends."""
     from supportable.fleet.inventory.inventories import open_inventory
     from supportable.fleet.inventory.report import Tally
@@ -679,7 +679,7 @@ def test_a_lost_server_is_reported(server):
 
 
 def test_the_command_writes_a_table(command, tmp_path):
-    """`fleet check -o` writes into a table; a missing inventory leaves no database behind, and a file that is read is not written over."""
+    """`fleet check -o` writes into a table; a missing inventory leaves no database behind, and a file that is read is not overwritten."""
     (tmp_path / "i.csv").write_text("id,service\na,mscs\nb,\n")
     (tmp_path / "m.yaml").write_text("mapping: m\nrows: deployment\nkey: id\ncolumns:\n  service: cluster.service\n")
     place = f"sqlite:{tmp_path / 'o.db'}#verdicts"
@@ -711,8 +711,8 @@ def test_columns_and_single_cells_escape_the_same_formulas():
     assert [escape_formula(cell) for cell in formulas + plain] == expected
 
 
-def test_a_csv_for_a_spreadsheet_has_a_mark_and_no_formula(tmp_path):
-    """What an inventory says stays text in a spreadsheet (OWASP, CSV Injection); without the word the cells stay as they are."""
+def test_a_csv_for_a_spreadsheet_has_a_byte_order_mark_and_no_formula(tmp_path):
+    """Inventory text stays text in a spreadsheet (OWASP, CSV Injection); without the option, cells are unchanged."""
     keys = ["=1+1", "@SUM(1)", "+1", "-1", "\t=1", "a=1", "", None, "München"]
     rows = pyarrow.table({"key": keys, "many": [[key] for key in keys], "small": pyarrow.array([-1] * len(keys), pyarrow.int64())})
     for name in ("spreadsheet:", ""):

@@ -1,4 +1,4 @@
-"""Forecasts and comparisons of fleets: each day is what `check` says of it, shares add up, and the real command shows them."""
+"""Fleet forecasts and comparisons: each date agrees with `check`, shares add up, and the real command shows them."""
 
 from __future__ import annotations
 
@@ -52,8 +52,8 @@ def forecast(inventory):
     return forecast_fleet(asked(inventory, "2009-01-01"), "2018-01-01", quiet)
 
 
-def test_every_step_is_what_check_says_of_its_day(inventory, forecast):
-    """The levels from a day on are those of `check` on that day; nothing changes on the day before a turn."""
+def test_every_step_agrees_with_check_on_its_date(inventory, forecast):
+    """The levels from a date on are those of `check` on that date, and nothing changes on the day before."""
     days = sorted({day for issuer in forecast.issuers for day, _ in issuer.steps})
     assert len(days) > 4
     for day in (days[0], days[1], days[len(days) // 2], days[-1]):
@@ -63,8 +63,8 @@ def test_every_step_is_what_check_says_of_its_day(inventory, forecast):
             assert dict(levels) == found[issuer.issuer]
 
 
-def test_a_turn_accounts_for_its_step(forecast):
-    """The moves of a turn lead from the levels before it to those after it, and the clauses behind the falls are not fewer than none."""
+def test_the_moves_of_a_change_explain_its_step(forecast):
+    """The moves lead from the levels before a change to those after it, and each is attributed to clauses."""
     for issuer in forecast.issuers:
         for (_, before), (day, after), turn in zip(issuer.steps, issuer.steps[1:], issuer.turns, strict=False):
             assert turn.day == day

@@ -56,8 +56,8 @@ def test_the_counts_add_up(planned):
     assert sum(row["configuration"] is not None for row in rows) == found.planned
 
 
-def test_the_page_opens_with_what_the_changes_come_to(planned):
-    """The headline has the number of clusters that need a change; no field is called by its name for programs."""
+def test_the_page_opens_with_the_effect_of_the_changes(planned):
+    """The headline has the number of clusters that need a change, and no field is shown by its identifier."""
     found, _ = planned
     page = render(found, "html", 80)
 
@@ -199,7 +199,7 @@ CLUSTERS = {
 
 
 def test_each_row_has_the_plan_that_it_would_get_alone(tmp_path, capsys):
-    """Status, changes and cost of a row are those of `plan`, which leaves nothing failing; what is broken comes before what will end."""
+    """Status, changes and cost match `plan`, which leaves nothing failing; current failures come before future ones."""
     table, mapping, out = (tmp_path / name for name in ("nodes.csv", "mapping.yaml", "rows.jsonl"))
     lines = [",".join((key, f"{key}-{node}", *facts)) for key, facts in CLUSTERS.items() for node in "ab"]
     table.write_text("\n".join(["Cluster,Host name,Application,Operating system,Cluster software,Hypervisor", *lines]) + "\n")

@@ -1,4 +1,4 @@
-"""Reports about fleets hold every number in every form, escape everything, and say the same for the same values."""
+"""Fleet reports contain every number in every format, escape everything, and are deterministic."""
 
 from __future__ import annotations
 
@@ -118,7 +118,7 @@ def test_the_page_fetches_nothing_and_styles_nothing_in_place(page):
 
 
 def test_the_policy_allows_only_the_page_s_own_style(page):
-    """The Content-Security-Policy stands before the style, forbids everything else, and names the hash of that style."""
+    """The Content-Security-Policy comes before the style, forbids everything else, and names the hash of that style."""
     style = re.search(r"<style>(.*?)</style>", page, re.DOTALL)
     policies = [attributes["content"] for _, attributes in Page(page).elements if attributes.get("http-equiv") == "Content-Security-Policy"]
 
@@ -129,8 +129,8 @@ def test_the_policy_allows_only_the_page_s_own_style(page):
     assert "url(" not in style.group(1) and "@import" not in style.group(1) and "<" not in style.group(1)
 
 
-def test_pictures_and_tables_have_words(page):
-    """Every picture is hidden from readers of words or has a title; every table has a caption and scoped headers; every id is one's own."""
+def test_charts_and_tables_are_accessible(page):
+    """Every chart is hidden from screen readers or has a title; every table has a caption and scoped headers; ids are unique."""
     elements = Page(page).elements
     tags = [tag for tag, _ in elements]
     shown = [attributes for tag, attributes in elements if tag == "svg" and attributes.get("aria-hidden") != "true"]
@@ -283,7 +283,7 @@ def test_text_fits_a_terminal(name):
 
 
 def test_text_names_the_largest_groups():
-    """The five largest groups stand under the name of their column or label, and the others are summed."""
+    """The five largest groups are listed under the name of their column or label, and the others are summed."""
     words = made(REAL[0], 1)
 
     assert "By customer\n" in words and "By workload.product\n" in words
@@ -362,7 +362,7 @@ def test_hostile_text_makes_no_property_of_a_calendar(text):
 
 
 def test_tomorrow_s_forecast_replaces_the_events_of_today():
-    """The UID of a day depends on the inventory and the day alone, so that a calendar program updates what it has."""
+    """An event's UID depends only on the inventory and the date, so that a calendar program updates the existing event."""
     forecast = REAL[1]
     issuers = tuple(issuer._replace(turns=tuple(turn._replace(falls_because=()) for turn in issuer.turns)) for issuer in forecast.issuers)
     later = forecast._replace(issuers=issuers, known="2026-12-24", first="2026-12-24")

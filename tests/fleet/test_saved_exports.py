@@ -1,4 +1,4 @@
-"""Exports as people and programs save them: each form of a file gives what its clean form gives, and each row is accounted for."""
+"""Exports as users and programs save them: each variant gives the same result as the clean file, and no row is lost."""
 
 from __future__ import annotations
 
@@ -93,8 +93,8 @@ def test_a_file_says_the_same_however_it_was_saved(saved, clean, tmp_path):
     assert rows == clean and (report.rows, report.rows_set_aside) == (4, 0)
 
 
-def test_rows_that_describe_nothing_are_counted_and_cost_nothing(clean, tmp_path):
-    """Empty rows, totals, footers and lines between others are no clusters and no lost nodes, and each is counted."""
+def test_non_data_rows_are_counted_and_ignored(clean, tmp_path):
+    """Empty rows, totals, footers and separator lines are neither clusters nor lost nodes, and each is counted."""
     extra = [EMPTY, ["", "Summe", "", "", "4", "", "1.404,40"], ["Total", "", "", "", "", "", "4"], ["", "-----", *EMPTY[2:]]]
     content = text([HEADER, *ROWS[:2], EMPTY, *ROWS[2:], *extra]) + "\r\n(4 rows affected)\r\n"
     (tmp_path / "a.csv").write_text(content, encoding="utf-8", newline="")
@@ -111,7 +111,7 @@ def test_a_cluster_may_be_called_total(tmp_path):
     assert [row["key"] for row in read(tmp_path / "a.csv")[0]] == ["Total"]
 
 
-def test_an_open_quote_costs_its_own_line(tmp_path):
+def test_an_unclosed_quote_loses_only_its_own_line(tmp_path):
     """A quote that never closes loses one row, which is named, and none of those behind it."""
     lines = text([HEADER, *([f"K{n}", f"C{n}", f"n{n}", "RHEL 9.4", "", "", ""] for n in range(40))]).split("\r\n")
     lines[12] = lines[12].replace("K11", '"K11')
@@ -206,7 +206,7 @@ def test_names_of_columns_and_cells_are_never_sql(rows, ending, tmp_path):
     assert read(tmp_path / f"a.{ending}", json.dumps(mapping))[0] == [{"key": odd, f"{odd}|label": odd, "workload.product": "sql-server"}]
 
 
-def test_a_reading_that_was_interrupted_ends_in_silence(tmp_path):
+def test_an_interrupted_read_prints_no_traceback(tmp_path):
     """After Ctrl-C the inventory is closed before the batches are; that raises nothing, which Python would print with its stack."""
     (tmp_path / "a.csv").write_text(text([HEADER, *ROWS]), encoding="utf-8")
     (tmp_path / "m.yaml").write_text(MAPPING, encoding="utf-8")

@@ -91,7 +91,7 @@ def test_other_layouts_give_the_release_of_each_system():
         assert {key: own.get(RELEASE) or own.get(SYSTEM, "none") for key, own in known.items()} == releases, name
 
 
-def test_a_machine_gets_its_life_cycle_and_a_cluster_the_question(tmp_path, packs):
+def test_a_single_machine_gets_its_life_cycle_and_a_cluster_gets_a_question(tmp_path, packs):
     """The sentence names what is not known, and is the same for one deployment as in a fleet."""
     content = (
         "Server,Cluster,OS,Application\nweb,-,Windows Server 2022,\nnode,A,Windows Server 2022,\nsap,,SLES 15,\nold,,RHEL 7.9,\n"
@@ -170,8 +170,8 @@ def test_a_number_in_a_workbook_gives_no_minor_release_that_may_have_lost_a_zero
     ]
 
 
-def test_every_report_opens_with_it_where_no_release_was_read(tmp_path, command):
-    """What was not read never sounds like good news."""
+def test_every_report_opens_with_a_warning_if_no_release_was_read(tmp_path, command):
+    """Missing data must never look like good news."""
     written(tmp_path, "name,instance,version\na,MSSQLSERVER,SQL Server 2012\n")
     written(tmp_path, "mapping: m\nrows: node\nkey: name\ncolumns: {name: nodes.name, instance: {names: products}}\n", "m.yaml")
     for words in (("check",), ("forecast", "--until", "2027-01-01"), ("plan",)):

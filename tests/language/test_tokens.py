@@ -1,4 +1,4 @@
-"""What counts when words are compared, and what does not."""
+"""Which differences between words are significant when they are compared."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ def test_different_words_have_different_stems(text, other):
     assert stems(text) != stems(other)
 
 
-def test_a_token_knows_its_place_in_the_text():
+def test_a_token_has_its_offsets_in_the_text():
     """The answer quotes words as they were written."""
     text = "İs a Two-node FCI on x64 fine?"
 

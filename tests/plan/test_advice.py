@@ -1,4 +1,4 @@
-"""Plans for systems drawn from the catalogue: they last, change only what is wrong, and assume usual values."""
+"""Plans for systems drawn from the catalogue: they stay supported, change only what is wrong, and assume usual values."""
 
 from __future__ import annotations
 
@@ -84,7 +84,7 @@ def planned(tmp_path_factory):
 
 
 def test_a_plan_lasts_as_long_as_was_asked_or_nothing_lasts_longer(planned):
-    """What a plan leads to is as it is for three years, or a plan for a quarter more leads to nothing that lasts so long."""
+    """The result keeps its status for three years, or a plan for one more quarter finds nothing that lasts that long."""
     short = 0
     for seed in range(SYSTEMS):
         made = planned(seed)
@@ -97,7 +97,7 @@ def test_a_plan_lasts_as_long_as_was_asked_or_nothing_lasts_longer(planned):
     assert short < SYSTEMS // 2
 
 
-def test_a_plan_changes_what_a_clause_needs_changed_and_looks_at_nothing(planned):
+def test_a_plan_makes_only_required_changes_and_guesses_nothing(planned):
     """Every change of a known fact is required by a clause; open facts become questions, and no step guesses a value."""
     changes = 0
     for seed in range(SYSTEMS):
@@ -135,7 +135,7 @@ def test_the_text_of_a_plan_is_one_screen(planned):
 
 
 def test_a_fixed_system_is_at_the_level(planned):
-    """After all its steps nothing fails by known facts: the answer is supported, or it hangs on a question."""
+    """After all steps, no known fact fails: the answer is supported, or depends on a question."""
     for seed in range(SYSTEMS):
         made = planned(seed)
         if made.plan.ways:
@@ -188,14 +188,14 @@ def test_no_domain_controller_is_demoted_under_a_product_that_forbids_it(advised
 
 
 @pytest.mark.parametrize("fault", ["virtual_machine_snapshots", "dynamic_memory", "saved_state"])
-def test_what_follows_from_a_known_fact_is_not_supposed_away(advised, fault):
+def test_a_derived_fact_is_not_assumed_away(advised, fault):
     """A machine on a hypervisor stays virtual, so that what is wrong with it has a step."""
     (phase,) = advised("Exchange SE", "Windows Server 2022", node=f"hypervisor: hyper-v, {fault}: true").phases
     assert [step.after.startswith("supported by") for step in phase.steps] == [True]
 
 
-def test_what_fails_today_does_not_wait_for_a_migration_that_has_time(advised):
-    """The validation is due now, the release that is still in support by its last day."""
+def test_a_current_failure_is_not_deferred_to_a_later_migration(advised):
+    """The validation is due now, and the upgrade of the still supported release by its end-of-support date."""
     now, later = advised("{product: SQL Server 2017, topology: FCI}", "Windows Server 2019", cluster="WSFC, validation: failed").phases
     assert [step.title for step in now.steps] == ["Run a full cluster validation and fix any failures"]
     assert later.title.startswith("By 12 October 2027")
@@ -215,7 +215,7 @@ def test_a_setting_for_the_new_release_is_not_made_on_the_old_cluster(advised):
     assert system.startswith("Build a new cluster") and setting.startswith("On the new cluster") and setting.endswith("knet")
 
 
-def test_what_was_bought_ends_too_and_lifts_nothing_for_another_release(advised):
+def test_extended_support_expires_and_does_not_extend_to_another_release(advised):
     """The move is due on the last day of the extended support, and leads to a release that lasts by itself."""
     (phase,) = advised("other", "{release: RHEL 7.9, extended_support: els}", cluster="pacemaker").phases
     assert phase.title.startswith("By 31 May 2029")
@@ -223,8 +223,8 @@ def test_what_was_bought_ends_too_and_lifts_nothing_for_another_release(advised)
     assert titles(advised(bought, "Windows Server 2022")) == [["Upgrade to SQL Server 2022"]]
 
 
-def test_an_update_that_does_for_the_time_being_is_named_beside_the_migration(advised):
-    """Who cannot migrate at once learns the small work that brings support back, and for how long."""
+def test_an_interim_update_is_offered_with_the_migration(advised):
+    """A user who cannot migrate at once sees the smaller change that restores support, and for how long."""
     said = advised("{product: SQL Server 2016 SP2, topology: FCI}", "Windows Server 2019", day="2025-01-15")
     assert any("update to SQL Server 2016 SP3" in note and "14 July 2026" in note for note in said.notes)
 
@@ -236,7 +236,7 @@ def test_fencing_is_switched_on_only_when_each_node_has_its_device(advised):
 
 
 def test_a_node_of_which_nothing_is_known_is_replaced_with_the_others(tmp_path):
-    """No plan hopes that it has the new release already."""
+    """No plan assumes that it already has the new release."""
     (tmp_path / "one.yaml").write_text("workload: other\ncluster: {service: pacemaker}\nnodes: [{name: a, os: RHEL 8.10}, {name: b}]\n")
     (phase,) = summary_of(planning("", DAY).plan(read_evidence([tmp_path / "one.yaml"]).deployment)).phases
     assert phase.title.startswith("By 31 May 2029") and "to replace a and b" in phase.steps[0].title

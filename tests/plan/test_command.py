@@ -33,7 +33,7 @@ DATES = ["--as-of", "2026-11-25", "--known", "2026-11-25"]
 
 @pytest.mark.parametrize("story", STORIES, ids=lambda path: path.name)
 def test_the_story_is_planned_as_it_was_reviewed(story, monkeypatch, capsys):
-    """The plan of the scenario comes out byte for byte as it was reviewed, in lines of at most 80 columns."""
+    """The plan of the scenario matches the reviewed output byte for byte, in lines of at most 80 columns."""
     monkeypatch.setenv("COLUMNS", "80")
     monkeypatch.chdir(story)
     main(["plan", "evidence", *shlex.split((story / "arguments.txt").read_text())])
@@ -52,7 +52,7 @@ def asked(capsys, *arguments: object) -> tuple[int, str, str]:
     return code, *capsys.readouterr()
 
 
-def test_a_goal_that_is_met_is_one_sentence_and_no_step(capsys):
+def test_a_met_goal_gives_one_sentence_and_no_step(capsys):
     """Where the level is reached already and lasts, nothing is planned, and the exit code is that of success."""
     evidence = SCENARIOS / "sles-cluster-fully-supported" / "evidence"
     days = shlex.split((evidence.parent / "arguments.txt").read_text())
@@ -124,8 +124,8 @@ def test_two_lists_of_nodes_that_differ_stop_the_plan(capsys, tmp_path):
     assert complaint.index("Which operating system") < complaint.index("cannot plan because of a contradiction: `nodes`")
 
 
-def test_what_the_days_leave_open_is_asked_and_no_contradiction(capsys):
-    """A fact that is unknown for what two sources say together, and not against each other, is a question of the plan."""
+def test_a_fact_that_dates_leave_unknown_is_a_question_not_a_contradiction(capsys):
+    """If two sources together leave a fact unknown without contradicting each other, the plan asks for it."""
     story = SCENARIOS / "validation-that-changes-outlived"
     code, out, _ = asked(capsys, story / "evidence", *shlex.split((story / "arguments.txt").read_text()))
 
@@ -135,7 +135,7 @@ def test_what_the_days_leave_open_is_asked_and_no_contradiction(capsys):
 
 @pytest.mark.parametrize("wish", [[], ["--want", "cluster.quorum_devices=1"]])
 def test_nothing_is_planned_if_no_document_applies(capsys, tmp_path, wish):
-    """A deployment is not changed for the sake of being spoken about, whatever else is wanted; the exit code says so."""
+    """A deployment is not changed just to make a document apply, regardless of `--want`; the exit code reports this."""
     bundle = tmp_path / "deployment.yaml"
     bundle.write_text(
         "deployment: small\nworkload: {product: other}\ncluster: {service: none, quorum_devices: 0}\n"
@@ -152,7 +152,7 @@ THIN = "deployment: thin\ncluster: {service: pacemaker, fencing_enabled: false}\
 
 
 def test_an_unknown_operating_system_is_asked_for_first(capsys, tmp_path):
-    """A plan counts on no operating system: it asks for it, and says that it is no plan; with it, it plans whatever workload runs there."""
+    """Without an operating system there is only a question; with one, there is a plan for any application."""
     (tmp_path / "thin.yaml").write_text(THIN)
     code, out, _ = asked(capsys, tmp_path, *DATES)
 
@@ -175,8 +175,8 @@ def test_no_plan_counts_on_a_node_of_another_family_than_the_others(tmp_path):
     assert {way.choice.get(("nodes.os.release", "b"), "rhel-9") for way in made.ways} <= {"rhel-8", "rhel-9", "rhel-10"}
 
 
-def test_no_plan_leads_to_what_is_released_later(capsys):
-    """On a day before a release no plan leads to it, and the report says from which day on it can be had; on the day one does."""
+def test_no_plan_leads_to_a_future_release(capsys):
+    """Before the release date no plan leads to it, and the report gives that date; from that date on, a plan does."""
     story = SCENARIOS / "exchange-2003-on-listed-hardware" / "evidence"
     wish = ("--want", "workload.release=2010", "--known", "2026-11-25")
     before = asked(capsys, story, *wish, "--as-of", "2009-11-08")
@@ -186,7 +186,7 @@ def test_no_plan_leads_to_what_is_released_later(capsys):
     assert after[0] == 0 and "Migrate to Exchange Server 2010" in after[1]
 
 
-def test_what_the_user_allows_is_the_reason_where_it_leaves_no_other_value(capsys):
+def test_a_user_constraint_that_leaves_no_other_value_is_given_as_the_reason(capsys):
     """A field restricted to its current value is reported as the user's constraint, not as an unreleased value."""
     story = SCENARIOS / "exchange-2003-on-listed-hardware" / "evidence"
     wish = ("--want", "workload.release=2007", "--allow", "workload.release=2003", "--as-of", "2009-11-08", "--known", "2026-11-25")
@@ -272,8 +272,8 @@ def test_a_plan_applied_to_the_file_leads_to_the_level(capsys, tmp_path):
     assert "No change is needed" in again
 
 
-def test_a_file_in_peoples_words_is_changed_where_the_plan_is_about_it(capsys, tmp_path):
-    """One key that says several things is written out where one of them changes; other words stay, and planned again it is at the level."""
+def test_a_free_text_file_is_changed_only_where_the_plan_applies(capsys, tmp_path):
+    """A key with several facts is expanded if one changes; other text is preserved, and a new plan finds the level met."""
     bundle = tmp_path / "deployment.yaml"
     bundle.write_text(
         "deployment: shop\nworkload: File server   # since 2019\ncluster: {service: WSFC}\nnodes:\n"
@@ -291,7 +291,7 @@ def test_a_file_in_peoples_words_is_changed_where_the_plan_is_about_it(capsys, t
 
 
 def test_a_plan_for_more_nodes_than_were_named_is_written_where_it_can_be(capsys, tmp_path):
-    """What a plan does to nodes that nobody named goes into no file; what it does to the cluster does."""
+    """Changes to unnamed nodes are not written to the file; changes to the cluster are."""
     bundle = tmp_path / "deployment.yaml"
     bundle.write_text("cluster: {service: pacemaker, fencing: off}\nnodes: {partial: true, items: [{name: a, os: RHEL 9}]}\n")
     code, out, _ = asked(capsys, bundle, *DATES, "--apply-to", bundle, "--yes")

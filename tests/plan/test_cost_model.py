@@ -1,4 +1,4 @@
-"""Files for `--cost` that would make plans mean nothing are refused where they are read."""
+"""Invalid `--cost` files are refused when they are read."""
 
 from __future__ import annotations
 

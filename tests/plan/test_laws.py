@@ -1,4 +1,4 @@
-"""What holds for every plan, over the typical systems, old clusters of every product, and all real evidence."""
+"""Properties of every plan, tested on the typical systems, old clusters of every product, and all real evidence."""
 
 from __future__ import annotations
 
@@ -169,7 +169,7 @@ def in_a_life_cycle(facts: dict) -> bool:
 
 
 def test_every_release_in_a_plan_exists(cases):
-    """Each step, also one on the way or of a rolling upgrade, leads to a release of the product that is there."""
+    """Each step, including intermediate steps and rolling upgrades, leads to an existing release of the product."""
     for name, day, _, planned, _ in with_steps(cases):
         deployment = planned.plan.deployment
         known = {**deployment.values, **deployment.listing("nodes").items[0].values}

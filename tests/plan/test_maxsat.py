@@ -1,4 +1,4 @@
-"""MaxSAT against the search over the policies that ship: what both prove costs the same."""
+"""MaxSAT against the search over the built-in policies: what both prove costs the same."""
 
 from __future__ import annotations
 

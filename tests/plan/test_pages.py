@@ -1,4 +1,4 @@
-"""A plan and its path in every format: nothing of them is lost, nothing of evidence becomes markup, and the calendar reads back."""
+"""A plan and its rollout in every format: nothing is lost, evidence never becomes markup, and the calendar can be parsed."""
 
 from __future__ import annotations
 
@@ -224,7 +224,7 @@ _GRAMMAR = re.compile(
 
 @pytest.mark.parametrize("name", NAMES)
 @pytest.mark.parametrize("full", [False, True])
-def test_every_line_of_the_diagram_is_of_the_grammar_relied_on(name, full):
+def test_every_line_of_the_diagram_is_valid_mermaid(name, full):
     """Each line is a node, an arrow, the edge of a group or a style; labels hold nothing that Mermaid reads; arrows join nodes."""
     lines = make.render(planned(name), "mermaid", full=full).splitlines()
     for line in lines:
@@ -366,8 +366,8 @@ def test_ranges_name_exactly_the_numbers(numbers):
         (["-o", "out.svg"], "is not clear from its ending"),
     ],
 )
-def test_wrong_use_is_one_sentence_and_a_hint(arguments, message, capsys, monkeypatch, tmp_path):
-    """What cannot be is refused before anything is planned or written."""
+def test_a_usage_error_is_one_sentence_and_a_hint(arguments, message, capsys, monkeypatch, tmp_path):
+    """Invalid input is refused before anything is planned or written."""
     monkeypatch.chdir(tmp_path)
     assert main(["plan", str(STORIES / "rhel-two-nodes-without-fencing" / "evidence"), *arguments]) == 2
     said = capsys.readouterr()
@@ -375,8 +375,8 @@ def test_wrong_use_is_one_sentence_and_a_hint(arguments, message, capsys, monkey
     assert said.out == "" and not list(tmp_path.iterdir())
 
 
-def test_files_are_written_by_their_endings(capsys, monkeypatch, tmp_path):
-    """Each ending gives its format, and the exit code is that of the plan."""
+def test_the_file_extension_selects_the_format(capsys, monkeypatch, tmp_path):
+    """Each extension gives its format, and the exit code is that of the plan."""
     monkeypatch.chdir(tmp_path)
     files = ["a.txt", "a.json", "a.md", "a.html", "a.mmd", "a.ics"]
     arguments = [

@@ -1,4 +1,4 @@
-"""Paths of real stories, by the built-in packs: the target is what the planner chooses, the order is read against the documents."""
+"""Rollouts for realistic scenarios with the built-in packs: the planner chooses the target, and the order follows the documents."""
 
 from __future__ import annotations
 
@@ -58,7 +58,7 @@ def told(path: Path) -> list[tuple[str, list[tuple[str, object]]]]:
     return [(stage.kind, [(field, value) for field, _, value in stage.does]) for stage in path.stages]
 
 
-def test_exchange_2003_comes_to_2007_on_windows_server_2008_by_a_second_set_of_machines():
+def test_exchange_2003_moves_to_2007_on_windows_server_2008_through_new_machines():
     """No cluster has nodes of Windows Server 2003 and of 2008, so nothing is rolled; the new cluster is at the level when it takes over."""
     path = story("exchange-2003-two-nodes-to-2007", "2008-09-01", workload__release="2007", nodes__os__release="windows-server-2008").path
     assert path is not None
@@ -80,8 +80,8 @@ def test_exchange_2007_leaves_veritas_by_one_change_with_its_resets():
     assert "kb810986.own-cluster-service" in {unmet.requirement.clause.id for unmet in path.start.in_the_way}
 
 
-def test_exchange_2016_comes_to_subscription_edition_on_windows_server_2025():
-    """No Windows is under both releases: rolling falls below the level, by the table of the matrix; a second set of machines does not."""
+def test_exchange_2016_moves_to_subscription_edition_on_windows_server_2025():
+    """No Windows release supports both, so a rolling upgrade drops below the level; a second set of machines does not."""
     path = story(
         "exchange-2016-to-subscription-edition",
         "2025-09-01",
@@ -121,14 +121,14 @@ def test_a_node_that_is_a_domain_controller_is_out_while_the_role_moves():
     ]
 
 
-def test_where_nothing_that_can_be_changed_helps_there_is_no_path():
+def test_there_is_no_rollout_if_no_allowed_change_helps():
     """Parts that are not certified stay so, and Exchange 2007 on Windows Server 2008 has nowhere to go while its release is kept."""
     made = story("no-way-out", "2008-09-01", keep=("workload.release",))
     assert made.plan.ways == () and made.plan.proven and made.path is None
     assert "kb943984.components-certified" in {blocker.requirement.clause.id for blocker in made.plan.core}
 
 
-def test_signed_drivers_are_followed_by_the_run_that_the_table_of_changes_asks_for():
+def test_a_driver_change_is_followed_by_the_required_validation():
     """After the drivers change, the table of tests is unmet until a validation run, which ends the rollout."""
     own = {"nodes.os.release": "windows-server-2016", "nodes.storage_drivers_signed": False}
     held = {field: Known(value) for field, value in own.items()}

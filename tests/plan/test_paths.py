@@ -1,4 +1,4 @@
-"""No step of a path passes through a deployment that was not judged; paths are short; what is below the level says where and why."""
+"""Every state of a rollout is evaluated, rollouts are short, and steps below the level are reported with their cause."""
 
 from __future__ import annotations
 
@@ -181,8 +181,8 @@ def test_where_no_order_stays_at_the_level_the_path_says_where_it_is_below_and_b
     assert [(stage.kind, stage.steps[0].after.met) for stage in path.beside.stages] == [("together", True)]
 
 
-def test_a_value_in_between_is_passed_where_only_that_stays_at_the_level():
-    """Old and new do not go together, but each goes with the release between them: the nodes pass it, each twice."""
+def test_an_intermediate_release_is_used_if_only_that_stays_at_the_level():
+    """Old and new are incompatible, but each works with the release between them, so every node is upgraded twice."""
     apart = Any((Not(Some("nodes", Is("nodes.os.release", (OLD,)))), Not(Some("nodes", Is("nodes.os.release", (NEW,))))))
     known = Every("nodes", Is("nodes.os.release", (OLD, BETWEEN, NEW)), Truth.TRUE)
     space = SearchSpace(_ground(apart, known), _dag([OLD] * 3), MODEL)
@@ -194,7 +194,7 @@ def test_a_value_in_between_is_passed_where_only_that_stays_at_the_level():
 
 
 def test_an_impossible_rollout_names_the_rule_and_the_work():
-    """Where what is wanted breaks a rule whatever comes first there are no stages; the rule stands with the work that would break it."""
+    """If the target breaks a rule in every order, there are no stages, and the rule is shown with the work that breaks it."""
     rule = Rule("never", Always(Truth.TRUE), Not(Is("workload.release", ("2019",))), "made up")
     ground = _ground(Order("workload.release", "at_least", "2003"), rules=(rule,))
     space = SearchSpace(ground, _dag([OLD] * 2, workload_release="2007"), MODEL._replace(rules=(rule,)))
@@ -272,8 +272,8 @@ def test_the_last_day_at_the_level_is_the_one_before_the_first_that_judging_find
     assert ExpiryFinder(ground, [pack], as_of, known).last(deployment).day == (add_days(first, -1) if first is not None else None)
 
 
-def test_a_model_says_where_a_key_about_paths_is_wrong():
-    """An unknown change, an unknown field to come after and a truth that is none are each one problem with a place and a hint."""
+def test_an_invalid_rollout_key_in_a_cost_model_is_reported_with_its_location():
+    """An unknown change, an unknown preceding field and an invalid Boolean each give a problem with a location and a hint."""
     problems = Problems()
     text = """
         model: sample

@@ -1,4 +1,4 @@
-"""Rewriting deployment files: what was asked for is in them, and nothing else is another."""
+"""Rewriting deployment files: the requested changes are made, and nothing else changes."""
 
 from __future__ import annotations
 
@@ -376,7 +376,7 @@ def test_a_group_that_was_none_is_written_out():
 
 
 def test_json_stays_json_with_its_indentation():
-    """In a JSON file every word is quoted, and what is added stands below its like."""
+    """In a JSON file every string is quoted, and a new field is inserted below similar ones."""
     old = '{\n\t"cluster": {\n\t\t"service": "mscs"\n\t},\n\t"nodes": [\n\t\t{"name": "A"}\n\t]\n}\n'
     new = rewritten(
         old, "d.json", [Change("cluster.version", None, "5.2"), Change("nodes", "B", ADDED), Change("nodes.virtual", "B", True)]
@@ -432,7 +432,7 @@ def test_a_file_that_cannot_be_rewritten_is_reported_with_its_location(text, cha
         ([Change("nodes", "A", REMOVED), Change("nodes.virtual", "A", False)], "`nodes.virtual` of `A` is changed, but `A` is removed"),
     ],
 )
-def test_changes_that_no_file_could_say_are_refused(changes, told):
+def test_invalid_changes_are_refused(changes, told):
     """A change with an invalid field, item or value is a usage error of one sentence."""
     with pytest.raises(UsageError) as caught:
         rewritten("nodes: [{name: A}]\n", "d.yaml", changes)
@@ -441,8 +441,8 @@ def test_changes_that_no_file_could_say_are_refused(changes, told):
     assert "\nhint: " in str(caught.value)
 
 
-def test_the_difference_is_one_that_patch_takes(tmp_path):
-    """Applied by `patch`, the difference turns the old text into the new one; colours are there when asked for."""
+def test_the_diff_can_be_applied_with_patch(tmp_path):
+    """`patch` turns the old text into the new one, and colours appear only on request."""
     new = rewritten(BLOCK, "d.yaml", [Change("nodes", "EXN3", ADDED), Change("contracts", "contract 2", REMOVED)])
     told = difference(BLOCK, new, "d.yaml")
     (tmp_path / "d.yaml").write_text(BLOCK, newline="")

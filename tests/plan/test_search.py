@@ -1,4 +1,4 @@
-"""Plans against trying everything: the cheapest change, the smallest set of clauses in its way, all plans of its cost, and MaxSAT."""
+"""Compares the planner with exhaustive search: the cheapest change, the smallest blocking set, all alternatives, and MaxSAT."""
 
 from __future__ import annotations
 
@@ -160,7 +160,7 @@ def test_the_core_is_a_smallest_set_that_cannot_be_met_for_less(everything):
 
 
 @pytest.mark.parametrize("way", [others, maxsat.others], ids=["search", "maxsat"])
-def test_the_others_are_all_plans_of_the_least_cost(everything, way):
+def test_the_alternatives_are_all_plans_of_the_least_cost(everything, way):
     """The first plan and its alternatives are all the cheapest plans without unneeded work, each with distinct work."""
     for seed, every in enumerate(everything):
         if every.cheapest == NEVER:

@@ -1,4 +1,4 @@
-"""Dates of documents, clauses and rows: what counts on which day."""
+"""The dates of documents, clauses and rows determine what applies when."""
 
 from __future__ import annotations
 
@@ -61,7 +61,7 @@ def test_an_unpublished_row_has_no_effect():
     assert listed(row, "2019-12-31", "2020-01-01") is Truth.UNKNOWN
 
 
-def test_what_was_ruled_out_until_a_day_is_free_from_the_next():
+def test_an_exclusion_no_longer_applies_after_its_end_date():
     """An exclusion ends with its last day."""
     row = Row("r", (Is("workload.release", ("2016",)),), False, Dates(until="2025-10-14"))
     assert listed(row, "2025-10-14", "2025-10-14", Truth.TRUE) is Truth.FALSE

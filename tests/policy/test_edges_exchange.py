@@ -89,7 +89,7 @@ def test_questions_get_the_status_that_their_documents_give():
 
 
 def test_security_updates_of_windows_server_2016_end_on_microsofts_day():
-    """endoflife.date adds three years to the end of support and comes to 12 January."""
+    """endoflife.date adds three years to the end of support, which gives 12 January."""
     node = {"os": {"release": "windows-server-2016", "extended_support": "extended-security-updates"}}
     facts = {"workload": {"product": "file-server"}, "cluster": {"service": "mscs"}, "nodes": [node, node]}
 

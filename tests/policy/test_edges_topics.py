@@ -55,8 +55,8 @@ def test_each_topic_has_the_status_that_its_wording_gives():
     assert [ADVISOR.check(facts, as_of=DAY, known=DAY).answer.status for facts, _ in CASES] == [status for _, status in CASES]
 
 
-def test_a_sentence_counts_from_the_day_on_which_it_was_added():
-    """A rule that is younger than its document does not reach back."""
+def test_a_sentence_applies_from_the_date_on_which_it_was_added():
+    """A rule that is newer than its document does not apply retroactively."""
     facts = sles("hana-manual-actions", HANA, service_pack=5)
     found = [ADVISOR.check(facts, as_of=day, known=DAY).answer.findings for day in ("2024-09-25", "2024-09-26")]
 

@@ -146,7 +146,7 @@ CELLS = list(cells())
     [(name, column, rest, mark) for name, column, rest, _, mark in CELLS],
     ids=["-".join((a, b, d)) for a, b, _, d, _ in CELLS],
 )
-def test_every_cell_of_the_printed_tables_comes_out_as_printed(clause, column, rest, mark):
+def test_every_cell_matches_the_published_tables(clause, column, rest, mark):
     """What a page marks as supported holds and everything else fails, cell by cell; what was not read is neither."""
     tree, problems = read_marked(f"{{{workload(column)}, {rest}}}", "cell")
     assert problems == []

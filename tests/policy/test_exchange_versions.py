@@ -1,4 +1,4 @@
-"""Every version of Exchange that was in support had a cluster that the documents let pass: no table is closed to what came after it."""
+"""Every supported version of Exchange had a cluster that passes the documents: no table excludes later versions."""
 
 from __future__ import annotations
 

@@ -31,7 +31,7 @@ def cluster(product: str, releases: tuple[str, str], of_cluster: str = "", of_no
 
 @pytest.mark.parametrize("release", CLUSTERED)
 @pytest.mark.parametrize("product", [product for product in PRODUCTS if product not in OWN_DOCUMENTS])
-def test_no_workload_is_left_without_documents(product, release):
+def test_every_application_is_covered_by_documents(product, release):
     """Whatever runs on a Windows cluster, a clause asks about its hardware and one about the role of its nodes in the domain."""
     asked = [READS[name] for name in requirements(PACK, cluster(product, (release, release)))]
 
@@ -39,7 +39,7 @@ def test_no_workload_is_left_without_documents(product, release):
     assert any("nodes.domain_role" in reads for reads in asked)
 
 
-def test_the_newest_windows_is_asked_what_the_one_before_is():
+def test_the_newest_windows_has_the_rules_of_the_previous_one():
     """No clause about clusters of one release of Windows is silent on the next one."""
     newest, before = (set(requirements(PACK, cluster("file-server", (release, release)))) for release in (WINDOWS[-1], WINDOWS[-2]))
 
@@ -70,7 +70,7 @@ def test_two_releases_in_one_cluster_are_a_step_of_an_upgrade_or_refused(release
 
 
 @pytest.mark.parametrize("product", [product for product in PRODUCTS if product != "exchange-server"])
-def test_no_workload_passes_without_a_domain_that_the_page_does_not_name(product):
+def test_only_listed_applications_are_supported_without_a_domain(product):
     """In a cluster without Active Directory only what the vendor names is supported; everything else fails or stays open."""
     found = requirements(PACK, cluster(product, (WINDOWS[-1],) * 2, of_nodes=", domain_role: stand-alone-server"))
 

@@ -60,8 +60,8 @@ def test_a_typical_cluster_is_supported_on_every_release_in_support(release):
 
 @pytest.mark.parametrize("release", [*RHEL, *SLES])
 @pytest.mark.parametrize("cloud", CLOUDS)
-def test_a_cluster_in_a_public_cloud_is_supported_whatever_lies_under_its_machines(release, cloud):
-    """The name of the cloud is enough; nobody in a cloud knows the release of its hypervisor."""
+def test_a_cluster_in_a_public_cloud_is_supported_without_a_hypervisor_version(release, cloud):
+    """The name of the cloud is enough, because customers do not know the release of its hypervisor."""
     hidden = {"virtual": "true", "cloud": cloud, "hypervisor": "other"}
     assert levels(verdict(release, node=hidden)) == ("full", "full")
 
@@ -86,14 +86,14 @@ def test_two_nodes_with_a_watchdog_alone_need_a_third_vote(release):
 
 
 @pytest.mark.parametrize("release", RHEL)
-def test_a_cluster_over_several_sites_never_passes_from_silence(release):
+def test_a_multi_site_cluster_never_passes_without_a_rule(release):
     """A second site raises a question or lowers the level; Red Hat supports only certain clusters of this kind."""
     assert levels(verdict(release, geographically_dispersed="true"))[0] != "full"
 
 
 @pytest.mark.parametrize("release", [*RHEL, *SLES])
 def test_nodes_that_are_migrated_live_are_not_fully_supported_outside_clouds(release):
-    """Both vendors take back support for what may come from it; Red Hat gives it in public clouds."""
+    """Both vendors exclude problems that live migration may cause; Red Hat supports it in public clouds."""
     virtual = {"virtual": "true", "hypervisor": "vmware", "hypervisor_version": "7.0.3", "live_migration": "true"}
     assert levels(verdict(release, node=virtual)) == ("limited", "limited")
     if release in RHEL:
@@ -119,7 +119,7 @@ def test_a_hypervisor_that_no_list_names_is_answered_by_no_other_rule(tmp_path, 
     assert any(release.replace("rhel-", "RHEL ") in question for question in answer.not_covered)
 
 
-def test_nodes_with_different_minor_releases_are_not_passed_over(tmp_path):
+def test_nodes_with_different_minor_releases_are_not_ignored(tmp_path):
     """No document was found on them, and the answer says so instead of judging the major release alone."""
     nodes = "".join(f"- {{virtual: false, hypervisor: none, os: {{release: rhel-9, minor_release: {minor}}}}}\n" for minor in (0, 4))
     (tmp_path / "cluster.yaml").write_text(f"cluster: {{service: pacemaker}}\nnodes:\n{nodes}")
@@ -144,7 +144,7 @@ def test_the_limit_of_nodes_decides_on_both_sides(release):
     ],
 )
 def test_an_option_that_suse_rules_out_is_found_in_the_configuration(tmp_path, option, clause):
-    """What a question is refused for, `check` refuses, too, with the clause."""
+    """A configuration that fails as a question also fails in `check`, with the clause."""
     (tmp_path / "crm.txt").write_text(
         "node 1: a\nnode 2: b\nprimitive fence stonith:external/sbd\n"
         f"property cib-bootstrap-options: \\\n\tcluster-infrastructure=corosync \\\n\tstonith-enabled=true \\\n\t{option}\n"

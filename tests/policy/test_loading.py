@@ -1,4 +1,4 @@
-"""Loading packs: all problems at once, each with a place; and no damage that gets through as anything else."""
+"""Loading packs: all problems are reported at once with their locations, and damage raises only `PackError`."""
 
 from __future__ import annotations
 
@@ -91,7 +91,7 @@ def test_a_mistake_is_reported_with_its_location(old, new, line, part):
 @pytest.mark.parametrize(
     ("rows", "asked"), [("{id: a, cluster.service: mscs}", False), ("{id: a, cluster.service: mscs, listed: false}", True)]
 )
-def test_an_example_that_fails_is_asked_for_where_a_table_can_rule_something_out(rows, asked):
+def test_a_failing_example_is_required_if_a_table_can_fail(rows, asked):
     """A table that leaves the rest open and rules nothing out cannot fail; with a row that rules something out it can."""
     head = "matrix: d1.m\ndocument: D1\nsection: s\nwords: w\nunlisted: unknown\nunlisted_why: y\n"
     table = f"{head}columns: [cluster.service]\nrows:\n  - {rows}\n"
@@ -139,7 +139,7 @@ def test_no_damage_to_a_pack_gives_anything_but_a_pack_or_problems(data):
         assert error.problems
 
 
-def test_a_folder_that_is_no_pack_is_refused(command, tmp_path):
+def test_a_folder_that_is_not_a_pack_is_refused(command, tmp_path):
     """`--pack` with an empty folder is a usage error of one sentence."""
     run = command("check", Path(__file__), "--pack", tmp_path)
 

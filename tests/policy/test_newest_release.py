@@ -1,4 +1,4 @@
-"""A policy that lists releases goes silent on the next one: what is asked of the release before is asked of the newest, too."""
+"""A policy that lists releases does not cover the next one, so the rules of the previous release are checked for the newest too."""
 
 from __future__ import annotations
 
@@ -50,7 +50,7 @@ def is_silent(pack: Pack, clause: Clause) -> bool:
     return any(outcome_of(clause, other, pack.matrices) == NOT_APPLICABLE for other in followers)
 
 
-def test_the_newest_release_is_asked_what_the_one_before_is_asked():
+def test_the_newest_release_has_the_rules_of_the_previous_one():
     """A clause that judges a deployment on the release before judges the same one on the newest, or is named here with its reason."""
     silent = {clause.id for pack in shipped_packs() for clause in pack.clauses if is_silent(pack, clause)}
 

@@ -1,4 +1,4 @@
-"""The packs that ship: they load, their examples hold, their mutants are noticed, KB 810986 is encoded whole."""
+"""The built-in packs load, their examples pass, their mutants are detected, and KB 810986 is encoded completely."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ CLAUSES = [(pack, clause) for pack in PACKS for clause in pack.clauses]
 
 
 @pytest.mark.parametrize("pack", PACKS, ids=lambda pack: pack.id)
-def test_every_example_comes_out_as_it_says_and_every_mutant_is_noticed(pack):
+def test_every_example_has_its_stated_outcome_and_every_mutant_is_detected(pack):
     """Each example holds, fails, is unknown or does not apply as written; a clause with one thing wrong fails an example."""
     run = run_examples(pack, mutate=True)
     print(f"{pack.id}: {run.caught} of {run.caught + len(run.survivors)} mutants detected")

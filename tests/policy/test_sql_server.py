@@ -119,8 +119,8 @@ def test_a_role_in_the_domain_that_the_vendor_excludes_is_unsupported(release, t
 
 @pytest.mark.parametrize("topology", ["failover-cluster-instance", "availability-group"])
 @pytest.mark.parametrize(("service", "system"), [("mscs", "windows-server-2022"), ("pacemaker", "rhel-9")])
-def test_what_is_asked_of_a_release_is_asked_of_the_newest(service, system, topology):
-    """No requirement goes silent on the next release: it would pass whatever it looks like."""
+def test_the_newest_release_has_the_rules_of_the_previous_one(service, system, topology):
+    """If a requirement omitted the next release, any configuration of it would pass."""
 
     def asked(release: str) -> set[str]:
         found = outcomes(

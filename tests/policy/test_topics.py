@@ -115,7 +115,7 @@ def test_a_changed_pack_changes_the_answer(run, changed):
 
 
 def test_a_topic_on_which_sources_disagree_is_open(run):
-    """It is not taken for unused."""
+    """It is not assumed to be unused."""
     Path("other.yaml").write_text(f"deployment: forbidden\nuses: {{{WPAR}: false}}\n")
 
     assert checked(run, "forbidden.yaml", "other.yaml")["answer"]["status"] == "open"
@@ -166,7 +166,7 @@ def test_a_clause_about_a_topic_can_be_waived(run):
     assert "(now): supported" in run("timeline", "forbidden.yaml", "waivers.yaml", "--from", DAY)
 
 
-def test_a_plan_gives_a_topic_up_or_meets_its_condition(run):
+def test_a_plan_drops_a_topic_or_meets_its_condition(run):
     """What it writes into the file is supported."""
     assert "Stop using Live Partition Mobility" in run("plan", "condition-failed.yaml")
     assert "AIX 7.3" in run("plan", "condition-failed.yaml", "--keep", f"uses.{LPM}").partition("  1. ")[2].partition("\n")[0]
@@ -242,7 +242,7 @@ def test_the_other_commands_of_fleets_see_topics(run):
 
 
 def test_the_console_and_its_api_know_topics(tmp_path):
-    """Answers, the facts of a kept deployment, a clause by its id, the page of a policy, and the form of a mapping."""
+    """Answers, the facts of a stored deployment, a clause by its id, the page of a policy, and the form of a mapping."""
     clause = f"power-care.features.{WPAR}"
     with Console(tmp_path / "data", "--pack", str(POWERHA)) as console:
         answers = {name: console.api.post("/judgements", json={"facts": facts_of(name)}).json()["answer"]["status"] for name in CLUSTERS}

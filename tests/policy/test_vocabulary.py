@@ -49,7 +49,7 @@ def test_without_the_pack_its_words_are_unknown_whatever_the_cache_holds(process
     assert "unknown field `cluster.repository_disks`" in process("check", old).stderr
 
 
-def test_plan_search_facts_and_lint_know_it(command, old):
+def test_plan_search_facts_and_lint_know_the_new_product(command, old):
     """By the names that the pack gives."""
     assert "with AIX 7.3" in command("plan", old, *ON).stdout
     assert "power-care.nodes" in command("search", "how many LPARs in HACMP", *ON, "--limit", "1").stdout
@@ -57,7 +57,7 @@ def test_plan_search_facts_and_lint_know_it(command, old):
     assert command("policy", "lint", POWERHA).returncode == command("policy", "mutate", POWERHA).returncode == 0
 
 
-def test_a_fleet_knows_it(command, tmp_path):
+def test_a_fleet_knows_the_new_product(command, tmp_path):
     """From the export to the answer of each cluster."""
     rows = "".join(
         f"{cluster},{cluster}{node},AIX {release},PowerHA\n" for cluster, release in (("new", 7.3), ("old", 7.1)) for node in "ab"
@@ -82,7 +82,7 @@ def test_a_case_keeps_the_vocabulary_of_its_pack(process, old, tmp_path):
     assert "AIX 7.1" in shown.stdout
 
 
-def test_the_console_knows_it(tmp_path):
+def test_the_console_knows_the_new_product(tmp_path):
     """In its own process, and in those that read uploads and make plans."""
     with Console(tmp_path / "data", "--pack", str(POWERHA)) as console:
         asked = console.api.post("/judgements", json={"words": "PowerHA on AIX 7.3, 2 nodes"}).json()

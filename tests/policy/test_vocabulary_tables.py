@@ -172,7 +172,7 @@ def test_the_reference_names_every_table_and_its_examples_load():
     assert all(map(tables, blocks))
 
 
-def test_every_sentence_about_a_past_end_has_one_for_plans():
+def test_every_past_end_of_support_sentence_has_one_for_plans():
     """Or a plan would quote the rule in place of naming what ends."""
     rules = [rule for pack in shipped_packs() for rule in (*pack.clauses, *pack.topic_rules) if "end" in placeholders_of(rule.failed)]
 

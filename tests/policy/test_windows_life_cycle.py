@@ -1,4 +1,4 @@
-"""The life cycle of Windows under any workload: every release has its end, and one whose every service pack has ended has ended."""
+"""The Windows life cycle with any application: every release has an end date, and expires with its last service pack."""
 
 from __future__ import annotations
 
@@ -63,8 +63,8 @@ def test_a_system_without_a_known_end_of_support_does_not_pass():
         ({"hypervisor": "azure-local"}, None, False),
     ],
 )
-def test_who_bought_no_updates_has_none_unless_they_are_free(node, bought, ended):
-    """Who says that nothing was bought is not asked again; guests in Azure and on Azure Local have the updates without."""
+def test_without_a_purchase_there_are_no_updates_unless_they_are_free(node, bought, ended):
+    """A stated lack of a purchase is not asked again; guests in Azure and on Azure Local get the updates for free."""
     system = {"release": "windows-server-2016", **({"extended_support": bought} if bought else {})}
     facts = {"workload": {"product": "file-server"}, "cluster": {"service": "mscs"}, "nodes": [{"name": "A", "os": system, **node}]}
     answer = Advisor().check(facts, as_of="2027-02-01", known="2026-12-25").answer

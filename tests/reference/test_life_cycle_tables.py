@@ -1,4 +1,4 @@
-"""The tables of life cycles say what the engine says."""
+"""The life-cycle tables agree with the engine."""
 
 from datetime import date, timedelta
 
@@ -23,7 +23,7 @@ def installation(release):
     return deployment_of("a", whole, {"nodes": Listing((Item("a", own, values_of(own)),), True)})
 
 
-def test_a_requirement_begins_to_fail_on_the_day_after_each_end():
+def test_a_requirement_begins_to_fail_on_the_day_after_each_end_date():
     """For each named release with an end, by the reference evaluator; and every pack of life cycles has a table."""
     packs = {pack.id: pack for pack in shipped_packs() if pack.life_cycle}
     cycles, faults, checked = life_cycles_in(list(packs.values())), [], 0
@@ -43,7 +43,7 @@ def test_a_requirement_begins_to_fail_on_the_day_after_each_end():
 
 
 def test_a_release_goes_through_its_states():
-    """Not out, supported, its last year, what can be bought or what is left, and the end; the newest release stands first."""
+    """Unreleased, supported, its last year, extended or remaining support, and expired; the newest release comes first."""
     cycles = {cycle.product: cycle for cycle in life_cycles_in(shipped_packs())}
     releases = {release.name: release for cycle in cycles.values() for release in cycle.releases}
     days = ("2021-09-14", "2021-09-15", "2026-07-14", "2026-07-15", "2029-07-18")

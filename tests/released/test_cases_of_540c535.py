@@ -1,4 +1,4 @@
-"""The store (schema 2) and the exported case (version 2) that commit 540c535 wrote are read whole, and go on."""
+"""The store (schema 2) and the exported case (version 2) from commit 540c535 are read completely and can be extended."""
 
 from __future__ import annotations
 
@@ -41,13 +41,13 @@ def check_whole(case, name: str, store: str) -> None:
 
 
 @pytest.mark.parametrize("name", ["mail", "files"])
-def test_the_store_is_read_whole_and_goes_on(case, name):
+def test_the_store_is_read_completely_and_remains_usable(case, name):
     """Each case is listed, and is what it was, with what was corrected and removed."""
     assert f"{name}  " in case("list --open --store cases.sqlite")
     check_whole(case, name, "cases.sqlite")
 
 
-def test_the_exported_case_is_imported_whole(case):
+def test_the_exported_case_is_imported_completely(case):
     """It comes into an empty store with all that it held, and is exported with the same bytes."""
     case("import files.jsonl --store new.sqlite")
 

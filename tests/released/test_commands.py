@@ -41,7 +41,7 @@ def arguments_of(synopsis: str) -> list[Argument]:
 
 
 @pytest.mark.parametrize("line", LINES, ids=lambda line: re.split(r" [\[A-Z-]", line)[0])
-def test_a_command_takes_what_it_took(line, monkeypatch):
+def test_a_command_accepts_its_released_arguments(line, monkeypatch):
     """Each flag by each of its names, again where it could be repeated, beside what the command must have and no more."""
     understand = argparse.ArgumentParser.parse_args
 
@@ -66,6 +66,6 @@ def test_a_command_takes_what_it_took(line, monkeypatch):
             main(command.split())
 
 
-def test_a_synopsis_is_read_whole():
+def test_a_synopsis_is_read_completely():
     """An option has its names, its value, and whether it may be left out or repeated."""
     assert arguments_of("PATH... [-o|--output FILE]... --end END")[1] == Argument(("-o", "--output"), ("1",), optional=True, many=True)

@@ -1,4 +1,4 @@
-"""The backup of the console, with database 1, that commit e48bb9c wrote is read whole, and goes on."""
+"""The console backup (schema 1) from commit e48bb9c is restored completely and remains usable."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from running_console import Console, as_far_as
 MADE = Path(__file__).parent / "e48bb9c"
 
 
-def test_the_backup_is_restored_whole_and_goes_on(command, tmp_path):
+def test_the_backup_is_restored_completely_and_remains_usable(command, tmp_path):
     """Readings, mapping and events are what they were; deployments and the fleet are judged, and the case takes another entry."""
     then = json.loads((MADE / "replies.json").read_text())
     events = then.pop("/cases/mail-1")["events"]

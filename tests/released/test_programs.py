@@ -1,4 +1,4 @@
-"""A program that was written against the library of a released version runs unchanged, and comes to what it came to."""
+"""A program written against the library of a released version runs unchanged, with the same results."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ runpy.run_path("program.py", run_name="__main__")
 """The program loads all packs four times."""
 
 
-def test_a_program_of_then_runs_unchanged():
+def test_a_released_program_runs_unchanged():
     """Every public name with its attributes, and each argument also by position."""
     done = subprocess.run([sys.executable, "-c", PARSING_ONCE], cwd=MADE, capture_output=True, text=True, timeout=300)
 

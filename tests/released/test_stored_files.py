@@ -69,8 +69,8 @@ def check_case(ask, store: str, case: str, name: str = "") -> None:
 
 
 @pytest.mark.parametrize("case", ["contoso-mail-1", "counter"])
-def test_a_store_in_sqlite_is_read_whole_and_goes_on(ask, case):
-    """Every answer about a case comes out as it did, and an open one takes another event."""
+def test_a_store_in_sqlite_is_read_completely_and_remains_usable(ask, case):
+    """Every report about a case is unchanged, and an open case accepts another event."""
     for question in (("next",), ("conduct", "--as-of", "2009-07-10"), ("verify",)):
         now = ask("case", question[0], case, *question[1:], "--store", "cases.sqlite")
         assert list(lost(recorded(f"{case}.{question[0]}"), now)) == []
@@ -78,12 +78,12 @@ def test_a_store_in_sqlite_is_read_whole_and_goes_on(ask, case):
 
 
 def test_trials_of_a_case_decide_as_they_did(ask):
-    """What the trials of a stored case came to stays."""
+    """The decision from the trials of a stored case is unchanged."""
     assert list(lost(recorded("counter.status"), ask("reproduce", "status", "counter", "--store", "cases.sqlite"))) == []
 
 
-def test_a_store_in_postgresql_is_read_whole_and_goes_on(ask, server):
-    """A database as it was dumped then is a store of cases today."""
+def test_a_store_in_postgresql_is_read_completely_and_remains_usable(ask, server):
+    """A database dump from the released version works as a case store."""
     import psycopg
 
     url = server.new_database()
@@ -94,7 +94,7 @@ def test_a_store_in_postgresql_is_read_whole_and_goes_on(ask, server):
     check_case(ask, url, "contoso-mail-1", "postgresql")
 
 
-def test_an_exported_case_is_imported_whole(ask, capsys):
+def test_an_exported_case_is_imported_completely(ask, capsys):
     """An exported case comes into an empty store with all that it held, and is exported with the same bytes."""
     assert main(["case", "import", "counter.jsonl", "--store", "new.sqlite"]) == 0
     capsys.readouterr()
@@ -105,7 +105,7 @@ def test_an_exported_case_is_imported_whole(ask, capsys):
     check_case(ask, "new.sqlite", "counter")
 
 
-def test_a_packet_still_holds_what_it_held(ask, capsys):
+def test_a_packet_has_the_same_content(ask, capsys):
     """The same case gives another vendor the same data under the same pseudonyms, and the old packet fits today's schema."""
     jsonschema = pytest.importorskip("jsonschema")
     ask("case", "packet", "contoso-mail-1", "--to", "cluster-vendor", "--store", "cases.sqlite", "-o", "new.zip", "--mapping", "new.json")
@@ -175,25 +175,25 @@ def test_a_fleet_in_the_normal_form_is_judged(ask):
 
 
 def test_waivers_and_a_pack_count_as_they_did(ask):
-    """A pack is judged by, and the waiver of its clause counts: the digest of the clause is the same."""
+    """The pack is applied, and so is the waiver of its clause, because the clause's digest is unchanged."""
     assert list(lost(recorded("waivers"), ask("check", "array.yaml", "waivers.yaml", *OWN, "--exit-zero"))) == []
 
 
-def test_the_examples_of_a_pack_come_out_as_it_says(capsys):
-    """A pack of then has no problem today."""
+def test_the_examples_of_a_released_pack_pass(capsys):
+    """A pack from the released version has no problems."""
     assert main(["policy", "lint", "pack"]) == 0, capsys.readouterr().out
 
 
-def test_a_model_of_prices_costs_what_it_did(ask):
-    """Weights, works, further steps and reasons of a file for `--cost` are used."""
+def test_a_cost_model_gives_the_same_costs(ask):
+    """The weights, kinds of work, further steps and reasons of a `--cost` file are used."""
     then, now = recorded("prices"), ask("plan", "array.yaml", "--cost", "prices.yaml", *OWN)
 
     assert now["model"] == then["model"] == "contoso"
     assert [now["ways"][0][key] for key in ("cost", "price")] == [then["ways"][0][key] for key in ("cost", "price")]
 
 
-def test_a_run_of_trials_goes_on(ask):
-    """A journal that ends after two of its trials is resumed, and comes to what it had come to."""
+def test_a_run_of_trials_can_be_resumed(ask):
+    """A journal that ends after two of its trials is resumed, with the same result as before."""
     journal = Path("trials/journal.jsonl")
     lines = journal.read_text().splitlines(keepends=True)
     journal.write_text("".join(lines[:5]))

@@ -1,4 +1,4 @@
-"""What tests of reports share: each judgement in turn."""
+"""A fixture for report tests that provides each judgement in turn."""
 
 from __future__ import annotations
 

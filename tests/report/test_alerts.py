@@ -54,7 +54,7 @@ def check(tmp_path, capsys):
     ],
 )
 def test_the_alerts_are_those_of_the_answer(check, name, arguments, code, own_rules):
-    """Each finding of the answer is one result, each with a place and a rule; JUnit fails exactly where the command does."""
+    """Each finding of the answer is one result, each with a location and a rule; JUnit fails exactly where the command does."""
     exit_code, answer, run, junit = check(name, *arguments)
     results, first = run["results"], junit.find("testsuite/testcase")
     findings = answer["findings"] if answer else []
@@ -91,7 +91,7 @@ def test_full_keeps_every_rule_with_the_same_id_and_fingerprint(check):
     assert {"microsoft", "red-hat"} <= {result["properties"]["issuer"] for result in whole["results"] if result["kind"] == "open"}
 
 
-def test_a_waived_rule_is_no_alert(check):
+def test_a_waived_rule_is_not_an_alert(check):
     """JUnit shows it as skipped."""
     _, answer, run, junit = check("tests/scenarios/waivers/evidence", "--as-of", "2009-06-01")
     waived = {case.get("name") for case in junit.iter("testcase") if case.find("skipped") is not None}

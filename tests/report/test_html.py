@@ -1,4 +1,4 @@
-"""The page stands alone, escapes everything, and says the answer first."""
+"""The page is self-contained, escapes everything, and shows the answer first."""
 
 from __future__ import annotations
 
@@ -40,7 +40,7 @@ def test_the_page_fetches_nothing(judgement):
 
 
 def test_the_policy_allows_only_the_page_s_own_style(judgement):
-    """The Content-Security-Policy stands before the style, forbids everything, and names the hash of that style."""
+    """The Content-Security-Policy comes before the style, forbids everything, and names the hash of that style."""
     made = html.render(judgement)
     style = re.search(r"<style>(.*?)</style>", made, re.DOTALL)
     policies = [
@@ -102,7 +102,7 @@ def test_the_picture_shows_the_range():
     }
 
 
-def test_what_is_not_known_and_how_to_get_it():
+def test_unknown_facts_are_listed_with_how_to_find_them():
     """The deciding set comes before the clauses that are open, each fact with how to get it."""
     page = Page(html.render(undecided())).text
 
@@ -117,8 +117,8 @@ def test_contradictions_errors_and_the_lack_of_packs_are_shown():
     assert "No policy pack was selected." in Page(html.render(nothing_asked())).text
 
 
-def test_many_places_fold():
-    """64 nodes with one value are one line that unfolds to all 64 places."""
+def test_many_locations_are_collapsed():
+    """64 nodes with one value are one line that expands to all 64 locations."""
     page = Page(html.render(many_nodes()))
 
     assert "64 locations, from NODE00 to NODE63" in page.text
@@ -134,7 +134,7 @@ def luminance(colour: str) -> float:
 
 
 def test_every_colour_pair_is_readable():
-    """Text on its ground has a contrast of at least 4.5 to 1 (WCAG AA), by day, by night and on paper."""
+    """Text has a contrast of at least 4.5 to 1 (WCAG AA) in the light theme, the dark theme and print."""
     style = re.search(r"<style>(.*?)</style>", html.render(undecided()), re.DOTALL)
     assert style is not None
     schemes = [

@@ -1,4 +1,4 @@
-"""JUnit XML: what a CI system counts is what was judged, and nothing passes because nobody looked."""
+"""JUnit XML: the counts match the evaluated clauses, and an unknown outcome never passes."""
 
 from __future__ import annotations
 
@@ -99,7 +99,7 @@ def test_a_clause_that_raises_is_an_error():
     assert case[0].tag == "error" and "KeyError" in case[0].get("message", "")
 
 
-def test_a_failure_can_be_handed_on():
+def test_a_failure_is_self_explanatory():
     """A failure says the clause, the quotation, the document, and each fact with file and line or how to get it."""
     failure = next(element for element in root_of(undecided()).iter("failure") if "doc1.members" in element.get("message", ""))
 
@@ -108,7 +108,7 @@ def test_a_failure_can_be_handed_on():
     assert "missing: nodes.domain_role of B" in failure.text and "to find out: " in failure.text
 
 
-def test_what_was_not_read_is_said_in_every_suite():
+def test_unread_files_are_listed_in_every_suite():
     """Files that gave no facts are in system-out, with or without a pack."""
     unread = (Unread("x.bin", "no reader knows this format"),)
 

@@ -1,4 +1,4 @@
-"""Markdown says what the text report says, and nothing that evidence says becomes markup."""
+"""Markdown has the same content as the text report, and evidence never becomes markup."""
 
 from __future__ import annotations
 
@@ -53,7 +53,7 @@ def test_the_answer_comes_first():
     assert "| Other Vendor | **supported** | fully supported |" in page
 
 
-def test_the_deciding_set_and_how_to_get_it_are_said():
+def test_the_deciding_facts_are_listed_with_how_to_find_them():
     """An undecided verdict names the facts that decide it and how to get each."""
     page = markdown.render(undecided())
 

@@ -1,4 +1,4 @@
-"""SARIF 2.1.0: the laws of the specification that a viewer relies on, and that no unknown is a pass."""
+"""SARIF 2.1.0: the requirements of the specification that viewers rely on, and that an unknown outcome never passes."""
 
 from __future__ import annotations
 
@@ -95,7 +95,7 @@ def test_unknown_is_open_and_what_does_not_apply_says_so():
     assert {result["kind"] for result in results_of(silent()).values()} == {"notApplicable"}
 
 
-def test_a_location_is_the_telling_fact():
+def test_the_location_is_that_of_the_failing_fact():
     """The location of a failure is the line of the fact that fails it; the other facts are related locations."""
     result = results_of(unsupported())["doc1.members"]
     physical = result["locations"][0]["physicalLocation"]
@@ -121,7 +121,7 @@ def test_locations_are_relative_and_encoded(judgement):
         assert len(set(ids)) == len(ids)
 
 
-def test_code_scanning_gets_what_it_takes(judgement):
+def test_the_default_log_suits_code_scanning(judgement):
     """By default a log has failed and open results only, each with a line of a file, and the rules of these (codeql-action issue 1738)."""
     run = run_of(judgement, full=False)
 
@@ -132,7 +132,7 @@ def test_code_scanning_gets_what_it_takes(judgement):
         assert all(place["physicalLocation"]["region"]["startLine"] >= 1 for place in placed)
 
 
-def test_a_waived_result_is_no_alert():
+def test_a_waived_result_is_not_an_alert():
     """Code scanning knows no suppressions, so that an exception leaves the result out; `full` has it, suppressed."""
     granted = Waiver(**dict.fromkeys(("issuer", "reference", "approver", "reason", "granted", "until", "leaves", "clause_digest"), "a"),
                      clause="doc1.members", ending=Ending("", ""), deployments=(), source=Source("w.yaml", 1))  # fmt: skip
@@ -142,7 +142,7 @@ def test_a_waived_result_is_no_alert():
     assert [result["ruleId"] for result in run_of(made)["results"] if result["suppressions"]] == ["doc1.members"]
 
 
-def test_files_lie_where_the_repository_has_them():
+def test_file_uris_are_relative_to_the_repository():
     """The address of a file is that of the repository; a file that it does not have keeps its name."""
     log = json.loads(sarif.render(unsupported(), places={"mail.yaml": "clusters/mail.yaml"}))
     uris = {place["physicalLocation"]["artifactLocation"]["uri"] for result in log["runs"][0]["results"] for place in result["locations"]}
@@ -171,7 +171,7 @@ def test_messages_are_text():
 
 
 def test_unread_files_are_notifications():
-    """A file that gave no facts is a warning of the run with its place, and points to a declared notification."""
+    """A file that gave no facts is a warning of the run with its location, and points to a declared notification."""
     run = run_of(judgement(deployment(), pack(), unread=(Unread("logs/x.bin", "no reader knows this format"),)))
     notification = run["invocations"][0]["toolExecutionNotifications"][0]
 

@@ -60,7 +60,7 @@ def refused(made: jsonschema.Draft202012Validator, value: object) -> bool:
 
 
 @pytest.mark.parametrize("name", ["deployment", "pack", "verdict", "packet", "plan"])
-def test_a_schema_is_a_schema(name):
+def test_each_schema_is_valid_and_self_contained(name):
     """Each schema is valid by the 2020-12 meta schema, is named by a URN, and points nowhere but into itself."""
     made = json.loads(schema(name))
 
@@ -182,8 +182,8 @@ def test_every_field_is_in_the_deployment_schema():
         assert field.meaning in node[last]["description"] and field.collect in node[last]["description"]
 
 
-def test_the_packs_that_ship_are_valid():
-    """Every file of every pack that ships is valid by the schema for editors."""
+def test_the_built_in_packs_are_valid():
+    """Every file of every built-in pack is valid by the schema for editors."""
     assert len(PACKS) > 100
     assert [path for path in PACKS if refused(PACK, as_json(yaml.load(path.read_bytes(), yaml.CSafeLoader)))] == []
 

@@ -1,4 +1,4 @@
-"""The text report where little is known: what speaks against support all the same, and evidence that tells nothing."""
+"""The text report when little is known: rules that would fail, and evidence without facts."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from supportable.report import html, markdown, text
 
 
 def test_a_rule_that_would_fail_is_shown_with_its_facts():
-    """A clause of which only its applying is unknown is shown as failing then, the lowest level first; one that always fails is not."""
+    """A clause that would fail if it applied is shown as such, the lowest level first; one that always fails is not."""
     lines = [line.strip() for line in text.render(against(), 200).splitlines()]
     start = lines.index("these would fail if they apply:")
 
@@ -24,7 +24,7 @@ def test_a_rule_that_would_fail_is_shown_with_its_facts():
 
 
 @pytest.mark.parametrize("form", [markdown, html])
-def test_other_formats_tell_it_at_the_clause(form):
+def test_other_formats_show_it_at_the_clause(form):
     """Markdown and HTML say it of each such clause, with the place of the fact."""
     page = form.render(against())
 
@@ -33,7 +33,7 @@ def test_other_formats_tell_it_at_the_clause(form):
 
 
 @pytest.mark.parametrize("form", [text, markdown, html])
-def test_evidence_that_tells_nothing_gets_a_short_answer(form):
+def test_evidence_without_facts_gets_a_short_answer(form):
     """Without any fact there is nothing to check: no clause, duty or advice is shown, and what was not read is."""
     page = form.render(nothing_known())
 
@@ -44,8 +44,8 @@ def test_evidence_that_tells_nothing_gets_a_short_answer(form):
 
 
 @pytest.mark.parametrize("name", [name for name in ALL if name not in ("hostile", "nothing_known", "silent", "nothing_asked")])
-def test_only_evidence_that_tells_nothing_gets_it(name):
-    """Where a fact is known and a document may speak, there is something to judge."""
+def test_only_evidence_without_facts_gets_the_short_answer(name):
+    """If a fact is known and a document may apply, there is something to evaluate."""
     assert standing(ALL[name](), "full") != "nothing"
 
 

@@ -80,7 +80,7 @@ def test_any_text_is_a_valid_query(text):
 
 @pytest.mark.parametrize("text", ["", '"', "NEAR(a b) OR *", "x " * 3_000, "Поддерживается ли кластер?"])
 def test_ask_replies_to_any_text_and_never_with_supported(text):
-    """What means nothing is open."""
+    """A meaningless text gets an undecided reply."""
     answer = ADVISOR.ask(text, **DAY).answer
 
     assert (answer.kind, answer.status) == ("rules", "open")
@@ -116,8 +116,8 @@ def test_a_rule_for_another_product_is_demoted_and_marked_not_hidden():
     assert ADVISOR.search("witness on a NAS or a router with USB", **DAY)[0].applies is None
 
 
-def test_days_count():
-    """A source that is newer than the day says so; one that was not known yet is not there."""
+def test_search_respects_dates():
+    """A source that is newer than the evaluation date is marked; one that was not yet published is omitted."""
     then = ADVISOR.search("SQL Server on Linux fencing", as_of="2009-06-30", known="2026-12-18")[0]
 
     assert "its source was published after the date asked about" in then.notes

@@ -89,7 +89,7 @@ def test_search_and_one_rule_are_those_of_the_library(console):
     assert console.api.post("/judgements", json={"words": words, "rule": "9"}).status_code == 422
 
 
-def test_all_mistakes_are_named_with_their_places(console):
+def test_all_mistakes_are_named_with_their_locations(console):
     """One reply has every problem: by JSON pointer for values, by file and line for files."""
     wrong = console.api.post("/judgements", json={"word": "x", "as_of": "soon", "full": 3}).json()
     facts = console.api.post("/deployments", json={"facts": {"cluster": {"stonith": "perhaps", "colour": "red"}}}).json()
@@ -115,7 +115,7 @@ def test_pages_lose_and_repeat_nothing_while_the_list_changes(console):
     assert found[:5] == made and len(set(found)) == len(found)
 
 
-def test_a_write_that_is_repeated_is_done_once(console):
+def test_a_repeated_write_takes_effect_once(console):
     """One key gives one deployment or case, also for requests at the same moment; a refusal does not use the key up."""
 
     def send(path, **body):
@@ -133,7 +133,7 @@ def test_a_write_that_is_repeated_is_done_once(console):
 
 
 def test_evidence_adds_to_what_is_known(console):
-    """Real nodes take over what was said of a question's nodes, an answer fills only gaps, and earlier readings stay."""
+    """Real nodes inherit the facts of a question's nodes, an answer only fills gaps, and earlier readings are preserved."""
     console.api.post("/deployments", json={"words": "RHEL 9 Pacemaker cluster, fencing off", "name": "grows"})
     nodes = [{"name": "a", "hypervisor": "KVM"}, {"name": "b"}]
     console.api.post("/deployments/grows/readings", json={"facts": {"cluster": {"stonith": True}, "nodes": nodes}})
@@ -161,8 +161,8 @@ def test_a_waiver_applies_after_it_was_saved(console):
     assert "valid until 30 June 2027" in console.pages.get("/deployments/waived/waivers").text
 
 
-def test_the_status_follows_the_calendar_and_keys_end(tmp_path):
-    """Weeks later a deployment has the status of that day, since the day after its end; a token and a sign-in are over."""
+def test_the_status_follows_the_calendar_and_keys_expire(tmp_path):
+    """Weeks later the status is current, dated from the day after the end of support; a token and a sign-in have expired."""
     with Console(tmp_path / "data") as first:
         first.api.post("/deployments", json={"words": SQL, "name": "sql"})
         token, cookie = first.token("calendar", days=5), next(iter(first.pages.cookies.values()))
@@ -181,7 +181,7 @@ def test_the_status_follows_the_calendar_and_keys_end(tmp_path):
 
 
 def test_an_entry_is_based_on_the_case_as_it_was_seen(console):
-    """Without If-Match 428; of two writers one gets 412; an act out of turn is recorded with its objection."""
+    """A missing If-Match gives 428, the second of two writers 412, and a disallowed action is recorded with its objection."""
     case = console.open_case("two writers")
     seen, act = (
         {"if-match": console.api.get(f"/cases/{case}").headers["etag"]},

@@ -127,7 +127,7 @@ def test_a_server_that_may_not_judge_shows_the_progress_and_the_failure_of_a_fle
     assert failure.problems and [problem.message for problem in failure.problems] == [problem.message for problem in own.problems]
 
 
-def test_of_two_servers_one_sends_and_the_other_goes_on_when_it_stops(folder, database, monkeypatch):
+def test_of_two_servers_one_sends_and_the_other_continues_when_it_stops(folder, database, monkeypatch):
     """Every message arrives once, also after the database dropped the connection that held the lock."""
     monkeypatch.setattr(notifier, "POLL_S", 0.05)
 

@@ -114,7 +114,7 @@ def press(page, name, role="button"):
 
 
 @pytest.mark.parametrize("path", PAGES)
-def test_a_page_can_be_used_by_everybody(viewer, console, path):
+def test_every_page_is_accessible(viewer, console, path):
     """With everything unfolded it breaks no rule of accessibility and fits the screen."""
     while console.pages.get(path).status_code == 202:
         time.sleep(0.05)

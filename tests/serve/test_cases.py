@@ -54,7 +54,7 @@ def open_case(console, name: str, facts: str, suspect: dict[str, str]):
 
 
 @pytest.mark.parametrize("name", CASES)
-def test_the_form_that_a_case_offers_leads_to_its_end(console, name):
+def test_following_the_offered_forms_completes_a_case(console, name):
     """Each page offers the next entry. The case ends with the maker, who is named, and gets a packet."""
     facts, suspect, maker = CASES[name]
     page, kinds = open_case(console, name, facts, suspect), []

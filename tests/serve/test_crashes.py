@@ -54,7 +54,7 @@ def folder(filled, tmp_path):
 
 
 def test_killed_in_an_upload(filled, folder):
-    """Killed while the bytes come, and again before the commit: nothing of it is there, and its key then keeps it once."""
+    """Killed during the transfer, and again before the commit: nothing is stored, and a retry with the key stores it once."""
     upload = {"files": {"files": ("a.yaml", FENCING_OFF)}, "headers": {"idempotency-key": "k"}}
     with Console(folder) as console, pytest.raises(httpx.TransportError):
 

@@ -155,7 +155,7 @@ def test_an_unchanged_answer_is_not_confirmed_for_evidence_that_arrived_meanwhil
     assert stored(folder) == judged(advisor, {"db": newer})
 
 
-def test_the_release_of_one_node_ends_whatever_the_others_run(tmp_path, advisor):
+def test_one_nodes_end_of_support_counts_regardless_of_the_others(tmp_path, advisor):
     """A cluster gets its reminder although a node has not reported yet, or the list of nodes is incomplete."""
     reported = {"name": "first", "os": {"release": "RHEL 9"}}
     lists = {"silent": [reported, {"name": "second"}], "partial": {"partial": True, "items": [reported]}, "none": [{"name": "second"}]}

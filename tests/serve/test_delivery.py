@@ -80,7 +80,7 @@ def running(folder, settings):
         started.stop()
 
 
-def test_mistakes_in_the_settings_are_reported_with_their_place(tmp_path):
+def test_mistakes_in_the_settings_are_reported_with_their_location(tmp_path):
     """Each in its own words, and never with a secret or the path of a webhook."""
     mail = "mail: {host: localhost, from: a@example.com"
     wrong = {
@@ -193,7 +193,7 @@ def test_a_webhook_is_signed_follows_no_redirect_and_has_a_time_limit(tmp_path, 
     assert (headers["webhook-id"], json.loads(body)["type"], busy.value.retry_after_s) == (message.id, "answer.changed", 120)
 
 
-def test_a_dead_target_loses_nothing_and_holds_up_nobody(tmp_path, monkeypatch):
+def test_an_unreachable_target_loses_nothing_and_delays_no_other(tmp_path, monkeypatch):
     """Mail waits for its server, a webhook that hangs delays no other, and permanent refusals stay visible until they are retried."""
     monkeypatch.setattr(notifier, "POLL_S", 0.05)
     monkeypatch.setattr(outbox, "FIRST_DELAY_S", 1)

@@ -1,4 +1,4 @@
-"""Evidence that comes piece by piece never turns a fault into a yes."""
+"""Evidence that arrives in parts never turns a failure into "supported"."""
 
 import html
 import re
@@ -26,7 +26,7 @@ def systems(found):
 
 
 def test_one_machine_takes_the_place_of_one_node_of_a_question(console):
-    """The others stay as they were said, with their fault, until each has its own evidence."""
+    """The other nodes keep their stated facts, including the fault, until each has its own evidence."""
     path = keep(console, words="SQL Server 2022 availability group on Windows Server 2012 R2, 2 nodes")
 
     first, second = (add(console, path, pasted=systeminfo(name)) for name in "AB")
@@ -53,7 +53,7 @@ def test_no_node_is_made_up_overwritten_or_silently_dropped(console):
         [("info.txt", systeminfo("fs1", "Windows Server 2099", "99.0.1"))],
     ],
 )
-def test_a_system_that_no_policy_names_ends_the_old_release(console, files):
+def test_a_system_that_no_policy_names_clears_the_old_release(console, files):
     """What a node ran before is no longer known once its evidence shows something else."""
     path = f"/deployments/{console.keep(files[0][0], [('a.yaml', FIXED)])}"
 
@@ -62,7 +62,7 @@ def test_a_system_that_no_policy_names_ends_the_old_release(console, files):
     assert systems(found)["fs1"] is None and found["answer"]["status"] != "supported"
 
 
-def test_one_node_does_not_speak_for_the_release_on_another(console):
+def test_one_node_does_not_determine_the_release_of_another(console):
     """In either order two releases on two nodes leave the release open, as when they are sent together."""
     told = [
         f"workload: {{product: Exchange {release}}}\nnodes: {{partial: true, items: [{{name: {name}, os: Windows Server 2022}}]}}\n"

@@ -1,4 +1,4 @@
-"""Who is told what, and once: events, recipients and reminders, on made-up systems and without a network."""
+"""Who is notified of what, exactly once: events, recipients and reminders, on synthetic systems and without a network."""
 
 import json
 import random
@@ -139,7 +139,7 @@ def test_the_changes_of_a_pass_wait_for_its_end_and_name_their_cause(database, t
     assert messages(database, RED)["red"][0]["data"]["items"][0]["cause"] == "date"
 
 
-def test_nobody_hears_of_a_system_that_belongs_to_another_owner(database, time):
+def test_no_recipient_is_notified_about_another_owners_system(database, time):
     """Systems change answers and owners at random. Messages and digests have only what the recipient owns at that time."""
     draw, counted = random.Random(40), 0
     recipients = (RED, BLUE, Recipient(MAIL, "red weekly", ("Red",), weekly=True))

@@ -1,4 +1,4 @@
-"""What a console refuses, tried on a console of the test's own."""
+"""Requests that the console refuses, tested on a console that the test starts."""
 
 import html
 import io
@@ -31,8 +31,8 @@ def test_nothing_is_shown_without_a_key(console):
     assert console.pages.get("/api/v1/local/cases").status_code == console.api.get(f"{console.origin}/cases").status_code == 401
 
 
-def test_a_token_can_do_what_it_may_until_it_is_revoked(console):
-    """No token but `write` changes anything, only `calendar` may stand in an address, and every token expires and is stored hashed."""
+def test_a_token_has_only_its_rights_until_it_is_revoked(console):
+    """Only `write` tokens change data, only `calendar` tokens may be in a URL, and every token expires and is stored hashed."""
     tokens = {may: console.token(may) for may in ("read", "judge", "calendar")}
 
     def status(may, method, path):
@@ -167,7 +167,7 @@ def test_text_stays_text_and_what_was_typed_stays_in_a_refused_form(console):
     assert stale.status_code == 412 and f"my {odd}" in html.unescape(stale.text)
 
 
-def test_no_value_makes_a_defect(console):
+def test_no_input_causes_a_server_error(console):
     """Odd values of every type in the inputs of every route get an answer or a refusal, never 500."""
     draw, case = random.Random(1), console.open_case("odd")
     odd = [

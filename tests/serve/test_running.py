@@ -78,7 +78,7 @@ def test_cases_in_postgresql_are_in_the_backup(server, command, tmp_path):
     assert "1 case, all intact" in command(*backup, "--store", store).stdout
 
 
-def test_a_start_that_cannot_work_says_why(console, process, tmp_path):
+def test_a_failed_start_explains_why(console, process, tmp_path):
     """A folder or a port in use is one sentence with what to do."""
     port = console.origin.rpartition(":")[2]
 

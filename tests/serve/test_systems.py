@@ -112,7 +112,7 @@ def test_the_files_of_one_owner_hold_nobody_else_and_only_text(console, systems)
 
 
 def test_a_wrong_filter_is_refused_with_a_hint(console, systems):
-    """No value of a filter or cursor is a defect."""
+    """No value of a filter or cursor causes a server error."""
     wrong = [{"ends": "January"}, {"ends": "2027-13"}, {"status": "fine"}, {"after": "x"}, {"after": "WzEsMiwzXQ=="}, {"colour": "red"}]
 
     assert {console.api.get("/systems", params=query).status_code for query in wrong} == {422}

@@ -52,7 +52,7 @@ def written_bundles(_request, folder):
 
 
 @pytest.mark.parametrize("node", [pacemaker_node, written_bundles])
-def test_fencing_is_switched_off_and_the_owner_is_told(node, request, server, command, tmp_path):
+def test_fencing_is_switched_off_and_the_owner_is_notified(node, request, server, command, tmp_path):
     """Reports of a healthy cluster send no mail. After the change the owner gets exactly one, signs in by its link, and sees why."""
     chromium, port, database = program("chromium", "chromium-browser", "google-chrome"), free_port(), server.new_database()
     with node(request, tmp_path) as collect, real_provider(OWNER) as issuer, MailServer() as smtp:

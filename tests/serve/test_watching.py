@@ -1,4 +1,4 @@
-"""A real server tells people without any request: after kill -9, on a later date, and when its policies change."""
+"""A real server sends notifications without any request: after kill -9, on a later date, and when its policies change."""
 
 import base64
 import os

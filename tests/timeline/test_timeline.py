@@ -1,4 +1,4 @@
-"""`supportable timeline`: stories kept whole, what it says beside what `check` says, and every form of it."""
+"""`supportable timeline`: golden transcripts, agreement with `check`, and every output format."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ VOICE = SCENARIOS / "timelines" / "exchange-2010-unified-messaging-in-a-virtual-
 
 @pytest.mark.parametrize("story", STORIES, ids=lambda path: path.name)
 def test_the_story_matches_its_transcript(story, monkeypatch, capsys):
-    """The timeline of the scenario comes out byte for byte as it was reviewed, in lines of at most 80 columns."""
+    """The timeline of the scenario matches the reviewed output byte for byte, in lines of at most 80 columns."""
     monkeypatch.setenv("COLUMNS", "80")
     monkeypatch.chdir(story)
     assert main(["timeline", "evidence", *shlex.split((story / "arguments.txt").read_text())]) == 0
@@ -55,7 +55,7 @@ def test_the_story_matches_its_transcript(story, monkeypatch, capsys):
 @pytest.mark.parametrize("name", ["waivers", "exchange-2016-on-its-last-day", "sql-server-on-vsphere-windows"])
 @pytest.mark.parametrize("known", [EACH_DAY, "2026-11-25"])
 def test_each_date_agrees_with_check(name, known):
-    """By the packs that ship, a timeline says of a day what `check` for that day says: on days of turns, beside them, and anywhere."""
+    """With the built-in packs, a timeline agrees with `check` on the dates of changes, on adjacent dates and on others."""
     evidence = SCENARIOS / name / "evidence"
     found = make.timeline_of([evidence], Question(as_of="2026-11-25", known=known, cache=CACHE))
     turns = [turn.day for course in found.strict.courses for turn in course.turns]
@@ -106,8 +106,8 @@ def test_the_json_is_valid_and_has_every_span():
     assert next(jsonschema.Draft202012Validator(made).iter_errors(document), None) is not None
 
 
-def test_the_page_stands_alone_and_has_every_turn():
-    """The page has a strict policy and no style in an attribute, every day of a turn, and bands that fill the picture without a gap."""
+def test_the_page_is_self_contained_and_has_every_change():
+    """The page has a strict policy, no style attributes, the date of every change, and bands that fill the chart."""
     found = voice()
     html = make.render(found, "html")
     drawing = Page(html)
@@ -125,8 +125,8 @@ def test_the_page_stands_alone_and_has_every_turn():
         assert all(round(at + wide, 3) >= after for (at, wide), (after, _) in pairwise(edges))
 
 
-def test_a_calendar_reads_back_to_the_days_of_the_turns():
-    """There is one all-day event a day on which an answer changes, with a name of its own, and the same timeline gives the same bytes."""
+def test_the_calendar_has_an_event_for_each_change():
+    """Each date on which an answer changes has one all-day event with a unique id, and the output is deterministic."""
     from icalendar import Calendar
 
     found = voice()
@@ -166,7 +166,7 @@ def test_what_came_from_evidence_is_never_markup(tmp_path):
         (["-o", "nowhere/out.html"], 1, ["cannot be written"]),
     ],
 )
-def test_wrong_use_is_reported_in_a_sentence_and_a_hint(arguments, code, parts, monkeypatch, tmp_path, capsys):
+def test_a_usage_error_is_reported_in_a_sentence_and_a_hint(arguments, code, parts, monkeypatch, tmp_path, capsys):
     """A usage error exits with its code, says what is wrong and what to do, and writes nothing."""
     monkeypatch.chdir(tmp_path)
     assert main(["timeline", str(VOICE), *arguments]) == code
@@ -175,8 +175,8 @@ def test_wrong_use_is_reported_in_a_sentence_and_a_hint(arguments, code, parts, 
     assert said.out == "" and not list(tmp_path.iterdir())
 
 
-def test_a_typo_and_a_silent_deployment(tmp_path, capsys):
-    """A mistake in a deployment file stops with its place; where no document says anything, the command says so and exits with 3."""
+def test_a_typo_and_an_uncovered_deployment_are_reported(tmp_path, capsys):
+    """A mistake in a deployment file is reported with its location; if no document applies, the exit code is 3."""
     file = tmp_path / "d.yaml"
     file.write_text("workload: {relase: subscription-edition}\n")
     assert main(["timeline", str(file)]) == 1
@@ -199,7 +199,7 @@ def test_explain_says_whether_a_clause_is_in_force_and_which_rows_count(capsys):
     assert "not in force (document endoflife-windows-server: published 2022-04-11" in early
 
 
-def test_what_explain_says_of_rows_is_what_tables_do():
+def test_explain_agrees_with_the_tables_about_rows():
     """A row is "in force", "ended" or "not in force" exactly as in the table for that date."""
     chance = random.Random(7)
     for pack in whole_packs((), ()):
@@ -214,7 +214,7 @@ def test_what_explain_says_of_rows_is_what_tables_do():
                 assert word == ("not in force" if row.id not in there else "ended" if there[row.id] else "in force")
 
 
-def test_text_and_page_begin_today_and_the_past_is_one_switch_away(tmp_path, capsys):
+def test_text_and_page_begin_today_and_the_past_is_optional(tmp_path, capsys):
     """Text and page begin with the answer of `check` and the period of today; JSON and the calendar keep the past."""
     file = tmp_path / "d.yaml"
     file.write_text("workload: other\ncluster: {service: pacemaker}\nnodes: [{name: a, os: RHEL 9.4}, {name: b, os: RHEL 9.4}]\n")
@@ -252,7 +252,7 @@ def test_the_default_text_works_out_neither_the_past_nor_the_strict_levels():
 
 
 def test_a_period_names_the_product_that_causes_its_status(tmp_path):
-    """A reason holds for all days of its period, and that of the vendor which the status names stands first."""
+    """A reason holds throughout its period, and that of the vendor named in the status comes first."""
     file = tmp_path / "d.yaml"
     node = "os: Windows Server 2016 Standard, hypervisor: vSphere 7.0"
     file.write_text(f"workload: SQL Server 2016 SP3\ncluster: WSFC\nnodes: [{{name: a, {node}}}, {{name: b, {node}}}]\n")

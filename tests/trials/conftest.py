@@ -1,4 +1,4 @@
-"""What tests of labs share: a lab in a folder of its own."""
+"""A fixture for lab tests: a lab in its own folder."""
 
 from __future__ import annotations
 

@@ -119,7 +119,7 @@ def test_components_that_go_only_together_are_taken_away_together():
 
 
 @pytest.mark.parametrize("number", [1, 2, 3, 8, 21, 40])
-def test_one_cause_takes_a_logarithm_and_two_twice_that(number):
+def test_the_number_of_configurations_is_logarithmic_per_cause(number):
     """For every single cause and many pairs among n components the number of configurations is within the bound, which is reached."""
     names = tuple(f"c{place}" for place in range(number))
     random = Random(number)
@@ -224,7 +224,7 @@ def test_a_step_says_what_it_asks_and_how_many_trials_that_takes():
     assert step.causes is None and step.contradiction is None
 
 
-def test_what_cannot_be_meant_is_refused():
+def test_invalid_components_are_refused():
     """An unknown or duplicate component is rejected with a hint."""
     with pytest.raises(
         UsageError, match="a trial names component `clustr`, which is not among the differences\nhint: did you mean `cluster`"

@@ -36,13 +36,13 @@ WORDS = ("not-appeared", "appeared")
 
 
 def simulated(goal: Goal, true: float, cases: int, trials: int, seed: int):
-    """Decisions of `cases` cases with `trials` trials each: final ones, so whoever looked after every trial saw the same."""
+    """Decisions of `cases` cases with `trials` trials each: final ones, so checking after every trial gives the same."""
     random = Random(f"{goal} {true} {seed}")
     return [decide([WORDS[random.random() < true] for _ in range(trials)], goal) for _ in range(cases)]
 
 
 def most(risk: float, cases: int) -> float:
-    """How many wrong answers a test that keeps its risk gives at most, but for one simulation in 10,000."""
+    """How many wrong answers a test that keeps its risk gives at most, except for one simulation in 10,000."""
     return risk * cases + 3.8 * (risk * (1 - risk) * cases) ** 0.5
 
 
@@ -329,7 +329,7 @@ def test_a_series_that_supports_both_results_is_contested():
 @pytest.mark.parametrize("risk", [1e-300, 1e-12])
 @pytest.mark.parametrize("rate", [1e-4, 0.5, 1 - 1e-9])
 @pytest.mark.parametrize("part", [0.0, 1e-200, 0.5])
-def test_extreme_goals_and_long_series_stay_numbers(risk, rate, part):
+def test_extreme_goals_and_long_series_are_numerically_stable(risk, rate, part):
     """Tiny risks, rates next to 0 and 1 and thousands of trials give bounds between 0 and 1 and no error."""
     goal = Goal(rate, risk, risk, rate * part)
 
@@ -383,7 +383,7 @@ def test_two_environments_are_compared_in_words_that_name_both():
     assert all(("undecided" in words) == ("undecided" in pair) for pair, words in said.items())
 
 
-def test_more_often_is_rarely_true_for_equal_rates():
+def test_a_higher_rate_is_rarely_claimed_for_equal_rates():
     """With the same rate in both environments it is said, after any number of trials, in at most alpha + beta of the cases."""
     goal, cases, said = Goal(rate=0.3, alpha=0.1, beta=0.1, background=0.05), 300, 0
     random = Random(11)

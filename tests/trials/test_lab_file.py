@@ -1,4 +1,4 @@
-"""Lab files: what is right, and every mistake with its place and what to do."""
+"""Lab files: valid input, and every mistake with its location and a hint."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ def problems(folder: Path, text: str | bytes) -> list[str]:
     return [str(problem).replace(f"{folder}/", "") for problem in caught.value.problems]
 
 
-def test_a_lab_file_is_read_whole(tmp_path):
+def test_a_lab_file_is_read_completely(tmp_path):
     """What is written is in the lab, what may be left out has the documented value, and the hash is of the bytes."""
     text = WHOLE + '    host: root@node1\n    folder: /srv\n    variables: {NODE: "1"}\n    components: {cluster.service: pacemaker}\n'
     lab = read(tmp_path, text)

@@ -120,7 +120,7 @@ def test_an_unreachable_host_and_a_missing_folder_give_no_outcome(host, lab):
     assert trial.reason == "`trigger` ended with exit code 125"
 
 
-def test_no_ssh_at_all_is_no_outcome(lab, monkeypatch, tmp_path):
+def test_a_missing_ssh_gives_no_outcome(lab, monkeypatch, tmp_path):
     """Without an `ssh` program the trial has no outcome and says so."""
     monkeypatch.setenv("PATH", str(tmp_path))
     lab.write({"a": {"host": "box", "trigger": "true", "probe": "exit 0"}})

@@ -109,8 +109,8 @@ def test_a_time_limit_ends_the_whole_process_group(lab):
     assert lab.log == ["down subject 1"]
 
 
-def test_what_is_left_in_the_background_stays_and_does_not_hold_the_run_up(lab):
-    """A service that set-up starts lives on with the output of the command open; the step is over when its command is."""
+def test_a_background_process_survives_and_does_not_block_the_run(lab):
+    """A service that set-up starts keeps running with the command's output open; the step ends with its command."""
     marker = f"4{os.getpid()}.25"
     lab.write(
         {"subject": {"set_up": f"sleep {marker} & echo $! >pid; echo started", "trigger": "kill -0 $(cat pid)", "probe": "exit 1"}},
@@ -191,7 +191,7 @@ def test_an_interrupt_ends_the_command_tears_down_and_loses_nothing(lab, ask):
     assert lab.log[4:] == ["down a 3", "stop a 0"]
 
 
-def test_a_run_that_is_to_ignore_a_signal_goes_on(lab):
+def test_a_run_continues_after_an_ignored_signal(lab):
     """Started with `nohup`, a run outlives the terminal that it was started from."""
     lab.write({"a": {"trigger": "touch begun; until [ -e go ]; do sleep 0.05; done", "probe": "exit 1"}})
     process = lab.start(preexec_fn=lambda: signal.signal(signal.SIGHUP, signal.SIG_IGN))
@@ -208,8 +208,8 @@ def _journal_lines(lab) -> int:
     return journal.read_bytes().count(b"\n") if journal.exists() else 0
 
 
-def test_a_run_killed_at_any_moment_goes_on_and_gives_every_trial_once(lab):
-    """`kill -9` again and again at random moments: no command survives, and in the end each trial is there once, in order, whole."""
+def test_a_run_killed_at_any_moment_continues_and_gives_every_trial_once(lab):
+    """After repeated `kill -9` at random moments, no command survives, and each trial is recorded once, complete and in order."""
     marker = f"6{os.getpid()}.5"
     step = {
         "set_up_once": "echo up >>log",
@@ -288,7 +288,7 @@ def test_a_trial_survives_its_body(outcome, text, components):
         {"environment": ""},
     ],
 )
-def test_a_body_that_is_no_trial_is_refused_with_a_sentence(change):
+def test_an_invalid_trial_body_is_refused(change):
     """A changed body gives `ValueError`, never a trial that says something else."""
     body = Trial("a", APPEARED, "2026-01-31T09:00:00Z", "ann").to_body()
 

@@ -1,4 +1,4 @@
-"""What documents leave open, read both ways, is what stays unknown for good: no more and no less."""
+"""A clause is permanently unknown exactly if the lenient and the strict reading of its document differ."""
 
 from __future__ import annotations
 
@@ -74,8 +74,8 @@ def test_with_everything_known_both_readings_are_decided(data, pack, deployment)
 
 
 @pytest.mark.parametrize("by_table", [False, True])
-def test_a_known_value_that_no_order_holds_is_read_both_ways(by_table):
-    """A name that its field does not list leaves an order of it open for good: the clause is named, and the other fact still asked for."""
+def test_a_value_outside_the_order_is_read_both_ways(by_table):
+    """Ordering an unlisted name is permanently unknown: the clause is named, and the other fact is still asked for."""
     order, table = Order("workload.release", "at_least", "2007"), None
     if by_table:
         table = Matrix("d1.top", ("workload.release",), (Row("r", (order,)),), Truth.FALSE)

@@ -1,4 +1,4 @@
-"""Rows of dated tables that have ended: which of them a finding names."""
+"""Which expired rows of dated tables a finding names."""
 
 from __future__ import annotations
 
@@ -16,8 +16,8 @@ EXAMPLES = [(clause, example) for clause in LIFE_CYCLES.clauses for example in c
 
 
 @pytest.mark.parametrize(("clause", "example"), EXAMPLES, ids=[f"{clause.id}:{example.place.line}" for clause, example in EXAMPLES])
-def test_a_row_is_named_where_its_end_is_why(clause, example):
-    """No ending is named where the clause holds; where one is named, the clause held on the last day and fails the day after."""
+def test_a_row_is_named_if_its_expiry_causes_the_failure(clause, example):
+    """No row is named if the clause holds; if one is named, the clause held on its last day and fails the day after."""
     deployment = example_deployment(example)
     matrices = tuple(matrix.on(example.as_of, example.known or example.as_of) for matrix in LIFE_CYCLES.matrices)
     found = endings(clause, matrices, deployment)
@@ -33,7 +33,7 @@ def test_a_row_is_named_where_its_end_is_why(clause, example):
         assert outcome_of(clause, deployment, after) in (0, 3)
 
 
-def test_most_failures_of_a_life_cycle_are_endings():
+def test_most_life_cycle_failures_name_an_expired_row():
     """Of the examples that fail, each names a row unless its service pack or release is unknown, ruled out, or not in the table."""
     failing = [(clause, example) for clause, example in EXAMPLES if example.kind == "fails"]
     tables = [tuple(matrix.on(example.as_of, example.known or example.as_of) for matrix in LIFE_CYCLES.matrices) for _, example in failing]
@@ -45,8 +45,8 @@ def test_most_failures_of_a_life_cycle_are_endings():
     assert named.count(True) >= 50
 
 
-def test_without_a_day_nothing_is_said_of_what_depends_on_the_day():
-    """Every clause that asks a table with dates is set aside with the reason, and none other."""
+def test_without_a_date_clauses_that_depend_on_dates_are_excluded():
+    """Exactly the clauses that read a dated table are excluded, with the reason."""
     chosen = select(LIFE_CYCLES)
     aside = {name for name, reason in chosen.set_aside if "no date was given" in reason}
 

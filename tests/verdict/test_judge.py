@@ -26,7 +26,7 @@ def verdict(made: Pack, deployment=ON_MSCS):
     return judge(deployment, [compile_pack(select(made))])[0]
 
 
-def test_truth_refuses_to_be_a_condition():
+def test_a_truth_cannot_be_used_as_a_boolean():
     """`if truth` raises: UNKNOWN must not become one of the other two."""
     with pytest.raises(TypeError, match="three values"):
         bool(UNKNOWN)
@@ -144,7 +144,7 @@ def test_a_contradiction_is_shown_and_the_stated_rule_chooses():
         ((UNKNOWN, "worst"), (UNKNOWN, "worst"), True),
     ],
 )
-def test_two_requirements_that_come_to_the_same_are_no_contradiction(first, second, differ):
+def test_equivalent_requirements_are_not_a_contradiction(first, second, differ):
     """A newer revision that repeats the older contradicts nothing; another tier, or an open answer, is shown."""
     prevailing = clause(0, "requirement", MSCS, Always(first[0]), first[1])
     yielding = clause(1, "requirement", MSCS, Always(second[0]), second[1])._replace(yields_to=(YieldsTo("d1.c0", "supersedes", "newer"),))
@@ -161,8 +161,8 @@ def test_where_no_node_is_named_their_facts_are_asked_for_with_the_list():
 
 
 @pytest.mark.parametrize(("truth", "level"), [(Truth.TRUE, Level.FULL), (Truth.FALSE, Level.UNSUPPORTED), (Truth.UNKNOWN, None)])
-def test_what_an_empty_list_means_is_the_clauses_word(truth, level):
-    """Over a complete empty list a requirement is what the clause says, and no fact decides what it leaves open."""
+def test_the_clause_defines_the_result_for_an_empty_list(truth, level):
+    """For a complete empty list the clause gives the result, and if that is unknown, no fact can decide it."""
     deployment = deployment_of("d", dict(ON_MSCS.facts), {"nodes": Listing((), True)})
     made = verdict(pack(clause(0, "requirement", MSCS, Every("nodes", MSCS, truth), "worst")), deployment)
 
@@ -170,7 +170,7 @@ def test_what_an_empty_list_means_is_the_clauses_word(truth, level):
     assert made.deciding.decides is (level is not None)
 
 
-def test_a_clause_that_may_fail_is_not_taken_for_one_that_cannot():
+def test_a_clause_that_may_fail_is_distinguished_from_one_that_cannot():
     """Two ways to a verdict that leave the same clauses unknown differ when in one of them such a clause can still fail."""
     surely = clause(0, "requirement", MSCS, Is("cluster.name", ("good",)), "worst")
     scoped = clause(1, "requirement", Present("hardware.vendor"), Is("hardware.model", ("good",)), "worst")
@@ -180,8 +180,8 @@ def test_a_clause_that_may_fail_is_not_taken_for_one_that_cannot():
     assert made.deciding.smallest and made.deciding.decides
 
 
-def test_what_a_table_leaves_open_hides_no_fact_of_another_node():
-    """One node with such a value keeps "every node" open and another can still fail it: all are asked for, and the clause is named."""
+def test_an_unlisted_value_hides_no_fact_of_another_node():
+    """One node with such a value leaves "every node" undecided, but another can still fail it, so all are asked for."""
     table = Matrix("d1.parts", ("nodes.virtual",), (Row("none", (Is("nodes.virtual", (False,)),)),), UNKNOWN)
     for names in (("A",), ("A", "B")):
         nodes = Listing(tuple(Item(name, {}, {}) for name in names), True)
@@ -192,8 +192,8 @@ def test_what_a_table_leaves_open_hides_no_fact_of_another_node():
         assert made.deciding.left_open == ("d1.c0",)
 
 
-def test_what_is_open_for_good_hides_no_other_clause():
-    """A clause that no fact decides leaves the facts of the others to be asked for: one of them may fail it all."""
+def test_a_permanently_unknown_clause_hides_no_other():
+    """The facts of the other clauses are still asked for, because one of them may fail."""
     always_open = clause(0, "requirement", MSCS, Always(UNKNOWN), "worst")
     fencing = clause(1, "requirement", MSCS, Is("cluster.fencing_enabled", (True,)), "worst")
     made = verdict(pack(always_open, fencing))

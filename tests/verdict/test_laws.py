@@ -1,4 +1,4 @@
-"""The laws of DESIGN section 5, over generated packs and deployments."""
+"""Properties of verdicts, tested on generated packs and deployments."""
 
 from __future__ import annotations
 
@@ -154,8 +154,8 @@ def test_the_generated_explanation_gives_the_very_facts_of_the_reference(pack, d
 
 
 @pytest.mark.parametrize("fact", [Known("made-up", (SOURCE,)), Known("", (SOURCE,)), Known("2003", (SOURCE,)), Absent((SOURCE,)), None])
-def test_a_name_that_its_field_does_not_list_is_in_no_order(fact):
-    """Whoever judges and explains: an order of it is unknown, alone and joined, wherever it stands, and rests on the known name."""
+def test_an_unlisted_name_has_no_order(fact):
+    """In every evaluator, an order comparison with it is unknown, alone or combined, and cites the known name."""
     release = "workload.release"
     table = Matrix("top", (release,), (Row("r", (Order(release, "at_least", "2007"),)),), Truth.FALSE)
     alone = [

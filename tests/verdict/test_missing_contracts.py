@@ -1,4 +1,4 @@
-"""A recommendation on support contracts that is not followed says with whom there is none."""
+"""An unmet recommendation on support contracts names the vendor whose contract is missing."""
 
 from __future__ import annotations
 

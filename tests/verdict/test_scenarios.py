@@ -30,7 +30,7 @@ def evidence_of(scenario: Path) -> Path:
 
 
 def known(facts: str) -> str:
-    """Return the known facts of a report, each with its places, one a line."""
+    """Return the known facts of a report, each with its locations, one a line."""
     lines = []
     for fact in json.loads(facts)["facts"]:
         places = ", ".join(f"{source['file']}:{source['line'] or ''}" for source in fact["sources"])
@@ -53,7 +53,7 @@ def outcomes(verdict: str) -> str:
 
 @pytest.mark.parametrize("scenario", SCENARIOS, ids=lambda path: path.name)
 def test_a_scenario_matches_its_expected_output(scenario, command):
-    """Facts, answer and verdict of the scenario come out byte for byte as they were reviewed."""
+    """Facts, answer and verdict of the scenario match the reviewed output byte for byte."""
     evidence = evidence_of(scenario)
     arguments = shlex.split((scenario / "arguments.txt").read_text())
     report = command("check", evidence, *arguments, "--format", "json").stdout

@@ -1,4 +1,4 @@
-"""A timeline says of each day what judging that day says, and nothing changes between the days it names."""
+"""A timeline agrees with evaluating each date separately, and nothing changes between its dates."""
 
 from __future__ import annotations
 

@@ -80,8 +80,8 @@ def pack():
     return next(pack for pack in shipped_packs() if pack.id == "microsoft-exchange-clusters")
 
 
-def test_each_reason_not_to_count_is_found(pack):
-    """A waiver counts only from its own issuer, for its deployment, in its days, for the clause as it was; each other case says why."""
+def test_each_reason_for_an_invalid_waiver_is_reported(pack):
+    """A waiver applies only for its issuer, deployment, dates and unchanged clause; each other case has a reason."""
     clause = next(clause for clause in pack.clauses if clause.id == "kb810986.own-cluster-service")
     duty = next(clause for clause in pack.clauses if clause.kind == "duty")
     good = waiver(clause.id, clause_digest=clause.digest)
@@ -106,7 +106,7 @@ def test_each_reason_not_to_count_is_found(pack):
 
 
 def test_a_waiver_ends_in_its_own_time_zone(pack):
-    """Judged for this moment, it counts until its last second wherever one asks; for a named day, only if it covers the whole day."""
+    """For the current moment it applies until its last second in any zone; for a given date, only if it covers the whole day."""
     clause = next(clause for clause in pack.clauses if clause.id == "kb810986.own-cluster-service")
     granted = waiver(clause.id, clause_digest=clause.digest)
 
@@ -141,8 +141,8 @@ def test_an_end_covers_its_last_day_whole_and_no_other(moment, offset):
 
 
 @pytest.mark.parametrize("text", ["2026-12-31", "2026-12-31T12:00:00", "tomorrow", "", "9999-12-31+00:00", "2026-02-30Z"])
-def test_an_end_without_a_zone_is_refused(text):
-    """A day or moment without its offset from UTC, or one that is none, is a `ValueError`."""
+def test_an_end_time_without_a_zone_is_refused(text):
+    """A date or time that is invalid or has no UTC offset raises `ValueError`."""
     with pytest.raises(ValueError, match="time zone"):
         ending(text)
 

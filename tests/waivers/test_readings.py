@@ -1,4 +1,4 @@
-"""Other readings: each was judged again and does what it says, none is larger than it need be, and precedence counts."""
+"""Readings (proposed rule changes) have their stated effect, are minimal, and respect precedence."""
 
 from __future__ import annotations
 
@@ -117,8 +117,8 @@ SERVICE = Present("cluster.service")
 FACTS = {"cluster.service": Known("veritas-cluster-server"), "workload.release": Known("2007"), "workload.service_pack": Known(1)}
 
 
-def test_a_scope_that_lets_a_stricter_clause_apply_is_no_reading():
-    """Narrowing a clause in front of which another yields would only bring that one up: it is not among the readings."""
+def test_a_scope_change_that_activates_a_stricter_clause_is_not_proposed():
+    """Narrowing a clause to which another yields would only make that one apply."""
     names_both = Is("cluster.service", ("mscs", "veritas-cluster-server"))
     later = clause(0, "requirement", names_both, Is("workload.service_pack", (2,)), "worst")
     earlier = clause(1, "requirement", SERVICE, Is("workload.service_pack", (3,)), "worst")
@@ -130,15 +130,15 @@ def test_a_scope_that_lets_a_stricter_clause_apply_is_no_reading():
     assert [reading.part for reading in yielding.in_the_way[0].readings] == ["requires", "waived"]
 
 
-def test_a_reading_under_which_nobody_supports_anything_is_none():
-    """The only requirement, narrowed until it does not apply, leaves no document that speaks: it is not among the readings."""
+def test_a_change_that_leaves_no_applicable_document_is_not_proposed():
+    """Narrowing the only requirement until it does not apply would leave the deployment uncovered."""
     only = clause(0, "requirement", Is("cluster.service", ("mscs", "veritas-cluster-server")), Is("workload.service_pack", (2,)), "worst")
 
     assert [reading.part for reading in judged(only, facts=FACTS).in_the_way[0].readings] == ["requires", "waived"]
 
 
-def test_the_row_that_comes_nearest_is_widened_first_and_one_change_of_a_table_counts_for_all_who_ask_it():
-    """Of two rows the one with the nearer cell comes first; a second clause that asks the same table is no longer in the way either."""
+def test_the_nearest_row_is_widened_first_and_a_table_change_applies_to_all_its_clauses():
+    """The row with the nearer cell comes first, and a second clause that reads the same table no longer blocks either."""
     columns = ("workload.release", "workload.service_pack")
     cells = lambda *of: tuple(Is(name, (value,)) for name, value in zip(columns, of, strict=True))  # noqa: E731
     table = Matrix(
@@ -157,8 +157,8 @@ def test_the_row_that_comes_nearest_is_widened_first_and_one_change_of_a_table_c
     assert [reading.clause.id for reading in point.together] == [asks[0].id]
 
 
-def test_what_nobody_looked_at_is_to_be_looked_at_and_not_to_be_negotiated():
-    """A requirement that is unknown has no readings; it stands under what to look at first, with its facts."""
+def test_an_unknown_requirement_is_listed_for_checking_and_has_no_readings():
+    """It is listed, with its facts, under what to check first."""
     known = clause(0, "requirement", SERVICE, Is("workload.service_pack", (2,)), "middle")
     unknown = clause(1, "requirement", SERVICE, Is("cluster.geographically_dispersed", (True,)), "worst")
 
@@ -171,7 +171,7 @@ def test_what_nobody_looked_at_is_to_be_looked_at_and_not_to_be_negotiated():
 
 
 def test_a_bound_is_moved_just_past_the_fact_and_once_for_all_machines():
-    """The bound of a number moves to the fact; none known to be there is a value to allow, not a bound."""
+    """A numeric bound moves to the fact's value; for an absent fact, `none` is allowed instead."""
     asks = clause(0, "requirement", SERVICE, Order("workload.service_pack", "above", 2), "worst")
 
     moved = judged(asks, facts=FACTS).in_the_way[0].readings[0]
@@ -198,8 +198,8 @@ def test_a_cap_that_is_high_enough_is_a_reading_and_the_best_one_is_the_waiver()
     assert parts[Level.FULL] == [("requires", "worst"), ("waived", "best")]
 
 
-def test_all_clauses_in_the_way_must_read_differently():
-    """Of two clauses that have nothing to do with each other, no reading of one does for the other, and the choice has both."""
+def test_every_blocking_clause_needs_its_own_change():
+    """For two unrelated clauses, no reading of one resolves the other, and the choice includes both."""
     asks = (
         clause(0, "requirement", SERVICE, Is("workload.service_pack", (2,)), "worst"),
         clause(1, "requirement", SERVICE, Is("workload.release", ("2003",)), "middle"),

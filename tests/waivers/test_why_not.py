@@ -1,4 +1,4 @@
-"""`supportable explain --why-not` and `supportable waiver request` as a user meets them: stories kept whole, and what they refuse."""
+"""`supportable explain --why-not` and `supportable waiver request`: golden transcripts, and refused input."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ def asked(capsys, *arguments: object) -> tuple[int, str, str]:
 
 @pytest.mark.parametrize("name", STORIES)
 def test_the_story_matches_its_transcript(name, monkeypatch, capsys):
-    """The other readings, in lines of at most 80 columns, and the letter come out byte for byte as they were reviewed."""
+    """The other readings, in lines of at most 80 columns, and the letter match the reviewed output byte for byte."""
     story = SCENARIOS / name
     monkeypatch.setenv("COLUMNS", "80")
     monkeypatch.chdir(story)
@@ -51,7 +51,7 @@ def test_the_story_matches_its_transcript(name, monkeypatch, capsys):
 
 
 def test_json_says_what_the_text_says(capsys):
-    """Every clause, reading and fact of the text stands in the JSON, and the choice names a reading that is there."""
+    """Every clause, reading and fact of the text is in the JSON, and the choice names an existing reading."""
     _, text, _ = asked(capsys, "explain", "--why-not", "full", FENCING / "evidence", *days(FENCING))
     _, out, _ = asked(capsys, "explain", "--why-not", "full", FENCING / "evidence", *days(FENCING), "--format", "json")
     tree = json.loads(out)
@@ -88,8 +88,8 @@ def filled(letter: str) -> str:
         ("limited", "limited support by waiver", "Limited support by Microsoft: Exchange Server 2019"),
     ],
 )
-def test_the_filled_skeleton_is_read_and_counts(level, reached, headline, capsys, tmp_path):
-    """With its blanks filled the waiver of the letter counts and leaves the level asked for, no higher; then nothing is to be asked."""
+def test_the_completed_waiver_template_is_read_and_applies(level, reached, headline, capsys, tmp_path):
+    """With its placeholders filled in, the letter's waiver gives exactly the requested level, and nothing more is needed."""
     story = SCENARIOS / "exchange-2019-dag-with-old-dotnet"
     clause = STORIES[story.name]
     options = [*days(story), "--to", level]
@@ -108,8 +108,8 @@ def test_the_filled_skeleton_is_read_and_counts(level, reached, headline, capsys
     assert f"`{clause}` is already waived for `contoso-2019` until 2027-12-31+01:00: letter R-1" in complaint
 
 
-def test_a_skeleton_with_placeholders_is_refused(capsys, tmp_path):
-    """The file of the letter as it is, which nobody has granted, is an error for each of its blanks."""
+def test_a_waiver_template_with_placeholders_is_refused(capsys, tmp_path):
+    """The unedited waiver file from the letter gives an error for each placeholder."""
     _, letter, _ = asked(capsys, "waiver", "request", STORIES[FENCING.name], FENCING / "evidence", *days(FENCING))
     (skeleton,) = re.findall(r"```yaml\n(.*?)```", letter, re.S)
     (tmp_path / "waivers.yaml").write_text(skeleton)
@@ -134,8 +134,8 @@ def test_the_letter_has_the_facts_of_its_clause_and_no_others(capsys, tmp_path):
     assert "every-node-has-a-fence-device" not in letter
 
 
-def test_words_of_the_evidence_are_no_markup_of_the_letter(capsys, tmp_path):
-    """A name that is an attack stands in the letter as text, and in the file of waivers as the name it is."""
+def test_evidence_never_becomes_markup_in_the_letter(capsys, tmp_path):
+    """A hostile name appears as text in the letter, and unchanged in the waiver file."""
     name = '<b>x</b> `](http://evil.example) " #1'
     file = tmp_path / "d.yaml"
     file.write_text(
@@ -166,7 +166,7 @@ def test_a_level_that_is_met_is_one_sentence(capsys):
 
 
 def test_a_deployment_that_is_not_covered_has_no_blocking_rules(capsys, tmp_path):
-    """A deployment about which no document speaks has nothing to negotiate; the exit code says that nothing was judged."""
+    """If no document applies there is nothing to negotiate, and the exit code says that nothing was evaluated."""
     file = tmp_path / "d.yaml"
     file.write_text("deployment: one\nworkload: {product: other}\ncluster: {service: none}\nnodes: none\ncontracts: none\n")
     code, out, _ = asked(capsys, "explain", "--why-not", "full", file, "--document", "KB810986")
@@ -199,8 +199,8 @@ def test_a_clause_that_no_exception_helps_with_is_one_sentence_with_a_hint(claus
     ("outcome", "message"),
     [("true", "is met for"), ("unknown", "was not checked for"), ("duty", "is a duty and does not affect the support level")],
 )
-def test_what_holds_or_is_unknown_or_is_no_requirement_is_not_asked_for(outcome, message, capsys):
-    """A clause that holds, one that nobody looked at enough, and a duty are each refused in one sentence."""
+def test_only_failed_requirements_can_be_requested(outcome, message, capsys):
+    """A clause that holds, an unknown one and a duty are each refused in one sentence."""
     evidence, dates = ROOT / "examples" / "contoso-mail", ["--as-of", "2009-06-30", "--known", "2026-11-24"]
     _, out, _ = asked(capsys, "check", evidence, *dates, "--format", "json", "--exit-zero")
     findings = [finding for verdict in json.loads(out)["verdicts"] for finding in verdict["findings"]]
@@ -224,7 +224,7 @@ def test_what_holds_or_is_unknown_or_is_no_requirement_is_not_asked_for(outcome,
         (["kb810986.own-cluster-service", "--format", "json"], "`--format` cannot be used when explaining a rule"),
     ],
 )
-def test_a_question_that_cannot_be_is_one_sentence_with_a_hint(arguments, message, capsys):
+def test_an_invalid_request_is_one_sentence_with_a_hint(arguments, message, capsys):
     """What the user asks is refused in one sentence that names it, and a hint."""
     code, out, complaint = asked(capsys, "explain", *arguments)
 

@@ -1,4 +1,4 @@
-"""The stores of cases that the tests run on: each test on both, each with a place of its own."""
+"""The case stores for the tests. Each test runs on both, with its own location."""
 
 from __future__ import annotations
 

@@ -37,8 +37,8 @@ def lines(tmp_path_factory):
     return exported
 
 
-def test_a_case_moves_whole(store, lines, server, tmp_path, opened):
-    """From either store into either: events, contents and the very lines of its export are the same."""
+def test_a_case_is_transferred_completely(store, lines, server, tmp_path, opened):
+    """From either store into either: events, contents and the lines of the export are identical."""
     filled(store)
     exported = list(export_case(store, "c"))
     assert exported == lines
@@ -52,7 +52,7 @@ def test_a_case_moves_whole(store, lines, server, tmp_path, opened):
         assert verify_case(other, "c", *reversed(store.head("c"))) == []
 
 
-def test_an_export_is_lines_of_json(lines):
+def test_an_export_is_json_lines(lines):
     """Any reader of JSON lines can use it: what it is, its contents, its events."""
     read = [json.loads(line) for line in lines]
 
@@ -69,7 +69,7 @@ def test_an_export_is_lines_of_json(lines):
 
 
 def test_the_same_case_twice_changes_nothing(store, lines):
-    """A case that is there with the same events is reported as existing."""
+    """An existing case with the same events is reported as such."""
     import_case(store, lines, PLACE)
     before = store.cases()
 
@@ -86,7 +86,7 @@ def test_the_same_case_twice_changes_nothing(store, lines):
     ],
 )
 def test_another_case_of_that_name_is_refused(store, lines, opened, tmp_path, kept, message):
-    """A case that is there with other events stays as it is."""
+    """An existing case with other events is unchanged."""
     log = filled(opened(str(tmp_path / "other.sqlite")))
     store.append(kept(log))
     before = store.events("c")
@@ -98,7 +98,7 @@ def test_another_case_of_that_name_is_refused(store, lines, opened, tmp_path, ke
 
 
 def test_a_later_export_of_the_same_case_continues_it(store, lines, opened, tmp_path):
-    """A file that begins with the events that are there adds the others, with their contents."""
+    """A file that begins with the stored events adds the others, with their contents."""
     log = filled(opened(str(tmp_path / "other.sqlite")))
     store.append(log[:2])
 

@@ -190,8 +190,8 @@ def test_a_user_who_may_only_read_can_read(server, opened):
     execute(place, "DROP ROLE reader")
 
 
-def test_tables_that_are_not_as_they_were_are_reported(server, opened):
-    """A table or column that somebody took away is damage, in one sentence; other refusals of the server are reported as its own."""
+def test_modified_tables_are_reported(server, opened):
+    """A dropped table or column is reported as damage in one sentence; other errors are attributed to the server."""
     place = server.new_database()
     store = opened(place)
     store.append(log_of("c", 1))
@@ -232,7 +232,7 @@ def test_without_the_client_one_sentence_says_what_to_install():
     assert done.stdout == f"a store in PostgreSQL needs the package `psycopg`\nhint: run `{install_command('server')}`\n"
 
 
-def test_a_bad_url_is_wrong_use():
-    """What cannot be read as a URL is the user's to correct, with the characters to write otherwise."""
+def test_a_bad_url_is_a_usage_error():
+    """The hint lists the characters that must be escaped."""
     with pytest.raises(UsageError, match="the URL of the store cannot be read\nhint: write `postgresql://USER@HOST:PORT/DATABASE`"):
         open_store("postgresql://a@b@c/d")

@@ -103,7 +103,7 @@ def test_a_file_that_is_not_a_store_is_refused_and_left_alone(tmp_path, opened):
 
 
 @pytest.mark.parametrize("where", ["mysql://host/x", "sqlite:///x", "", "~nobody-of-that-name/x"])
-def test_a_place_of_no_known_kind_is_refused(where):
+def test_an_unknown_kind_of_location_is_refused(where):
     """An invalid store location is a usage error with a hint."""
     with pytest.raises(UsageError, match="\nhint: "):
         open_store(where)
@@ -270,8 +270,8 @@ def test_a_file_that_was_replaced_is_noticed(tmp_path, opened):
     assert opened(str(path)).events("c") == log
 
 
-def test_a_writer_waits_without_being_in_the_way(tmp_path):
-    """A writer that waits for another holds nothing that the other needs: both end well."""
+def test_a_waiting_writer_does_not_block_the_other(tmp_path):
+    """A waiting writer holds no lock that the other needs, so both succeed."""
     path = tmp_path / "cases.sqlite"
     filled(path)
     holder = sqlite3.connect(path, isolation_level=None, timeout=2)
@@ -294,7 +294,7 @@ def test_a_writer_waits_without_being_in_the_way(tmp_path):
     store.close()
 
 
-def test_odd_names_of_files_are_only_names(tmp_path, opened, monkeypatch):
+def test_special_characters_in_file_names_have_no_effect(tmp_path, opened, monkeypatch):
     """A question mark, a percent sign, a colon or a memory database is nothing but a name."""
     monkeypatch.chdir(tmp_path)
     for name in ("a?mode=memory", "b%20c", "c#d", ":memory:", "file:e?mode=memory", "ä b"):
@@ -303,7 +303,7 @@ def test_odd_names_of_files_are_only_names(tmp_path, opened, monkeypatch):
 
 
 def test_a_hot_journal_is_rolled_back(tmp_path, opened):
-    """What a killed writer left half-written is undone by whoever opens the store next, even to read."""
+    """A killed writer's partial write is rolled back when the store is next opened, even for reading."""
     path = tmp_path / "cases.sqlite"
     filled(path)
     program = """

@@ -87,7 +87,7 @@ def test_an_unknown_case_is_reported_with_the_nearest(store):
 
 
 def test_cases_are_listed_alike_everywhere(store):
-    """The list is sorted by the code points of the ids, whatever language the database speaks."""
+    """The list is sorted by the code points of the ids, regardless of the database's locale."""
     names = ["b", "Z", "a", "ä", "z", "10", "9", "é", "_", "𝄞"]
     for name in names:
         store.append(log_of(name, 1), {"title": name})
@@ -97,7 +97,7 @@ def test_cases_are_listed_alike_everywhere(store):
 
 
 def test_listing_reads_no_events(place, store):
-    """The list is there even when the events are not."""
+    """Listing works even if the events are missing."""
     store.append(log_of("c", 5))
     tamper(place, "DROP TABLE {schema}texts")
     tamper(place, "DROP TABLE {schema}events")
@@ -132,8 +132,8 @@ def test_of_two_writers_the_second_is_reported(place, store, opened, known):
     assert verify_case(store, "c") == []
 
 
-def test_only_pieces_of_a_log_are_stored(store):
-    """Nothing, an event with a wrong hash, a gap, two cases at once: refused, and nothing is stored."""
+def test_only_valid_parts_of_a_log_are_stored(store):
+    """An empty list, a wrong hash, a gap and two cases at once are refused, and nothing is stored."""
     log, stranger = log_of("c", 4), log_of("d", 1)
     for wrong in ([], [log[0]._replace(kind="changed")], [log[0], log[2]], [log[1], log[0]], [log[0], *stranger], [log[2]]):
         with pytest.raises(StoreError):
@@ -227,16 +227,16 @@ def test_a_head_never_goes_back(place, store, statement):
         ("UPDATE {schema}events SET number = 7 WHERE number = 2", "event 2 is missing before event 3"),
     ],
 )
-def test_what_somebody_changed_below_the_store_is_found(place, store, statement, message):
-    """With every trigger out of the way, `verify_case` still finds and names the change."""
+def test_a_direct_change_to_the_database_is_detected(place, store, statement, message):
+    """With all triggers removed, `verify_case` still finds and names the change."""
     store.append(log_of("c", 3))
     tamper(place, statement)
 
     assert message in "\n".join(str(problem) for problem in verify_case(store, "c"))
 
 
-def test_an_event_put_in_below_the_store_is_found(place, store):
-    """An event that has a correct hash but never appended is found by the head."""
+def test_an_event_inserted_directly_is_detected(place, store):
+    """An event with a correct hash that was never appended is detected through the head."""
     log = log_of("c", 2)
     store.append(log[:1])
     values = ", ".join(f"'{part}'" for part in ("c", 2, AT, "tried", '{"number":2,"rate":0.05,"said":""}', log[1].previous, log[1].digest))
@@ -258,7 +258,7 @@ def test_nothing_is_added_to_a_log_whose_end_was_changed(place, store):
 
 @pytest.mark.parametrize("body", ["not JSON", "[]", '{"a":1,"a":2}', '{"a":NaN}'])
 def test_an_invalid_body_is_reported(place, store, body):
-    """A row that is not an event gives a sentence with the place, the event and the case."""
+    """A row that is not an event gives a sentence with the location, the event and the case."""
     store.append(log_of("c", 2))
     tamper(place, f"UPDATE {{schema}}events SET body = '{body}' WHERE number = 2")
 
@@ -305,8 +305,8 @@ def test_a_locked_store_says_so(place, store, opened):
     assert store.events("c") == log
 
 
-def test_writers_at_once_lose_nothing(place, opened):
-    """Processes that begin at once with an empty store and repeat what they are refused end with every event of each, once."""
+def test_concurrent_writers_lose_nothing(place, opened):
+    """Processes that start together on an empty store and retry after conflicts store each event exactly once."""
     writers = [writer(place, "c", name, 15, 2) for name in ("one", "two", "three")]
     message = [process.communicate(timeout=300) for process in writers]
 

@@ -1,6 +1,6 @@
-"""A writer in a process of its own: `python writer.py PLACE CASE NAME APPENDS EVENTS`; says `ready`, then each acknowledged number.
+"""A writer process: `python writer.py PLACE CASE NAME APPENDS EVENTS`. Prints `ready`, then each acknowledged number.
 
-Repeats what another writer was first with, and says `conflict` then. Goes on for ever where APPENDS is 0.
+After a conflict with another writer, it prints `conflict` and retries. If APPENDS is 0, it runs indefinitely.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""Asking a machine: what answers, what does not, what hangs, and that a table only asks."""
+"""Running the collector's commands: successes, failures and time-outs, and that all commands are read-only."""
 
 from __future__ import annotations
 
@@ -73,8 +73,8 @@ def sh(script: str, file: str = "a.txt", answers: tuple[int, ...] = (0,)) -> Run
     return Run(file, ("sh", "-c", script), answers)
 
 
-def test_the_table_only_asks():
-    """Every command is one that was reviewed, no file is one that holds keys, every field is in the catalogue, every name is used once."""
+def test_all_items_are_read_only():
+    """Every command was reviewed, no file contains keys, every field is in the catalogue, and every name is unique."""
     ways = [way for entry in ITEMS for way in entry.ways]
     files = [way.path for way in ways if isinstance(way, Copy)]
     queries = [way.given or way.command[-1] for entry in ITEMS if entry.login for way in entry.ways]
@@ -99,7 +99,7 @@ def test_readers_know_every_value_of_the_firmware_that_is_collected():
 
 @pytest.mark.parametrize(("tag", "taken"), [(AZURE_CHASSIS, True), ("INVENTORY-4711", False)])
 def test_an_asset_tag_is_taken_only_where_it_names_a_cloud(tag: str, taken: bool, tmp_path):
-    """The tags of other machines are their owner's."""
+    """The tags of other machines are private to their owner."""
     (tmp_path / "tag").write_text(tag + "\n")
     (found,) = asked([item(Copy("/tag", only=AZURE_CHASSIS))], tmp_path)
 
@@ -107,7 +107,7 @@ def test_an_asset_tag_is_taken_only_where_it_names_a_cloud(tag: str, taken: bool
     assert "4711" not in str(found)
 
 
-def test_the_first_way_that_answers_is_taken():
+def test_the_first_successful_alternative_is_used():
     """If a command is missing, fails or prints nothing, the next is tried; after a success, no further command runs."""
     (found,) = asked([item(Run("a.txt", ("no-such-command",)), sh("echo no >&2; exit 3"), sh(""), sh("echo yes"), sh("echo never"))])
 
@@ -115,8 +115,8 @@ def test_the_first_way_that_answers_is_taken():
     assert found.entry.exit_code == 0 and found.entry.size == 4
 
 
-def test_what_does_not_answer_says_why():
-    """Missing, failed with its first words (without their secrets), forbidden, silent and too long: each by its own name."""
+def test_each_failure_has_a_reason():
+    """Missing, failed (with its redacted first words), forbidden, no output and too long are distinguished."""
     entries = [
         result.entry
         for result in asked(
@@ -138,14 +138,14 @@ def test_what_does_not_answer_says_why():
     assert all(entry.reason for entry in entries)
 
 
-def test_an_answer_with_another_exit_code_is_an_answer_where_the_table_says_so():
+def test_a_nonzero_exit_code_is_accepted_if_the_item_allows_it():
     """`systemd-detect-virt` writes `none` and ends with 1; another code is still a failure."""
     kept, lost = asked([item(sh("echo none; exit 1", answers=(0, 1))), item(sh("echo none; exit 2", "b.txt", (0, 1)))])
 
     assert (kept.data, kept.entry.exit_code, lost.data) == (b"none\n", 1, None)
 
 
-def test_what_hangs_is_ended_with_its_children_and_the_rest_goes_on(tmp_path):
+def test_a_hanging_command_is_killed_with_its_children_and_collection_continues(tmp_path):
     """At the time limit the process group is killed, the item's alternatives are skipped, and the next item runs."""
     mark = tmp_path / "pids"
     hanging = sh(f"sleep 300 & echo $! > {mark}; sleep 300")
@@ -165,7 +165,7 @@ def test_what_hangs_is_ended_with_its_children_and_the_rest_goes_on(tmp_path):
 
 
 def test_a_file_replaces_a_failed_command_and_both_are_reported(tmp_path):
-    """The copy on disk is taken, and the manifest says instead of what."""
+    """The file on disk is collected, and the manifest names the command that it replaces."""
     (tmp_path / "cib.xml").write_text("<cib/>")
     found = asked([item(Run("cib.xml", ("sh", "-c", "exit 102")), Copy("/cib.xml"))], root=tmp_path)
 

@@ -65,7 +65,7 @@ def test_a_secret_behind_its_name_never_stays(form, name, before, after):
         ('<nvpair name="hexadecimal_kg" value="0f1e"/>', "0f1e"),
     ],
 )
-def test_secrets_that_are_known_by_their_own_form_go_too(text, gone):
+def test_secrets_with_a_recognisable_format_are_removed_too(text, gone):
     """Users of main.cf, addresses with passwords, mail, keys, tokens; the rest of the line stays where it can."""
     clean, count = redact(text.encode())
 

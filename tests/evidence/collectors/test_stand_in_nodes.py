@@ -57,7 +57,7 @@ def test_no_question_is_asked_that_a_node_can_answer(product, tmp_path, command)
 
 
 @pytest.mark.parametrize("product", ["sql-server", "patroni", "galera", "oracle-rac"])
-def test_no_database_is_logged_in_to_unasked(product, tmp_path, command):
+def test_no_database_login_happens_without_the_option(product, tmp_path, command):
     """No client is even started, the summary says what the option would add, and the release is known all the same."""
     node = stand_ins(product, tmp_path)[0]
     collection = node.collect()
@@ -82,7 +82,7 @@ def test_a_refused_login_is_tried_once_and_the_answer_names_what_is_missing(tmp_
     assert "Not collected: sqlcmd_version.txt." in said and "not fully read: systemctl_show.txt." in said
 
 
-def test_what_the_nodes_leave_in_doubt_is_still_asked(tmp_path, command):
+def test_facts_that_the_nodes_leave_uncertain_are_still_asked(tmp_path, command):
     """A second database on one node, a node that no fencing device names, and a device that is disabled."""
 
     def asked(nodes):
@@ -99,7 +99,7 @@ def test_what_the_nodes_leave_in_doubt_is_still_asked(tmp_path, command):
         assert "nodes.fencing_device" in asked([node])
 
 
-def test_a_machine_that_its_cluster_calls_otherwise_is_one_node(tmp_path):
+def test_a_machine_with_another_node_name_is_one_node(tmp_path):
     """What `uname` says under the host name belongs to the node that the cluster lists."""
     node = stand_ins("sql-server", tmp_path)[0]
     node.host = "db-17.example.net"
@@ -121,7 +121,7 @@ def test_credentials_reach_only_their_own_client(tmp_path):
 
 
 def test_root_runs_a_program_of_another_account_as_that_account():
-    """Who can replace a database's program must not become root by it."""
+    """A user who can replace a database's program must not gain root access through it."""
     if os.geteuid() != 0:
         pytest.skip("only root can run a program as another account")
     # Not below pytest's folder, which no other account may enter.

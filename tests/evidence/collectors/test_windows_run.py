@@ -107,7 +107,7 @@ def test_a_healthy_node_reports_no_failure_and_a_missing_product_in_one_line(col
     assert summary(collected / "hyper-v") == ["Exchange not found", "SQL Server not found", "VMware Tools not found"]
 
 
-def test_a_failure_is_written_down_and_ends_nothing(collected: Path):
+def test_a_failure_is_recorded_and_collection_continues(collected: Path):
     """One command throws, and one writes an error and returns nothing, which is not "none"."""
     assert [line for line in summary(collected / "troubled-instance") if line.startswith("not ")] == [
         "not collected: Get-ClusterNetwork: Access is denied for [mail address]",
@@ -134,7 +134,7 @@ def test_no_secret_or_serial_number_is_saved_and_times_are_culture_invariant(col
     assert len(times) == 2 * len(CLUSTERS) and all(re.fullmatch(r"20\d\d-\d\d-\d\dT\d\d:\d\d:\d\dZ", when) for when in times)
 
 
-def test_every_form_of_an_object_says_what_its_export_says(collected: Path):
+def test_every_format_of_an_object_gives_the_facts_of_its_export(collected: Path):
     """JSON, CSV, lists and tables, as PowerShell itself wrote them."""
 
     def facts(file: Path) -> set[tuple[object, ...]]:

@@ -1,4 +1,4 @@
-"""The PowerShell script, read by a parser: it only asks. `test_windows_run.py` runs it."""
+"""Parses the PowerShell script to show that it is read-only. `test_windows_run.py` runs it."""
 
 from __future__ import annotations
 
@@ -56,7 +56,7 @@ def test_the_script_is_powershell(parsed):
     assert len(parsed) > 1000
 
 
-def test_the_script_only_asks_and_writes_its_bundle(parsed):
+def test_the_script_only_reads_and_writes_its_bundle(parsed):
     """Every command and .NET call is on an allow-list, writes occur only where reviewed, and no text is run as code."""
     commands = [text for node, text in parsed if node.type == "command_name"]
     calls = {text for node, text in parsed for text in re.findall(r"\[[\w.]+\]::\w+(?=\()", text) if node.type == "invokation_expression"}
@@ -69,8 +69,8 @@ def test_the_script_only_asks_and_writes_its_bundle(parsed):
     assert re.findall(r"& (\$[\w.\[\]']+)", windows_script()) == ["$VMwareTool", "$Item.Get", "$Item['Keep']"]
 
 
-def test_the_script_asks_for_what_it_says(parsed):
-    """Each item has a name, a reason and a command; the items of the issue are among them."""
+def test_the_script_collects_the_documented_items(parsed):
+    """Each item has a name, a reason and a command, and the essential items are among them."""
     items = re.findall(r"@\{ Name = '([\w-]+)'; Why = '([^']+)'", windows_script())
     wanted = "Get-Cluster Get-ClusterNode Get-ClusterResource Get-ClusterQuorum Get-ClusterGroup Get-ClusterNetwork Get-ExchangeServer"
     wanted += " Get-MailboxServer Get-DatabaseAvailabilityGroup Win32_OperatingSystem Win32_ComputerSystem Get-Service Get-HotFix"

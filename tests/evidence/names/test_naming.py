@@ -1,4 +1,4 @@
-"""What values are called on the screen: names that people use, never identifiers."""
+"""Values are displayed by their usual names, never by identifiers."""
 
 from __future__ import annotations
 
@@ -51,7 +51,7 @@ def test_a_release_is_not_shown_by_its_identifier(field, value):
     assert not re.search(r"[a-z]-\d", name_of(field, value))
 
 
-def test_every_issuer_of_a_pack_that_ships_has_a_name_of_its_own():
+def test_every_issuer_of_a_built_in_pack_has_a_name_of_its_own():
     """No issuer is shown by its identifier."""
     issuers = {pack.issuer for pack in shipped_packs()}
 
@@ -60,7 +60,7 @@ def test_every_issuer_of_a_pack_that_ships_has_a_name_of_its_own():
     assert issuer_name("contoso-care") == "Contoso Care"
 
 
-def test_the_table_names_only_values_that_there_are():
+def test_the_table_names_only_existing_values():
     """A line of the table belongs to a value of its field, or to a series that has one."""
     for field, value in ((field, value) for field, own in table().items() if field != "issuer" for value in own):
         known = FIELDS[field].values

@@ -162,7 +162,7 @@ def test_a_typo_is_corrected_and_reported(text, field, value):
     assert made.corrections
 
 
-def test_what_is_known_beside_a_release_decides_whose_it_is():
+def test_the_known_product_determines_whose_release_it_is():
     """`2019` is a release of SQL Server where that is the product."""
     assert (
         understand("2019", field="workload.release", known={"workload.product": "sql-server"}).fields["workload.release"]
@@ -170,7 +170,7 @@ def test_what_is_known_beside_a_release_decides_whose_it_is():
     )
 
 
-def test_every_speaking_name_means_the_same_without_its_field():
+def test_every_distinctive_name_means_the_same_without_its_field():
     """A standalone name is recognised in a sentence, unless the tables mark it as weak."""
     weak = {**index().words["weak"], **index().words["silent"], **index().words["linux"]}
     wrong = []
@@ -196,8 +196,8 @@ def test_every_speaking_name_means_the_same_without_its_field():
         ("SQL 2019 AG", "workload.product", "workload.topology", "availability-group"),
     ],
 )
-def test_a_field_settles_what_a_sentence_would_leave_open(text, field, also, value):
-    """The year of a hypervisor is its version and the AG of a product is no company, where that field is written and only there."""
+def test_a_field_resolves_what_is_ambiguous_in_a_sentence(text, field, also, value):
+    """In its own field, and only there, a hypervisor's year is its version and a product's AG is not a company suffix."""
     assert understand(text, field=field).fields[also] == value
     assert also not in understand(text).fields
 

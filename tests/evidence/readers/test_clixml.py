@@ -211,7 +211,7 @@ def test_windows_names_its_release_edition_and_service_pack():
     }
 
 
-def test_a_client_is_no_server_of_the_same_build():
+def test_a_client_is_not_a_server_of_the_same_build():
     """Windows 10 and Windows Server 2016 share build 14393; a semi-annual release shares 17763 and has another caption."""
     assert values(windows("Microsoft Windows 10 Enterprise", 14393, kind=1), "nodes.os.release") == []
     assert values(windows("Microsoft Windows Server Datacenter", 17763), "nodes.os.release") == []

@@ -104,7 +104,7 @@ def test_links_are_counted_where_every_node_has_the_same_ones():
     assert "cluster.links" not in facts(changed)
 
 
-def test_an_interface_without_an_address_is_no_link():
+def test_an_interface_without_an_address_is_not_a_link():
     """Without a list of nodes, links are the interfaces that are bound to a network, each ring once."""
     interface = "\tinterface {{\n\t\tringnumber: {}\n\t\t{}\n\t}}\n"
     text = "totem {\n" + "".join(

@@ -10,7 +10,7 @@ from supportable.facts.fact import ABSENT
 
 
 @real
-def test_real_keys_say_what_was_read_in_them_by_eye():
+def test_real_keys_give_the_expected_facts():
     """The nodes have addresses and no names, so there is no list of nodes; there is no quorum device."""
     assert read_real("trento-agent", "gatherers", "corosynccmap-ctl.output") == {
         "cluster.stack": "corosync",

@@ -115,7 +115,7 @@ def test_every_real_output_is_read():
 
 @real
 def test_the_old_document_is_read():
-    """The `crm_mon` document of Pacemaker 1.1 of a HANA cluster says what was read in it by eye."""
+    """The `crm_mon` document from Pacemaker 1.1 on a HANA cluster gives the manually verified facts."""
     data = (EVIDENCE / "trento-agent" / "gatherers" / "crmmon.xml").read_bytes()
 
     # It has agents of the database and of the central services.

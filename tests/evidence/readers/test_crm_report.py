@@ -119,7 +119,7 @@ def test_damage_is_named_with_its_line(text: str, line: int):
 
 
 @real
-def test_a_real_report_says_what_was_read_in_it_by_eye():
+def test_a_real_report_gives_the_expected_facts():
     """The sysinfo of this SLES 15 SP1 crm report does not show the service pack."""
     report = EVIDENCE / "crmsh" / "crm-report-sles15sp1"
 

@@ -1,4 +1,4 @@
-"""The reader of ExchangeSetup.log: what it takes, what it refuses to believe, and that damage never breaks it."""
+"""The reader of ExchangeSetup.log: what it reads, which misleading entries it ignores, and damaged input."""
 
 from pathlib import Path
 
@@ -115,7 +115,7 @@ def test_a_build_number_needs_a_server_to_become_a_release():
         ("6.3.9600.0", "MailboxRole AdminToolsRole", (None, None, None)),
     ],
 )
-def test_a_version_before_6_2_is_what_windows_is(system: str, roles: str, expected: tuple[object, ...]):
+def test_a_windows_version_before_6_2_is_accurate(system: str, roles: str, expected: tuple[object, ...]):
     """From 6.2 on, Windows can report an older version. Earlier versions are accurate, and are servers if they have more than the tools."""
     entries = run(f"[0] The following roles are installed: {roles} ")
     found = facts(log(*(entry.replace("6.2.9200.0", system) for entry in entries)))
@@ -165,7 +165,7 @@ def test_preparing_the_directory_from_a_machine_without_exchange_shows_neither_p
     assert facts(log(*run(setting("DomainRole", "3"), COMPLETED), *preparing))["nodes.domain_role"] == "member-server"
 
 
-def test_of_several_runs_the_last_word_counts():
+def test_the_last_of_several_runs_takes_precedence():
     """Later lines describe the later state: a member server that was promoted is a domain controller."""
     found = observations(log(*run(setting("DomainRole", "3"), COMPLETED), *run(setting("DomainRole", "5"), version="15.2.1118.7")))
 

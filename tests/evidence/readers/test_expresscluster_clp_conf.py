@@ -90,7 +90,7 @@ def test_other_documents_with_the_same_root_are_left_alone():
 
 
 @real
-def test_the_real_configuration_says_what_was_read_in_it_by_eye():
+def test_the_real_configuration_gives_the_expected_facts():
     """NEC's own two-node Windows cluster."""
     assert facts((EVIDENCE / "windows_clp.conf").read_bytes()) == {
         "cluster.service": "expresscluster",

@@ -55,7 +55,7 @@ def test_devices_for_tests_are_not_counted_in_any_form(reader: str):
 
 
 @real
-def test_a_real_cluster_that_is_shot_by_ssh_has_no_fencing_device():
+def test_a_real_cluster_with_only_ssh_fencing_has_no_fencing_device():
     """The cluster of a real bug report with `external/ssh` alone has no device, and its source says why."""
     found = gather([EVIDENCE / "pacemaker" / "cib-2.1.9" / "novell-252693.xml"]).observations
     (observation,) = [

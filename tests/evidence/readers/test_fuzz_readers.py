@@ -1,4 +1,4 @@
-"""All readers under damage: whatever the bytes, they answer or say where they gave up; no two know the same file."""
+"""All readers with damaged input: they return facts or an error with a location, and no two recognise the same file."""
 
 from time import process_time
 
@@ -99,7 +99,7 @@ def test_each_sample_goes_to_its_reader_and_is_complete(module: str, name: str, 
     assert read(reader(module), data, name) if module == "validation_report" else list(reader(module).read(Evidence(name, data)))
 
 
-def test_no_reader_is_passed_over_by_its_words():
+def test_the_keyword_filter_never_skips_a_matching_reader():
     """Every file that a reader recognises contains one of its keywords, so the keyword filter never hides a file."""
     for _, name, data in ALL:
         evidence = Evidence(name, data)

@@ -13,7 +13,7 @@ PUPPET_FILES = sorted((EVIDENCE / "facterdb").glob("*.json")) if EVIDENCE.is_dir
 
 
 @real
-def test_real_facts_of_ansible_say_what_was_read_in_them_by_eye():
+def test_real_facts_of_ansible_give_the_expected_facts():
     """For Windows Server 2016, the service pack is part of the system name that .NET reports."""
     assert read_real("ansible-cmdb", "win2k8r2.local.json") == {
         "nodes of win2k8r2": "win2k8r2",
@@ -95,7 +95,7 @@ def test_a_machine_that_azure_gives_its_address_is_in_azure(lease: str, expected
 
 
 @real
-def test_a_real_discovery_of_a_cluster_says_what_was_read_in_it_by_eye():
+def test_a_real_discovery_of_a_cluster_gives_the_expected_facts():
     """The discovery holds the CIB: what it does not set is absent, and fencing devices are counted."""
     found = read_real("trento-agent", "discovery", "cluster", "expected_published_cluster_discovery.json")
 
@@ -116,7 +116,7 @@ def test_a_real_discovery_of_a_cluster_says_what_was_read_in_it_by_eye():
 
 @real
 def test_a_real_host_discovery_gives_no_release():
-    """`15-SP2` is a version of nothing in particular."""
+    """`15-SP2` does not identify an operating system."""
     machine = "thehostnamewherethediscoveryhappened"
 
     assert read_real("trento-agent", "discovery", "host", "expected_published_host_discovery.json") == {

@@ -124,7 +124,7 @@ def test_fencing_device_status_is_counted_only_as_complete_output():
 
 
 def test_cluster_conf_distinguishes_rgmanager_from_pacemaker():
-    """Under Pacemaker its only device hands fencing on."""
+    """Under Pacemaker, its only device delegates fencing."""
     own, handed_on = said("cman_cluster_conf", CLUSTER_CONF), said("cman_cluster_conf", CLUSTER_CONF.replace(b"fence_apc", b"fence_pcmk"))
 
     assert (own["cluster.service"], own["cluster.fencing_devices"], own["all nodes"]) == ("red-hat-cluster-suite", 1, ("n1", "n2"))

@@ -1,4 +1,4 @@
-"""The readers of what one machine says of itself: its release, name, hypervisor and hardware."""
+"""The readers of a machine's own description: its release, name, hypervisor and hardware."""
 
 import pytest
 
@@ -43,8 +43,8 @@ def test_a_system_that_no_policy_names_is_named_as_such(identity: str, version: 
 
 
 @real
-def test_the_real_os_release_is_none_that_policies_know():
-    """openSUSE Leap says no release: nothing is guessed from what it is like."""
+def test_the_real_os_release_matches_no_known_system():
+    """openSUSE Leap gives no release: nothing is guessed from `ID_LIKE`."""
     found = gather([EVIDENCE / "trento-agent" / "gatherers" / "os-release.basic"])
 
     assert (found.observations, [skipped.reason for skipped in found.unread]) == (
@@ -63,7 +63,7 @@ def test_a_name_is_translated_with_its_source():
     assert release.named_by.startswith("names/linux-releases.yaml: ")
 
 
-def test_a_shell_script_with_assignments_is_no_os_release():
+def test_a_shell_script_with_assignments_is_not_an_os_release():
     """Text with anything but assignments is not recognised."""
     assert not open_reader("os_release").READER.recognises(Evidence("a", b"ID=1\nNAME=2\necho $ID\n"))
 
@@ -146,7 +146,7 @@ def test_hardware_and_cloud_are_read_from_the_table():
         ("any", "Red Hat Enterprise Linux Server release 7.9 (Maipo)\n", {"nodes.os.release": "rhel-7", "nodes.os.minor_release": 9}),
     ],
 )
-def test_one_value_alone_says_what_its_file_is_named_for(name: str, text: str, expected: dict[str, object]):
+def test_a_single_value_is_interpreted_by_its_file_name(name: str, text: str, expected: dict[str, object]):
     """`uname` and `redhat-release` are recognised by content; other values need the file name."""
     assert said("machine_value", text, name) == expected
 
@@ -198,7 +198,7 @@ def test_systeminfo_says_what_windows_is_in_either_encoding():
     assert said("systeminfo", "\ufeff".encode("utf-16-le") + SYSTEMINFO.decode().encode("utf-16-le")) == expected
 
 
-def test_a_workgroup_is_no_domain():
+def test_a_workgroup_is_not_a_domain():
     """A stand-alone server shows its workgroup where others show their domain."""
     from supportable.facts.fact import ABSENT
 

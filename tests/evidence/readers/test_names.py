@@ -37,7 +37,7 @@ def test_words_of_commands_are_not_offered_to_inventories():
     assert not [name for name, entry in load_names().items() if "nodes.hypervisor" in (entry.meaning("oracle") or {})]
 
 
-def test_a_word_that_no_entry_names_is_nothing():
+def test_an_unlisted_word_gives_no_value():
     """A word is never guessed."""
     assert named("evidence/virtualisation", "docker") is None
     assert list(observed_by_name("evidence/virtualisation", "docker", Source("a", 1), "n")) == []

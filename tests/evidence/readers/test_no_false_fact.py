@@ -102,7 +102,7 @@ def changed(lines: list[str], module: str, chance: random.Random) -> Iterator[tu
 
 
 @pytest.mark.parametrize(("module", "number", "name", "data"), ALL)
-def test_a_text_that_suffered_says_less_and_nothing_else(module: str, number: int, name: str, data: bytes):
+def test_a_damaged_text_gives_fewer_facts_and_no_false_ones(module: str, number: int, name: str, data: bytes):
     """Noise, truncation, wrapped lines and unusual spaces can remove facts but never create one."""
     encoding = "utf-16" if data.startswith(b"\xff\xfe") else "cp932" if b"SJIS" in data else "cp850" if b"Dom\x84ne" in data else "utf-8"
     whole, lines = facts(name, data), data.decode(encoding).splitlines()

@@ -1,4 +1,4 @@
-"""Files that hold several files, and archives of machines: their parts are read as if they stood alone, at their own lines."""
+"""Files that contain several files, and machine archives: each part is read separately, with its original line numbers."""
 
 from evidence_samples import HOSTNAMECTL, OS_RELEASE, PCS_CONFIG, PCS_STATUS, RPM
 from supportable import read_evidence
@@ -53,7 +53,7 @@ def test_a_part_that_is_damaged_does_not_lose_the_others(tmp_path):
 
 
 def test_a_supportconfig_without_a_known_part_says_so(tmp_path):
-    """Sections that no reader knows are a reason, not a silence."""
+    """Unrecognised sections are reported, not silently ignored."""
     (tmp_path / "x.txt").write_bytes(LINE % b"Command" + b"# /bin/date\nMon Jan 1\n")
 
     assert [skipped.reason for skipped in read_evidence([tmp_path]).unread] == ["none of its sections has a recognised format"]

@@ -12,7 +12,7 @@ from supportable.facts.fact import ABSENT
 
 
 @real
-def test_a_real_status_of_rhel_8_says_what_was_read_in_it_by_eye():
+def test_a_real_status_of_rhel_8_gives_the_expected_facts():
     """Two nodes, one fencing device, quorum: `pcs` shows a fencing device with its class."""
     found = read_real("insights-core", "pcs_status__CLUSTER_OUTPUT_PACEMAKER_VERSION2.txt")
 

@@ -1,4 +1,4 @@
-"""What objects of PowerShell say about Windows clusters, Exchange, SQL Server and vSphere, as people paste them; and `.vmx`."""
+"""Facts about Windows clusters, Exchange, SQL Server and vSphere from pasted PowerShell objects and `.vmx` files."""
 
 from __future__ import annotations
 
@@ -182,7 +182,7 @@ def test_a_text_gives_its_facts_and_no_others(case: str):
     assert {field: values.get(field) for field in expected} == expected
 
 
-def test_every_telling_property_wakes_the_readers():
+def test_every_identifying_property_contains_a_reader_keyword():
     """A reader is tried only if one of its keywords occurs, so each identifying property set must contain a keyword."""
     words = [word.decode() for word in READERS["failover_cluster_json"]]
     silent = [

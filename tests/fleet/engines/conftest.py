@@ -1,4 +1,4 @@
-"""The two engines: DuckDB, and one Spark session for all tests. Where Java is missing they say so, and fail when CI=true."""
+"""The two engines: DuckDB, and one Spark session for all tests. Without Java the tests skip, or fail when CI=true."""
 
 from __future__ import annotations
 

@@ -53,7 +53,7 @@ def cheapest(ground, deployment):
 
 @for_samples(25, a_pack, a_fleet(4), in_turn([Level.FULL, Level.LIMITED]), in_turn([True, True, False, False]))
 def test_rows_of_one_configuration_have_plans_of_the_same_cost(pack, found, level, named):
-    """A row is at the level exactly if nothing is in its way; planning it alone costs what planning its configuration does."""
+    """A row is at the level exactly if no requirement is unmet; planning it alone costs the same as planning its configuration."""
     fleet = twins(found)
     known, ground, rows = judged(pack, fleet, level, (pack.issuer,) if named else ())
     plans = [cheapest(ground, deployment) for deployment in known.deployments]
@@ -70,7 +70,7 @@ def test_rows_of_one_configuration_have_plans_of_the_same_cost(pack, found, leve
 
 @for_samples(20, a_pack, a_fleet(4))
 def test_items_have_no_order(pack, found):
-    """A deployment whose items stand the other way round, under other names, is of the same configuration."""
+    """Reordering and renaming the items of a deployment does not change its configuration."""
     *_, rows = judged(pack, twins(found), Level.FULL, ())
     half = len(found)
 

@@ -84,7 +84,7 @@ def test_a_file_that_is_not_parquet_is_reported(tmp_path):
     assert list(tmp_path.iterdir()) == [file]
 
 
-def test_a_result_is_written_whole_or_not_at_all(tmp_path):
+def test_a_result_is_written_atomically(tmp_path):
     """What was written can be read; what broke in the middle leaves no file, and the old one as it was."""
     out = tmp_path / "out.parquet"
     with judging(TABLE, SMALL) as reader:

@@ -1,4 +1,4 @@
-"""The plain SQL of a joined pack gives the very masks that the lookup tables give."""
+"""The SQL for a joined pack gives the same masks as the lookup tables."""
 
 from __future__ import annotations
 

@@ -220,7 +220,7 @@ BROKEN = [
 
 
 @pytest.mark.parametrize(("name", "part"), BROKEN)
-def test_what_cannot_be_judged_is_one_sentence_and_leaves_nothing(name, part, broken, spark, tmp_path):
+def test_invalid_input_gives_one_sentence_and_no_output(name, part, broken, spark, tmp_path):
     """On every engine: no key, another type, no Parquet file, an executor that fails; no stack of Java or Python, and no output."""
     given = FleetQuestion(str(broken / f"{name}.parquet"), NORMAL, ("KB810986",), (), AS_OF, AS_OF)
 
@@ -307,7 +307,7 @@ def test_a_silent_server_times_out(monkeypatch):
     assert len(told.value.message.splitlines()) == 1 and told.value.hint
 
 
-def test_the_normal_form_is_written_whole_or_not_at_all(inventory, command, tmp_path):
+def test_the_normal_form_is_written_atomically(inventory, command, tmp_path):
     """The command writes one Parquet file; a mapping that does not fit, or another ending, leaves nothing."""
     table, mapping = inventory
     (tmp_path / "wrong.yaml").write_text(MAPPING.replace("host:", "hots:"))

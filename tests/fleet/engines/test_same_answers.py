@@ -73,7 +73,7 @@ def test_generated_packs_are_judged_alike(on_engine, fleet):
     assert differences(pack, fleet, on_engine(table_of(fleet), pack)) == []
 
 
-def test_each_generated_pack_has_the_same_ends(on_duckdb, fleet):
+def test_each_generated_pack_has_the_same_best_and_worst_tier(on_duckdb, fleet):
     """Whether it applies, and the best and worst tier, pack by pack."""
     table = table_of(fleet)
 

@@ -1,4 +1,4 @@
-"""One pass over a joined pack says what judging at each moment says; and a change has clauses behind it."""
+"""One pass over a joined pack equals evaluating each moment separately, and every change is caused by a clause."""
 
 from __future__ import annotations
 
@@ -49,7 +49,7 @@ def batch_of(fleet, made):
 
 @for_samples(120, some_packs, some_days, a_fleet(8))
 def test_every_moment_is_judged_as_its_own_packs_judge_it(packs, days, fleet):
-    """Level, ends and failing clauses at each moment are those of the packs selected for that day."""
+    """The level, its range and the failing clauses at each moment are those of the packs selected for that date."""
     packs = [pack._replace(id=f"p{at}") for at, pack in enumerate(packs)]
     moments = [[select(pack, (), day, "2026-01-01") for pack in packs] for day in days]
     made = compile_moments(join("issuer", moments))
@@ -71,8 +71,8 @@ def test_every_moment_is_judged_as_its_own_packs_judge_it(packs, days, fleet):
 
 
 @for_samples(120, a_dated_pack, some_days, a_fleet(8))
-def test_a_change_has_a_clause_behind_it_and_what_did_not_change_has_none(pack, days, fleet):
-    """Wherever the level or an end of it moves between two moments, a clause is named whose outcome differs between them."""
+def test_exactly_the_changes_are_attributed_to_a_clause(pack, days, fleet):
+    """If the level or its range changes between two moments, a clause with a different outcome is named."""
     moments = [[select(pack, (), day, "2026-01-01")] for day in days]
     # Another revision of the pack, in which every cap is the lowest.
     lowered = [clause._replace(caps="worst") if clause.caps else clause for clause in moments[-1][0].clauses]

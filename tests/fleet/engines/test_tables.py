@@ -186,7 +186,7 @@ def test_tables_too_large_for_one_group_are_the_same_by_steps(pack, fleet, limit
 
 
 @pytest.mark.parametrize("truth", list(Truth))
-def test_a_part_that_reads_nothing_may_be_a_step_of_its_own(truth, monkeypatch):
+def test_a_constant_part_can_be_a_separate_step(truth, monkeypatch):
     """A constant beside parts that fill their tables counts in every row."""
     for name in ("GROUP_MIN", "GROUP_MAX", "DERIVED_MAX"):
         monkeypatch.setattr(lookup, name, 2)
@@ -349,8 +349,8 @@ def test_same_and_count_at_their_edges():
     assert _differences(list(_results(pack, [_batch(fleet, SCHEMA)])), _expected(pack, fleet)) == []
 
 
-def test_a_name_that_its_field_does_not_list_is_in_no_order():
-    """Such a name is present and equals no other; before or after another it is unknown, as the reference has it."""
+def test_an_unlisted_name_has_no_order():
+    """Such a name is present and equals no other; comparing its order is unknown, as in the reference evaluator."""
     release = "nodes.os.release"
     atoms = [Is(release, ("rhel-8", ABSENT)), Order(release, "at_least", "rhel-8"), Order(release, "below", "rhel-8"), Present(release)]
     listings = [Listing((Item("n", own, values_of(own)),), True) for name in ("", "made-up", "rhel-9") for own in [{release: Known(name)}]]

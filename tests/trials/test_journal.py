@@ -135,7 +135,7 @@ def test_a_changed_lab_file_is_refused(lab):
     ],
 )
 def test_a_journal_that_is_invalid_is_reported_and_not_modified(lab, change, part):
-    """A whole line that is not what was written gives a sentence with its place; nothing is skipped, run or written."""
+    """A whole line that is not what was written gives a sentence with its location; nothing is skipped, run or written."""
     lab.write(PLAIN)
     performed(lab)
     path = lab.out / "journal.jsonl"
@@ -161,7 +161,7 @@ def test_a_folder_with_other_things_in_it_is_refused(lab):
         performed(lab)
 
 
-def test_a_disk_without_room_gives_one_sentence_and_loses_nothing(lab):
+def test_a_full_disk_gives_one_sentence_and_loses_nothing(lab):
     """Evidence or journal that cannot be written ends the run after tear-down; with room again it goes on to the end."""
     long = {"trigger": "yes words | head -c 50000", "probe": "exit 1", "tear_down": "touch torn"}
     lab.write({"a": {**long, "tear_down_once": "touch stopped"}})

@@ -1,4 +1,4 @@
-"""The outputs that administrators have, scored by the expectations that lie beside them in the folder `shared`."""
+"""Scores the readers on typical command outputs, using the expected facts stored with them in the folder `shared`."""
 
 from __future__ import annotations
 

@@ -16,8 +16,8 @@ DAY = "2026-12-18"
 QUESTION = Question(as_of=DAY, known=DAY)
 
 
-def test_the_pack_of_a_later_day_has_the_clauses_and_rows_of_that_day():
-    """On every day on which a pack that ships changes."""
+def test_the_pack_of_a_later_date_has_the_clauses_and_rows_of_that_date():
+    """This is checked for every date on which a built-in pack changes."""
     compared = 0
     for dated, written in zip(PacksByDay(QUESTION).dated(), map(PackSelector, shipped_packs()), strict=True):
         for day in (day for day in written.calendar.as_of if DAY < day < "2040"):
@@ -29,7 +29,7 @@ def test_the_pack_of_a_later_day_has_the_clauses_and_rows_of_that_day():
     assert compared > 50
 
 
-def test_the_end_of_an_assumed_release_is_no_deadline():
+def test_the_end_of_support_of_an_assumed_release_is_not_a_deadline():
     """vSphere 8.0 ends before Windows Server 2022. That counts where it was named, and not where it was assumed."""
     packs, issuers = PacksByDay(QUESTION), ("microsoft", "broadcom")
     days = ExpiryFinder(Requirements(packs.on(DAY, issuers), Level.FULL), packs.dated(issuers), DAY, DAY, surely=True)

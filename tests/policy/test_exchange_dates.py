@@ -1,4 +1,4 @@
-"""Exchange on a past day: no answer rests on a release or an update that had not come out."""
+"""Exchange on past dates: no answer relies on a release or an update that did not exist yet."""
 
 from __future__ import annotations
 
@@ -27,19 +27,19 @@ def answer(workload: dict[str, object], windows: str, *, day: str, known: str = 
         ({"release": "2019"}, "2019", "2018-11-12", "2018-11-13"),
     ],
 )
-def test_what_is_not_out_yet_is_not_covered(workload, windows, before, first):
+def test_an_unreleased_version_is_not_covered(workload, windows, before, first):
     """A release of Exchange or Windows, a service pack or an update is supported from its first day on, and not covered before."""
     assert [answer(workload, windows, day=day).status for day in (before, first)] == ["not-covered", "supported"]
 
 
-def test_a_disputed_pair_is_no_yes():
+def test_a_disputed_pair_is_never_supported():
     """Exchange 2007 SP3 on Windows Server 2008 R2, on which the pages disagree, is not covered, and what would settle it is named."""
     found = answer({"release": "2007", "service_pack": 3}, "2008-r2", day="2012-06-30")
 
     assert found.status == "not-covered" and "announcement" in found.looked_for[0]
 
 
-def test_an_end_is_known_from_the_oldest_revision_that_has_it():
+def test_an_end_date_is_known_from_the_oldest_revision_that_has_it():
     """The end of Exchange 2010 counts from the first files of the life-cycle data, not from the last."""
     assert answer({"release": "2010"}, "2012", day="2020-11-01", known="2020-11-01").status == "not-supported"
 
@@ -64,8 +64,8 @@ def test_the_assumed_update_is_the_latest_on_the_date(release, windows, day, upd
     ("release", "windows", "known"),
     [("2019", "2022", "2021-08-17"), ("2019", "2025", "2024-10-31"), ("subscription-edition", "2022", "2025-06-30")],
 )
-def test_a_life_cycle_that_is_not_published_yet_is_no_yes_and_no_end(release, windows, known):
-    """By what was known before a release came out, a later day with it is neither supported nor past an end."""
+def test_an_unpublished_life_cycle_gives_neither_support_nor_an_end_date(release, windows, known):
+    """With only the data from before a release, a later date is neither supported nor past end of support."""
     found = answer({"release": release}, windows, day="2025-09-01", known=known)
 
     assert found.status != "supported" and not any("ended" in finding.text for finding in found.findings)
@@ -89,8 +89,8 @@ def test_paid_updates_are_offered_while_they_are_sold():
         ),
     ],
 )
-def test_what_was_ruled_out_on_a_day_is_not_supported(workload, node, day):
-    """What Microsoft ruled out for Exchange on a day is not supported on it, whatever a later page says."""
+def test_a_past_exclusion_applies_on_its_dates(workload, node, day):
+    """What Microsoft excluded for Exchange on a date is not supported on that date, regardless of later pages."""
     nodes = [{"name": name, "os": {"release": "windows-server-2022"}, **node} for name in "AB"]
     facts = {"workload": {"product": "exchange-server", **workload}, "cluster": {"service": "mscs"}, "nodes": nodes}
 
@@ -98,7 +98,7 @@ def test_what_was_ruled_out_on_a_day_is_not_supported(workload, node, day):
 
 
 @pytest.mark.parametrize("cluster", [{"shared_volumes": True}, {"storage_spaces_direct": True}])
-def test_what_a_dag_of_today_does_not_have_is_no_yes(cluster):
+def test_storage_that_a_current_dag_does_not_use_is_not_supported(cluster):
     """That Windows has a kind of cluster storage does not make it supported in a DAG."""
     nodes = [{"name": name, "os": {"release": "windows-server-2022"}} for name in "AB"]
     workload = {"product": "exchange-server", "release": "subscription-edition"}

@@ -1,4 +1,4 @@
-"""Kinds of false answers, each ruled out over the whole catalogue, so that a release added to it is held to them, too."""
+"""Classes of wrong answers, each tested over the whole catalogue, so that new releases are covered automatically."""
 
 from __future__ import annotations
 
@@ -74,7 +74,7 @@ def faults() -> Iterator[tuple[str, Deployment]]:
 
 
 def test_no_fault_of_a_release_passes_on_the_next():
-    """What a clause refuses on the release before the newest, of any product or system, is no yes on the newest."""
+    """A configuration that fails on the second-newest release of any product or system is not supported on the newest."""
     passed = set()
     for (clause, fault), (*_, before, newest) in product(faults(), (*RELEASES, *OF_SYSTEMS)):
         named = {fault.values.get(RELEASE), *(node.values.get(SYSTEM) for node in fault.listing("nodes").items)}
@@ -105,7 +105,7 @@ def test_no_default_breaks_a_clause_for_any_newest_release(release):
         ("postgresql-15", "rhel-7"),
     ],
 )
-def test_a_system_that_carries_one_release_does_not_carry_the_newest_for_that(older, system):
+def test_support_for_one_release_on_a_system_does_not_extend_to_the_newest(older, system):
     """No list of systems is used for all releases of its product together."""
     newest = next(family[-1] for family in RELEASES if older in family)
 
@@ -152,7 +152,7 @@ def test_nodes_of_two_minor_releases_are_never_supported(system, field, first, o
 
 
 def test_life_cycles_alone_support_no_cluster():
-    """Where the documents on clusters are missing, an ordinary cluster within its life cycle is not covered, and never supported."""
+    """Without documents on clusters, a typical cluster within its life cycle is not covered, and never supported."""
     packs = prepare([pack for pack in shipped_packs() if pack.id.endswith("-lifecycle")], as_of=DAY, known=DAY)
     for name in sorted(set(SYSTEMS) - {"exchange-2019"}):
         made = deployment(SYSTEMS[name])
@@ -160,8 +160,8 @@ def test_life_cycles_alone_support_no_cluster():
         assert answer_of(Judgement(made, judge(made, packs), DAY, DAY)).status == "not-covered", name
 
 
-def test_every_release_comes_to_its_end_without_a_service_pack_being_named():
-    """Long after, the release alone is enough for the finding on its own end, of every product and system."""
+def test_every_release_expires_without_a_stated_service_pack():
+    """Long after the end of support, the release alone is enough for the finding, for every product and system."""
     day = "2045-01-01"
 
     def ends(release):
@@ -177,15 +177,15 @@ def findings():
 
 
 def test_an_earlier_cut_off_never_makes_an_ended_release_supported(findings):
-    """Of every product and system, a release that had ended on a day is not supported by what was known on that day."""
+    """For every product and system, an expired release is not supported by the data that was published on that date."""
     ended = [release for release, found in findings.items() if any(" ended " in finding.text for finding in found)]
 
     assert len(ended) > 40
     assert [release for release in ended if answer(release, day=PAST, known=PAST).status == "supported"] == []
 
 
-def test_everything_that_is_sold_after_an_end_is_offered_in_an_answer(findings):
-    """Each extension that a pack knows stands, for some release, as "unless you bought" in a finding of that vendor."""
+def test_every_extended_support_offer_appears_in_an_answer(findings):
+    """Each extension in a pack appears as "unless you bought" in a finding of that vendor, for some release."""
     sold = {(pack.issuer, clause.offer.name) for pack in shipped_packs() for clause in pack.clauses if clause.offer}
     found = [entry for many in findings.values() for entry in many]
 
@@ -194,8 +194,8 @@ def test_everything_that_is_sold_after_an_end_is_offered_in_an_answer(findings):
     } == sold
 
 
-def test_no_hypervisor_is_taken_for_another():
-    """On no RHEL in support is a guest supported for what its hypervisor is built on: only those pass that Red Hat's list names."""
+def test_no_hypervisor_is_mistaken_for_another():
+    """On every supported RHEL, only the hypervisors on Red Hat's list pass, not others that are built on them."""
     passed = {
         hypervisor
         for hypervisor, system in product(FIELDS["nodes.hypervisor"].values, ("RHEL 8", "RHEL 9", "RHEL 10"))
@@ -207,7 +207,7 @@ def test_no_hypervisor_is_taken_for_another():
 
 @pytest.mark.parametrize("release", ["2008-r2", "2012"])
 def test_no_instance_of_standard_edition_is_supported_on_three_nodes(release):
-    """Where nobody says which nodes may run it, two are supported and three are not known to be, whichever page was read."""
+    """If the possible owners are unstated, two nodes are supported and three are undecided, for every source page."""
     workload = {**sql_server(release, "failover-cluster-instance"), "edition": "standard"}
     found = [advice("Windows Server 2012", workload, nodes=count, day="2014-06-01").answer.status for count in (2, 3)]
 

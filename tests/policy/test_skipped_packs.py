@@ -62,8 +62,8 @@ def pack(tmp_path, cache) -> Iterator[Path]:
         entry.unlink()
 
 
-def test_a_pack_that_ships_is_closed_only_where_it_says_nothing(cache):
-    """Of the deployments of all stories and all examples, a pack is closed for those to which no clause of it applies, and for no other."""
+def test_a_built_in_pack_is_skipped_only_if_it_does_not_apply(cache):
+    """For all scenarios and examples, a pack is skipped exactly if none of its clauses applies."""
     asked = [read_evidence([path]).deployment for path in STORIES]
     asked += [
         checking.example_deployment(example) for pack in shipped_packs() for clause in pack.clauses for example in clause.examples[:1]
@@ -86,7 +86,7 @@ def test_a_pack_that_ships_is_closed_only_where_it_says_nothing(cache):
 
 @pytest.mark.parametrize("story", TOLD)
 def test_every_format_has_the_same_bytes_however_packs_are_opened(cache, story, monkeypatch):
-    """A report with closed packs is the report of all packs opened, and a text opens none; where there is a waiver none is closed."""
+    """Skipping packs changes no report, and a text report loads none of them; with a waiver, no pack is skipped."""
     evidence = [ROOT / "tests" / "scenarios" / story / "evidence"]
     for _ in range(2):
         late = checking.check(evidence, as_of=DAYS[0], known=DAYS[1], cache=cache)
@@ -104,7 +104,7 @@ def test_every_format_has_the_same_bytes_however_packs_are_opened(cache, story, 
         assert checking.render(late, form) == checking.render(plain, form), form
 
 
-def test_where_every_pack_is_silent_the_text_says_why(cache, tmp_path):
+def test_the_text_explains_why_no_pack_applies(cache, tmp_path):
     """An uncovered deployment gets the same report from packs that were not loaded."""
     file = tmp_path / "d.yaml"
     file.write_text(SILENT)
@@ -130,7 +130,7 @@ def silent(tmp_path):
 
 
 def test_a_skipped_pack_applies_as_soon_as_its_files_do(cache, pack, silent):
-    """A pack that was closed is judged as changed once a file of it changes, comes or goes."""
+    """A skipped pack is evaluated again when one of its files is changed, added or removed."""
     assert [own_pack(cache, pack, silent).skipped is None for _ in range(2)] == [True, False]
 
     (pack / "clauses" / "one.yaml").write_text((pack / "clauses" / "one.yaml").read_text().replace("exchange-server", "other"))
@@ -141,8 +141,8 @@ def test_a_skipped_pack_applies_as_soon_as_its_files_do(cache, pack, silent):
     assert [own_pack(cache, pack, silent).pack.clauses for _ in range(2)] == [(), ()]
 
 
-def test_what_is_set_aside_and_asked_for_by_name_is_the_same_from_the_cache(cache, pack, silent):
-    """A closed pack names what its dates set aside; where documents are asked for by name, a silent pack that holds one is judged."""
+def test_excluded_and_requested_documents_are_the_same_from_the_cache(cache, pack, silent):
+    """A skipped pack reports what its dates exclude, and is evaluated if it has a document that was requested by name."""
     head = pack / "pack.yaml"
     old = next(line for line in head.read_text().splitlines() if "{id: VENDOR1" in line)
     head.write_text(head.read_text() + old.replace("VENDOR1", "OLD").replace("title", 'effective: {until: "2020-01-01"}, title') + "\n")
@@ -158,7 +158,7 @@ def test_what_is_set_aside_and_asked_for_by_name_is_the_same_from_the_cache(cach
 
 
 def test_a_pack_that_changes_while_it_is_read_is_read_again(cache, pack, monkeypatch):
-    """What was compiled from files is kept under the stamp that they had before they were read."""
+    """A compiled pack is cached under the stamp that its files had before they were read."""
     load_pack = pack_store.load_pack
 
     def load_and_change(folder: Path, **options: bool):
@@ -175,7 +175,7 @@ def test_a_pack_that_changes_while_it_is_read_is_read_again(cache, pack, monkeyp
 @pytest.mark.parametrize("share", [0.0, 0.3, 0.6, 0.9])
 @pytest.mark.parametrize("which", ["vendor-pack-*", "heads-*"])
 def test_a_damaged_entry_is_rebuilt(cache, pack, silent, which, share):
-    """Cut anywhere, or empty from there on, the entries of a pack or of the heads of all give the packs that the files give."""
+    """After a cache entry of a pack or of the heads is truncated or blanked anywhere, the result still matches the files."""
     whole = own_pack(cache, pack)
     own_pack(cache, pack, silent)
     entries = {entry: entry.read_bytes() for entry in cache.glob(which)}
@@ -189,8 +189,8 @@ def test_a_damaged_entry_is_rebuilt(cache, pack, silent, which, share):
         assert found.skipped
 
 
-def test_heads_say_on_each_day_what_the_packs_of_that_day_say(cache, pack, silent):
-    """Kept for one day after the other, the heads close a pack where the pack of that day is silent, with what the day sets aside."""
+def test_cached_heads_agree_with_the_packs_on_each_date(cache, pack, silent):
+    """On consecutive dates, the heads skip a pack exactly if it does not apply, and report what the date excludes."""
     head = pack / "pack.yaml"
     old = next(line for line in head.read_text().splitlines() if "{id: VENDOR1" in line)
     dated = 'effective: {from: "2019-01-01", until: "2020-01-01"}, title'
@@ -205,7 +205,7 @@ def test_heads_say_on_each_day_what_the_packs_of_that_day_say(cache, pack, silen
     assert found.skipped
 
 
-def test_a_form_serves_every_day_with_the_same_clauses(cache):
+def test_a_compiled_pack_serves_every_date_with_the_same_clauses(cache):
     """From one cache, on one day after the other, every pack is what `select` makes of its files, and its function has those tables."""
     kept = Cache(cache)
     for folder in pack_folders():
@@ -217,7 +217,7 @@ def test_a_form_serves_every_day_with_the_same_clauses(cache):
 
 
 def test_code_of_another_python_is_compiled_again(cache, pack, monkeypatch):
-    """Marshalled code is used only by the Python that made it; another compiles the kept text once, and parses no pack."""
+    """Marshalled code is used only by the Python that made it; another compiles the stored text once, and parses no pack."""
     with monkeypatch.context() as other:
         other.setattr(cache_module, "_PYTHON", ("another",))
         other.setattr(cache_module, "marshal", SimpleNamespace(dumps=lambda _: b"not for this Python"))

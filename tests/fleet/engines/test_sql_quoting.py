@@ -1,4 +1,4 @@
-"""What a pack or a user writes reaches an engine as a value, never as SQL; versions order in SQL as they do in Python."""
+"""Text from a pack or a user reaches an engine as a value, never as SQL; versions sort in SQL as they do in Python."""
 
 from __future__ import annotations
 
@@ -49,7 +49,7 @@ VERSIONS = st.text(st.sampled_from("0019aZ.- _é"), max_size=12) | st.lists(st.i
 )
 
 
-def test_a_text_is_itself_in_duckdb():
+def test_a_string_literal_preserves_its_text_in_duckdb():
     """Whatever a text holds, its literal has that value and nothing else."""
     with duckdb.connect() as connection:
         for text in drawn(TEXT, 300):
@@ -66,7 +66,7 @@ def test_a_literal_holds_only_plain_letters(text):
         assert not set(inside[1]) & set("'\"\\`$;{}()*\n\x00")
 
 
-def test_a_text_is_itself_in_spark(spark):
+def test_a_string_literal_preserves_its_text_in_spark(spark):
     """The same, for many texts in one query."""
     texts = NASTY + drawn(TEXT, 150)
 
@@ -76,7 +76,7 @@ def test_a_text_is_itself_in_spark(spark):
 
 
 @pytest.mark.parametrize("name", [*NASTY[:5], "a.b|c", 'a"b`c'])
-def test_a_name_is_itself(spark, name):
+def test_a_quoted_column_name_is_preserved(spark, name):
     """A quoted name of a column is that column, whatever it holds."""
     assert duckdb.connect().sql(f"SELECT 1 AS {DUCKDB.identifier(name)}").columns == [name]
     assert spark.sql(f"SELECT 1 AS {SPARK.identifier(name)}").columns == [name]
@@ -121,7 +121,7 @@ def test_versions_are_read_alike_in_sql(spark):
     assert [row.v for row in spark.sql(query(SPARK)).collect()] == expected
 
 
-def test_a_condition_alone_can_be_asked():
+def test_a_single_condition_can_be_queried():
     """`condition_query` gives the truth of each condition for each row."""
     fleet = table_of(numbered([deployment_of("", {"cluster.name": Known("a")}), deployment_of("", {})]))
     asked = [Is("cluster.name", ("a",)), Always(Truth.UNKNOWN)]

@@ -1,4 +1,4 @@
-"""What people paste, by the expectations that lie beside the texts in the folder `shared`."""
+"""Tests the readers on pasted texts, using the expected facts stored with them in the folder `shared`."""
 
 from __future__ import annotations
 
@@ -31,14 +31,14 @@ def written(value: object) -> object:
     return str(value).lower()
 
 
-def test_the_expectations_are_there(shared):
+def test_the_expectations_exist(shared):
     """Without the folder, the other tests here would silently have no cases."""
     assert CASES
 
 
 @pytest.mark.parametrize("case", CASES, ids=[case["file"] for case in CASES])
-def test_a_pasted_text_gives_what_its_expectation_says(case):
-    """Where a fact may stay unknown, it is never another one."""
+def test_a_pasted_text_gives_its_expected_facts(case):
+    """A fact that is allowed to stay unknown never has a wrong value."""
     found = read_evidence([FOLDER / case["file"]])
     better = {field: value for field, value, _ in [BETTER[case["file"]]]} if case["file"] in BETTER else {}
     deployment = found.deployment

@@ -1,4 +1,4 @@
-"""Answers for many deployments share their work, and stay what each would be alone."""
+"""Answers for many deployments share cached work, and equal the answers computed separately."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ def drawn_row(drawn: random.Random) -> dict:
 
 
 def test_an_answer_among_many_lacks_only_passed_checks_and_notes_on_documents():
-    """Whatever was answered before with the same memory, the brief answer is that of `check`."""
+    """Regardless of what the shared cache holds, the brief answer agrees with that of `check`."""
     packs, memory, drawn = prepare(shipped_packs(), as_of=DAY, known=DAY), SharedCache(), random.Random(1)
     statuses = set()
     for _ in range(120):

@@ -28,7 +28,7 @@ def closed_by_others(rehearsed):
 
 
 def test_no_outcome_is_worse_than_the_worst(mail):
-    """Of all ends with the customer's duties done none is worse than `worst`, of all others none is worse than `neglectful`."""
+    """No outcome is worse than `worst` if the customer's duties are fulfilled, or worse than `neglectful` otherwise."""
     for dutiful, worst in ((True, mail.rehearsal.worst), (False, mail.rehearsal.neglectful)):
         ends = [end_of(state) for state in closed_by_others(mail) if (not left_undone(state, mail.duties)) is dutiful]
         assert worst is not None and worst.end == max(ends, key=END_ORDER.index)
@@ -37,13 +37,13 @@ def test_no_outcome_is_worse_than_the_worst(mail):
 
 
 def test_a_customer_who_engages_the_vendor_is_not_left_alone(mail):
-    """By KB 810986 the customer who does its own duty is at worst referred to a vendor it has engaged, else to one nobody did."""
+    """Under KB 810986, the worst outcome is a referral: to an engaged vendor if the customer fulfils its duty, else to one that is not."""
     assert mail.rehearsal.worst.end == "referred to the vendor, whom the customer engaged"
     assert mail.rehearsal.neglectful.end == "referred to the vendor, whom nobody engaged"
     assert [clause.id for clause in mail.rehearsal.neglectful.neglected] == ["kb810986.customer-engages-vendor"]
 
 
-def test_what_is_left_undone_is_a_duty_of_the_customer_that_applies(mail):
+def test_only_applicable_customer_duties_are_listed_as_not_done(mail):
     """Only duties of the customer that apply and are unfulfilled are listed as not done."""
     applying = {duty.clause for duty in mail.duties if duty.applies is not FALSE and duty.clause.party == "customer"}
     for state in mail.rehearsal.exploration.steps:
@@ -52,7 +52,7 @@ def test_what_is_left_undone_is_a_duty_of_the_customer_that_applies(mail):
 
 
 def test_a_case_whose_cluster_service_was_removed_is_not_closed_as_referred(mail):
-    """Whoever has removed the cluster service has no use for its vendor: that case is resolved or withdrawn."""
+    """After the cluster service is removed, its vendor is not needed: the case is resolved or withdrawn."""
     assert {state.end for state in mail.rehearsal.exploration.steps if state.removal == "done" and not state.is_open} == {
         "resolved",
         "withdrawn",
@@ -60,7 +60,7 @@ def test_a_case_whose_cluster_service_was_removed_is_not_closed_as_referred(mail
 
 
 def test_every_move_is_drawn_or_listed(mail):
-    """Each move of the exploration is an edge of the picture, or stands among what happens within stages; edges lead on, never back."""
+    """Each move is an edge of the diagram or is listed within a stage; edges never lead back."""
     exploration = mail.rehearsal.exploration
     edges = picture(exploration)
     told = {(edge.party, edge.words, edge.clause) for edge in (*edges, *within_stages(exploration))}

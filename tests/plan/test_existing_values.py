@@ -1,4 +1,4 @@
-"""The values that plans may lead to: over all pairs, those that go together by life cycles and documentation, and no others."""
+"""Plans lead only to combinations of values that exist according to life cycles and documentation."""
 
 from __future__ import annotations
 
@@ -55,7 +55,7 @@ def last_of(release_field: str, field: str, release: str) -> int | None:
 
 
 @pytest.mark.parametrize(("release_field", "field"), PAIRS, ids=["systems", "products"])
-def test_no_plan_leads_to_a_service_pack_that_there_never_was(release_field, field):
+def test_no_plan_leads_to_a_nonexistent_service_pack(release_field, field):
     """Over all pairs of a release and a service pack: the model has each up to the last that a life cycle names, and none after it."""
     model, checked = load_model(None), 0
     ground = Requirements([], Level.FULL, (), model.rules)
