@@ -64,7 +64,7 @@ class Server:
         return time.perf_counter() - due
 
     def plan_until(self, done: Event) -> int:
-        """Ask for one plan after the other, each for another day, so that none is remembered."""
+        """Request plans continuously, each for a different date, so that none is cached."""
         plans = 0
         while not done.is_set():
             path = f"{API}/deployments/old/plan?order=true&until={date.today() + timedelta(next(HORIZONS))}"

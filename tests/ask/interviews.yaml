@@ -1,5 +1,5 @@
-# Twenty systems, and what their owner answers when asked for a fact; whatever is not here nobody knows.
-# `status` is what at most seven questions come to. The systems were made up for these tests; what they are answered follows from the packs.
+# Twenty systems, with their owner's answers to questions. Any other fact is answered with "don't know".
+# `status` is the result after at most seven questions. The systems are invented; their statuses follow from the packs.
 exchange-2019-dag:
   status: not-supported
   answers: {workload.product: Exchange Server, workload.release: "2019", nodes.os.release: Windows Server 2022, nodes.virtual: physical, workload.cumulative_update: CU15, workload.topology: DAG}

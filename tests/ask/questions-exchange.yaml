@@ -1,4 +1,4 @@
-# Questions about Exchange Server, and what the vendor's own document comes to on 18 December 2026. They are model-written and model-labelled:
+# Questions about Exchange Server, with the answer of the vendor's own document on 18 December 2026. They are model-written and model-labelled:
 # read from the document that `by` names. `no` is not supported, or limited where the document names no grade for it.
 - {ask: "Was Exchange 2019 on Windows Server 2022 supported in August 2021?", is: "no", by: Exchange Server supportability matrix}
 - {ask: "Was Exchange 2019 on Windows Server 2022 supported in June 2022?", is: "yes", by: Exchange Server supportability matrix}

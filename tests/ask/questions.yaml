@@ -1,4 +1,4 @@
-# Questions as administrators type them, and what the vendor's own document comes to on 18 December 2026. The labels are model-labelled: read from
+# Questions as administrators type them, with the answer of the vendor's own document on 18 December 2026. The labels are model-labelled: read from
 # the document that `by` names. `no` is not supported, or limited where the document names no grade for it.
 - {ask: SQL 2017 FCI on WS2025, is: "no", by: KB 2681562}
 - {ask: "SQL Server 2016 SP3 AlwaysOn AG, Windows Server 2022, 3 nodes", is: "no", by: KB 2681562}

@@ -1,4 +1,4 @@
-# Texts in the forms that public threads and manuals have them, written anew. `gives` must be known, `never` must not; `all nodes` is the
+# Newly written texts in the formats of public threads and manuals. `gives` must be known, `never` must not; `all nodes` is the
 # complete list. The expectations are model-labelled.
 status indented by one blank:
   text: |
