@@ -32,6 +32,7 @@ ELSEWHERE = {
     "policy update": "changes the packs of a person; tests/authoring/test_updating.py does it in a folder of its own",
     "^serve(?! site| unit)": "needs a running console; tests/serve/test_running.py runs these lines",
     "collect --send": "needs a running server; tests/serve/test_node_reports.py has one",
+    "^mcp$": "waits for a client; tests/test_mcp.py is one",
     "mutate": "takes a minute; `make test` runs it",
     "lint": "takes long; `make test` runs it",
     "collect --login": "would log in to the databases of this machine; tests/evidence/collectors starts its own",

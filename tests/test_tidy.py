@@ -89,9 +89,9 @@ OUTER_FOLDERS = ("cli", "evidence/collectors", "fleet/engines", "fleet/inventory
 OUTER = {
     "": "__init__ advisor checking",
     "ask": "phrase_index",
-    "authoring": "catalogue_files checkouts imports maintenance life_cycle_files lint new packs schemas updating work_lists",
+    "authoring": "catalogue_files checkouts imports life_cycle_files lint maintenance new packs schemas updating work_lists",
     "authoring/feeds": "__init__ commands fetching keys publishing",
-    "case": "casework evidence case_policy packets rehearsal_setup reports reproduction",
+    "case": "case_policy casework evidence packets rehearsal_setup reports reproduction",
     "case/stores": "places postgresql sqlite",
     "evidence": "bundle_writing bundles collect read tars why zips",
     "evidence/names": "table",

@@ -23,7 +23,7 @@ def supported_if(*conditions: str) -> Answer:
 
 def test_the_headline_names_the_first_condition_and_counts_the_others():
     """The other conditions are listed below it."""
-    answer = supported_if("fencing is on", "the disks are shared", "the nodes are physical")
+    answer = supported_if("fencing is enabled", "the disks are shared", "the nodes are physical")
 
     assert answer.headline == "Supported by SUSE, if fencing is enabled (and 2 more conditions)"
     assert answer.details == ("Further conditions: the disks are shared; the nodes are physical.",)

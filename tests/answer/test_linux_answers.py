@@ -92,7 +92,7 @@ def test_sap_without_the_edition_for_sap_is_never_supported(checked, product, sy
         ({}, {"hypervisor": "hyper-v"}, "3131321"),
         ({}, {"hypervisor": "vmware", "hypervisor_version": "8.0.3"}, "3131271"),
         ({}, {"os": "RHEL 10.0", "cloud": "openstack"}, "3131311"),
-        ({"geographically_dispersed": True}, {"cloud": "azure"}, "several sites"),
+        ({"geographically_dispersed": True}, {"cloud": "azure"}, "multi-site"),
         ({"transport": "udpu"}, {}, "3071021"),
     ],
 )

@@ -60,7 +60,7 @@ def test_every_format_says_that_removal_is_no_precondition(command):
         for form in ("text", "markdown", "html", "json")
     }
 
-    assert all("removing Veritas Cluster Server is no precondition" in " ".join(text.split()) for text in shown.values())
+    assert all("without requiring you to remove Veritas Cluster Server first" in " ".join(text.split()) for text in shown.values())
     validator("verdict").validate(json.loads(shown["json"]))
 
 

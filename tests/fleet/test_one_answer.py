@@ -138,7 +138,7 @@ def test_a_forecast_begins_with_the_answer_and_gives_findings(fleet):
     for form in ("text", "html", "ics"):
         words = " ".join(over_time.render_forecast(found, form, 80, True).replace("\r\n ", "").split())
         assert "All support for RHEL 7 ended on 31 May 2029" in words
-        assert "not past its final end date" not in words
+        assert "not past its final date" not in words
 
 
 def test_cached_results_of_other_clusters_change_no_answer(tmp_path, monkeypatch):

@@ -90,7 +90,7 @@ def _endings(life: LifeCycle) -> list[_Ending]:
         rows = tuple(part for row in life.rows for part in _to_last_day(row))
         # Without an announced end date there is nothing to evaluate.
         if any(row.until is not None for row in rows):
-            endings.append(_Ending(table=after, clause=f"within-{after}", says="not past its final end date", tier="ended", rows=rows))
+            endings.append(_Ending(table=after, clause=f"within-{after}", says="not past its final date", tier="ended", rows=rows))
     return endings
 
 

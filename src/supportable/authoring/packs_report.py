@@ -53,17 +53,7 @@ def explain(clause: Clause, pack: Pack, width: int, dates: tuple[str, str] | Non
             "Contradiction",
             *wrap_lines(f"{other.clause} takes precedence where both apply ({other.rule.replace('-', ' ')}): {other.why}", width, 2, 2),
         ]
-    if clause.kind == "duty":
-        lines += [
-            "",
-            "Duty",
-            *wrap_lines(
-                f"{clause.party.replace('-', ' ')}, {clause.modality.replace('-', ' ')}: {clause.act.replace('-', ' ')}", width, 2, 2
-            ),
-        ]
-        lines += wrap_lines(
-            f"when: {', '.join(clause.when) or 'always'}" + (f"; until: {', '.join(clause.until)}" if clause.until else ""), width, 2, 2
-        )
+    lines += _duty_lines(clause, width) if clause.kind == "duty" else []
     for matrix in _matrices(clause, pack):
         citation = dict(pack.matrix_citations)[matrix.id]
         lines += [
@@ -82,6 +72,12 @@ def explain(clause: Clause, pack: Pack, width: int, dates: tuple[str, str] | Non
             line for example in clause.examples for line in wrap_lines(f"{example.kind}: {_written(example.deployment)}", width, 2, 6)
         ]
     return "\n".join(lines) + "\n"
+
+
+def _duty_lines(clause: Clause, width: int) -> list[str]:
+    duty = f"{clause.party}, {clause.modality}: {clause.act}".replace("-", " ")
+    when = f"when: {', '.join(clause.when) or 'always'}" + (f"; until: {', '.join(clause.until)}" if clause.until else "")
+    return ["", "Duty", *wrap_lines(duty, width, 2, 2), *wrap_lines(when, width, 2, 2)]
 
 
 def _topic_lines(clause: Clause, pack: Pack, width: int) -> list[str]:

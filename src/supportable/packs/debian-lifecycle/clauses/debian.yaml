@@ -60,7 +60,7 @@ clauses:
         - {known: "2026-06-19", nodes: [{name: A, os: {release: none}}], as_of: "2028-08-09"}
   - id: endoflife-debian.within-long-term-support
     kind: requirement
-    says: "Every node runs a release of Debian that is not past its final end date."
+    says: "Every node runs a release of Debian that is not past its final date."
     section: releases
     words: "[the day its support ends, as the data says]"
     why: The data gives the end-of-support date; the tier gives the level after that date.

@@ -52,7 +52,7 @@ clauses:
         - {known: "2025-05-21", nodes: [{name: A, os: {release: none}}], as_of: "2035-05-31"}
   - id: endoflife-rhel.within-extended-life-phase
     kind: requirement
-    says: "Every node runs a release of Red Hat Enterprise Linux that is not past its final end date."
+    says: "Every node runs a release of Red Hat Enterprise Linux that is not past its final date."
     section: releases
     words: "[the day its support ends, as the data says]"
     why: The data gives the end-of-support date; the tier gives the level after that date.
