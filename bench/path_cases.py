@@ -146,12 +146,12 @@ def shortest(space: SearchSpace, choice: Choice, states_max: int = 200_000) -> P
 
 
 class _Plain:
-    def __init__(self, works: Tasks) -> None:
-        self.works = works
-        self.names = works.groups[0]
-        self.units: list[Task] = works.on_nodes
+    def __init__(self, tasks: Tasks) -> None:
+        self.tasks = tasks
+        self.names = tasks.groups[0]
+        self.units: list[Task] = tasks.on_nodes
         none = (0,) * len(self.units)
-        self.start: State = ((0,) * len(works.whole), (none,) * len(self.names), None)
+        self.start: State = ((0,) * len(tasks.whole), (none,) * len(self.names), None)
         self._below: dict[State, int | None] = {}
 
     def is_goal(self, state: State) -> bool:
@@ -163,9 +163,9 @@ class _Plain:
             done = [*state[1], *([state[2]] if state[2] is not None else [])]
             nodes = dict(zip(self.names, done, strict=True))
             out = self.names[len(state[1]) :]
-            made = self.works.deployment(state[0], nodes, out, Records())
-            found = self.works.space.in_the_way(made.values, listings_of(made))
-            self._below[state] = None if any(number in self.works.rules for number in found) else int(bool(found))
+            made = self.tasks.deployment(state[0], nodes, out, Records())
+            found = self.tasks.space.in_the_way(made.values, listings_of(made))
+            self._below[state] = None if any(number in self.tasks.rules for number in found) else int(bool(found))
         return self._below[state]
 
     def onward(self, state: State) -> Iterator[tuple[State, int]]:

@@ -67,7 +67,7 @@ OWN = {
 }  # fmt: skip
 
 
-def exchange(nodes: int, model: Model, ground: Requirements) -> tuple[SearchSpace, dict]:
+def exchange(nodes: int, model: Model, requirement_set: Requirements) -> tuple[SearchSpace, dict]:
     """Return an Exchange 2019 cluster on Windows Server 2019, and the choice Subscription Edition on 2025 with a later .NET and forest."""
     own = {field: Known(value) for field, value in OWN.items()}
     items = tuple(Item(f"ex{number:02}", own, values_of(own)) for number in range(nodes))
@@ -82,12 +82,12 @@ def exchange(nodes: int, model: Model, ground: Requirements) -> tuple[SearchSpac
         choice[("nodes.dotnet", item.name)] = "4.8.1"
         choice[("nodes.os.edition", item.name)] = "standard"
         choice[("nodes.workload_release", item.name)] = "subscription-edition"
-    return SearchSpace(ground, deployment, model), choice
+    return SearchSpace(requirement_set, deployment, model), choice
 
 
 def full_packs(as_of: str) -> None:
     whole = load_packs()
-    ground = Requirements(prepare(whole, as_of=as_of, known=as_of), Level.LIMITED, ("microsoft",))
+    requirement_set = Requirements(prepare(whole, as_of=as_of, known=as_of), Level.LIMITED, ("microsoft",))
     work = {"look": Work("look", "", Price(1)), "whole": Work("whole", "", Price(1)), "out": Work("out", "", Price(1), takes_node_out=True)}
     moves = [Move("workload.release", "whole", True, resets=("workload.cumulative_update", "nodes.workload_release"))]
     moves += [Move("directory.forest_functional_level", "whole", True), Move("nodes.os.release", "out", True)]
@@ -96,15 +96,15 @@ def full_packs(as_of: str) -> None:
     print(f"\n| nodes | ms | with deadlines, ms | steps | below the level | stages | distinct deployments (full packs, {as_of}) |")
     print("|---|---|---|---|---|---|---|")
     for nodes in NODES:
-        space, choice = exchange(nodes, model, ground)
+        space, choice = exchange(nodes, model, requirement_set)
         path_to(space, choice)
         found: list[tuple[float, Path]] = []
-        for days in (None, ExpiryFinder(ground, whole, as_of, as_of)):
+        for days in (None, ExpiryFinder(requirement_set, whole, as_of, as_of)):
             before = process_time()
             path = path_to(space, choice, days=days)
             found.append((process_time() - before, path))
         (plain, path), (dated, _) = found
-        apart = len({id(step.after.standings) for step in path.steps})
+        apart = len({id(step.after.levels_by_issuer) for step in path.steps})
         print(f"| {nodes} | {plain * 1e3:.0f} | {dated * 1e3:.0f} | {path.cost.steps} | {path.cost.below} | {len(path.stages)} | {apart} |")
 
 

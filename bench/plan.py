@@ -43,41 +43,41 @@ def main() -> None:
     cases = int(sys.argv[1]) if len(sys.argv) > 1 else 150
     model = load_model(None)
     packs = prepare(load_packs(), **DATES)
-    ground = Requirements(packs, Level.FULL, (), model.rules)
+    requirement_set = Requirements(packs, Level.FULL, (), model.rules)
     print("| deployments | cases | no way | median ms | p90 | max | RC2 alone: median | p90 | max | median ratio | equal cost |")
     print("|---|---:|---:|---:|---:|---:|---:|---:|---:|---:|---|")
     for what, kind in (("few faults", faulty), ("drawn", drawn)):
-        row(what, ground, model, kind(ground, model, cases))
+        row(what, requirement_set, model, kind(requirement_set, model, cases))
     for nodes in (2, 4, 8, 16):
-        row(f"few faults, {nodes} nodes", ground, model, faulty(ground, model, cases // 3, nodes))
+        row(f"few faults, {nodes} nodes", requirement_set, model, faulty(requirement_set, model, cases // 3, nodes))
     for count in (3, 6, 9, len(packs)):
         fewer = Requirements(packs[:count], Level.FULL, (), model.rules)
         row(f"drawn, {len(fewer.requirements)} requirements", fewer, model, drawn(fewer, model, cases // 3))
 
 
-def faulty(ground: Requirements, model: Model, cases: int, nodes: int | None = None) -> list[Deployment]:
+def faulty(requirement_set: Requirements, model: Model, cases: int, nodes: int | None = None) -> list[Deployment]:
     """Return deployments that were supported but for a few facts."""
     found: list[Deployment] = []
     seed = 0
     while len(found) < cases:
-        made = with_faults(seed, ground, model, nodes)
+        made = with_faults(seed, requirement_set, model, nodes)
         found += [made] if made is not None else []
         seed += 1
     return found
 
 
-def drawn(ground: Requirements, model: Model, cases: int) -> list[Deployment]:
+def drawn(requirement_set: Requirements, model: Model, cases: int) -> list[Deployment]:
     """Return deployments with random facts, each with at least one unmet requirement."""
     found: list[Deployment] = []
     seed = 0
     while len(found) < cases:
-        made = with_placeholders(deployment_for(seed, ground))
-        found += [made] if Planner(SearchSpace(ground, made, model)).unmet_after({}) else []
+        made = with_placeholders(deployment_for(seed, requirement_set))
+        found += [made] if Planner(SearchSpace(requirement_set, made, model)).unmet_after({}) else []
         seed += 1
     return found
 
 
-def row(what: str, ground: Requirements, model: Model, deployments: Sequence[Deployment]) -> None:
+def row(what: str, requirement_set: Requirements, model: Model, deployments: Sequence[Deployment]) -> None:
     """Print one line of the table."""
     times: list[list[list[float]]] = [[[] for _ in deployments] for _ in WAYS]
     equal, none = True, 0
@@ -89,12 +89,12 @@ def row(what: str, ground: Requirements, model: Model, deployments: Sequence[Dep
             answers = []
             for way in range(len(WAYS)):
                 begun = process_time()
-                answers.append(WAYS[way](SearchSpace(ground, deployment, model)))
+                answers.append(WAYS[way](SearchSpace(requirement_set, deployment, model)))
                 times[way][number].append((process_time() - begun) * 1e3)
             if not repeat:
                 equal &= len({answer.cost for answer in answers}) == 1 and all(answer.proven for answer in answers)
                 none += answers[0].choice is None
-                equal &= all(reached(ground, model, deployment, answer) for answer in answers if answer.choice is not None)
+                equal &= all(reached(requirement_set, model, deployment, answer) for answer in answers if answer.choice is not None)
     own, alone = ([median(samples) for samples in of_way] for of_way in times)
     ratio = median(two / first for first, two in zip(own, alone, strict=True))
     figures = " | ".join(f"{figure:.1f}" for spread in (own, alone) for figure in (median(spread), at(spread, 0.9), max(spread)))
@@ -106,12 +106,12 @@ def at(spread: Sequence[float], share: float) -> float:
     return sorted(spread)[int(len(spread) * share)]
 
 
-def reached(ground: Requirements, model: Model, deployment: Deployment, found: SearchResult) -> bool:
+def reached(requirement_set: Requirements, model: Model, deployment: Deployment, found: SearchResult) -> bool:
     """Whether a plan, judged, is at the level."""
-    planner = Planner(SearchSpace(ground, deployment, model))
+    planner = Planner(SearchSpace(requirement_set, deployment, model))
     assert found.choice is not None
     after = planner.space.deployment_with(found.choice, planner.reset_slots(found.choice))
-    return all(verdict.worst is ground.level for verdict in judge(after, ground.packs) if verdict.applies)
+    return all(verdict.worst is requirement_set.level for verdict in judge(after, requirement_set.packs) if verdict.applies)
 
 
 if __name__ == "__main__":

@@ -42,7 +42,7 @@ SYSTEMS = {
 STAYS = ("workload.product", "workload.release", "cluster.service", "nodes.os.release")
 
 
-def deployment_for(seed: int, ground: Requirements, nodes: int | None = None, unknown: float | None = None) -> Deployment:
+def deployment_for(seed: int, requirement_set: Requirements, nodes: int | None = None, unknown: float | None = None) -> Deployment:
     """Return the deployment of a seed, by default with one to six nodes. `unknown` is the share of unknown facts."""
     random = Random(seed)
     product, releases, services = random.choice(list(WORKLOADS.values()))
@@ -52,10 +52,10 @@ def deployment_for(seed: int, ground: Requirements, nodes: int | None = None, un
     if releases:
         given["workload.release"] = _known(random.choice(releases))
     share = random.choice([0.0, 0.05, 0.05, 0.1, 0.3]) if unknown is None else unknown
-    fact = lambda field: _fact(random, ground, field, share)  # noqa: E731
-    whole = [field for field in ground.fields if FIELDS[field].listing is None]
+    fact = lambda field: _fact(random, requirement_set, field, share)  # noqa: E731
+    whole = [field for field in requirement_set.fields if FIELDS[field].listing is None]
     facts = {**{field: fact(field) for field in whole}, **given}
-    alike = {field: fact(field) for field in ground.fields if FIELDS[field].listing == "nodes"}
+    alike = {field: fact(field) for field in requirement_set.fields if FIELDS[field].listing == "nodes"}
     alike["nodes.os.release"] = _known(random.choice(systems))
     items = []
     for number in range(nodes or random.randint(1, 6)):
@@ -70,36 +70,36 @@ def deployment_for(seed: int, ground: Requirements, nodes: int | None = None, un
     return deployment_of(f"made-up-{seed}", facts, listings)
 
 
-def with_faults(seed: int, ground: Requirements, model: Model, nodes: int | None = None) -> Deployment | None:
+def with_faults(seed: int, requirement_set: Requirements, model: Model, nodes: int | None = None) -> Deployment | None:
     """Return a deployment that is at the level but for one to four facts that are otherwise or unknown; `None` where the seed has none."""
-    return next(spoilt_copies(seed, ground, model, nodes), None)
+    return next(spoilt_copies(seed, requirement_set, model, nodes), None)
 
 
-def spoilt_copies(seed: int, ground: Requirements, model: Model, nodes: int | None = None) -> Iterator[Deployment]:
+def spoilt_copies(seed: int, requirement_set: Requirements, model: Model, nodes: int | None = None) -> Iterator[Deployment]:
     """Yield one deployment at the level again and again, each time with other faults; to find it costs more than to spoil it."""
     random = Random(seed)
-    drawn = Planner(SearchSpace(ground, with_placeholders(deployment_for(seed, ground, nodes, 0.05)), model))
+    drawn = Planner(SearchSpace(requirement_set, with_placeholders(deployment_for(seed, requirement_set, nodes, 0.05)), model))
     found = maxsat.cheapest(drawn)
     if found.choice is not None:
-        good = Planner(SearchSpace(ground, drawn.space.deployment_with(found.choice, drawn.reset_slots(found.choice)), model))
+        good = Planner(SearchSpace(requirement_set, drawn.space.deployment_with(found.choice, drawn.reset_slots(found.choice)), model))
         while (spoilt := _spoilt(random, good)) is not None:
             yield spoilt
 
 
 def _spoilt(random: Random, good: Planner) -> Deployment | None:
-    ground, model = good.space.ground, good.space.model
+    requirement_set, model = good.space.requirement_set, good.space.model
     facts: dict[FactRef, Value | _Absent] = {}
     unknown: set[FactRef] = set()
-    slots = good.space.slots_of(field for field in ground.fields if field not in STAYS[:1])
+    slots = good.space.slots_of(field for field in requirement_set.fields if field not in STAYS[:1])
     for number in range(1, 60):
         slot = random.choice(slots)
-        made = _fact(random, ground, slot[0], 0.2)
+        made = _fact(random, requirement_set, slot[0], 0.2)
         if isinstance(made, Unknown):
             unknown.add(slot)
         else:
             facts[slot] = made.value if isinstance(made, Known) else ABSENT
         spoilt = changed(good.space.deployment, {key: value for key, value in facts.items() if key not in unknown}, unknown)
-        if number >= random.randint(1, 4) and Planner(SearchSpace(ground, spoilt, model)).unmet_after({}):
+        if number >= random.randint(1, 4) and Planner(SearchSpace(requirement_set, spoilt, model)).unmet_after({}):
             return spoilt
     return None
 
@@ -108,8 +108,8 @@ def _known(value: Value) -> Fact:
     return Known(value, (SOURCE,))
 
 
-def _fact(random: Random, ground: Requirements, field: str, unknown: float) -> Fact:
-    values: list[Value | _Absent] = list(ground.values(field))
+def _fact(random: Random, requirement_set: Requirements, field: str, unknown: float) -> Fact:
+    values: list[Value | _Absent] = list(requirement_set.values(field))
     if random.random() < unknown or not values:
         return Unknown("nobody looked")
     value = random.choice(values)

@@ -33,7 +33,7 @@ def space_of(seed: int) -> SearchSpace:
 
 def slots_of(space: SearchSpace):
     """Return every slot that counts in a space."""
-    return space.slots_of(dict.fromkeys([*LISTINGS, *space.ground.fields]))
+    return space.slots_of(dict.fromkeys([*LISTINGS, *space.requirement_set.fields]))
 
 
 class _Draw(Random):
@@ -47,12 +47,12 @@ class _Draw(Random):
         model = self.model()
         issuers = ("issuer", "another")[: self.randint(1, 2)]
         compiled = [compile_pack(self.pack(f"pack-{number}", issuer)) for number, issuer in enumerate(issuers)]
-        ground = Requirements(compiled, self.choice([Level.FULL, Level.FULL, Level.LIMITED]), self.some(issuers, 2), model.rules)
+        requirement_set = Requirements(compiled, self.choice([Level.FULL, Level.FULL, Level.LIMITED]), self.some(issuers, 2), model.rules)
         deployment = self.deployment()
         deployment = with_placeholders(deployment) if self.random() < 0.3 else deployment
         keep = self.some(VALUES, 2)
         allow = {name: tuple(self.sample(VALUES[name], self.randint(1, 2))) for name in self.some(VALUES, 1) if name not in keep}
-        return self.small(SearchSpace(ground, deployment, model, keep, allow, self.random() < 0.5))
+        return self.small(SearchSpace(requirement_set, deployment, model, keep, allow, self.random() < 0.5))
 
     def small(self, space: SearchSpace) -> SearchSpace:
         """Return the space without what some slots can become."""

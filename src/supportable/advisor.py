@@ -43,7 +43,7 @@ from supportable.search.ranking import search
 from supportable.verdict.issuers import of_issuers
 from supportable.verdict.judge import Judgement
 
-DAYS_KEPT = 8
+DATES_CACHED = 8
 """The number of dates whose compiled policies are cached; each takes a few MB."""
 
 
@@ -95,7 +95,7 @@ class Advisor:
         load_vocabularies(self._question.packs)
         self._index = index_for(self._question, os.environ)
         self._lock = Lock()
-        self._kept: OrderedDict[tuple[str, str], list[Compiled]] = OrderedDict()
+        self._packs_by_date: OrderedDict[tuple[str, str], list[Compiled]] = OrderedDict()
         self._shelved: RuleCatalogue | None = None
 
     def ask(
@@ -192,12 +192,12 @@ class Advisor:
         """Return the compiled packs for the dates of a `question`. They are shared and must not be modified."""
         key = (question.as_of, question.known)
         with self._lock:
-            if key not in self._kept:
-                self._kept[key] = compiled_packs(question)
-                if len(self._kept) > DAYS_KEPT:
-                    self._kept.popitem(last=False)
-            self._kept.move_to_end(key)
-            return self._kept[key]
+            if key not in self._packs_by_date:
+                self._packs_by_date[key] = compiled_packs(question)
+                if len(self._packs_by_date) > DATES_CACHED:
+                    self._packs_by_date.popitem(last=False)
+            self._packs_by_date.move_to_end(key)
+            return self._packs_by_date[key]
 
     def _shelf(self) -> RuleCatalogue:
         with self._lock:

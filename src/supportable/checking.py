@@ -73,12 +73,12 @@ def judge_prepared(made: Prepared, question: Question, *, issuers: Sequence[str]
     compiled = of_issuers(made.compiled, issuers) if issuers else made.compiled
     judgement = Judgement(
         deployment=made.deployment,
-        verdicts=judge_deployment(with_active_contracts(made.deployment, question.as_of), compiled, made.standings),
+        verdicts=judge_deployment(with_active_contracts(made.deployment, question.as_of), compiled, made.waiver_statuses),
         as_of=question.as_of,
         known=question.known,
         read=made.read,
         unread=made.unread,
-        waivers=made.standings,
+        waivers=made.waiver_statuses,
         silent=made.silent,
     )
     return judgement if question.documents or judgement.empty else judgement._replace(answer=answer_of(judgement))
@@ -89,7 +89,7 @@ class Prepared(NamedTuple):
 
     deployment: Deployment
     compiled: list[Compiled]
-    standings: tuple[WaiverStatus, ...]
+    waiver_statuses: tuple[WaiverStatus, ...]
     read: tuple[tuple[str, str], ...]
     unread: tuple[Unread, ...]
     silent: tuple[str, ...] = ()
@@ -107,11 +107,11 @@ def prepared(paths: Sequence[Path | str], question: Question, *, closed: bool = 
 def with_packs(reading: Reading, compiled: list[Compiled], question: Question) -> Prepared:
     """Combine evidence that was read with the packs to check it against."""
     compiled = list(for_topics(compiled, reading.deployment))
-    standings = status_of(reading.waivers, [compiled_pack.pack for compiled_pack in compiled], reading.deployment.name, question)
+    waiver_statuses = status_of(reading.waivers, [compiled_pack.pack for compiled_pack in compiled], reading.deployment.name, question)
     return Prepared(
         deployment=reading.deployment,
         compiled=compiled,
-        standings=standings,
+        waiver_statuses=waiver_statuses,
         read=reading.read,
         unread=reading.unread,
         silent=reading.silent,

@@ -51,7 +51,7 @@ def test_defaults_break_no_clause_for_the_newest_release(system, workload, node)
     found = advice(system, workload, node=node, nodes=3 if workload and system.startswith("RHEL") else 2)
     nested = ["nested-virtualization.hosts-of-clusters"] if node and workload == {"product": "hyper-v"} else []
 
-    assert (apply_defaults(context_of(found.judgement)).asked, [finding.clause for finding in found.answer.findings]) == (
+    assert (apply_defaults(context_of(found.judgement)).unsolved, [finding.clause for finding in found.answer.findings]) == (
         frozenset(),
         nested,
     )

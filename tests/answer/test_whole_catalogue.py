@@ -91,7 +91,7 @@ def test_no_default_breaks_a_clause_for_any_newest_release(release):
     for *_, system in OF_SYSTEMS:
         found = advice({"release": system}, {"release": release}, nodes=3, service=service_of(system))
 
-        assert apply_defaults(context_of(found.judgement)).asked == frozenset(), system
+        assert apply_defaults(context_of(found.judgement)).unsolved == frozenset(), system
 
 
 @pytest.mark.parametrize(

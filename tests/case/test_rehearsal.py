@@ -132,7 +132,7 @@ def test_the_platforms_own_cluster_service_has_no_such_paths():
     """On the platform's own cluster service nobody may ask for its removal or refer to another vendor."""
     found = rehearse(duties(service="mscs"))
 
-    assert all(request.course is None for request in found.asked)
+    assert all(request.course is None for request in found.requests)
 
 
 def test_the_diagram_never_leads_back():

@@ -76,7 +76,7 @@ def test_a_path_passes_through_stages_that_edges_join(mail):
     exploration = mail.rehearsal.exploration
     joined = {(edge.origin, edge.target) for edge in picture(exploration)}
 
-    for asked in mail.rehearsal.asked:
+    for asked in mail.rehearsal.requests:
         if asked.course:
             along = stages_along(exploration, asked.course)
             assert all(pair in joined for pair in pairwise(along))

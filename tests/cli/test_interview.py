@@ -36,7 +36,10 @@ def talk(advisor, tmp_path):
                 raise EOFError from None
 
         interview = Interview(
-            lambda known, answers: advisor.check(known, answers=answers, as_of=DAY, known=DAY), tmp_path / file, say=said.append, hear=hear
+            lambda known, answers: advisor.check(known, answers=answers, as_of=DAY, known=DAY),
+            tmp_path / file,
+            write=said.append,
+            read_line=hear,
         )
         return interview.run(80), "".join(said)
 

@@ -26,7 +26,8 @@ def test_rows_with_the_same_facts_are_answered_once_and_counted_together():
     assert found is not None and set(found.statuses) == set(STATUSES) and sum(found.statuses.values()) == 2
     assert found.statuses["not-supported"] == 2
     assert any(
-        matter.keys == ("B", "C") and "SQL Server 2025" in matter.text and "Windows Server 2016" in matter.text for matter in found.matters
+        problem.keys == ("B", "C") and "SQL Server 2025" in problem.text and "Windows Server 2016" in problem.text
+        for problem in found.matters
     )
 
 

@@ -65,7 +65,9 @@ def test_every_count_of_the_page_adds_up(checked):
         assert sum(row.whole for row in rows) == len(ROWS)
     assert [problem.deployments for problem in found.answers.worst] == [16, 3, 1, 1]
     assert [action.deployments for action in found.actions.ranked] == [16, 4, 1]
-    assert [matter.text for matter in found.answers.matters if "RHEL 6" in matter.text] == ["All support for RHEL 6 ended on 30 June 2024."]
+    assert [problem.text for problem in found.answers.matters if "RHEL 6" in problem.text] == [
+        "All support for RHEL 6 ended on 30 June 2024."
+    ]
     assert "also" not in json.loads(judging.render(found, "json", 80))["answers"]["matters"][0]
 
 
@@ -122,7 +124,7 @@ def test_no_line_ends_inside_a_number(checked):
 def test_a_single_owner_gives_no_breakdown(checked):
     """Nothing is split by a label that all share."""
     found, _ = checked
-    alone = found.answers._replace(standings_by_group={"South": summary.whole_row(found.answers).counts})
+    alone = found.answers._replace(displayed_by_group={"South": summary.whole_row(found.answers).counts})
 
     assert not re.search('class="(owners|split)"', "".join(parts_of(found._replace(answers=alone))))
 

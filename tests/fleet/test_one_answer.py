@@ -149,7 +149,7 @@ def test_cached_results_of_other_clusters_change_no_answer(tmp_path, monkeypatch
     (tmp_path / "m.yaml").write_text(inventory.MAPPING_OF_NODES)
     asked = judging.FleetQuestion(str(tmp_path / "a.csv"), tmp_path / "m.yaml", as_of=DAY, known=DAY)
     packs, rows = compiled_packs(asked.question(None)), []
-    answering = judging.answering_for(asked, packs, each=True)
+    answering = judging.answering_for(asked, packs, list_each=True)
     with judging.opened_fleet(asked) as (opened, _):
         for batch in with_doubts(opened):
             answering.take(batch)

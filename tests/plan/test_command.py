@@ -213,8 +213,8 @@ def test_wanted_values_do_not_count_as_an_applicable_policy():
     """A choice that has the wanted values but to which no document applies reaches no level."""
     packs = prepare([pack for pack in shipped_packs() if pack.issuer == "suse"], as_of=DATES[1], known=DATES[3])
     small = {"cluster.service": Known("mscs"), "workload.product": Known("other")}
-    ground = Requirements([*packs, wanted({"workload.product": ("other",)})], Level.FULL)
-    planner = Planner(SearchSpace(ground, deployment_of("small", small, {"nodes": Listing((), True)}), load_model(None)))
+    requirement_set = Requirements([*packs, wanted({"workload.product": ("other",)})], Level.FULL)
+    planner = Planner(SearchSpace(requirement_set, deployment_of("small", small, {"nodes": Listing((), True)}), load_model(None)))
 
     assert planner.unmet_after({}) == [NO_POLICY_APPLIES]
 

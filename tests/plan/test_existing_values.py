@@ -58,11 +58,11 @@ def last_of(release_field: str, field: str, release: str) -> int | None:
 def test_no_plan_leads_to_a_nonexistent_service_pack(release_field, field):
     """Over all pairs of a release and a service pack: the model has each up to the last that a life cycle names, and none after it."""
     model, checked = load_model(None), 0
-    ground = Requirements([], Level.FULL, (), model.rules)
+    requirement_set = Requirements([], Level.FULL, (), model.rules)
     for release in FIELDS[release_field].values:
         last = last_of(release_field, field, release)
         for number in NUMBERS if last is not None else ():
-            broken = SearchSpace(ground, with_pair(release_field, release, service_pack=number), model).broken
+            broken = SearchSpace(requirement_set, with_pair(release_field, release, service_pack=number), model).broken
             assert bool(broken) is (number > last), (release, number)
             checked += 1
     assert checked > 50
@@ -83,8 +83,8 @@ TOPOLOGIES = {
 def test_no_product_gets_the_topology_of_another():
     """Over all pairs of a product and a topology: the model has those of the product's own documentation, and no other."""
     model = load_model(None)
-    ground = Requirements([], Level.FULL, (), model.rules)
+    requirement_set = Requirements([], Level.FULL, (), model.rules)
     for name, topology in product(FIELDS["workload.product"].values, FIELDS["workload.topology"].values):
         facts = {"workload.product": Known(name), "workload.topology": Known(topology)}
-        broken = SearchSpace(ground, deployment_of("pair", facts), model).broken
+        broken = SearchSpace(requirement_set, deployment_of("pair", facts), model).broken
         assert bool(broken) is (topology not in TOPOLOGIES.get(name, ())), (name, topology)

@@ -34,11 +34,11 @@ def ground(model):
     return Requirements(prepare(shipped_packs(), **DATES), Level.FULL, (), model.rules)
 
 
-def drawn(ground, model, numbers, copies=4):
+def drawn(requirement_set, model, numbers, copies=4):
     """Deployments of every kind: most with a few faults, several for each seed; some with facts drawn without regard to any policy."""
     for seed in numbers:
-        found = list(islice(spoilt_copies(seed, ground, model), copies)) if seed % 4 else []
-        yield from ((seed, deployment) for deployment in found or [with_placeholders(deployment_for(seed, ground))])
+        found = list(islice(spoilt_copies(seed, requirement_set, model), copies)) if seed % 4 else []
+        yield from ((seed, deployment) for deployment in found or [with_placeholders(deployment_for(seed, requirement_set))])
 
 
 def test_search_and_solver_find_the_same_cost_and_the_level_is_reached(ground, model):

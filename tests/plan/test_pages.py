@@ -133,20 +133,20 @@ def test_every_step_and_clause_appears_in_every_format(name, form):
         page.answer,
         page.core_reason,
         *(fact for blocker in page.core for fact in blocker.facts),
-        *(blocker.ground.clause for blocker in page.core),
+        *(blocker.requirement.clause for blocker in page.core),
     ]
     assert bool(page.first) is (name == "what-runs")
-    assert bool(page.minding) is (name not in ("no-way", "what-runs"))
-    told += [duty.clause for duty in page.minding]
+    assert bool(page.duties) is (name not in ("no-way", "what-runs"))
+    told += [duty.clause for duty in page.duties]
     told += [text for step in page.first for text in (step.title, step.must)]
     for step in page.ways[0].steps if page.ways else ():
         alone = path is None or form != "mermaid" or step.kind == "look"
-        told += [step.title, *(rule.clause for rule in step.asked_by)] if alone else []
+        told += [step.title, *(rule.clause for rule in step.required_by)] if alone else []
     for way in page.ways[1:]:
         told += way.differs
     if path is not None:
         walked = path_page(path)
-        told += [walked.answer, *walked.notes, walked.looks, walked.until, *(deadline.said for deadline in walked.deadlines)]
+        told += [walked.answer, *walked.notes, walked.unknown_facts_note, walked.until, *(deadline.text for deadline in walked.deadlines)]
         told += [clause_name(unmet.requirement) for step in path.steps for unmet in step.after.in_the_way]
         for stage in walked.stages:
             told += [*stage.does, stage.title, stage.throughout]
@@ -169,7 +169,7 @@ def test_the_json_is_valid_and_has_every_step(name):
         [step.field for step in way.steps] for way in plan.ways
     ]
     assert [step["field"] for step in document["first"]] == [step.field for step in plan.first]
-    assert [duty["clause"] for duty in document["minding"]] == [duty.clause.id for duty in plan.minding]
+    assert [duty["clause"] for duty in document["minding"]] == [duty.clause.id for duty in plan.duties]
     assert [blocker.get("clause", blocker.get("rule")) for blocker in document["core"]] == [
         blocker.requirement.clause.id for blocker in plan.core
     ]
@@ -271,7 +271,7 @@ def test_the_picture_shows_the_deployments_that_were_judged(name):
         assert sum(piece.shows == OUT for piece in row.pieces) == runs
     for row in drawn.levels:
         ats = (path.start, *(step.after for step in path.steps))
-        states = [state_at(standing) for at in ats for standing in at.standings if standing.issuer == row.name]
+        states = [state_at(levels) for at in ats for levels in at.levels_by_issuer if levels.issuer == row.name]
         assert [piece.shows for piece in row.pieces] == [current for before, current in pairwise(["", *states]) if current != before]
 
 
@@ -286,7 +286,7 @@ def dated(path: Way, days: list[str | None]) -> Way:
 
     def until(at: EvaluatedState) -> EvaluatedState:
         day = next(left)
-        return at._replace(in_the_way=(), nobody_speaks=False, last=LastDay(day, then if day else ()))
+        return at._replace(in_the_way=(), no_policy_applies=False, last=LastDay(day, then if day else ()))
 
     start = until(path.start)
     stages = tuple(stage._replace(steps=tuple(step._replace(after=until(step.after)) for step in stage.steps)) for stage in path.stages)

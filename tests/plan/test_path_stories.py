@@ -46,10 +46,10 @@ def story(name: str, day: str, *, issuer: str = "microsoft", level: Level = Leve
     )
     path = made.path
     for at in (path.start, *(step.after for step in path.steps)) if path is not None else ():
-        assert [(standing.issuer, standing.worst, standing.best) for standing in at.standings] == [
+        assert [(levels.issuer, levels.worst, levels.best) for levels in at.levels_by_issuer] == [
             (verdict.issuer, verdict.worst, verdict.best) for verdict in judge(at.deployment, packs_on(issuer, day))
         ]
-        assert not at.met or all(standing.worst is not None and standing.worst >= level for standing in at.standings)
+        assert not at.met or all(levels.worst is not None and levels.worst >= level for levels in at.levels_by_issuer)
     assert path is None or path.end.met
     return made
 

@@ -65,11 +65,11 @@ def spaces(draw):
 def in_the_way(space: SearchSpace, deployment):
     """The unmet requirements according to the reference evaluator, and whether an issuer that must apply does not."""
     found, harmless, speaks = set(), set(), False
-    for compiled in space.ground.packs:
+    for compiled in space.requirement_set.packs:
         outcomes, _ = judge_by_reference(compiled.pack, deployment)
         speaks = speaks or outcomes.applies
         for written, code in zip(compiled.pack.clauses, outcomes.outcomes, strict=True):
-            if written.kind == "requirement" and compiled.pack.tier(written.caps).level < space.ground.level:
+            if written.kind == "requirement" and compiled.pack.tier(written.caps).level < space.requirement_set.level:
                 found |= {(written.id, code == FALSE)} if code in (FALSE, UNKNOWN) else set()
                 harmless |= {(written.id, False)} if code == UNKNOWN_BUT_HARMLESS else set()
     return found if speaks else found | harmless, not speaks
@@ -78,13 +78,14 @@ def in_the_way(space: SearchSpace, deployment):
 def check(space, path, choice, out_at_once=1):
     for at, out in ((path.start, ()), *((step.after, step.out) for step in path.steps)):
         found = [
-            Verdict(pack.pack.issuer, at.deployment, [(pack, *judge_by_reference(pack.pack, at.deployment))]) for pack in space.ground.packs
+            Verdict(pack.pack.issuer, at.deployment, [(pack, *judge_by_reference(pack.pack, at.deployment))])
+            for pack in space.requirement_set.packs
         ]
-        assert [(standing.issuer, standing.worst, standing.best) for standing in at.standings] == [
+        assert [(levels.issuer, levels.worst, levels.best) for levels in at.levels_by_issuer] == [
             (verdict.issuer, verdict.worst, verdict.best) for verdict in found
         ]
         told = {(unmet.requirement.clause.id, unmet.fails) for unmet in at.in_the_way}
-        assert (told, at.nobody_speaks) == in_the_way(space, at.deployment)
+        assert (told, at.no_policy_applies) == in_the_way(space, at.deployment)
         names = [item.name for item in space.deployment.listing("nodes").items if item.name not in out]
         assert [item.name for item in at.deployment.listing("nodes").items] == names
         assert len(out) <= out_at_once
@@ -116,13 +117,13 @@ def test_every_step_has_the_level_that_the_reference_evaluator_gives_it(drawn):
 def test_a_broken_rule_is_on_no_path(drawn):
     """No deployment on a path breaks a rule that held before; where no path is left, the rule is named."""
     space, choice = drawn
-    works, path = Tasks(space, choice), path_to(space, choice)
+    tasks, path = Tasks(space, choice), path_to(space, choice)
     for step in path.steps:
         made = step.after.deployment
         listings = {name: (tuple(item.values for item in found.items), found.complete) for name, found in made.listings.items()}
-        assert not works.rules & set(space.in_the_way(made.values, listings))
+        assert not tasks.rules & set(space.in_the_way(made.values, listings))
     assert path.blocked or path.stages or path.end == path.start
-    assert all(block.rule.number in works.rules and block.by for block in path.blocked)
+    assert all(block.rule.number in tasks.rules and block.by for block in path.blocked)
 
 
 @pytest.mark.parametrize(("nodes", "cases"), [(2, 40), (3, 15), (4, 12)])
@@ -196,8 +197,8 @@ def test_an_intermediate_release_is_used_if_only_that_stays_at_the_level():
 def test_an_impossible_rollout_names_the_rule_and_the_work():
     """If the target breaks a rule in every order, there are no stages, and the rule is shown with the work that breaks it."""
     rule = Rule("never", Always(Truth.TRUE), Not(Is("workload.release", ("2019",))), "made up")
-    ground = _ground(Order("workload.release", "at_least", "2003"), rules=(rule,))
-    space = SearchSpace(ground, _dag([OLD] * 2, workload_release="2007"), MODEL._replace(rules=(rule,)))
+    requirement_set = _ground(Order("workload.release", "at_least", "2003"), rules=(rule,))
+    space = SearchSpace(requirement_set, _dag([OLD] * 2, workload_release="2007"), MODEL._replace(rules=(rule,)))
     path = path_to(space, {("workload.release", None): "2019"})
 
     assert path.stages == ()
@@ -265,11 +266,11 @@ def test_the_last_day_at_the_level_is_the_one_before_the_first_that_judging_find
         return in_the_way(space, deployment) == (set(), False)
 
     assume(met(as_of))
-    ground = Requirements([compile_pack(select(pack, (), as_of, known))], Level.FULL)
+    requirement_set = Requirements([compile_pack(select(pack, (), as_of, known))], Level.FULL)
     later = sorted(day for base in DAYS for days in (-1, 0, 1) for day in [add_days(base, days)] if day > as_of)
     first = next((day for day in later if not met(day)), None)
 
-    assert ExpiryFinder(ground, [pack], as_of, known).last(deployment).day == (add_days(first, -1) if first is not None else None)
+    assert ExpiryFinder(requirement_set, [pack], as_of, known).last(deployment).day == (add_days(first, -1) if first is not None else None)
 
 
 def test_an_invalid_rollout_key_in_a_cost_model_is_reported_with_its_location():

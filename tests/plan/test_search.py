@@ -29,7 +29,7 @@ def resetters(space, slot):
         return []
     found = []
     for move in space.model.moves.values():
-        for source in space.slots_of([move.field]) if field in move.resets and move.field in space.ground.fields else ():
+        for source in space.slots_of([move.field]) if field in move.resets and move.field in space.requirement_set.fields else ():
             together = FIELDS[move.field].listing == FIELDS[field].listing
             if (
                 (source[1] == owner or not together)
@@ -94,13 +94,13 @@ class Everything:
 
 def at_the_level(space, deployment):
     """Whether the reference evaluator puts every relevant issuer at the level, and every required issuer applies."""
-    ground, ends = space.ground, {}
-    for issuer in ground.issuers:
-        judged = [pack.pack for pack in ground.packs if pack.pack.issuer == issuer]
+    requirement_set, ends = space.requirement_set, {}
+    for issuer in requirement_set.issuers:
+        judged = [pack.pack for pack in requirement_set.packs if pack.pack.issuer == issuer]
         ends[issuer] = merged_ends([(pack, judge_by_reference(pack, deployment)[0]) for pack in judged])
     speaking = [issuer for issuer, end in ends.items() if end is not None and end[2]]
-    enough = all(issuer in speaking for issuer in ground.named) if ground.named else bool(speaking)
-    return enough and all(end is None or end[1].level >= ground.level for end in ends.values())
+    enough = all(issuer in speaking for issuer in requirement_set.named) if requirement_set.named else bool(speaking)
+    return enough and all(end is None or end[1].level >= requirement_set.level for end in ends.values())
 
 
 def broken_rules(space, deployment):
@@ -166,10 +166,10 @@ def test_the_alternatives_are_all_plans_of_the_least_cost(everything, way):
         if every.cheapest == NEVER:
             continue
         first = every.planner.cheapest()
-        more, all_told = way(every.planner, first, 100)
-        works = [work_of(every.planner, choice) for choice in (first.choice, *more)]
+        more, all_listed = way(every.planner, first, 100)
+        work_sets = [work_of(every.planner, choice) for choice in (first.choice, *more)]
         every_work = {work_of(every.planner, choice) for cost, choice, left in every.choices if cost == every.cheapest and not left}
         needed = {tasks for tasks in every_work if not any(other < tasks for other in every_work)}
-        assert all_told, seed
-        assert len(works) == len(set(works)), seed
-        assert needed <= set(works) <= every_work, seed
+        assert all_listed, seed
+        assert len(work_sets) == len(set(work_sets)), seed
+        assert needed <= set(work_sets) <= every_work, seed

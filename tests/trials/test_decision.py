@@ -129,7 +129,7 @@ def test_trials_without_an_outcome_count_for_neither_side(trials, goal):
     kept = decide([trial for trial in trials if trial != "no-outcome"], goal)
     found = decide(trials, goal)
 
-    assert found._replace(count=kept.count, holds_whatever=True, decided_after=kept.decided_after) == kept
+    assert found._replace(count=kept.count, robust_to_missing=True, decided_after=kept.decided_after) == kept
     assert found.count.no_outcome == trials.count("no-outcome")
 
 
@@ -146,7 +146,7 @@ def test_holds_whatever_is_what_every_way_to_fill_the_gaps_says(trials, goal):
             made[place] = word
         filled.add(decide(made, goal).outcome)
 
-    assert decide(trials, goal).holds_whatever == (filled == {outcome})
+    assert decide(trials, goal).robust_to_missing == (filled == {outcome})
 
 
 @settings(max_examples=40)

@@ -42,20 +42,20 @@ class Weight(IntEnum):
     READ_BY_NO_RULE = 4
 
 
-def assumptions(ground: Context, settled: WithDefaults, strict: Sequence[Judged], *, answered: set[str]) -> tuple[Assumption, ...]:
+def assumptions(context: Context, settled: WithDefaults, strict: Sequence[Judged], *, answered: set[str]) -> tuple[Assumption, ...]:
     """Return one assumption per wording and value. `answered` are the fields that a passing clause reads."""
     entries = settled.supposed.entries
-    weights = _weights(ground, settled, strict)
+    weights = _weights(context, settled, strict)
     for name in ALWAYS_NAMED:
         if name in entries:
             weights.setdefault(name, Weight.DECIDES_WHICH_RULES_APPLY)
     unnamed = entries.keys() - weights.keys()
-    if not are_hosts(ground.known):
+    if not are_hosts(context.known):
         # No document would cover any other value of these fields.
         weights |= {name: Weight.READ_BY_NO_RULE for name in unnamed - answered if entries[name].values[name] is not AS_REQUIRED}
     # Assumptions about supplied evidence come first, because the user expects it to have been read.
     ordered = sorted((name for name in entries if name in weights), key=lambda name: ("{" not in entries[name].says, weights[name]))
-    listed = _listed(ordered, settled, ground.known)
+    listed = _listed(ordered, settled, context.known)
     nodes = [_ALL_NODES] if settled.supposed.nodes and "nodes" in weights else []
     return (*listed, *nodes, *assume_released(strict, unnamed))
 
@@ -91,7 +91,7 @@ def _is_contradicted(entry: Default, known: Deployment) -> bool:
     return any(usual and type(value) is not int and value not in (ABSENT, *usual) for usual, value in stated)
 
 
-def _weights(ground: Context, settled: WithDefaults, strict: Sequence[Judged]) -> dict[str, Weight]:
+def _weights(context: Context, settled: WithDefaults, strict: Sequence[Judged]) -> dict[str, Weight]:
     """Return the weight of each assumed field that an otherwise undecided requirement depends on.
 
     If several assumed fields each stop a clause from applying, only one is listed, because none can change the result alone. A field that
@@ -99,16 +99,16 @@ def _weights(ground: Context, settled: WithDefaults, strict: Sequence[Judged]) -
     """
     entries = settled.supposed.entries
     found: dict[str, Weight] = {}
-    kept_out: list[frozenset[str]] = []
+    exclusions: list[frozenset[str]] = []
     for judged in strict:
-        if judged.code in (TRUE, FALSE) or not ground.counts(judged):
+        if judged.code in (TRUE, FALSE) or not context.counts(judged):
             continue
-        weight, fields = settled.looks.of(judged, _assumed_for)
+        weight, fields = settled.evaluator.of(judged, _assumed_for)
         if weight is None:
-            kept_out.append(fields)
+            exclusions.append(fields)
         else:
             found |= {name: min(weight, found.get(name, weight)) for name in fields}
-    for choice in kept_out:
+    for choice in exclusions:
         if choice and choice.isdisjoint(found):
             found[min(choice, key=lambda name: (name not in entries or not entries[name].question, name))] = (
                 Weight.DECIDES_WHICH_RULES_APPLY
@@ -116,9 +116,9 @@ def _weights(ground: Context, settled: WithDefaults, strict: Sequence[Judged]) -
     return found
 
 
-def _assumed_for(judged: Judged, looks: Evaluator) -> tuple[Weight | None, frozenset[str]]:
+def _assumed_for(judged: Judged, evaluator: Evaluator) -> tuple[Weight | None, frozenset[str]]:
     """Return the weight and the assumed fields behind a clause's outcome; the weight is `None` if they stop it from applying."""
-    applies, requires = looks.at(judged)
+    applies, requires = evaluator.at(judged)
     scope = assumed_fields(applies.reads)
     fields = frozenset(scope | assumed_fields(requires.reads))
     if applies.truth is FAILS:

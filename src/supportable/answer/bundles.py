@@ -48,18 +48,18 @@ def collect_question(deployment: Deployment) -> OpenQuestion:
 
 def gaps_in_words(deployment: Deployment, unread: Sequence[Unread], questions: Sequence[OpenQuestion]) -> Iterator[str]:
     """Yield sentences about unread files, uncollected files, and uncollected nodes that no question mentions."""
-    kept = {f"{bundle.folder}/{name}".removeprefix("/") for bundle in deployment.collected for name, _ in bundle.kept}
+    collected = {f"{bundle.folder}/{name}".removeprefix("/") for bundle in deployment.collected for name, _ in bundle.kept}
     unasked = {f"{bundle.folder}/{name}".removeprefix("/") for bundle in deployment.collected for name in bundle.unasked}
     lacking = {file for bundle in deployment.collected for file, _ in bundle.lacking}
     manifests = {bundle.source.file for bundle in deployment.collected}
     # A file that names a system without a policy was understood, and the answer is about it.
     systems = (node.fact(_SYSTEM) for node in deployment.listing("nodes").items)
     understood = {source.file for fact in systems if isinstance(fact, Unknown) for source in fact.sources}
-    named = {"Collected but not fully read": kept - understood, "Not collected": lacking - kept - manifests - unasked}
+    named = {"Collected but not fully read": collected - understood, "Not collected": lacking - collected - manifests - unasked}
     for what, files in named.items():
         if names := list(dict.fromkeys(entry.file.rpartition("/")[2] for entry in unread if entry.file in files)):
             yield f"{what}: {_few(names)}."
-    if others := sum(entry.file not in kept and entry.file not in lacking for entry in unread):
+    if others := sum(entry.file not in collected and entry.file not in lacking for entry in unread):
         yield f"{others} {'file was' if others == 1 else 'files were'} not fully read."
     if unasked and any(question.fields[0].startswith("workload.") for question in questions):
         yield "No database was queried: `supportable collect --login` may answer the questions about the application."

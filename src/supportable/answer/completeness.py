@@ -58,22 +58,22 @@ class Completeness(NamedTuple):
     conditions: tuple[Assumption, ...]
 
 
-def check_completeness(ground: Context, settled: WithDefaults, *, strict: Sequence[Judged], brief: bool) -> Completeness:
+def check_completeness(context: Context, settled: WithDefaults, *, strict: Sequence[Judged], brief: bool) -> Completeness:
     """Check which required questions are answered; `brief` omits the passed checks."""
     topics = topic_results(settled)
-    fine = list(topics.fine)
+    passed = list(topics.fine)
     not_covered: list[tuple[str, Iterable[str]]] = list(topics.not_covered)
     put: set[str] = set()
     answered: list[Judged] = []
     lacking = list(topics.lacking)
-    failing = [judged for judged in strict if judged.code == FALSE and ground.counts(judged)]
+    failing = [judged for judged in strict if judged.code == FALSE and context.counts(judged)]
     holding = passing_clauses(settled.judged)
     read = {name for _, fields in holding for name in fields}
-    left = list(settled.open(ground))
+    left = list(settled.open(context))
     waiting = [judged for judged, missing in left if missing]
     silent = unsettled = tuple(judged for judged, missing in left if not missing)
     for needed in questions_for(settled.deployment):
-        if (needed.system and ground.system_elsewhere) or any(can_answer(needed, judged.clause, judged.pack) for judged in failing):
+        if (needed.system and context.system_elsewhere) or any(can_answer(needed, judged.clause, judged.pack) for judged in failing):
             continue
         answers = answering(needed, holding)
         places = Placeholders(answers[0].pack.issuer if answers else "", settled.deployment)
@@ -82,7 +82,7 @@ def check_completeness(ground: Context, settled: WithDefaults, *, strict: Sequen
         awaited = any(can_answer(needed, judged.clause, judged.pack) for judged in waiting)
         settles = answers and not open_elsewhere and (needed.life_cycle or not (brief or awaited or _asked_about(answers[0], settled)))
         if not brief and needed.fine and settles:
-            fine += _passed_checks(needed, answers, settled.deployment)
+            passed += _passed_checks(needed, answers, settled.deployment)
         if open_elsewhere:
             not_covered.append((places.fill(needed.question) or needed.question, fields_of(needed)))
             put |= fields_of(needed)
@@ -97,18 +97,18 @@ def check_completeness(ground: Context, settled: WithDefaults, *, strict: Sequen
         else:
             # A rule that supports a hypervisor also covers the fact that the nodes are virtual.
             put |= {atom.field for atom in atoms_of(needed.when) if atom == Is(atom.field, (True,))}
-        unsettled = tuple(judged for judged in unsettled if judged not in undecided or _about_more(judged, needed, known=ground.known))
+        unsettled = tuple(judged for judged in unsettled if judged not in undecided or _about_more(judged, needed, known=context.known))
         answered += [] if open_elsewhere or not answers else [judged for judged in undecided if judged not in unsettled]
-    not_covered += [(text, ()) for text in (*unreleased(strict), *unknown_versions(ground.known))]
+    not_covered += [(text, ()) for text in (*unreleased(strict), *unknown_versions(context.known))]
     # An undecided clause may still cover a non-default fact; the answer is then open instead.
     put |= {name for judged in waiting for name in fields_required(judged.clause, judged.pack)}
     # A vendor who advises against something is not silent about it.
-    put |= {name for advice in not_followed(settled.judged, ground.known) for name in fields_read(advice.clause, advice.pack.matrices)}
-    not_covered += _unusual(ground.known, read | put)
-    not_covered += _different(ground.known, settled.judged)
+    put |= {name for advice in not_followed(settled.judged, context.known) for name in fields_read(advice.clause, advice.pack.matrices)}
+    not_covered += _unusual(context.known, read | put)
+    not_covered += _different(context.known, settled.judged)
     not_covered += map(_left_open, unsettled)
     return Completeness(
-        fine=tuple(dict.fromkeys(fine)),
+        fine=tuple(dict.fromkeys(passed)),
         not_covered=tuple(dict.fromkeys(question for question, _ in not_covered)),
         lacking=tuple(dict.fromkeys(lacking)),
         read=read,
@@ -133,7 +133,7 @@ def _about_more(silent: Judged, needed: RequiredQuestion, *, known: Deployment) 
 def _asked_about(answer: Judged, settled: WithDefaults) -> bool:
     """Return whether a clause passes by an assumption that the user is asked to confirm; it is then not listed as passed."""
     entries = settled.supposed.entries
-    _, requires = settled.looks.at(answer)
+    _, requires = settled.evaluator.at(answer)
     return any(entries[field].question for field in assumed_fields(requires.reads) if field in entries)
 
 

@@ -25,76 +25,78 @@ ROUNDS_MAX = 25
 
 
 class WithDefaults(NamedTuple):
-    """The deployment with its defaults, the outcomes of its clauses, and the fields (`asked`) that have no acceptable default."""
+    """The deployment with its defaults, the outcomes of its clauses, and the fields (`unsolved`) that have no acceptable default."""
 
     supposed: Defaulted
     deployment: Deployment
-    looks: Evaluator
+    evaluator: Evaluator
     judged: tuple[Judged, ...]
-    asked: frozenset[str]
+    unsolved: frozenset[str]
 
-    def open(self, ground: Context) -> Iterator[tuple[Judged, tuple[Read, ...]]]:
+    def open(self, context: Context) -> Iterator[tuple[Judged, tuple[Read, ...]]]:
         """Yield each undecided requirement with its missing facts, which are empty if the document itself is silent."""
         for outcome in self.judged:
-            if outcome.code == UNKNOWN and ground.counts(outcome):
-                yield outcome, self.looks.of(outcome, _missing)
+            if outcome.code == UNKNOWN and context.counts(outcome):
+                yield outcome, self.evaluator.of(outcome, _missing)
 
 
-def apply_defaults(ground: Context, *, fixing: bool = False, strict: Sequence[Judged] = ()) -> WithDefaults:
+def apply_defaults(context: Context, *, fixing: bool = False, strict: Sequence[Judged] = ()) -> WithDefaults:
     """Apply the defaults that break no clause. `strict` are the outcomes by known facts, if already computed.
 
     With `fixing`, used for plans, defaults that only make a clause apply are kept, because the plan will fix the known facts that break
     it.
     """
-    memory = None if fixing else ground.memory
-    if memory is not None and memory.last_defaults[0] is ground:
+    memory = None if fixing else context.memory
+    if memory is not None and memory.last_defaults[0] is context:
         return cast("WithDefaults", memory.last_defaults[1])
-    strict = strict or ground.run(ground.known)
+    strict = strict or context.run(context.known)
     failing = {outcome.clause.id for outcome in strict if outcome.code == FALSE}
-    asked = set(doubted(ground.known))
+    unsolved = set(doubted(context.known))
     for _ in range(ROUNDS_MAX):
-        supposed = with_updates_of_the_day(fill_defaults(ground.known, asked), ground, strict=strict)
-        looks, judged = Evaluator(supposed.deployment, ground.memory), ground.run(supposed.deployment)
-        broken = _broken(ground, judged, failing, looks, fixing)
+        supposed = with_updates_of_the_day(fill_defaults(context.known, unsolved), context, strict=strict)
+        evaluator, judged = Evaluator(supposed.deployment, context.memory), context.run(supposed.deployment)
+        broken = _broken(context, judged, failing, evaluator, fixing)
         if not broken:
-            solved = solve(looks, list(_waiting(ground, judged, looks)), ground)
-            broken = set(solved.asked)
+            solved = solve(evaluator, list(_waiting(context, judged, evaluator)), context)
+            broken = set(solved.unsolved)
             if not broken and solved.values:
-                looks = Evaluator(with_values(looks.deployment, solved.values), ground.memory)
-                judged = ground.run(looks.deployment)
-                broken = _broken(ground, judged, failing, looks, fixing)
-        if not broken - asked:
+                evaluator = Evaluator(with_values(evaluator.deployment, solved.values), context.memory)
+                judged = context.run(evaluator.deployment)
+                broken = _broken(context, judged, failing, evaluator, fixing)
+        if not broken - unsolved:
             break
-        asked |= broken
-    found = WithDefaults(supposed=supposed, deployment=looks.deployment, looks=looks, judged=tuple(judged), asked=frozenset(asked))
+        unsolved |= broken
+    found = WithDefaults(
+        supposed=supposed, deployment=evaluator.deployment, evaluator=evaluator, judged=tuple(judged), unsolved=frozenset(unsolved)
+    )
     if memory is not None:
-        memory.last_defaults = (ground, found)
+        memory.last_defaults = (context, found)
     return found
 
 
-def _broken(ground: Context, judged: Iterable[Judged], failing: set[str], looks: Evaluator, fixing: bool) -> set[str]:
+def _broken(context: Context, judged: Iterable[Judged], failing: set[str], evaluator: Evaluator, fixing: bool) -> set[str]:
     """Return the assumed fields that make an otherwise undecided requirement fail."""
     found: set[str] = set()
     for outcome in judged:
-        if outcome.code == FALSE and ground.counts(outcome) and outcome.clause.id not in failing:
-            applies, requires = looks.at(outcome)
+        if outcome.code == FALSE and context.counts(outcome) and outcome.clause.id not in failing:
+            applies, requires = evaluator.at(outcome)
             found |= assumed_fields(requires.reads) or (set() if fixing else assumed_fields(applies.reads))
     return found
 
 
-def _waiting(ground: Context, judged: Iterable[Judged], looks: Evaluator) -> Iterator[Waiting]:
+def _waiting(context: Context, judged: Iterable[Judged], evaluator: Evaluator) -> Iterator[Waiting]:
     """Yield the requirements that depend only on "as required" fields."""
     for outcome in judged:
-        if outcome.code != UNKNOWN or not ground.counts(outcome):
+        if outcome.code != UNKNOWN or not context.counts(outcome):
             continue
-        missing = looks.of(outcome, _missing)
+        missing = evaluator.of(outcome, _missing)
         if missing and all(read.fact is REQUIRED for read in missing):
             yield Waiting(outcome, frozenset(read.field for read in missing))
 
 
-def _missing(judged: Judged, looks: Evaluator) -> tuple[Read, ...]:
+def _missing(judged: Judged, evaluator: Evaluator) -> tuple[Read, ...]:
     """Return the facts that a clause waits for."""
-    applies, requires = looks.at(judged)
+    applies, requires = evaluator.at(judged)
     return tuple(dict.fromkeys(read for read in (*applies.reads, *requires.reads) if isinstance(read.fact, Unknown)))
 
 

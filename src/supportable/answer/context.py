@@ -89,8 +89,8 @@ def context_of(judgement: Judgement) -> Context:
     """Return the context for answering a judgement."""
     packs = [compiled for verdict in judgement.verdicts for compiled in verdict.packs]
     applying = {verdict.issuer for verdict in judgement.verdicts if verdict.surely_applies}
-    ground = context_for_packs(judgement.deployment, packs, applying=applying, waivers=judgement.waivers)
-    return ground._replace(read_by=frozenset(name for _, names in judgement.read for name in names.split(", ")))
+    context = context_for_packs(judgement.deployment, packs, applying=applying, waivers=judgement.waivers)
+    return context._replace(read_by=frozenset(name for _, names in judgement.read for name in names.split(", ")))
 
 
 def context_among_many(deployment: Deployment, packs: Sequence[Compiled], memory: SharedCache) -> Context:
@@ -122,14 +122,14 @@ def context_for_packs(
     around = [{**known.values, **node.values} for node in known.listing("nodes").items] or [known.values]
     fitting = frozenset().union(*[involving(tuple(map(values.get, fields))) for values in around])
     if memory is None or waivers or topics_of(known):
-        ground = _context(known, for_topics(packs, deployment), fitting, applying=applying, waivers=waivers)
+        context = _context(known, for_topics(packs, deployment), fitting, applying=applying, waivers=waivers)
     else:
         key = (_context, fitting, frozenset(applying), *map(id, packs))
         if key not in memory.results:
             # The entry keeps the packs alive, whose identities are its key.
             memory.results[key] = (_context(known, for_topics(packs, deployment), fitting, applying=applying, waivers=()), packs)
-        ground = memory.results[key][0]
-    return ground._replace(known=known, memory=memory, system_elsewhere=ground.system_elsewhere or are_hosts(known))
+        context = memory.results[key][0]
+    return context._replace(known=known, memory=memory, system_elsewhere=context.system_elsewhere or are_hosts(known))
 
 
 _Fitting = frozenset[tuple[str, bool]]
@@ -154,8 +154,8 @@ def _context(
     known: Deployment, packs: Sequence[Compiled], fitting: _Fitting, *, applying: Collection[str], waivers: Sequence[WaiverStatus]
 ) -> Context:
     running, makers = {issuer for issuer, _ in fitting}, {issuer for issuer, system in fitting if system}
-    asked = dict.fromkeys(pack.pack.issuer for pack in packs)
-    involved = tuple(issuer for issuer in asked if issuer in (running if issuer in involved_issuers() else applying))
+    issuers = dict.fromkeys(pack.pack.issuer for pack in packs)
+    involved = tuple(issuer for issuer in issuers if issuer in (running if issuer in involved_issuers() else applying))
     topic_packs = list(_on_topics([pack for pack in packs if pack.pack.issuer not in involved], known)) if topics_of(known) else []
     opened = [pack for issuer in involved for pack in packs if pack.pack.issuer == issuer and pack.skipped is None]
     return Context(
@@ -163,7 +163,7 @@ def _context(
         involved=tuple(dict.fromkeys((*involved, *(compiled.pack.issuer for compiled in topic_packs)))),
         packs=tuple(waive(compiled, waivers) for compiled in (*opened, *topic_packs)),
         waived={waiver.waiver.clause: waiver.waiver for waiver in waivers if waiver.counts},
-        system_elsewhere=bool(makers) and makers.isdisjoint(asked),
+        system_elsewhere=bool(makers) and makers.isdisjoint(issuers),
         looked_for=tuple(sought for pack in packs for sought in pack.pack.looked_for),
         read_on=max([document.retrieved for compiled in (*opened, *topic_packs) for document in compiled.pack.documents], default=""),
         unsigned=tuple(dict.fromkeys(compiled.pack.id for compiled in (*opened, *topic_packs) if compiled.pack.unsigned)),

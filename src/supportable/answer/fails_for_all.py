@@ -28,41 +28,41 @@ ANY_APPLICATION = "other"
 _WHICH = "Which application runs on the cluster?"
 
 
-def application_in_doubt(ground: Context) -> list[Identity]:
+def application_in_doubt(context: Context) -> list[Identity]:
     """Return the question for the application if sources disagree on it or a failure depends on it."""
-    fact = ground.known.fact(PRODUCT)
+    fact = context.known.fact(PRODUCT)
     if not isinstance(fact, Unknown):
         return []
     if fact.disputed:
         return [Identity(PRODUCT, _WHICH)]
-    usual = _assuming(ground, PRODUCT, ANY_APPLICATION)
+    usual = _assuming(context, PRODUCT, ANY_APPLICATION)
     judged = usual.run(usual.known)
-    standing = [failure.judged for failure in failures(usual.known, _failing(usual, judged), judged) if failure.stands]
-    problems = (describe_failure(outcome.clause, outcome.pack, usual.known) for outcome in standing[:1])
+    certain = [failure.judged for failure in failures(usual.known, _failing(usual, judged), judged) if failure.stands]
+    problems = (describe_failure(outcome.clause, outcome.pack, usual.known) for outcome in certain[:1])
     return [Identity(PRODUCT, f"{_WHICH} Unless it has its own support rules, this is a problem: {problem}") for problem in problems]
 
 
-def surely_failing(ground: Context, judged: Sequence[Judged]) -> list[Failure]:
+def surely_failing(context: Context, judged: Sequence[Judged]) -> list[Failure]:
     """Return the failures by known facts; unless one ends all support, add those that occur for every unstated value."""
-    failing = _failing(ground, judged)
-    found = failures(ground.known, failing, judged)
+    failing = _failing(context, judged)
+    found = failures(context.known, failing, judged)
     if any(failure.stands and failure.level is Level.UNSUPPORTED for failure in found):
         return found
-    more = [failure.judged for failure in _failing_for_all(ground, {failure.clause.id for failure in failing})]
-    return failures(ground.known, [*failing, *more], judged) if more else found
+    more = [failure.judged for failure in _failing_for_all(context, {failure.clause.id for failure in failing})]
+    return failures(context.known, [*failing, *more], judged) if more else found
 
 
-def _failing_for_all(ground: Context, failing: set[str]) -> Sequence[Failure]:
+def _failing_for_all(context: Context, failing: set[str]) -> Sequence[Failure]:
     """Return the failures common to all values of an unknown field, except the clauses already `failing`."""
-    known = ground.known
+    known = context.known
     if PRODUCT not in known.values:
-        return _for_every_application(_tried(ground, PRODUCT, _candidates_for(PRODUCT, known), failing))
+        return _for_every_application(_tried(context, PRODUCT, _candidates_for(PRODUCT, known), failing))
     stated = set(known.values).union(*(node.values for node in known.listing("nodes").items))
     field = next((entry.field for entry in candidates() if entry.field not in stated and fits(entry.when, known.values)), None)
     # Where sources name several releases, each server may run its own.
     if field is None or any(isinstance(fact := owner.fact(field), Unknown) and fact.disputed for owner in _owners(field, known)):
         return []
-    return _for_every_value(known, _tried(ground, field, _candidates_for(field, known)[::-1], failing))
+    return _for_every_value(known, _tried(context, field, _candidates_for(field, known)[::-1], failing))
 
 
 def _owners(field: str, known: Deployment) -> Sequence[Deployment | Item]:
@@ -74,18 +74,18 @@ def _candidates_for(field: str, known: Deployment) -> list[str]:
     return [value for entry in entries for values in (entry.values, *map(FIELDS[field].family, entry.families)) for value in values]
 
 
-def _failing(ground: Context, judged: Sequence[Judged]) -> list[Judged]:
-    return [outcome for outcome in judged if outcome.code == FALSE and ground.counts(outcome)]
+def _failing(context: Context, judged: Sequence[Judged]) -> list[Judged]:
+    return [outcome for outcome in judged if outcome.code == FALSE and context.counts(outcome)]
 
 
-def _assuming(ground: Context, field: str, value: str) -> Context:
-    return ground._replace(known=with_derived(with_fact(ground.known, field, value, source=ASSUMED)))
+def _assuming(context: Context, field: str, value: str) -> Context:
+    return context._replace(known=with_derived(with_fact(context.known, field, value, source=ASSUMED)))
 
 
-def _tried(ground: Context, field: str, values: Sequence[str], failing: set[str]) -> Iterator[list[Failure]]:
+def _tried(context: Context, field: str, values: Sequence[str], failing: set[str]) -> Iterator[list[Failure]]:
     """Yield the certain failures for each value, except the clauses already `failing`."""
     for value in values:
-        there = _assuming(ground, field, value)
+        there = _assuming(context, field, value)
         yield [failure for failure in surely_failing(there, there.run(there.known)) if failure.judged.clause.id not in failing]
 
 

@@ -109,22 +109,22 @@ def matrices_of(judged: Judged) -> Mapping[str, Matrix]:
     return {matrix.id: matrix for matrix in judged.pack.matrices}
 
 
-def problem_of(failure: Failure, looks: Evaluator) -> Problem:
+def problem_of(failure: Failure, evaluator: Evaluator) -> Problem:
     """Return a failed requirement as a problem, with its fix and the vendor's quotation."""
-    return problem_and_wording(failure, looks)[0]
+    return problem_and_wording(failure, evaluator)[0]
 
 
-def problem_and_wording(failure: Failure, looks: Evaluator) -> tuple[Problem, bool]:
+def problem_and_wording(failure: Failure, evaluator: Evaluator) -> tuple[Problem, bool]:
     """Return the problem for a failure, and whether its text is the clause's own `failed` sentence."""
     unless = f"you bought {failure.offer.name}" if failure.offer is not None and not failure.bought else None
-    return looks.worded(failure.judged, (failure.level, unless), work=partial(_in_words, failure, looks, unless))
+    return evaluator.worded(failure.judged, (failure.level, unless), work=partial(_in_words, failure, evaluator, unless))
 
 
-def _in_words(failure: Failure, looks: Evaluator, unless: str | None) -> tuple[Problem, bool]:
+def _in_words(failure: Failure, evaluator: Evaluator, unless: str | None) -> tuple[Problem, bool]:
     judged = failure.judged
     clause, document = judged.clause, judged.pack.document(judged.clause.citation.document)
-    reads, ended = _why_failed(judged, looks)
-    places = Placeholders(judged.pack.issuer, looks.deployment, reads, ended, _ended_by(judged, looks.deployment))
+    reads, ended = _why_failed(judged, evaluator)
+    places = Placeholders(judged.pack.issuer, evaluator.deployment, reads, ended, _ended_by(judged, evaluator.deployment))
     own, words = places.fill(clause.failed) if clause.failed else None, clause.citation.words
     problem = Problem(
         issuer=judged.pack.issuer,
@@ -158,9 +158,9 @@ def _not_met(clause: Clause) -> str:
     return f"Not met: {clause.says}"
 
 
-def _why_failed(judged: Judged, looks: Evaluator) -> tuple[tuple[Read, ...], str | None]:
+def _why_failed(judged: Judged, evaluator: Evaluator) -> tuple[tuple[Read, ...], str | None]:
     """Return the facts behind a failed requirement, and the date on which their support ended."""
-    clause, pack, deployment = judged.clause, judged.pack, looks.deployment
+    clause, pack, deployment = judged.clause, judged.pack, evaluator.deployment
     # For one node, the earliest matching row ends support; if rows lapse, the latest does.
     days: dict[tuple[str, str | None], list[str]] = {}
     for row in endings(clause, pack.matrices, deployment):
@@ -179,10 +179,10 @@ def _ended_by(judged: Judged, deployment: Deployment) -> set[str]:
 
 def _last_of_all(clause: Clause, pack: Pack, deployment: Deployment) -> str | None:
     """Return the latest end date of all rows that could match an unknown service pack; `None` if one has no end."""
-    asked = set(matrices_read(clause._replace(applies=clause.requires or clause.applies)))
+    matrix_ids = set(matrices_read(clause._replace(applies=clause.requires or clause.applies)))
     items = deployment.listing("nodes").items
     days: set[str | None] = set()
-    for matrix in (matrix for matrix in pack.matrices if matrix.id in asked):
+    for matrix in (matrix for matrix in pack.matrices if matrix.id in matrix_ids):
         for item in items or (None,):
             days.update(_end_of(row) for row, truths in rows_about(matrix, deployment, item) if TRUE in truths)
     return None if None in days else max((day for day in days if day), default=None)

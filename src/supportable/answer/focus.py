@@ -64,17 +64,17 @@ class Inspection:
 
     def __init__(self, judgement: Judgement, answer: Answer) -> None:
         self._answer, self._judgement = answer, judgement
-        self._ground = context_of(judgement._replace(deployment=with_unattributed(judgement.deployment)[0]))
+        self._context = context_of(judgement._replace(deployment=with_unattributed(judgement.deployment)[0]))
 
     @cached_property
     def _settled(self) -> WithDefaults:
-        return apply_defaults(self._ground)
+        return apply_defaults(self._context)
 
     @cached_property
     def _reads(self) -> list[tuple[Judged, set[str]]]:
         """The clauses that may apply, each with the fields it reads and the fields those are derived from."""
         inputs: dict[str, set[str]] = {}
-        present = _facts_of(self._ground.known)
+        present = _facts_of(self._context.known)
         for rule in derived.rules():
             if (
                 rule.field in present
@@ -92,7 +92,7 @@ class Inspection:
 
     def not_judged(self) -> tuple[str, ...]:
         """Return the stated fields and topics that no rule for this system reads, except those that identify the system."""
-        read = {field for judged, fields in self._reads if judged.code in (TRUE, FALSE) or self._ground.counts(judged) for field in fields}
+        read = {field for judged, fields in self._reads if judged.code in (TRUE, FALSE) or self._context.counts(judged) for field in fields}
         present = _facts_of(self._judgement.deployment)
         values = self._judgement.deployment.values
         around = (values, *(node.values for node in self._judgement.deployment.listing("nodes").items))
@@ -119,9 +119,9 @@ class Inspection:
         rules = tuple(sorted(outcomes, key=lambda outcome: _ORDER.index(outcome.outcome)))
         if uncovered:
             # Which rules count depends on what the system is.
-            missing += [entry.field for entry in IDENTITY if not is_known(entry.field, self._ground.known)]
+            missing += [entry.field for entry in IDENTITY if not is_known(entry.field, self._context.known)]
         if any(outcome.unless for outcome in rules):
-            missing += [field for asked in self._answer.questions for field in asked.fields if field.endswith("extended_support")]
+            missing += [field for question in self._answer.questions for field in question.fields if field.endswith("extended_support")]
         status = _status(rules, is_open=bool(missing), is_covered=not uncovered)
         questions = () if status == NOT_SUPPORTED else tuple(dict.fromkeys(map(self._question, missing)))
         return Focus(tuple(names), status, rules, questions, tuple(uncovered))
@@ -129,7 +129,7 @@ class Inspection:
     def _fields(self, name: str) -> set[str]:
         """Return the fields that a name stands for; none for a rule."""
         if topic := (name if name in TOPICS else None if name in FIELDS else topic_called(name)):
-            if topic not in topics_of(self._ground.known):
+            if topic not in topics_of(self._context.known):
                 raise UsageError(f"the topic `{name}` is not among the facts", None, f"add `{topic.removeprefix(USES)}` to `uses`")
             return {topic}
         fields = {name} if name in LISTINGS else {field for field in FIELDS if f"{field}.".startswith(f"{name}.")}
@@ -145,13 +145,13 @@ class Inspection:
     def _outcome(self, judged: Judged, fields: Collection[str]) -> Iterator[Outcome]:
         clause, pack, code = judged
         made = Outcome(pack.issuer, clause.part_of or clause.id, APPLIES, clause.says, provided=clause.provided)
-        applies, requires = self._settled.looks.at(judged)
+        applies, requires = self._settled.evaluator.at(judged)
         reads = (*applies.reads, *requires.reads)
         # A complete node list is always assumed, but matters only to a rule on the number of nodes.
         assumed = tuple(sorted(assumed_fields(requires.reads) - (LISTINGS.keys() - _counted(judged))))
         # A rule that passes only because the fact in question was assumed does not answer the question.
         guessed = tuple(field for field in assumed if field in fields or not fields)
-        counts = self._ground.counts(judged)
+        counts = self._context.counts(judged)
         if code == FALSE and clause.kind == "requirement":
             yield self._failure(judged, made)
         elif code == FALSE:
@@ -166,19 +166,21 @@ class Inspection:
             yield made._replace(outcome=PASSED if is_pass else APPLIES, assumes=assumed)
 
     def _failure(self, judged: Judged, made: Outcome) -> Outcome:
-        failed = [other for other in self._settled.judged if other.code == FALSE and self._ground.counts(other)]
-        failure = next((found for found in failures(self._ground.known, failed, self._settled.judged) if found.judged is judged), None)
+        failed = [other for other in self._settled.judged if other.code == FALSE and self._context.counts(other)]
+        failure = next((found for found in failures(self._context.known, failed, self._settled.judged) if found.judged is judged), None)
         if failure is None:
             return made._replace(outcome=WAIVED)
         if failure.bought:
             return made._replace(outcome=PASSED, text=f"Still covered by {failure.offered}.")
         shown = (problem for problem in self._answer.findings if problem.clause == judged.clause.id)
-        problem = next(shown, None) or problem_of(failure, self._settled.looks)
+        problem = next(shown, None) or problem_of(failure, self._settled.evaluator)
         return made._replace(outcome=FAILED, text=problem.text, status=problem.status, fix=problem.fix, unless=problem.unless)
 
     def _question(self, field: str) -> OpenQuestion:
-        asked = next((asked for asked in self._answer.questions if field in asked.fields), None)
-        return asked or OpenQuestion(question_of(field), (field,), how_to_find(field, self._ground.known, read_by=self._ground.read_by))
+        question = next((question for question in self._answer.questions if field in question.fields), None)
+        return question or OpenQuestion(
+            question_of(field), (field,), how_to_find(field, self._context.known, read_by=self._context.read_by)
+        )
 
 
 def _judged_fields(judged: Judged) -> set[str]:

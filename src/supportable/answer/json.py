@@ -37,7 +37,7 @@ def plain_of(answer: Answer) -> dict[str, Any]:
             {**part._asdict(), "fields": {name: _value(value) for name, value in part.fields.items()}} for part in answer.understood
         ],
         "not_understood": list(answer.not_understood),
-        "questions": [_asked(question) for question in answer.questions],
+        "questions": [_question(question) for question in answer.questions],
         "assumed": [_assumed(assumption) for assumption in answer.assumed],
         "not_covered": list(answer.not_covered),
         "until": answer.until,
@@ -58,7 +58,7 @@ def _problem(problem: Problem) -> dict[str, Any]:
     return {**{key: value for key, value in problem._asdict().items() if key != "part_of"}, "where": where}
 
 
-def _asked(question: OpenQuestion) -> dict[str, Any]:
+def _question(question: OpenQuestion) -> dict[str, Any]:
     return {"text": question.text, "fields": list(question.fields), "how": question.how}
 
 

@@ -38,21 +38,21 @@ def life_cycles_of(judgement: Judgement) -> LifeCycles:
     return life_cycles_in(context_of(judgement), judgement.deployment)
 
 
-def life_cycles_in(ground: Context, deployment: Deployment) -> LifeCycles:
+def life_cycles_in(context: Context, deployment: Deployment) -> LifeCycles:
     """Return the life-cycle information for a deployment whose context was already made."""
-    strict = ground._replace(packs=tuple(pack for pack in ground.packs if is_life_cycle(pack.pack))).run(ground.known)
-    failed = failures(ground.known, [judged for judged in strict if judged.code == FALSE and ground.counts(judged)], strict)
+    strict = context._replace(packs=tuple(pack for pack in context.packs if is_life_cycle(pack.pack))).run(context.known)
+    failed = failures(context.known, [judged for judged in strict if judged.code == FALSE and context.counts(judged)], strict)
     ended = {
         problem.text: problem
-        for problem in (problem_of(failure, Evaluator(deployment, ground.memory)) for failure in failed if not failure.bought)
+        for problem in (problem_of(failure, Evaluator(deployment, context.memory)) for failure in failed if not failure.bought)
     }
-    gone = {what_ends(End("", None), failure.judged, ground.known) for failure in failed}
-    settled = apply_defaults(ground)
+    gone = {what_ends(End("", None), failure.judged, context.known) for failure in failed}
+    settled = apply_defaults(context)
     found: dict[str, str] = {}
     for judged in settled.judged:
-        if judged.code == TRUE and is_life_cycle(judged.pack) and ground.counts(judged):
+        if judged.code == TRUE and is_life_cycle(judged.pack) and context.counts(judged):
             end = last_day(judged.clause, matrices_of(judged), settled.deployment)
-            text = what_ends(end, judged, ground.known) if end is not None else None
+            text = what_ends(end, judged, context.known) if end is not None else None
             if end is not None and text is not None and text not in gone:
                 found[text] = min(end.day, found.get(text, end.day))
     endings = tuple(Ending(day, text) for text, day in sorted(found.items(), key=lambda pair: (pair[1], pair[0])))

@@ -42,18 +42,18 @@ def implies_cluster(field: str) -> bool:
     return field.startswith("cluster.") or field == "workload.topology"
 
 
-def with_life_cycle(answer: Answer, ground: Context, *, as_of: str) -> Answer:
+def with_life_cycle(answer: Answer, context: Context, *, as_of: str) -> Answer:
     """Return the answer with `life_cycle`, if it is about a machine whose releases are all in support."""
-    known = ground.known
+    known = context.known
     alone = known.values.get(SERVICE) is ABSENT
     if answer.findings or answer.status != (NOT_COVERED if alone else OPEN) or not is_machine(known):
         return answer
-    releases = sorted(_in_support(ground))
+    releases = sorted(_in_support(context))
     if not releases:
         return answer
     first, *others = releases
     text = f"{first.name} is in support until {_until(first)}" + "".join(f", {release.name} until {_until(release)}" for release in others)
-    text += "".join(f", but {ended}" for node in known.listing("nodes").items if (ended := fixes_ended(node.values, ground, as_of=as_of)))
+    text += "".join(f", but {ended}" for node in known.listing("nodes").items if (ended := fixes_ended(node.values, context, as_of=as_of)))
     unknown = [*_unknown(known), *([] if alone else ["whether it is in a cluster"])]
     text += f"; {joined(unknown)} {'is' if len(unknown) == 1 else 'are'} not known" if unknown else ""
     return answer._replace(life_cycle=text).with_end(first.day, first.name)
@@ -72,24 +72,24 @@ def is_machine(known: Deployment) -> bool:
     )
 
 
-def _in_support(ground: Context) -> Iterator[_Supported]:
+def _in_support(context: Context) -> Iterator[_Supported]:
     """Yield the system and the application with their end dates; nothing unless every stated release has one."""
-    known = ground.known
+    known = context.known
     # An operating system's life-cycle rules need the application, which may have its own rules.
     known = known if PRODUCT in known.values else with_fact(known, PRODUCT, ANY_APPLICATION, source=ASSUMED)
     if known.listing("nodes").items:
         known = known._replace(listings={**known.listings, "nodes": known.listing("nodes")._replace(complete=True)})
-    ground = ground._replace(known=known, packs=tuple(pack for pack in ground.packs if is_life_cycle(pack.pack)))
-    strict = ground.run(known)
+    context = context._replace(known=known, packs=tuple(pack for pack in context.packs if is_life_cycle(pack.pack)))
+    strict = context.run(known)
     certain = {outcome.clause.id for outcome in strict if outcome.code == TRUE}
-    settled = apply_defaults(ground, strict=strict)
+    settled = apply_defaults(context, strict=strict)
     found: dict[str, _Supported] = {}
-    for judged in (outcome for outcome in settled.judged if outcome.code == TRUE and ground.counts(outcome)):
+    for judged in (outcome for outcome in settled.judged if outcome.code == TRUE and context.counts(outcome)):
         end = last_day(judged.clause, matrices_of(judged), settled.deployment)
         if end is None or (release := release_name(end, judged, known)) is None:
             continue
         field, name = release
-        assumed = set() if judged.clause.id in certain else assumed_fields(settled.looks.at(judged)[1].reads)
+        assumed = set() if judged.clause.id in certain else assumed_fields(settled.evaluator.at(judged)[1].reads)
         made = _Supported(end.day, name, tuple(sorted(assumed & FIELDS.keys())))
         found[field] = min(made, found.get(field, made))
     named = {field for field in (SYSTEM, RELEASE) if is_known(field, known)}

@@ -73,8 +73,8 @@ def answer_in_context(deployment: Deployment, context_for: Callable[[Deployment]
     """
     whole, alike = with_unattributed(deployment)
     whole, left = with_uncollected_nodes(whole)
-    ground = context_for(whole)
-    answer = _answer(ground, whole, brief=brief)._replace(**_typed(whole))
+    context = context_for(whole)
+    answer = _answer(context, whole, brief=brief)._replace(**_typed(whole))
     if alike is not None and answer.status != NOT_SUPPORTED:
         answer = answer._replace(assumed=(alike, *answer.assumed))
     if answer.status == OPEN and answer.questions and answer.questions[0].fields == (IDENTITY[0].field,):
@@ -82,7 +82,7 @@ def answer_in_context(deployment: Deployment, context_for: Callable[[Deployment]
     if left is not None and answer.status != NOT_SUPPORTED:
         questions = (*answer.questions[: QUESTIONS_MAX - 1], collect_question(deployment))
         answer = answer._replace(assumed=(left, *answer.assumed), questions=questions)
-    return _finished(answer, ground, as_of)
+    return _finished(answer, context, as_of)
 
 
 def _with_likely_system(answer: Answer, deployment: Deployment, context_for: Callable[[Deployment], Context], *, as_of: str) -> Answer:
@@ -93,8 +93,8 @@ def _with_likely_system(answer: Answer, deployment: Deployment, context_for: Cal
     if (likely := likely_system(deployment)) is None:
         return answer
     name, supposed = likely
-    ground = context_for(supposed)
-    then = _finished(_answer(ground, supposed, brief=True), ground, as_of)
+    context = context_for(supposed)
+    then = _finished(_answer(context, supposed, brief=True), context, as_of)
     remains = then.status == OPEN and then.questions and not then.findings
     outcome = f" If so, the next question is: {then.questions[0].text}" if remains else f" If so: {then.headline}"
     question = answer.questions[0]._replace(text=f"Do the nodes run {name}, for which the cluster software was built?{outcome}")
@@ -103,15 +103,15 @@ def _with_likely_system(answer: Answer, deployment: Deployment, context_for: Cal
 
 def brief_answer(deployment: Deployment, packs: Sequence[Compiled], *, as_of: str, memory: SharedCache) -> Answer:
     """Return the answer for one of many deployments, without passed checks and notes on documents."""
-    ground = context_among_many(deployment, packs, memory)
-    return _finished(_answer(ground, deployment, brief=True), ground, as_of)._replace(fine=())
+    context = context_among_many(deployment, packs, memory)
+    return _finished(_answer(context, deployment, brief=True), context, as_of)._replace(fine=())
 
 
-def _finished(answer: Answer, ground: Context, as_of: str) -> Answer:
-    answer = with_minor_release(answer, ground, as_of=as_of)._replace(
-        involved=ground.involved, read_on=ground.read_on, unsigned=ground.unsigned
+def _finished(answer: Answer, context: Context, as_of: str) -> Answer:
+    answer = with_minor_release(answer, context, as_of=as_of)._replace(
+        involved=context.involved, read_on=context.read_on, unsigned=context.unsigned
     )
-    answer = with_life_cycle(answer, ground, as_of=as_of)
+    answer = with_life_cycle(answer, context, as_of=as_of)
     return with_headline(answer, as_of)
 
 
@@ -128,49 +128,49 @@ def _typed(deployment: Deployment) -> dict[str, Any]:
     return {"understood": understood, "not_understood": left}
 
 
-def _answer(ground: Context, whole: Deployment, *, brief: bool) -> Answer:
-    strict = ground.run(ground.known)
-    failed = surely_failing(ground, strict)
-    standing = [failure for failure in failed if failure.stands]
+def _answer(context: Context, whole: Deployment, *, brief: bool) -> Answer:
+    strict = context.run(context.known)
+    failed = surely_failing(context, strict)
+    certain = [failure for failure in failed if failure.stands]
     perhaps = [failure for failure in failed if not failure.stands and not failure.bought]
-    bought = (*(_bought(failure) for failure in failed if failure.bought), *_waived(ground, strict))
-    looks = Evaluator(whole, ground.memory)
-    problems = (*_worst_first(standing, looks), *_distinct(problem_of(failure, looks) for failure in perhaps))
-    if not standing and (others := other_systems(whole)):
+    bought = (*(_bought(failure) for failure in failed if failure.bought), *_waived(context, strict))
+    evaluator = Evaluator(whole, context.memory)
+    problems = (*_worst_first(certain, evaluator), *_distinct(problem_of(failure, evaluator) for failure in perhaps))
+    if not certain and (others := other_systems(whole)):
         silent = tuple(f"Does any vendor support this on {system}?" for system in others)
         return Answer(
-            NOT_COVERED, "", findings=problems, fine=bought, not_covered=silent, found="" if brief else what_runs(ground.known, whole)
+            NOT_COVERED, "", findings=problems, fine=bought, not_covered=silent, found="" if brief else what_runs(context.known, whole)
         )
-    if not standing and (
-        unknown := [identity for identity in IDENTITY if not is_known(identity.field, ground.known)] + application_in_doubt(ground)
+    if not certain and (
+        unknown := [identity for identity in IDENTITY if not is_known(identity.field, context.known)] + application_in_doubt(context)
     ):
         asked = tuple(
-            OpenQuestion(identity.question, (identity.field,), how_to_find(identity.field, ground.known, read_by=ground.read_by))
+            OpenQuestion(identity.question, (identity.field,), how_to_find(identity.field, context.known, read_by=context.read_by))
             for identity in unknown
         )
-        notes = () if brief else component_notes(ground.known, strict)
+        notes = () if brief else component_notes(context.known, strict)
         return Answer(OPEN, "", findings=problems, fine=bought, questions=asked, third_party=notes)
-    unsupported = bool(standing) and standing[0].level is Level.UNSUPPORTED
+    unsupported = bool(certain) and certain[0].level is Level.UNSUPPORTED
     if brief and unsupported:
         return Answer(NOT_SUPPORTED, "", findings=problems, fine=bought)
-    settled = apply_defaults(ground, strict=strict)
-    found = check_completeness(ground, settled, strict=strict, brief=brief)
-    caveats = (*only_announced(strict), *([_OF_HOSTS] if are_hosts(ground.known) else []))
+    settled = apply_defaults(context, strict=strict)
+    found = check_completeness(context, settled, strict=strict, brief=brief)
+    caveats = (*only_announced(strict), *([_OF_HOSTS] if are_hosts(context.known) else []))
     offers = tuple(dict.fromkeys(failure.offered for failure in failed if failure.bought))
     made = Answer("", "", findings=problems, fine=(*bought, *found.fine), bought=offers, caveats=(*_offer_scope(offers, strict), *caveats))
-    made = made if brief else with_precedence(made, ground, settled=settled)
+    made = made if brief else with_precedence(made, context, settled=settled)
     if not brief:
-        fatal = [failure.judged for failure in standing if failure.level is Level.UNSUPPORTED]
-        made = made._replace(third_party=component_notes(ground.known, settled.judged, fatal))
+        fatal = [failure.judged for failure in certain if failure.level is Level.UNSUPPORTED]
+        made = made._replace(third_party=component_notes(context.known, settled.judged, fatal))
     if unsupported:
         return made._replace(status=NOT_SUPPORTED)
-    made = made if brief else made._replace(advice=advice_of(settled.judged, ground.known))
-    made = _with_first_end(made, ground, settled, stated=whole)
-    waiting = [(judged, missing) for judged, missing in settled.open(ground) if missing]
-    assumed = assumptions(ground, settled, strict, answered=found.read)
-    questions = ranked_questions(ground, settled, lacking=found.lacking, waiting=waiting, assumed=assumed, unless_bought=perhaps)
+    made = made if brief else made._replace(advice=advice_of(settled.judged, context.known))
+    made = _with_first_end(made, context, settled, stated=whole)
+    waiting = [(judged, missing) for judged, missing in settled.open(context) if missing]
+    assumed = assumptions(context, settled, strict, answered=found.read)
+    questions = ranked_questions(context, settled, lacking=found.lacking, waiting=waiting, assumed=assumed, unless_bought=perhaps)
     made = made._replace(questions=questions, assumed=(*found.conditions, *assumed))
-    if standing:
+    if certain:
         return made._replace(status=LIMITED)
     if perhaps:
         return made._replace(status=OPEN, until=None, ends=None)
@@ -179,7 +179,7 @@ def _answer(ground: Context, whole: Deployment, *, brief: bool) -> Answer:
         return (
             made
             if brief
-            else with_missing_documents(made, ground.looked_for, deployment=ground.known, fields=found.about, silent=found.silent)
+            else with_missing_documents(made, context.looked_for, deployment=context.known, fields=found.about, silent=found.silent)
         )
     return made._replace(status=OPEN if waiting or found.lacking or _has_unread_words(whole) else SUPPORTED)
 
@@ -189,12 +189,12 @@ def _has_unread_words(deployment: Deployment) -> bool:
     return any(not words.fields and words.source.file == USER_INPUT for words in deployment.words)
 
 
-def _worst_first(failed: Sequence[Failure], looks: Evaluator) -> list[Problem]:
+def _worst_first(failed: Sequence[Failure], evaluator: Evaluator) -> list[Problem]:
     """Sort problems within each status: end of support first, because no other fix helps against it.
 
     Problems with their own `failed` sentence follow, ordered by how many vendors report them.
     """
-    own_words = dict(problem_and_wording(failure, looks) for failure in failed)
+    own_words = dict(problem_and_wording(failure, evaluator) for failure in failed)
     ended = {failure.judged.clause.id for failure in failed if is_life_cycle(failure.judged.pack)}
     problems = _distinct(own_words)
     shared = Counter(problem.text for problem in problems)
@@ -225,25 +225,25 @@ def _bought(failure: Failure) -> PassedCheck:
     return PassedCheck(failure.judged.pack.issuer, failure.judged.clause.id, text)
 
 
-def _waived(ground: Context, strict: Iterable[Judged]) -> Iterator[PassedCheck]:
+def _waived(context: Context, strict: Iterable[Judged]) -> Iterator[PassedCheck]:
     """Yield each waived failure with its vendor and expiry, and the remaining level if that is less than full support."""
-    for judged in strict if ground.waived else ():
-        waiver = ground.waived.get(judged.clause.id)
+    for judged in strict if context.waived else ():
+        waiver = context.waived.get(judged.clause.id)
         if waiver is not None and judged.code == FALSE:
-            problem = describe_failure(judged.clause, judged.pack, ground.known)
-            left = ", with limited support" if ground.counts(judged) else ""
+            problem = describe_failure(judged.clause, judged.pack, context.known)
+            left = ", with limited support" if context.counts(judged) else ""
             text = (
                 f"Waived by {issuer_name(waiver.issuer)} until {day_in_words(waiver.ending.last_day)} ({waiver.reference}){left}: {problem}"
             )
             yield PassedCheck(issuer=judged.pack.issuer, clause=judged.clause.id, text=text, by_waiver=True)
 
 
-def _with_first_end(answer: Answer, ground: Context, settled: WithDefaults, *, stated: Deployment) -> Answer:
+def _with_first_end(answer: Answer, context: Context, settled: WithDefaults, *, stated: Deployment) -> Answer:
     """Add the next date after which a passing requirement fails, and what ends then. Only a `stated` release gives a date."""
-    waivers = [ground.waived[judged.clause.id] for judged in settled.judged if judged.code == FALSE and judged.clause.id in ground.waived]
+    waivers = [context.waived[judged.clause.id] for judged in settled.judged if judged.code == FALSE and judged.clause.id in context.waived]
     ends = [(waiver.ending.last_day, f"the waiver {waiver.reference} ends", "") for waiver in waivers]
-    holding = (judged for judged in settled.judged if judged.code == TRUE and ground.counts(judged))
-    found = [(end, judged) for judged in holding if (end := settled.looks.of(judged, _last_day)) is not None]
+    holding = (judged for judged in settled.judged if judged.code == TRUE and context.counts(judged))
+    found = [(end, judged) for judged in holding if (end := settled.evaluator.of(judged, _last_day)) is not None]
     for end, judged in sorted(found, key=lambda pair: pair[0].day):
         release = release_name(end, judged, stated)
         if release is not None or release_field(judged) is None:
@@ -255,5 +255,5 @@ def _with_first_end(answer: Answer, ground: Context, settled: WithDefaults, *, s
     return answer._replace(until=until, ends=text, ending_release=name)
 
 
-def _last_day(judged: Judged, looks: Evaluator) -> End | None:
-    return last_day(judged.clause, matrices_of(judged), looks.deployment)
+def _last_day(judged: Judged, evaluator: Evaluator) -> End | None:
+    return last_day(judged.clause, matrices_of(judged), evaluator.deployment)

@@ -17,9 +17,9 @@ from supportable.policy.products import MinorReleases, minor_releases
 RELEASE, MINOR, BOUGHT, EDITION = "nodes.os.release", "nodes.os.minor_release", "nodes.os.extended_support", "nodes.os.edition"
 
 
-def roadmap_of(ground: Context, minors: MinorReleases) -> Pack | None:
+def roadmap_of(context: Context, minors: MinorReleases) -> Pack | None:
     """Return the pack with the dates of minor releases, if it is loaded."""
-    return next((pack.pack for pack in ground.packs if any(first.id == minors.document for first in pack.pack.documents[:1])), None)
+    return next((pack.pack for pack in context.packs if any(first.id == minors.document for first in pack.pack.documents[:1])), None)
 
 
 def minor_of(node: Values, minors: MinorReleases) -> str:
@@ -33,17 +33,17 @@ def last_days(pack: Pack, number: str, minors: MinorReleases) -> dict[str, str]:
     return {name: day for name, day in days.items() if name in (minors.table, *minors.offers)}
 
 
-def with_minor_release(answer: Answer, ground: Context, *, as_of: str) -> Answer:
+def with_minor_release(answer: Answer, context: Context, *, as_of: str) -> Answer:
     """Add a caveat if a node is past the end of fixes for its minor release."""
-    nodes = [node.values for node in ground.known.listing("nodes").items if MINOR in node.values]
-    caveat = next((words for node in nodes if answer.status == SUPPORTED and (words := fixes_ended(node, ground, as_of=as_of))), None)
+    nodes = [node.values for node in context.known.listing("nodes").items if MINOR in node.values]
+    caveat = next((words for node in nodes if answer.status == SUPPORTED and (words := fixes_ended(node, context, as_of=as_of))), None)
     return answer._replace(caveats=(*answer.caveats, caveat)) if caveat else answer
 
 
-def fixes_ended(node: Values, ground: Context, *, as_of: str) -> str:
+def fixes_ended(node: Values, context: Context, *, as_of: str) -> str:
     """Describe when fixes for a node's minor release ended; empty if they continue."""
     minors = minor_releases(family_of(node.get(RELEASE)))
-    if minors is None or (pack := roadmap_of(ground, minors)) is None:
+    if minors is None or (pack := roadmap_of(context, minors)) is None:
         return ""
     number = minor_of(node, minors)
     days = last_days(pack, number, minors)

@@ -20,17 +20,17 @@ from supportable.policy.compile import FALSE, TRUE
 _RULES = {"later-document": "the later one", "narrower-subject": "the more specific one"}
 
 
-def with_precedence(answer: Answer, ground: Context, *, settled: WithDefaults) -> Answer:
+def with_precedence(answer: Answer, context: Context, *, settled: WithDefaults) -> Answer:
     """Add the conflicts between documents that affect the answer."""
-    found = {contradiction.text: contradiction for contradiction in _contradictions(answer, ground, settled=settled)}
+    found = {contradiction.text: contradiction for contradiction in _contradictions(answer, context, settled=settled)}
     return answer._replace(contradictions=tuple(found.values()))
 
 
-def _contradictions(answer: Answer, ground: Context, *, settled: WithDefaults) -> Iterator[Precedence]:
+def _contradictions(answer: Answer, context: Context, *, settled: WithDefaults) -> Iterator[Precedence]:
     decided = {judged.clause.id: judged for judged in settled.judged if judged.code in (TRUE, FALSE)}
     blamed = {finding.clause for finding in answer.findings}
     cited = blamed | {check.clause for check in answer.fine}
-    for clause in (clause for compiled in ground.packs for clause in compiled.pack.clauses if clause.yields_to and not clause.part_of):
+    for clause in (clause for compiled in context.packs for clause in compiled.pack.clauses if clause.yields_to and not clause.part_of):
         for rule in clause.yields_to:
             prevailing = decided.get(rule.clause)
             if prevailing is None or rule.rule not in _RULES:
@@ -44,7 +44,7 @@ def _contradictions(answer: Answer, ground: Context, *, settled: WithDefaults) -
 def _says_otherwise(clause: Clause, prevailing: Judged, *, settled: WithDefaults, blamed: bool) -> bool:
     # `select` put the clause's own condition first and "the other does not apply" behind it.
     own = clause._replace(applies=clause.applies.parts[0])  # type: ignore[union-attr]
-    applies, requires = settled.looks.at(prevailing._replace(clause=own))
+    applies, requires = settled.evaluator.at(prevailing._replace(clause=own))
     if applies.truth is not HOLDS or clause.requires is None:
         return applies.truth is HOLDS
     return requires.truth is HOLDS if blamed else requires.truth is FAILS and prevailing.code == TRUE and not assumed_fields(requires.reads)

@@ -23,7 +23,7 @@ _SYSTEM = "nodes.os.release"
 
 
 def ranked_questions(
-    ground: Context,
+    context: Context,
     settled: WithDefaults,
     *,
     unless_bought: Sequence[Failure],
@@ -36,20 +36,20 @@ def ranked_questions(
     The order is: purchases, defaults that other facts put in doubt, facts that a required question needs, facts that most clauses need, and
     assumptions that are often wrong.
     """
-    known, doubts = ground.known, doubted(ground.known)
+    known, doubts = context.known, doubted(context.known)
     offers = [purchase_fields(failure.offer) for failure in unless_bought if failure.offer is not None]
     # Where it is known that nothing was bought, the edition may still include it.
     bought = [next((name for name in fields if not is_known(name, known)), fields[0]) for fields in offers]
     awaited = Counter(name for judged, missing in waiting for name in _awaited(judged, missing))
     fields = sorted(dict.fromkeys((*lacking, *awaited)), key=lambda name: (name not in doubts, name not in lacking, -awaited[name]))
-    asked: list[tuple[str, tuple[str, ...]]]
-    asked = [(_question(name, doubts), (name,)) for name in (*bought, *fields)]
-    asked += [(settled.supposed.entries[entry.fields[0]].question, entry.fields) for entry in assumed if entry.ask]
+    questions: list[tuple[str, tuple[str, ...]]]
+    questions = [(_question(name, doubts), (name,)) for name in (*bought, *fields)]
+    questions += [(settled.supposed.entries[entry.fields[0]].question, entry.fields) for entry in assumed if entry.ask]
     once: dict[str, tuple[str, ...]] = {}
-    for text, names in asked:
+    for text, names in questions:
         once.setdefault(text or question_of(names[0]), names)
     shown = list(once.items())[:QUESTIONS_MAX]
-    return tuple(OpenQuestion(text, names, how_to_find(names[0], known, read_by=ground.read_by)) for text, names in shown)
+    return tuple(OpenQuestion(text, names, how_to_find(names[0], known, read_by=context.read_by)) for text, names in shown)
 
 
 def _awaited(judged: Judged, missing: Sequence[Read]) -> list[str]:

@@ -30,8 +30,8 @@ def _is_broken(judged: Judged, known: Deployment) -> bool:
 
 
 def _asks_dates(judged: Judged) -> bool:
-    asked = matrices_read(judged.clause)
-    return any(matrix.dated for matrix in judged.pack.matrices if matrix.id in asked)
+    matrix_ids = matrices_read(judged.clause)
+    return any(matrix.dated for matrix in judged.pack.matrices if matrix.id in matrix_ids)
 
 
 def advice_of(judged: Iterable[Judged], deployment: Deployment) -> tuple[Passage, ...]:

@@ -37,20 +37,22 @@ class Solved(NamedTuple):
     """Values that satisfy the clauses, and the fields for which none were found."""
 
     values: Values
-    asked: frozenset[str]
+    unsolved: frozenset[str]
 
 
-def solve(looks: Evaluator, waiting: Sequence[Waiting], ground: Context) -> Solved:
+def solve(evaluator: Evaluator, waiting: Sequence[Waiting], context: Context) -> Solved:
     """Return values for the fields that clauses wait for."""
     values: Values = {}
-    asked: set[str] = set()
+    unsolved: set[str] = set()
     for group in _groups(waiting):
-        found = looks.recalled(_search, (member.judged for member in group), work=partial(_search, looks.deployment, group, ground))
+        found = evaluator.recalled(
+            _search, (member.judged for member in group), work=partial(_search, evaluator.deployment, group, context)
+        )
         if found is None:
-            asked |= {name for member in group for name in member.fields}
+            unsolved |= {name for member in group for name in member.fields}
         else:
             values |= found
-    return Solved(values, frozenset(asked))
+    return Solved(values, frozenset(unsolved))
 
 
 def _groups(waiting: Sequence[Waiting]) -> list[list[Waiting]]:
@@ -63,7 +65,7 @@ def _groups(waiting: Sequence[Waiting]) -> list[list[Waiting]]:
     return groups
 
 
-def _search(deployment: Deployment, group: Sequence[Waiting], ground: Context) -> Values | None:
+def _search(deployment: Deployment, group: Sequence[Waiting], context: Context) -> Values | None:
     fields = sorted({name for member in group for name in member.fields})
     candidates = {name: list(_candidates(name, group)) for name in fields}
     # The field with the fewest values first: a dead end shows early.
@@ -91,7 +93,7 @@ def _search(deployment: Deployment, group: Sequence[Waiting], ground: Context) -
         return None
 
     narrow_first = sorted(group, key=lambda member: len(member.fields))
-    codes_of = ground.runner([member.judged for member in narrow_first])
+    codes_of = context.runner([member.judged for member in narrow_first])
     return below({}, deployment)
 
 
@@ -106,9 +108,9 @@ def _unmet(group: Sequence[Waiting], codes: Iterator[int], *, last: Evaluator | 
     return None if last is None else next((member for member in unknown if not _waits_for_others(member, last)), None)
 
 
-def _waits_for_others(waiting: Waiting, looks: Evaluator) -> bool:
+def _waits_for_others(waiting: Waiting, evaluator: Evaluator) -> bool:
     """Return whether an undecided clause needs a fact that has no default; these values can then do no more for it."""
-    applies, requires = looks.at(waiting.judged)
+    applies, requires = evaluator.at(waiting.judged)
     return any(read.field not in waiting.fields for read in (*applies.missing, *requires.missing))
 
 

@@ -66,7 +66,7 @@ def condition(text: str, *, why: str, fields: tuple[str, ...] = ()) -> Assumptio
 
 
 def _missing(judged: Judged, settled: WithDefaults) -> list[str]:
-    applies, requires = settled.looks.at(judged)
+    applies, requires = settled.evaluator.at(judged)
     return [] if judged.code in (TRUE, FALSE) else [read.field for read in (*applies.missing, *requires.missing)]
 
 

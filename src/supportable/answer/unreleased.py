@@ -75,14 +75,14 @@ def only_announced(judged: Iterable[Judged]) -> tuple[str, ...]:
     return ("that update was announced, and no known document confirms its release",) if announced else ()
 
 
-def with_updates_of_the_day(supposed: Defaulted, ground: Context, *, strict: Iterable[Judged]) -> Defaulted:
+def with_updates_of_the_day(supposed: Defaulted, context: Context, *, strict: Iterable[Judged]) -> Defaulted:
     """For a past date, assume the latest update that was available then."""
     waiting = [outcome for outcome in strict if outcome.code == UNKNOWN and UNRELEASED in outcome.clause.answers and _by_day(outcome)]
     if not waiting:
         return supposed
-    deployment, entries, looks = supposed.deployment, dict(supposed.entries), Evaluator(ground.known, ground.memory)
+    deployment, entries, evaluator = supposed.deployment, dict(supposed.entries), Evaluator(context.known, context.memory)
     for field, short in _OF_THE_PRODUCT.items():
-        latest = looks.recalled((_latest, field), waiting, work=partial(_latest, field, ground, waiting)) if field in entries else None
+        latest = evaluator.recalled((_latest, field), waiting, work=partial(_latest, field, context, waiting)) if field in entries else None
         if latest is None:
             continue
         deployment = with_values(deployment, {field: latest})
@@ -94,10 +94,10 @@ def with_updates_of_the_day(supposed: Defaulted, ground: Context, *, strict: Ite
     return supposed._replace(deployment=deployment, entries=entries)
 
 
-def _latest(field: str, ground: Context, waiting: Sequence[Judged]) -> int | None:
+def _latest(field: str, context: Context, waiting: Sequence[Judged]) -> int | None:
     """Return the number before the first one that these statements mark as unreleased."""
-    codes = ground.runner(waiting)
-    return next((number for number in range(UPDATES_MAX) if TRUE in codes(with_values(ground.known, {field: number + 1}))), None)
+    codes = context.runner(waiting)
+    return next((number for number in range(UPDATES_MAX) if TRUE in codes(with_values(context.known, {field: number + 1}))), None)
 
 
 def _by_day(judged: Judged) -> bool:

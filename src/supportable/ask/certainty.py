@@ -86,7 +86,7 @@ def misses_the_point(engine: Answer, judgement: Judgement) -> bool:
 def asks_beyond(engine: Answer, parsed: Parsed, found: Found, index: Index) -> bool:
     """Return whether the closest rule is one the engine did not use, found mostly through words that gave no fact."""
     used = {finding.rule for finding in engine.findings} | {
-        id_ for fine in engine.fine for id_ in (fine.clause, fine.clause.rpartition(".")[0])
+        id_ for check in engine.fine for id_ in (check.clause, check.clause.rpartition(".")[0])
     }
     best = _best_for_the_products(found)
     if best is None or best.rule.clause in used or not any(map(asks, sentences_of(parsed.text))):

@@ -54,8 +54,8 @@ def of_candidates(field: str, by_name: Mapping[str, Answer], unanswered: Answer)
         return unanswered
     whole = of_alternatives(good)
     # If the only supported family already has a condition on its releases, add no second one.
-    is_said = len(good) == 1 and any(assumed.ask and field in assumed.fields for assumed in whole.assumed)
-    only = () if is_said else (_only(field, joined(list(good), "or")),)
+    is_stated = len(good) == 1 and any(assumed.ask and field in assumed.fields for assumed in whole.assumed)
+    only = () if is_stated else (_only(field, joined(list(good), "or")),)
     return whole._replace(headline="", assumed=(*only, *whole.assumed), questions=unanswered.questions)
 
 
@@ -71,7 +71,7 @@ def of_releases(field: str, by_release: Mapping[str, Answer], *, in_support: int
         on, what = ("on", "the operating system") if field == _SYSTEM else ("for", "the product's release")
         questions = (
             OpenQuestion(question_of(field), (field,), ""),
-            *(asked for asked in by_release[newest].questions if field not in asked.fields),
+            *(question for question in by_release[newest].questions if field not in question.fields),
         )
         headline = f"It depends on {what}: {_by_status({name_of(field, release): answer for release, answer in by_release.items()}, on)}"
         return Answer(

@@ -40,23 +40,29 @@ def compatible_releases(deployment: Deployment, packs: Sequence[Compiled]) -> An
     stated = [words for words in deployment.words if not words.implied]
     if any(not words.fields or not all(name.endswith(_OF_A_PAIR) for name, _ in words.fields) for words in stated):
         return None
-    asked = "workload.release" if release is None else "nodes.os.release"
-    families = FIELDS[asked].families if asked == "nodes.os.release" else [FIELDS[asked].family(str(product))]
+    asked_field = "workload.release" if release is None else "nodes.os.release"
+    families = FIELDS[asked_field].families if asked_field == "nodes.os.release" else [FIELDS[asked_field].family(str(product))]
     found: dict[str, Judged] = {}
     editions: dict[str, str] = {}
     for value in (value for family in families for value in family):
-        made = _with(deployment, {asked: value, "workload.product": str(product), **({"nodes.os.release": str(system)} if system else {})})
+        made = _with(
+            deployment, {asked_field: value, "workload.product": str(product), **({"nodes.os.release": str(system)} if system else {})}
+        )
         answered = _answered(made, packs)
         if answered is None and (by_edition := _by_edition(made, packs)):
             answered, editions[value] = (
                 next(iter(by_edition.values())),
                 joined([name_of(_EDITION, edition) for edition in by_edition], "or"),
             )
-        if answered is not None and (answered.code == TRUE or not _is_unreleased(asked, made, packs)):
+        if answered is not None and (answered.code == TRUE or not _is_unreleased(asked_field, made, packs)):
             found[value] = answered
-    over = {value for value, judged in found.items() if judged.code == TRUE and _has_ended(asked, _with(deployment, {asked: value}), packs)}
+    over = {
+        value
+        for value, judged in found.items()
+        if judged.code == TRUE and _has_ended(asked_field, _with(deployment, {asked_field: value}), packs)
+    }
     beside = name_of("nodes.os.release", system) if system else name_of("workload.release", release or "")
-    return _answer(asked, beside, found, over=over, editions=editions)._replace(about=POINT)
+    return _answer(asked_field, beside, found, over=over, editions=editions)._replace(about=POINT)
 
 
 def _with(deployment: Deployment, values: Mapping[str, str]) -> Deployment:
@@ -70,22 +76,22 @@ def _with(deployment: Deployment, values: Mapping[str, str]) -> Deployment:
 
 def _answered(deployment: Deployment, packs: Iterable[Compiled]) -> Judged | None:
     """Return the clause that decides, with defaults, whether the pair is compatible; an exclusion takes precedence."""
-    ground = _ground(deployment, packs)
+    context = _context_for(deployment, packs)
     ruled_out = [
-        judged for judged in ground.run(deployment) if judged.code == FALSE and can_answer(product_on_system(), judged.clause, judged.pack)
+        judged for judged in context.run(deployment) if judged.code == FALSE and can_answer(product_on_system(), judged.clause, judged.pack)
     ]
     if ruled_out:
         return ruled_out[0]
     # If only an unstated update is undecided, the table still lists the pair.
-    listed = [judged for judged in apply_defaults(ground).judged if judged.code in (TRUE, UNKNOWN_BUT_HARMLESS)]
+    listed = [judged for judged in apply_defaults(context).judged if judged.code in (TRUE, UNKNOWN_BUT_HARMLESS)]
     return next((judged._replace(code=TRUE) for judged in listed if can_answer(product_on_system(), judged.clause, judged.pack)), None)
 
 
 def _by_edition(deployment: Deployment, packs: Sequence[Compiled]) -> dict[str, Judged]:
     """Return the editions of the system in which a pair is listed, where the tables wait for an edition because none is usual."""
-    ground = _ground(deployment, packs)
+    context = _context_for(deployment, packs)
     waiting = (
-        missing for judged, missing in apply_defaults(ground).open(ground) if can_answer(product_on_system(), judged.clause, judged.pack)
+        missing for judged, missing in apply_defaults(context).open(context) if can_answer(product_on_system(), judged.clause, judged.pack)
     )
     if all(read.field != _EDITION for missing in waiting for read in missing):
         return {}
@@ -94,42 +100,44 @@ def _by_edition(deployment: Deployment, packs: Sequence[Compiled]) -> dict[str, 
 
 
 def _is_unreleased(field: str, deployment: Deployment, packs: Sequence[Compiled]) -> bool:
-    return is_early(_ground(deployment, packs).run(deployment), field)
+    return is_early(_context_for(deployment, packs).run(deployment), field)
 
 
-def _ground(deployment: Deployment, packs: Iterable[Compiled]) -> Context:
+def _context_for(deployment: Deployment, packs: Iterable[Compiled]) -> Context:
     return Context(known=deployment, involved=(), packs=tuple(compiled for compiled in packs if compiled.skipped is None), waived={})
 
 
 def _has_ended(field: str, deployment: Deployment, packs: Iterable[Compiled]) -> bool:
     """Whether the release in this field is past its life cycle."""
-    ground = _ground(deployment, (compiled for compiled in packs if is_life_cycle(compiled.pack)))
+    context = _context_for(deployment, (compiled for compiled in packs if is_life_cycle(compiled.pack)))
     return any(
-        judged.code == FALSE and ground.counts(judged) and field in fields_required(judged.clause, judged.pack)
-        for judged in ground.run(deployment)
+        judged.code == FALSE and context.counts(judged) and field in fields_required(judged.clause, judged.pack)
+        for judged in context.run(deployment)
     )
 
 
-def _answer(asked: str, beside: str, found: Mapping[str, Judged], *, over: set[str], editions: Mapping[str, str]) -> Answer:
+def _answer(asked_field: str, beside: str, found: Mapping[str, Judged], *, over: set[str], editions: Mapping[str, str]) -> Answer:
     listed = {value: judged for value, judged in found.items() if judged.code == TRUE}
-    families = {family_of(value, asked) for value in listed}
-    ruled_out = [name_of(asked, value) for value, judged in found.items() if judged.code == FALSE and family_of(value, asked) in families]
+    families = {family_of(value, asked_field) for value in listed}
+    ruled_out = [
+        name_of(asked_field, value) for value, judged in found.items() if judged.code == FALSE and family_of(value, asked_field) in families
+    ]
     if not listed:
         return Answer(
             NOT_COVERED, f"No known document lists a release for {beside}", not_covered=(f"Which releases are supported with {beside}?",)
         )
     notes = {value: "; ".join(filter(None, (editions.get(value), "its support has ended" * (value in over)))) for value in listed}
-    names = joined([name_of(asked, value) + (f" ({note})" if note else "") for value, note in notes.items()])
-    fine = [
+    names = joined([name_of(asked_field, value) + (f" ({note})" if note else "") for value, note in notes.items()])
+    passed = [
         PassedCheck(
             judged.pack.issuer,
             judged.clause.id,
-            f"{name_of(asked, value)}: listed in {judged.pack.document(judged.clause.citation.document).title}.",
+            f"{name_of(asked_field, value)}: listed in {judged.pack.document(judged.clause.citation.document).title}.",
         )
         for value, judged in listed.items()
     ]
     if ruled_out:
         first = next(judged for judged in found.values() if judged.code == FALSE)
-        fine.append(PassedCheck(first.pack.issuer, first.clause.id, f"Not supported there: {joined(ruled_out)}."))
+        passed.append(PassedCheck(first.pack.issuer, first.clause.id, f"Not supported there: {joined(ruled_out)}."))
     issuers = tuple(dict.fromkeys(judged.pack.issuer for judged in found.values()))
-    return Answer(SUPPORTED, f"{beside}: {names}", issuers, fine=tuple(fine))
+    return Answer(SUPPORTED, f"{beside}: {names}", issuers, fine=tuple(passed))

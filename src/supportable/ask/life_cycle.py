@@ -37,11 +37,11 @@ def life_cycle(judgement: Judgement) -> Answer | None:
     releases = {field for field in stated if field.endswith(_RELEASES) and field not in _UPDATES}
     if len(releases) != 1 or len(_PRODUCTS & stated.keys()) > 1:
         return None
-    ground, found = context_of(judgement), answer_of(judgement)
-    known = with_answers(ground.known, {} if "workload.product" in stated else {"workload.product": "other"})
+    context, found = context_of(judgement), answer_of(judgement)
+    known = with_answers(context.known, {} if "workload.product" in stated else {"workload.product": "other"})
     known = known._replace(listings={**known.listings, "nodes": known.listing("nodes")._replace(complete=True)})
     dated = [
-        judged for judged in ground.run(known) if is_life_cycle(judged.pack) and ground.counts(judged) and judged.code != NOT_APPLICABLE
+        judged for judged in context.run(known) if is_life_cycle(judged.pack) and context.counts(judged) and judged.code != NOT_APPLICABLE
     ]
     holding = [judged for judged in dated if judged.code == TRUE and releases <= set(_read(judged))]
     # Only a phase of the life cycle may be named beside the release, with what that phase depends on.
@@ -61,8 +61,8 @@ def life_cycle(judgement: Judgement) -> Answer | None:
     name = _name({field: value for field, value in stated.items() if field not in _UPDATES or field in read})  # type: ignore[misc]
     what = next((f"has {FIELDS[topic].meaning}" for topic in topics_read(judged) if topic.startswith(USES)), "is in support")
     text = f"{name} {what} until {day_in_words(day)}" if day else f"{name} {what}, and no end date has been announced"
-    fine = PassedCheck(judged.pack.issuer, judged.clause.id, f"{text} ({judged.pack.document(judged.clause.citation.document).title}).")
-    answer = Answer(SUPPORTED, text, involved=(judged.pack.issuer,), fine=(fine,), read_on=found.read_on, about=POINT)
+    check = PassedCheck(judged.pack.issuer, judged.clause.id, f"{text} ({judged.pack.document(judged.clause.citation.document).title}).")
+    answer = Answer(SUPPORTED, text, involved=(judged.pack.issuer,), fine=(check,), read_on=found.read_on, about=POINT)
     return answer.with_end(day, name)
 
 

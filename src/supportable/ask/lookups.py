@@ -63,8 +63,8 @@ def _with_nodes(deployment: Deployment, count: int) -> Deployment:
 def product_alone(system: System, unanswered: Answer, engine: Engine) -> Answer | None:
     """Return "supported" for a question about one product; `None` unless its clauses read and allow everything stated."""
     judgement = engine.judged(system.deployment)
-    ground = context_of(judgement)
-    settled = apply_defaults(ground)
+    context = context_of(judgement)
+    settled = apply_defaults(context)
     packs = tuple(pack for verdict in judgement.verdicts for pack in verdict.packs if pack.skipped is None)
     every = Context(known=settled.deployment, involved=(), packs=packs, waived={}).run(settled.deployment)
     speaking = [judged for judged in every if judged.clause.part_of or judged.clause.id in (system.alone or ())]

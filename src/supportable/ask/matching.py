@@ -56,7 +56,7 @@ class Text:
         self.tokens = tokens
         self.stems, self._words = frozenset(token.stem for token in tokens), frozenset(token.text for token in tokens)
         mentions: list[tuple[int, int, tuple[Fields, ...], Fields]]
-        mentions = [(part.start, part.end, (part.fields,), part.implied) for part in understood.said]
+        mentions = [(part.start, part.end, (part.fields,), part.implied) for part in understood.mentions]
         mentions += [(part.start, part.end, part.meanings, {}) for part in understood.questions]
         self.names = [Name(*span, meanings, implied) for start, end, meanings, implied in mentions if (span := self.span(start, end))]
         self.name_at = {place: name for name in self.names for place in range(name.first, name.last)}

@@ -82,13 +82,13 @@ class NextQuestion(NamedTuple):
 def questions_left(answer: Answer, judgement: Judgement, answers: Answers) -> Iterator[NextQuestion]:
     """Yield the remaining questions that could change the result, the most useful first."""
     known = _known(judgement)
-    for asked, field in _left(answer, known, answers):
-        yield _question(asked, field, known, judgement)
+    for question, field in _left(answer, known, answers):
+        yield _question(question, field, known, judgement)
 
 
 def fields_left(answer: Answer, judgement: Judgement) -> list[OpenQuestion]:
     """Return only the text and the field of each of `questions_left`, which takes far less work."""
-    return [OpenQuestion(_text(asked, field), (field,), "") for asked, field in _left(answer, _known(judgement), {})]
+    return [OpenQuestion(_text(question, field), (field,), "") for question, field in _left(answer, _known(judgement), {})]
 
 
 def _known(judgement: Judgement) -> dict[str, Value | _Absent]:
@@ -101,16 +101,18 @@ def _text(asked: OpenQuestion, field: str) -> str:
 
 
 def _left(answer: Answer, known: Mapping[str, Value | _Absent], answers: Answers) -> Iterator[tuple[OpenQuestion, str]]:
-    for asked in (*_leading(answer, known), *answer.questions):
+    for question in (*_leading(answer, known), *answer.questions):
         # Split a question about several facts, keeping only the fields that can be asked on their own.
         fields = (
-            [field for field in asked.fields if has_options(field) or written_question(field)] if len(asked.fields) > 1 else asked.fields
+            [field for field in question.fields if has_options(field) or written_question(field)]
+            if len(question.fields) > 1
+            else question.fields
         )
         left = [field for field in fields if field not in answers and field not in known]
         if left:
             # Leave out the fields already known, so that "don't know" does not erase them.
-            open_fields = tuple(field for field in asked.fields if field not in answers and field not in known)
-            yield asked._replace(fields=open_fields), left[0]
+            open_fields = tuple(field for field in question.fields if field not in answers and field not in known)
+            yield question._replace(fields=open_fields), left[0]
 
 
 def _leading(answer: Answer, known: Mapping[str, Value | _Absent]) -> Iterator[OpenQuestion]:

@@ -68,11 +68,11 @@ def with_asked_rule(judgement: Judgement) -> Judgement:
         return judgement
     rule = answer.passages[0]
     stated = {field for words in judgement.deployment.words for field, _ in words.fields if field not in IDENTIFYING_FIELDS}
-    passed = [fine for fine in answer.fine if fine.clause == rule.clause]
+    passed = [check for check in answer.fine if check.clause == rule.clause]
     if (stated and not passed) or (passed and answer.findings):
-        ground = context_of(judgement)
+        context = context_of(judgement)
         met = [
-            outcome for outcome in ground.run(_with_all_nodes(ground.known)) if outcome.clause.id == rule.clause and outcome.clause.judged
+            outcome for outcome in context.run(_with_all_nodes(context.known)) if outcome.clause.id == rule.clause and outcome.clause.judged
         ]
         # A requirement on products and releases alone is met by most systems, and is not what a question is about.
         asked = [

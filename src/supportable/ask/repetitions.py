@@ -40,15 +40,15 @@ def redundant_spans(text: str, understood: Sequence[Span], *, numbers: Collectio
             before, after = text[clause.start() : word.start()], text[word.end() : clause.end()]
             nearby = before[-40:]
             if _DENIAL.fullmatch(word[0]):
-                needless = not technical and _denies_no_part(before, after)
+                is_redundant = not technical and _denies_no_part(before, after)
             elif stem_of(word[0].lower()) in map(str, numbers):
-                needless = not _MORE.search(nearby) and (
+                is_redundant = not _MORE.search(nearby) and (
                     _stands_alone(after) or bool(_POINTING.search(nearby) and _OF_THE_NODES.match(after))
                 )
             else:
                 named = not word[0].islower() or _POINTING.search(nearby) is not None
-                needless = named and word[0].casefold() in known_words and not changes_meaning(word[0]) and _stands_alone(after)
-            if needless and not any(start <= word.start() < end for start, end in understood):
+                is_redundant = named and word[0].casefold() in known_words and not changes_meaning(word[0]) and _stands_alone(after)
+            if is_redundant and not any(start <= word.start() < end for start, end in understood):
                 yield word.span()
 
 
@@ -61,6 +61,6 @@ def _stands_alone(after: str) -> bool:
 def _denies_no_part(before: str, after: str) -> bool:
     """Return whether a person is the subject of a negation with an explicit, non-technical object."""
     words = _WORD.findall(f"{before} {after}")
-    ordinary = all((is_plain(word) or is_everyday(word)) and not is_part(word) for word in words)
+    is_non_technical = all((is_plain(word) or is_everyday(word)) and not is_part(word) for word in words)
     has_object = after.strip() and not _STANDING_FOR.search(after) and not _DOING.search(after.strip())
-    return bool(ordinary and has_object and _PERSON.search(before))
+    return bool(is_non_technical and has_object and _PERSON.search(before))

@@ -140,7 +140,7 @@ def _allowing_topics(engine: Answer, compiled: Sequence[Compiled]) -> list[str]:
         if is_about_topics(compiled_pack.pack)
         for clause in compiled_pack.pack.clauses
     }
-    return [parent for fine in engine.fine if (parent := parents.get(fine.clause))]
+    return [parent for check in engine.fine if (parent := parents.get(check.clause))]
 
 
 def _is_end_of_support(finding: Problem, compiled: Sequence[Compiled]) -> bool:

@@ -169,8 +169,8 @@ def _may_take(phrase: Phrase, match: Match, text: Text) -> bool:
     for name in {id(name): name for place in match.taken if (name := text.name_at.get(place))}.values():
         own = set(range(name.first, name.last))
         # A bare small number may count something.
-        is_bare = len(own) == 1 and text.tokens[name.first].text.isdecimal() and len(text.tokens[name.first].text) < 4
-        is_release = len(name.meanings) == 1 and any(field in RELEASES for field in name.meanings[0]) and not is_bare
+        is_lone_number = len(own) == 1 and text.tokens[name.first].text.isdecimal() and len(text.tokens[name.first].text) < 4
+        is_release = len(name.meanings) == 1 and any(field in RELEASES for field in name.meanings[0]) and not is_lone_number
         if not own <= set(match.taken) and (is_release or own > set(match.taken)):
             return False
     return True
@@ -197,7 +197,9 @@ def _names_beside(words: str, hidden: Sequence[Span]) -> ParsedText:
     if plain := [typed for typed, _ in names.corrections if is_plain(typed)]:
         names = mentions_in(re.sub(rf"(?i)\b(?:{'|'.join(map(re.escape, plain))})\b", lambda word: " " * len(word[0]), rest), final=True)
     rests = {start for start, _ in names.left if rest[start - 1 : start].islower() and rest[start].isupper()}
-    return names._replace(said=tuple(said for said in names.said if said.end not in rests or not rest[said.start : said.end].isalpha()))
+    return names._replace(
+        mentions=tuple(mention for mention in names.mentions if mention.end not in rests or not rest[mention.start : mention.end].isalpha())
+    )
 
 
 def _families(names: Sequence[Name]) -> Candidates:

@@ -81,7 +81,7 @@ class Engine:
         if RELEASE not in deployment.values and len(releases := FIELDS[RELEASE].family(product)) > 2:
             found = self._over_releases(deployment, RELEASE, releases, candidates)
             return found if found.status not in (OPEN, NOT_COVERED) or found.findings or not _is_alike(found, answer) else answer
-        waiting = {field for asked in answer.questions for field in asked.fields} if answer.status != SUPPORTED else set()
+        waiting = {field for question in answer.questions for field in question.fields} if answer.status != SUPPORTED else set()
         if answer.status == OPEN and PRODUCT in waiting and PRODUCT not in deployment.facts:
             found = self.meant(with_fact(deployment, PRODUCT, ANY_APPLICATION, source=TRIED), candidates)
             if found.status in REFUSED:
@@ -118,8 +118,8 @@ class Engine:
         }
         whole = of_releases(field, (fitting if field == SYSTEM else by_release) or by_release, in_support=len(by_release))
         if len(by_release) > 1:
-            dated = [fine for fine in whole.fine if field in self.life_cycles.get(fine.clause, ())]
-            whole = whole._replace(fine=tuple(fine for fine in whole.fine if fine not in dated), until=None, ends=None)
+            dated = [check for check in whole.fine if field in self.life_cycles.get(check.clause, ())]
+            whole = whole._replace(fine=tuple(check for check in whole.fine if check not in dated), until=None, ends=None)
         return self.headed(whole)
 
     def _each_release(
@@ -130,8 +130,8 @@ class Engine:
         for release in reversed(releases):
             tried = with_fact(deployment, field, release, source=TRIED)
             if not is_out and release != releases[0]:
-                ground = context_of(self.judged(tried))
-                if is_early(ground.run(ground.known), field):
+                context = context_of(self.judged(tried))
+                if is_early(context.run(context.known), field):
                     continue
             is_out = True
             yield release, self.meant(tried, candidates)

@@ -79,7 +79,7 @@ def _of_system(system: System, parsed: Parsed, engine: Engine) -> Answer:
     if looked_up is not None:
         return looked_up
     answer = engine.meant(deployment, system.candidates)
-    if answer.status == OPEN and not answer.findings and any(asked.fields[0] in _IDENTITY for asked in answer.questions):
+    if answer.status == OPEN and not answer.findings and any(question.fields[0] in _IDENTITY for question in answer.questions):
         # A release without any platform: the question is about its life cycle.
         looked_up = product_alone(system, answer, engine) if system.alone is not None else None
         looked_up = looked_up or (life_cycle(engine.judged(deployment)) if "?" in parsed.text else None)

@@ -23,7 +23,7 @@ def read_mapping(path: Path, problems: Problems) -> Node | None:
     tree, found = read_marked(_bytes(path), path.name)
     problems.extend(found)
     if tree is None and not found:
-        problems.say("the file is empty", Place(path.name), "write the mapping of the catalogue")
+        problems.add("the file is empty", Place(path.name), "write the mapping of the catalogue")
     return tree
 
 
@@ -38,7 +38,7 @@ def read_rows(path: Path, problems: Problems) -> list[RawRow]:
         text = data.decode("utf-8-sig")
     except UnicodeDecodeError as error:
         line = data[: error.start].count(b"\n") + 1
-        problems.say("the file is not UTF-8 text", Place(path.name, line), "save it as UTF-8")
+        problems.add("the file is not UTF-8 text", Place(path.name, line), "save it as UTF-8")
         return []
     return _csv_rows(text, path.name, problems)
 
@@ -54,17 +54,17 @@ def _csv_rows(text: str, name: str, problems: Problems) -> list[RawRow]:
             if not header:
                 header = [cell.strip() for cell in cells]
                 if len(set(header)) < len(header):
-                    problems.say("two columns have the same name", place, "give each column its own name")
+                    problems.add("two columns have the same name", place, "give each column its own name")
                     return []
             elif any(cell.strip() for cell in cells):
                 if len(cells) != len(header):
-                    problems.say(
+                    problems.add(
                         f"the row has {len(cells)} cells, but the header has {len(header)}", place, "quote cells that contain the delimiter"
                     )
                 else:
                     rows.append(RawRow(dict(zip(header, cells, strict=True)), place))
     except csv.Error as error:
-        problems.say(f"the file is not CSV: {error}", Place(name, reader.line_num), "quote cells that contain quotes or line breaks")
+        problems.add(f"the file is not CSV: {error}", Place(name, reader.line_num), "quote cells that contain quotes or line breaks")
     return rows
 
 

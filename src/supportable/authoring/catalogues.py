@@ -100,13 +100,13 @@ class Entry(NamedTuple):
 def parse_mapping(tree: Node, problems: Problems) -> CatalogueMapping | None:
     """Parse a catalogue's mapping, adding any errors to `problems`."""
     if not isinstance(tree, Table):
-        problems.say("the mapping file must contain a YAML mapping", tree.place, f"keys: {', '.join(_KEYS)}")
+        problems.add("the mapping file must contain a YAML mapping", tree.place, f"keys: {', '.join(_KEYS)}")
         return None
     known_keys(tree, _KEYS, problems)
     of = one_of(_text(tree, "of"), ("deployment", *LISTINGS), tree, "of", problems) or "deployment"
     listing = "" if of == "deployment" else of
     if not listing and tree.get("only") is not None:
-        problems.say(
+        problems.add(
             "`only` selects items, but the catalogue describes the whole deployment", place_of(tree, "only"), "use `applies`, or add `of`"
         )
     mapping = CatalogueMapping(
@@ -140,7 +140,7 @@ def _needed(table: Table, key: str, problems: Problems) -> str:
 def _table(table: Table, key: str, keys: Sequence[str], problems: Problems) -> Table | None:
     node = table.get(key)
     if not isinstance(node, Table):
-        problems.say(f"`{key}` is missing or is not a mapping", place_of(table, key), f"write `{key}:` with the keys {', '.join(keys)}")
+        problems.add(f"`{key}` is missing or is not a mapping", place_of(table, key), f"write `{key}:` with the keys {', '.join(keys)}")
         return None
     known_keys(node, keys, problems)
     return node
@@ -152,7 +152,7 @@ def _source(tree: Table, problems: Problems) -> Source:
         return Source(id="", title="", address="", published="", section="")
     published = _text(table, "published")
     if published and not is_date(published):
-        problems.say(f"`{published}` is not a date", place_of(table, "published"), "write YYYY-MM-DD")
+        problems.add(f"`{published}` is not a date", place_of(table, "published"), "write YYYY-MM-DD")
     name, title, address = (_needed(table, key, problems) for key in ("id", "title", "address"))
     return Source(id=name, title=title, address=address, published=published, section=_text(table, "section") or "the list")
 
@@ -168,24 +168,24 @@ def _grade(tree: Table, key: str, problems: Problems) -> Grade:
 def _equalities(tree: Table, key: str, listing: str, problems: Problems) -> tuple[tuple[str, str], ...]:
     node = tree.get(key)
     if not isinstance(node, Table):
-        problems.say(f"`{key}` must be a mapping from fields to values", place_of(tree, key), f"write `{key}: {{FIELD: VALUE}}`")
+        problems.add(f"`{key}` must be a mapping from fields to values", place_of(tree, key), f"write `{key}: {{FIELD: VALUE}}`")
         return ()
     found = []
     for name, value in node.pairs:
         if _field(name, listing, problems) and isinstance(value, Scalar):
             found.append((name.text, _value(name.text, value.text, value.place, {}, problems)))
         elif not isinstance(value, Scalar):
-            problems.say(f"`{name.text}` takes one value here", value.place, "write one value")
+            problems.add(f"`{name.text}` takes one value here", value.place, "write one value")
     return tuple(found)
 
 
 def _field(name: Scalar, listing: str, problems: Problems) -> bool:
     field = FIELDS.get(name.text)
     if field is None:
-        problems.say(f"unknown field `{name.text}`", name.place, near(name.text, FIELDS, "All fields: `supportable facts --fields`"))
+        problems.add(f"unknown field `{name.text}`", name.place, near(name.text, FIELDS, "All fields: `supportable facts --fields`"))
         return False
     if field.listing not in (None, listing or None):
-        problems.say(
+        problems.add(
             f"`{name.text}` belongs to each of the {field.listing}", name.place, f"add `of: {field.listing}`, or use another field"
         )
         return False
@@ -195,7 +195,7 @@ def _field(name: Scalar, listing: str, problems: Problems) -> bool:
 def _columns(tree: Table, listing: str, problems: Problems) -> tuple[Column, ...]:
     node = tree.get("columns")
     if not isinstance(node, Table) or not node.pairs:
-        problems.say(
+        problems.add(
             "`columns` must be a mapping from fields to columns", place_of(tree, "columns"), "write `columns: {components.model: Model}`"
         )
         return ()
@@ -206,21 +206,21 @@ def _column(name: Scalar, node: Node, problems: Problems) -> Column:
     if isinstance(node, Scalar):
         return Column(field=name.text, column=node.text, match="exactly", empty_is_any=False, names={})
     if not isinstance(node, Table):
-        problems.say(
+        problems.add(
             f"`{name.text}` must name a column", node.place, "write the name of the column, or `{column: ..., match: equal-or-later}`"
         )
         return Column(field=name.text, column="", match="exactly", empty_is_any=False, names={})
     known_keys(node, ("column", "match", "empty", "names"), problems)
     match = one_of(_text(node, "match"), MATCHES, node, "match", problems) or "exactly"
     if match == "equal-or-later" and not FIELDS[name.text].comparable:
-        problems.say(f"the values of `{name.text}` are not ordered", place_of(node, "match"), "it can only match `exactly`")
+        problems.add(f"the values of `{name.text}` are not ordered", place_of(node, "match"), "it can only match `exactly`")
     empty = one_of(_text(node, "empty"), ("any",), node, "empty", problems)
     names = node.get("names")
     texts: dict[str, str] = {}
     if isinstance(names, Table):
         texts = {key.text: value.text for key, value in names.pairs if isinstance(value, Scalar)}
     elif names is not None:
-        problems.say("`names` must map the catalogue's spellings to field values", names.place, "write `names: {WRITTEN: VALUE}`")
+        problems.add("`names` must map the catalogue's spellings to field values", names.place, "write `names: {WRITTEN: VALUE}`")
     return Column(field=name.text, column=_needed(node, "column", problems), match=match, empty_is_any=empty == "any", names=texts)
 
 
@@ -229,7 +229,7 @@ def _date_columns(tree: Table, problems: Problems) -> list[tuple[str, str]]:
     if node is None:
         return []
     if not isinstance(node, Table):
-        problems.say("`dates` must map dates to columns", node.place, f"write `dates: {{until: COLUMN}}`; dates: {', '.join(_DATES)}")
+        problems.add("`dates` must map dates to columns", node.place, f"write `dates: {{until: COLUMN}}`; dates: {', '.join(_DATES)}")
         return []
     known_keys(node, _DATES, problems)
     return [(_DATES[key.text], value.text) for key, value in node.pairs if key.text in _DATES and isinstance(value, Scalar)]
@@ -240,11 +240,11 @@ def parse_entries(mapping: CatalogueMapping, rows: Sequence[RawRow], problems: P
     wanted = [column.column for column in mapping.columns] + [column for _, column in mapping.date_columns]
     wanted += [mapping.id_column] if mapping.id_column else []
     if not rows:
-        problems.say("the catalogue has no rows", Place(""), "specify a file with a header and rows")
+        problems.add("the catalogue has no rows", Place(""), "specify a file with a header and rows")
         return ()
     missing = [name for name in dict.fromkeys(wanted) if name not in rows[0].texts]
     for column in missing:
-        problems.say(
+        problems.add(
             f"the catalogue has no column `{column}`", rows[0].place, near(column, rows[0].texts, f"columns: {', '.join(rows[0].texts)}")
         )
     if missing:
@@ -254,7 +254,7 @@ def parse_entries(mapping: CatalogueMapping, rows: Sequence[RawRow], problems: P
         cells = tuple(_cell(column, row, problems) for column in mapping.columns)
         dates = Dates(**{name: _day(column, row, problems) for name, column in mapping.date_columns})
         if dates.since is not None and dates.until is not None and dates.until < dates.since:
-            problems.say(f"the row ends on {dates.until}, before it begins on {dates.since}", row.place, "fix one of the two dates")
+            problems.add(f"the row ends on {dates.until}, before it begins on {dates.since}", row.place, "fix one of the two dates")
         name = row.texts.get(mapping.id_column, "").strip() or f"line-{row.place.line}"
         found.setdefault((cells, dates), Entry(name, cells, dates))
     return _with_own_names(found.values())
@@ -273,7 +273,7 @@ def _cell(column: Column, row: RawRow, problems: Problems) -> str | None:
     text = row.texts.get(column.column, "").strip()
     if not text:
         if not column.empty_is_any:
-            problems.say(
+            problems.add(
                 f"the cell in `{column.column}` is empty", row.place, "add `empty: any` to this column if an empty cell means any value"
             )
         return None
@@ -285,7 +285,7 @@ def _value(field: str, text: str, place: Place, names: Mapping[str, str], proble
     try:
         parsed = FIELDS[field].parse(value)
     except ValueError as error:
-        problems.say(str(error), place, near(value, FIELDS[field].values, "map it under the column's `names`"))
+        problems.add(str(error), place, near(value, FIELDS[field].values, "map it under the column's `names`"))
         return value
     return "none" if parsed is ABSENT else str(parsed).lower() if isinstance(parsed, bool) else str(parsed)
 
@@ -293,14 +293,14 @@ def _value(field: str, text: str, place: Place, names: Mapping[str, str], proble
 def _day(column: str, row: RawRow, problems: Problems) -> str | None:
     text = row.texts.get(column, "").strip()
     if text and not is_date(text):
-        problems.say(f"`{text}` in `{column}` is not a date", row.place, "write YYYY-MM-DD")
+        problems.add(f"`{text}` in `{column}` is not a date", row.place, "write YYYY-MM-DD")
     return text or None
 
 
 def rows_of_tree(tree: Node, problems: Problems) -> list[RawRow]:
     """Return the rows of a JSON catalogue: a list of flat objects."""
     if not isinstance(tree, Items):
-        problems.say("a JSON catalogue must be a list of objects", tree.place, "write `[{...}, ...]`")
+        problems.add("a JSON catalogue must be a list of objects", tree.place, "write `[{...}, ...]`")
         return []
     rows = []
     for item in tree.items:
@@ -312,5 +312,5 @@ def rows_of_tree(tree: Node, problems: Problems) -> list[RawRow]:
             }
             rows.append(RawRow(texts, item.place))
         else:
-            problems.say("a catalogue row must be a flat object", item.place, "give each column one text or number")
+            problems.add("a catalogue row must be a flat object", item.place, "give each column one text or number")
     return rows

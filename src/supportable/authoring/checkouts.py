@@ -29,8 +29,8 @@ class Checkout:
         """Raise `UsageError` if git cannot read the clone. Otherwise every file would appear to be deleted."""
         done = self._run("rev-parse", "--verify", "HEAD")
         if done.returncode:
-            said = (done.stderr.decode("utf-8", "replace").splitlines() or ["no reason given"])[0].removeprefix("fatal: ")
-            raise UsageError(f"git cannot read `{self.folder}`: {said}", None, f"check the output of `git -C {self.folder} log`")
+            reason = (done.stderr.decode("utf-8", "replace").splitlines() or ["no reason given"])[0].removeprefix("fatal: ")
+            raise UsageError(f"git cannot read `{self.folder}`: {reason}", None, f"check the output of `git -C {self.folder} log`")
 
     def has(self, commit: str) -> bool:
         """Return whether the clone has a commit."""

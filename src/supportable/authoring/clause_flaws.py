@@ -61,7 +61,7 @@ def clause_flaws(pack: Pack, limit: int = TRIES_MAX) -> Flaws:
             found.append(_about(clause, ERROR, "dead clause", message, "fix `applies` in the clause or at the top of the file"))
         elif clause.requires is not None:
             found += _always_alike(clause, clause.requires, shown, tables, finder)
-        found += _yields_to_nobody(clause, clauses, pack, finder)
+        found += _yields_to_missing_clause(clause, clauses, pack, finder)
     found += _tiers(pack, dead, finder)
     return Flaws(tuple(found), finder.searches, finder.unfinished)
 
@@ -72,8 +72,8 @@ DAYS_MAX = 30
 
 def _tables_of(clause: Clause, pack: Pack) -> list[tuple[Matrix, ...]]:
     """Return a clause's tables as of each of their dates; none if there are too many dates."""
-    asked = matrices_read(clause)
-    tables = tuple(matrix for matrix in pack.matrices if matrix.id in asked)
+    matrix_ids = matrices_read(clause)
+    tables = tuple(matrix for matrix in pack.matrices if matrix.id in matrix_ids)
     if not any(table.dated for table in tables):
         return [tables]
     calendar = calendar_of(pack._replace(documents=(), clauses=(), matrices=tables))
@@ -98,7 +98,7 @@ def _always_alike(
         yield _about(clause, ERROR, "never fails", message, "fix `requires`, or make it a statement if it requires nothing")
 
 
-def _yields_to_nobody(clause: Clause, clauses: dict[str, Clause], pack: Pack, finder: _Finder) -> Iterator[Flaw]:
+def _yields_to_missing_clause(clause: Clause, clauses: dict[str, Clause], pack: Pack, finder: _Finder) -> Iterator[Flaw]:
     for other in clause.yields_to:
         prevailing = clauses[other.clause]
         if not _periods_meet(_period(clause, pack), _period(prevailing, pack)):

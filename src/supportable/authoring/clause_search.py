@@ -21,7 +21,7 @@ class Found(NamedTuple):
 
     clause: Clause
     pack: Pack
-    says_so: bool
+    in_text: bool
 
 
 def clauses_about(packs: Iterable[Pack], words: Sequence[str]) -> list[Found]:
@@ -30,14 +30,14 @@ def clauses_about(packs: Iterable[Pack], words: Sequence[str]) -> list[Found]:
     found = []
     for pack in packs:
         for clause in pack.clauses:
-            said = f"{clause.says} {clause.failed or ''}"
+            text = f"{clause.says} {clause.failed or ''}"
             document = pack.document(clause.citation.document)
             around = (
-                f"{said} {clause.id} {clause.citation.section} {clause.citation.words} {clause.fix or ''} {document.id} {document.title}"
+                f"{text} {clause.id} {clause.citation.section} {clause.citation.words} {clause.fix or ''} {document.id} {document.title}"
             )
             if wanted and all(pattern.search(around) for pattern in wanted):
-                found.append(Found(clause, pack, all(pattern.search(said) for pattern in wanted)))
-    return sorted(found, key=lambda match: (not match.says_so, match.clause.kind != "requirement"))
+                found.append(Found(clause, pack, all(pattern.search(text) for pattern in wanted)))
+    return sorted(found, key=lambda match: (not match.in_text, match.clause.kind != "requirement"))
 
 
 def render(found: Sequence[Found], width: int) -> str:

@@ -53,7 +53,7 @@ def dead_ends(
         [Any(tuple(clause.applies for clause, _ in requirements)), *(not_failed(clause) for clause, _ in requirements)], matrices
     )
     ends = _Ends(packs, day)
-    grounds: dict[str, Requirements] = {}
+    requirement_sets: dict[str, Requirements] = {}
     found: dict[tuple[str, tuple[str, ...]], list[tuple[Start, Witness]]] = {}
     clauses: dict[str, Clause] = {}
     looked_at, unfinished = 0, []
@@ -66,17 +66,23 @@ def dead_ends(
         if end is None:
             continue
         looked_at += 1
-        if end not in grounds:
+        if end not in requirement_sets:
             later = [compile_pack(select(pack, (), end, day)) for pack in packs]
-            grounds[end] = Requirements(later, max(tier.level for pack in packs for tier in pack.tiers), (packs[0].issuer,), model.rules)
-        planner = make(SearchSpace(grounds[end], deployment, model))
+            requirement_sets[end] = Requirements(
+                later, max(tier.level for pack in packs for tier in pack.tiers), (packs[0].issuer,), model.rules
+            )
+        planner = make(SearchSpace(requirement_sets[end], deployment, model))
         way = planner.cheapest()
         if way.choice is not None:
             continue
         if not way.proven:
             unfinished.append(in_words(start))
             continue
-        core = [planner.space.ground.requirements[number].clause for number in core_of(planner, way.cost)[0] if number != NO_POLICY_APPLIES]
+        core = [
+            planner.space.requirement_set.requirements[number].clause
+            for number in core_of(planner, way.cost)[0]
+            if number != NO_POLICY_APPLIES
+        ]
         clauses.update((clause.id, clause) for clause in core)
         found.setdefault((end, tuple(clause.id for clause in core)), []).append((start, search.witness))
     flaws = (_flaw(packs[0].issuer, alike, [clauses[clause_id] for clause_id in core], day, end) for (end, core), alike in found.items())

@@ -94,10 +94,10 @@ def render(found: FoundFlaws, notes: bool, width: int) -> str:
         lines += _flaws(issuer.flaws, notes, width)
         hidden += sum(flaw.severity == NOTE for flaw in issuer.flaws)
         lines += _compared(issuer, as_of, width)
-    for one_issuer in found.ending:
-        lines += _flaws(one_issuer.flaws, notes, width)
-        hidden += len(one_issuer.flaws)
-        lines += wrap_lines(_ending(one_issuer, as_of), width, 0, 2)
+    for issuer_ends in found.ending:
+        lines += _flaws(issuer_ends.flaws, notes, width)
+        hidden += len(issuer_ends.flaws)
+        lines += wrap_lines(_ending(issuer_ends, as_of), width, 0, 2)
     if hidden and not notes:
         lines.append("use `--notes` to show the notes")
     return "\n".join(lines) + "\n"

@@ -36,7 +36,7 @@ class DocumentComparison(NamedTuple):
     """
 
     pack: str
-    kept: DocumentSource
+    source: DocumentSource
     state: str
     touched: tuple[AffectedClause, ...] = ()
     lines: tuple[str, ...] = ()
@@ -150,12 +150,12 @@ def _releases(text: str) -> list[Paragraph]:
     return [Paragraph(text=row, words=words_of(row), is_row=True, is_release=True) for row in sorted(rows)]
 
 
-def compare_document(pack: Pack, kept: DocumentSource, then: str | None, now: str | None, note: str = "") -> DocumentComparison:
+def compare_document(pack: Pack, source: DocumentSource, then: str | None, now: str | None, note: str = "") -> DocumentComparison:
     """Compare a document's cited text `then` (`None` if unavailable) with its current text."""
-    clauses = [clause for clause in pack.clauses if clause.citation.document == kept.document]
+    clauses = [clause for clause in pack.clauses if clause.citation.document == source.document]
     if now is None:
         return DocumentComparison(
-            pack.id, kept, GONE, tuple(AffectedClause(clause.id, "its document no longer exists") for clause in clauses), (), note
+            pack.id, source, GONE, tuple(AffectedClause(clause.id, "its document no longer exists") for clause in clauses), (), note
         )
     new = paragraphs(now)
     old = None if then is None else new if then == now else paragraphs(then)
@@ -163,11 +163,11 @@ def compare_document(pack: Pack, kept: DocumentSource, then: str | None, now: st
     whole = f" {' '.join(paragraph.words for paragraph in old or new)} {words_of(front[0]) if front else ''} "
     quoted = [(clause, quote) for clause in clauses for quote in (clause.citation.words, clause.level_words) if quote[:1] not in ("", "[")]
     misquoted = tuple(AffectedClause(clause.id, quote) for clause, quote in quoted if f" {words_of(quote)} " not in whole)
-    return _compared(pack, kept, clauses, old, new)._replace(quotations=len(quoted), misquoted=misquoted)
+    return _compared(pack, source, clauses, old, new)._replace(quotations=len(quoted), misquoted=misquoted)
 
 
 def _compared(
-    pack: Pack, kept: DocumentSource, clauses: Sequence[Clause], old: Sequence[Paragraph] | None, new: Sequence[Paragraph]
+    pack: Pack, source: DocumentSource, clauses: Sequence[Clause], old: Sequence[Paragraph] | None, new: Sequence[Paragraph]
 ) -> DocumentComparison:
     if old is None:
         missing = [
@@ -176,19 +176,19 @@ def _compared(
             if _quote(clause, pack) and not _holding(clause, pack, new)
         ]
         if not missing and any(paragraph.is_release for paragraph in new):
-            return DocumentComparison(pack.id, kept, NOT_COMPARED, note=_NO_DAYS.format(kept.repository))
+            return DocumentComparison(pack.id, source, NOT_COMPARED, note=_NO_DAYS.format(source.repository))
         return DocumentComparison(
             pack.id,
-            kept,
+            source,
             CHANGED if missing else UNCHANGED,
             tuple(missing),
             (),
             _BY_WORDS,
         )
     if [paragraph.words for paragraph in old] == [paragraph.words for paragraph in new]:
-        return DocumentComparison(pack.id, kept, UNCHANGED)
+        return DocumentComparison(pack.id, source, UNCHANGED)
     touched = tuple(_touched(clauses, pack, old, new))
-    return DocumentComparison(pack.id, kept, CHANGED if touched else UNCHANGED, touched, tuple(_difference(old, new)))
+    return DocumentComparison(pack.id, source, CHANGED if touched else UNCHANGED, touched, tuple(_difference(old, new)))
 
 
 def _touched(clauses: Sequence[Clause], pack: Pack, old: Sequence[Paragraph], new: Sequence[Paragraph]) -> Iterator[AffectedClause]:

@@ -23,12 +23,12 @@ def render(report: Freshness, width: int) -> str:
         _section("Quotations that are not in their document:", _misquoted(found), width),
         _section(
             "Changed outside the cited passages. Read for new rules:",
-            [f"{document.kept.document}: {_to_see(document)}" for document in found if document.state == UNCHANGED and document.lines],
+            [f"{document.source.document}: {_to_see(document)}" for document in found if document.state == UNCHANGED and document.lines],
             width,
         ),
         _section(
             "Not compared:",
-            sorted({document.note for document in found if document.state == NOT_COMPARED and document.kept.repository in cloned}),
+            sorted({document.note for document in found if document.state == NOT_COMPARED and document.source.repository in cloned}),
             width,
         ),
         _section("Clones, oldest first. Changes after these dates are not visible:", _ages(report.clones), width),
@@ -82,8 +82,10 @@ def _to_read(unwatched: Sequence[ManualDocument]) -> list[str]:
 
 
 def _document(followed: DocumentComparison, width: int) -> Iterator[str]:
-    yield from wrap_lines(f"{followed.state}: {followed.kept.document} ({followed.pack})", width, 0, 2)
-    yield from wrap_lines(f"{followed.kept.repository}, {followed.kept.path}{f'; {followed.note}' if followed.note else ''}", width, 2, 4)
+    yield from wrap_lines(f"{followed.state}: {followed.source.document} ({followed.pack})", width, 0, 2)
+    yield from wrap_lines(
+        f"{followed.source.repository}, {followed.source.path}{f'; {followed.note}' if followed.note else ''}", width, 2, 4
+    )
     for touched in followed.touched:
         yield from wrap_lines(f"{touched.clause}: {touched.why}", width, 2, 4)
     for line in followed.lines[:LINES_MAX]:
@@ -94,8 +96,8 @@ def _document(followed: DocumentComparison, width: int) -> Iterator[str]:
 
 def _to_see(followed: DocumentComparison) -> str:
     """Return the command that shows the whole difference, to be run in the clone."""
-    newest = f"origin/{followed.kept.branch}" if followed.kept.branch else "HEAD"
-    return f"`git diff {followed.kept.commit[:12]} {newest} -- {followed.kept.path}`"
+    newest = f"origin/{followed.source.branch}" if followed.source.branch else "HEAD"
+    return f"`git diff {followed.source.commit[:12]} {newest} -- {followed.source.path}`"
 
 
 def render_json(report: Freshness) -> str:
@@ -103,10 +105,10 @@ def render_json(report: Freshness) -> str:
     documents = [
         {
             "pack": document.pack,
-            "document": document.kept.document,
-            "repository": document.kept.repository,
-            "path": document.kept.path,
-            "commit": document.kept.commit or None,
+            "document": document.source.document,
+            "repository": document.source.repository,
+            "path": document.source.path,
+            "commit": document.source.commit or None,
             "state": document.state,
             "clauses": [touched._asdict() for touched in document.touched],
             "difference": list(document.lines),

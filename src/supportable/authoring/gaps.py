@@ -167,7 +167,7 @@ class _PartyDuties:
         is_default = component == CLUSTER_SERVICE
         self.issuers = tuple(dict.fromkeys(issuer for issuer, clause in self.clauses if is_default or clause.components))
         self.places = {
-            issuer: [place for place, (whose, clause) in enumerate(self.clauses) if whose == issuer or clause.party in VENDORS]
+            issuer: [place for place, (owner, clause) in enumerate(self.clauses) if owner == issuer or clause.party in VENDORS]
             for issuer in self.issuers
         }
         duties = [(clause, pack) for pack, clauses in self.texts for clause in clauses]

@@ -111,8 +111,8 @@ def import_catalogue(path: Path, mapping_path: Path, folder: Path, retrieved: st
     save_pack(folder, files)
     same = len(rows) - len(entries)
     twice = f" ({same} skipped as duplicates)" if same else ""
-    told = f"{mapping.source.title}: {len(entries)} rows{twice}"
-    return f"{told}\nwrote the pack `{folder}` ({run.examples} examples); use it with `--pack {folder}`\n"
+    summary = f"{mapping.source.title}: {len(entries)} rows{twice}"
+    return f"{summary}\nwrote the pack `{folder}` ({run.examples} examples); use it with `--pack {folder}`\n"
 
 
 def _check_documents(lives: Sequence[LifeCycle]) -> None:

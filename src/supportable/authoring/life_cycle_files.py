@@ -31,7 +31,7 @@ def read_tree(path: Path, problems: Problems) -> Node | None:
     if data.lstrip()[:1] not in (b"{", b"["):
         front = _front_matter(data)
         if front is None:
-            problems.say("there is no YAML front matter", Place(path.name, 1), "a product file starts with YAML between two `---` lines")
+            problems.add("there is no YAML front matter", Place(path.name, 1), "a product file starts with YAML between two `---` lines")
             return None
         data = front
     tree, found = read_marked(data, path.name)

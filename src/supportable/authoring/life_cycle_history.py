@@ -43,10 +43,10 @@ def entries(text: str) -> list[Entry]:
     releases = tree.get("releases") if isinstance(tree, Table) else None
     found = []
     for release in releases.items if isinstance(releases, Items) else ():
-        said = {key.text: value.text for key, value in release.pairs if isinstance(value, Scalar)} if isinstance(release, Table) else {}
-        days = {key: text for key, text in said.items() if (is_date(text) or text in ("true", "false")) and not key.startswith("latest")}
-        if "releaseCycle" in said:
-            found.append(Entry(said["releaseCycle"], said.get("releaseLabel", ""), days))
+        values = {key.text: value.text for key, value in release.pairs if isinstance(value, Scalar)} if isinstance(release, Table) else {}
+        days = {key: text for key, text in values.items() if (is_date(text) or text in ("true", "false")) and not key.startswith("latest")}
+        if "releaseCycle" in values:
+            found.append(Entry(values["releaseCycle"], values.get("releaseLabel", ""), days))
     return found
 
 

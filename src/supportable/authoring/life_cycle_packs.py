@@ -123,7 +123,7 @@ def _head(name: str, lives: Sequence[LifeCycle], retrieved: str, published: str 
 {LICENCE + chr(10) if any(life.origin != OPENEOX for life in lives) else ""}\
 pack: {_written(name)}
 issuer: {lives[0].product.issuer}
-subject: {_written(f"Life cycle of {titles}, based on {_whose(lives[0])}")}
+subject: {_written(f"Life cycle of {titles}, based on {_publisher(lives[0])}")}
 life_cycle: true
 revision: "{retrieved}"
 
@@ -156,7 +156,7 @@ documents:
     return text
 
 
-def _whose(life: LifeCycle) -> str:
+def _publisher(life: LifeCycle) -> str:
     return "OpenEoX Core 1.0 documents" if life.origin == OPENEOX else "endoflife.date community data"
 
 

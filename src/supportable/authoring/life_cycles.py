@@ -68,7 +68,7 @@ def parse_life_cycle(tree: Node, stem: str, problems: Problems) -> LifeCycle | N
     if isinstance(tree, Items):
         return _life_cycle(tree, Scalar(stem, tree.place), tree, _OLD_API, None, problems)
     if not isinstance(tree, Table):
-        problems.say("this is not an endoflife.date product", tree.place, "specify a file from `products/`, or a JSON response of the API")
+        problems.add("this is not an endoflife.date product", tree.place, "specify a file from `products/`, or a JSON response of the API")
         return None
     result = tree.get("result")
     if isinstance(result, Table):
@@ -98,35 +98,35 @@ def _life_cycle(
 ) -> LifeCycle | None:
     product = _product(tree, name, problems)
     if not isinstance(releases, Items) or not releases.items:
-        problems.say("there are no releases", (releases or tree).place, "`releases` must be a list with one mapping per release")
+        problems.add("there are no releases", (releases or tree).place, "`releases` must be a list with one mapping per release")
         return None
     found: list[ReleaseRow] = []
     left_out: list[SkippedCycle] = []
     for item in releases.items:
         if not isinstance(item, Table):
-            problems.say("a release must be a mapping", item.place, f"write `- {shape.cycle}: ...`")
+            problems.add("a release must be a mapping", item.place, f"write `- {shape.cycle}: ...`")
             continue
         _release(item, product, shape, found, left_out, problems)
     if product is None or problems:
         return None
     rows = numbered(found)
     if not rows:
-        problems.say("none of the releases in this file is known", releases.place, "a newer release of `supportable` may know them")
+        problems.add("none of the releases in this file is known", releases.place, "a newer release of `supportable` may know them")
         return None
     if all(row.until is None for row in rows):
-        problems.say("no release in this file has an end-of-support date", releases.place, "import it when one is announced")
+        problems.add("no release in this file has an end-of-support date", releases.place, "import it when one is announced")
         return None
     return LifeCycle(product=product, rows=rows, left_out=tuple(left_out), published=published)
 
 
 def _product(tree: Node, name: Node | None, problems: Problems) -> Product | None:
     if not isinstance(name, Scalar) or not name.text.strip("/"):
-        problems.say("the product has no name", tree.place, "a product file has `permalink: /NAME`, an API response has `name`")
+        problems.add("the product has no name", tree.place, "a product file has `permalink: /NAME`, an API response has `name`")
         return None
     text = name.text.strip("/")
     if text not in PRODUCTS:
         known = f"known products: {', '.join(PRODUCTS)}; the older API does not name the product, so call its file NAME.json"
-        problems.say(f"unknown product `{text}`", name.place, near(text, PRODUCTS, known))
+        problems.add(f"unknown product `{text}`", name.place, near(text, PRODUCTS, known))
     return PRODUCTS.get(text)
 
 
@@ -135,7 +135,7 @@ def _release(
 ) -> None:
     cycle, label = (entry.get(key) for key in (shape.cycle, shape.label))
     if not isinstance(cycle, Scalar) or not cycle.text:
-        problems.say(f"a release has no `{shape.cycle}`", entry.place, f"write `{shape.cycle}: ...`")
+        problems.add(f"a release has no `{shape.cycle}`", entry.place, f"write `{shape.cycle}: ...`")
         return
     until, ended_some_day = _end(entry, cycle.text, shape, problems)
     if product is None:
@@ -149,7 +149,7 @@ def _release(
             SkippedCycle(place=cycle.place, cycle=cycle.text, reason="support has ended, but the file gives no date", release=named[0])
         )
     elif any((cell.release, cell.service_pack) == named for cell in found):
-        problems.say(f"`{cycle.text}` duplicates an earlier release", cycle.place, "keep one of them")
+        problems.add(f"`{cycle.text}` duplicates an earlier release", cycle.place, "keep one of them")
     else:
         added = at_most(_added(entry.get(shape.added), until), until, product.addition_years)
         found.append(ReleaseRow(cycle.text, *named, until, added, since=_day(entry.get("releaseDate"))))
@@ -186,18 +186,18 @@ def _end(entry: Table, cycle: str, shape: _Shape, problems: Problems) -> tuple[s
     end, flag = entry.get(shape.end), entry.get(shape.flag) if shape.flag else None
     place = (end or entry).place
     if end is None and flag is None:
-        problems.say(f"`{cycle}` has no `{shape.end}`", place, "write a date (YYYY-MM-DD), or `false` if no end of support is announced")
+        problems.add(f"`{cycle}` has no `{shape.end}`", place, "write a date (YYYY-MM-DD), or `false` if no end of support is announced")
         return None, False
     if flag is not None and (end is None or (isinstance(end, Scalar) and end.text in ("null", "", "~") and not end.quoted)):
         if isinstance(flag, Scalar) and flag.text in ("true", "false"):
             return None, flag.text == "true"
-        problems.say(f"`{shape.flag}` of `{cycle}` is neither `true` nor `false`", flag.place, "write one of them")
+        problems.add(f"`{shape.flag}` of `{cycle}` is neither `true` nor `false`", flag.place, "write one of them")
         return None, False
     if isinstance(end, Scalar) and end.text in ("true", "false") and not end.quoted:
         return None, end.text == "true"
     if not isinstance(end, Scalar) or not is_date(end.text):
         text = end.text if isinstance(end, Scalar) else "a list"
-        problems.say(f"`{shape.end}` of `{cycle}` is not a date: `{text}`", place, "write YYYY-MM-DD, `false` or `true`")
+        problems.add(f"`{shape.end}` of `{cycle}` is not a date: `{text}`", place, "write YYYY-MM-DD, `false` or `true`")
         return None, False
     return end.text, False
 

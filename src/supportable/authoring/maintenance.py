@@ -34,8 +34,10 @@ from supportable.policy.upkeep import DocumentSource, source_of
 
 def typical_systems(packs: Sequence[Path | str], cache: Path | None = None) -> list[Outcome]:
     """Evaluate the typical systems with the built-in packs and `packs`, on the newest date on which a document was retrieved."""
-    today, kept = newest_day(whole_packs(packs, (), cache)), Cache(cache)
-    return outcomes(load_systems(), lambda day: compiled_packs(Question(packs=tuple(packs), as_of=day, known=today), cache=kept), today)
+    today, pack_cache = newest_day(whole_packs(packs, (), cache)), Cache(cache)
+    return outcomes(
+        load_systems(), lambda day: compiled_packs(Question(packs=tuple(packs), as_of=day, known=today), cache=pack_cache), today
+    )
 
 
 def systems_coverage(packs: Sequence[Path | str], form: str, width: int, cache: Path | None = None) -> tuple[str, bool]:
@@ -65,37 +67,37 @@ def compare_documents(names: Sequence[str], packs: Sequence[Path | str], sources
         pack = without_examples(folder)
         upkeep = load_upkeep(folder, pack)
         for document in pack.documents:
-            if (kept := source_of(document, upkeep)) is not None:
-                found.append(_followed(pack, kept, checkout_of(kept.repository, checkouts)))
+            if (source := source_of(document, upkeep)) is not None:
+                found.append(_followed(pack, source, checkout_of(source.repository, checkouts)))
             else:
                 unwatched.append(ManualDocument(document.retrieved, pack.id, document.id, document.title, document.address))
     clones = [
         Clone(repository, documents, checkout.day("HEAD") if (checkout := checkout_of(repository, checkouts)) else "")
-        for repository, documents in sorted(Counter(document.kept.repository for document in found).items())
+        for repository, documents in sorted(Counter(document.source.repository for document in found).items())
     ]
     return Freshness(found, sorted(unwatched), clones, str(sources or "sources"))
 
 
-def _text(checkout: Checkout, kept: DocumentSource, commit: str) -> str | None:
+def _text(checkout: Checkout, source: DocumentSource, commit: str) -> str | None:
     """Return a document with the files that it includes."""
-    text = checkout.text(kept.path, commit)
-    return None if text is None else "\n\n".join([text, *(checkout.text(part, commit) or "" for part in kept.parts)])
+    text = checkout.text(source.path, commit)
+    return None if text is None else "\n\n".join([text, *(checkout.text(part, commit) or "" for part in source.parts)])
 
 
-def _followed(pack: Pack, kept: DocumentSource, checkout: Checkout | None) -> DocumentComparison:
-    newest = checkout.newest(kept.branch) if checkout is not None else ""
+def _followed(pack: Pack, source: DocumentSource, checkout: Checkout | None) -> DocumentComparison:
+    newest = checkout.newest(source.branch) if checkout is not None else ""
     if checkout is None or not newest:
-        what = f"branch {kept.branch} in the clone" if checkout is not None else "clone"
-        return DocumentComparison(pack.id, kept, NOT_COMPARED, note=f"there is no {what} of {kept.repository}")
+        what = f"branch {source.branch} in the clone" if checkout is not None else "clone"
+        return DocumentComparison(pack.id, source, NOT_COMPARED, note=f"there is no {what} of {source.repository}")
     day = checkout.day(newest)
-    if day < read_revision(pack.document(kept.document)):
+    if day < read_revision(pack.document(source.document)):
         return DocumentComparison(
-            pack.id, kept, NOT_COMPARED, note=f"the clone of {kept.repository} ends on {day}, before the cited revision"
+            pack.id, source, NOT_COMPARED, note=f"the clone of {source.repository} ends on {day}, before the cited revision"
         )
-    now = _text(checkout, kept, newest)
-    then = _text(checkout, kept, kept.commit) if kept.commit and checkout.has(kept.commit) else None
-    moved = checkout.moved_to(kept.path, newest) if now is None else ""
-    return compare_document(pack, kept, then, now, f"moved to {moved}" if moved else "")
+    now = _text(checkout, source, newest)
+    then = _text(checkout, source, source.commit) if source.commit and checkout.has(source.commit) else None
+    moved = checkout.moved_to(source.path, newest) if now is None else ""
+    return compare_document(pack, source, then, now, f"moved to {moved}" if moved else "")
 
 
 def freshness(names: Sequence[str], packs: Sequence[Path | str], sources: Path | None, form: str, width: int) -> tuple[str, str]:

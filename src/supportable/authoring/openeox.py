@@ -44,13 +44,13 @@ def file_name(product: str, row: ReleaseRow) -> str:
 def document_of(row: ReleaseRow, updated: str) -> str:
     """Return the document of a row; `updated` is a date. An end date is written as its last second in UTC."""
     life = row.until if row.added_until is None else row.added_until
-    said = {
+    values = {
         "$schema": SCHEMA,
         "end_of_life": _moment(life),
         "end_of_security_support": _moment(row.until),
         "last_updated": f"{updated}T00:00:00Z",
     }
-    return json.dumps(said, indent=2, sort_keys=True) + "\n"
+    return json.dumps(values, indent=2, sort_keys=True) + "\n"
 
 
 def parse_document(tree: Node, stem: str, problems: Problems) -> LifeCycle | None:
@@ -59,14 +59,14 @@ def parse_document(tree: Node, stem: str, problems: Problems) -> LifeCycle | Non
     known_keys(tree, _KEYS, problems)
     schema = required_scalar(tree, "$schema", problems)
     if schema is not None and schema.text not in (SCHEMA, EARLIER_SCHEMA):
-        problems.say(f"`{schema.text}` is not a supported version of OpenEoX", schema.place, f"supported: Core 1.0: {SCHEMA}")
+        problems.add(f"`{schema.text}` is not a supported version of OpenEoX", schema.place, f"supported: Core 1.0: {SCHEMA}")
     life, security = (_day(tree, key, problems) for key in ("end_of_life", "end_of_security_support"))
     updated = _day(tree, "last_updated", problems)
     name, at, cycle = stem.partition("@")
     product = PRODUCTS.get(name)
     if product is None or not at or not cycle:
         hint = f"name the file PRODUCT@RELEASE.json, for example rhel@7.json; known products: {', '.join(PRODUCTS)}"
-        problems.say(f"the file name `{stem}` does not identify a product and release", tree.place, near(name, PRODUCTS, hint))
+        problems.add(f"the file name `{stem}` does not identify a product and release", tree.place, near(name, PRODUCTS, hint))
         return None
     if life is None or security is None or updated is None:
         return None
@@ -100,7 +100,7 @@ def _in_order(tree: Table, problems: Problems) -> bool:
     pairs = [(key, "end_of_life") for key in moments] + [("general_availability", key) for key in moments if key != "end_of_life"]
     wrong = [(first, last) for first, last in pairs if first in moments and last in moments and moments[first] > moments[last]]
     for first, last in wrong:
-        problems.say(f"`{first}` is later than `{last}`", tree.place, "the standard requires the reverse order; contact the publisher")
+        problems.add(f"`{first}` is later than `{last}`", tree.place, "the standard requires the reverse order; contact the publisher")
     return not wrong
 
 
@@ -122,7 +122,7 @@ def _day(tree: Table, key: str, problems: Problems) -> str | None:
         return NO_DATE
     found = _MOMENT.fullmatch(node.text)
     if found is None or not is_date(found[1]):
-        problems.say(f"`{key}` is not a timestamp: `{node.text}`", node.place, "write for example 2024-06-30T23:59:59Z, or `tba`")
+        problems.add(f"`{key}` is not a timestamp: `{node.text}`", node.place, "write for example 2024-06-30T23:59:59Z, or `tba`")
         return None
     return found[1]
 

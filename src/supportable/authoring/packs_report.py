@@ -100,8 +100,8 @@ def _matrix_lines(matrix: Matrix, width: int, dates: tuple[str, str] | None) -> 
         cells = [line.strip() for cell in row.cells if cell is not None for line in condition_lines(cell)]
         text = ("" if row.listed else "ruled out: ") + ", ".join(cells)
         if matrix.dated:
-            told = [row_dates(row), row_status(row, *dates) if dates is not None else ""]
-            text += f" ({'; '.join(note for note in told if note)})" if any(told) else ""
+            notes = [row_dates(row), row_status(row, *dates) if dates is not None else ""]
+            text += f" ({'; '.join(note for note in notes if note)})" if any(notes) else ""
         lines += wrap_lines(text, width, 2, 6)
     unlisted = {2: "holds", 1: "is unknown", 0: "does not hold"}[int(matrix.unlisted)]
     return [*lines, *wrap_lines(f"for combinations that are not listed, the condition {unlisted}", width, 2, 2)]

@@ -48,9 +48,9 @@ def old_revisions(packs: Sequence[Pack], upkeep: Mapping[str, Upkeep], severity:
 
 def _text_of(document: Document, upkeep: Upkeep) -> str:
     """Return a key that identifies a document across packs: its source file, or else its address."""
-    kept = source_of(document, upkeep)
-    if kept is not None:
-        return f"{kept.repository}/{kept.path}".casefold()
+    source = source_of(document, upkeep)
+    if source is not None:
+        return f"{source.repository}/{source.path}".casefold()
     return re.sub(r"/[a-z]{2}-[a-z]{2}/", "/", re.sub(r"^https?://(www\.)?", "", document.address.casefold())).rstrip("/")
 
 
@@ -72,14 +72,16 @@ def old_packs(packs: Sequence[Pack], severity: Mapping[str, str]) -> Iterator[tu
 def wide_tables(packs: Sequence[Pack], severity: Mapping[str, str]) -> Iterator[tuple[str, Flaw]]:
     """Yield, with its pack, a flaw for each table that answers for every release of a product though it names none."""
     questions = {question.id: question for question in required_questions() if _RELEASE in question.requires}
-    telling = {(pack.issuer, product) for pack in packs for clause in _requirements(pack) for product in _telling(clause, pack)}
+    distinguished = {
+        (pack.issuer, product) for pack in packs for clause in _requirements(pack) for product in _distinguished_products(clause, pack)
+    }
     for pack in packs:
         for clause in _requirements(pack):
             answered = [question for question in questions.values() if can_answer(question, clause, pack)]
             declared = [
                 question for question in answered if question.id in clause.answers and _RELEASE not in fields_read(clause, pack.matrices)
             ]
-            wide = [product for product in _products(clause) if (pack.issuer, product) in telling]
+            wide = [product for product in _products(clause) if (pack.issuer, product) in distinguished]
             if declared and wide:
                 what = f"`{clause.id}` answers `{declared[0].id}` for every release of {name_of(_PRODUCT, wide[0])} together"
                 yield pack.id, _wide(severity[pack.id], what, "other tables distinguish the releases", clause)
@@ -98,15 +100,17 @@ def tables_without_releases(packs: Sequence[Pack], severity: Mapping[str, str]) 
 
 def _without_releases(question: RequiredQuestion, packs: Sequence[Pack], severity: Mapping[str, str]) -> Iterator[tuple[str, Flaw]]:
     every = [(clause, pack) for pack in packs for clause in _requirements(pack)]
-    telling = [(clause, pack) for clause, pack in every if can_answer(question, clause, pack)]
+    answering = [(clause, pack) for clause, pack in every if can_answer(question, clause, pack)]
     for clause, pack in every:
         if _RELEASE in fields_read(clause, pack.matrices):
             continue
         products = [product for product in _products(clause) if fits(question.when, {_PRODUCT: product})]
         for table in (table for table in _tables(clause, pack) if _SYSTEM in table.columns):
             systems = [system for row in table.rows if row.listed for system in _values(row.cells[table.columns.index(_SYSTEM)])]
-            asked = ({_PRODUCT: product, _RELEASE: _newest(product), _SYSTEM: system} for product in products for system in systems)
-            alone = next((facts for facts in asked if not any(_scope(*other, _deployment(facts)) is TRUE for other in telling)), None)
+            candidates = ({_PRODUCT: product, _RELEASE: _newest(product), _SYSTEM: system} for product in products for system in systems)
+            alone = next(
+                (facts for facts in candidates if not any(_scope(*other, _deployment(facts)) is TRUE for other in answering)), None
+            )
             if alone is not None:
                 product, system = (name_of(field, str(alone[field])) for field in (_PRODUCT, _SYSTEM))
                 what = f"`{table.id}` allows {system} for every release of {product} together"
@@ -139,11 +143,11 @@ def _products(clause: Clause) -> list[Value]:
 
 
 def _tables(clause: Clause, pack: Pack) -> list[Matrix]:
-    asked = matrices_read(clause._replace(applies=Always(TRUE)))
-    return [matrix for matrix in pack.matrices if matrix.id in asked]
+    matrix_ids = matrices_read(clause._replace(applies=Always(TRUE)))
+    return [matrix for matrix in pack.matrices if matrix.id in matrix_ids]
 
 
-def _telling(clause: Clause, pack: Pack) -> list[Value]:
+def _distinguished_products(clause: Clause, pack: Pack) -> list[Value]:
     """Return the products whose releases a clause distinguishes in a table."""
     return _products(clause) if any(_RELEASE in table.columns for table in _tables(clause, pack)) else []
 

@@ -53,8 +53,8 @@ def release_gaps(packs: Sequence[Pack], looked_for: Sequence[LookedFor] = ()) ->
         supported = _supported(field, packs)
         for subject in _subjects(packs):
             if all(field in _fields_of_scope(clause, pack) for clause, pack in subject.clauses):
-                said = {release for release, made in supported.items() if any(_in_scope(*clause, made) for clause in subject.clauses)}
-                missing = _missing(field, supported, said, _sought(subject, looked_for))
+                covered = {release for release, made in supported.items() if any(_in_scope(*clause, made) for clause in subject.clauses)}
+                missing = _missing(field, supported, covered, _sought(subject, looked_for))
                 if missing:
                     yield _flaw(NOTE, "release not covered", subject.clauses[0][0], field, missing)
 
@@ -68,8 +68,8 @@ def table_gaps(packs: Sequence[Pack], looked_for: Sequence[LookedFor], severity:
             if not any(_tables(clause, pack, field) for clause, pack in subject.clauses):
                 continue
             tables = [table for clause, pack in subject.clauses for table in _tables(clause, pack, field)]
-            said = {release for release, made in supported.items() if any(_names(table, field, made) for table in tables)}
-            missing = _missing(field, supported, said, _sought(subject, looked_for))
+            covered = {release for release, made in supported.items() if any(_names(table, field, made) for table in tables)}
+            missing = _missing(field, supported, covered, _sought(subject, looked_for))
             if missing:
                 holding = [clause for clause in subject.clauses if _tables(*clause, field)]
                 worst = severity[holding[0][1].id]
@@ -103,8 +103,8 @@ def _fields_of_scope(clause: Clause, pack: Pack) -> list[str]:
 
 def _tables(clause: Clause, pack: Pack, field: str) -> list[Matrix]:
     """Return the tables in a clause's `requires` that have a column for a field."""
-    asked = matrices_read(clause._replace(applies=Always(TRUE)))
-    return [matrix for matrix in pack.matrices if matrix.id in asked and field in matrix.columns]
+    matrix_ids = matrices_read(clause._replace(applies=Always(TRUE)))
+    return [matrix for matrix in pack.matrices if matrix.id in matrix_ids and field in matrix.columns]
 
 
 def _names(table: Matrix, field: str, made: Deployment) -> bool:
@@ -116,13 +116,13 @@ def _names(table: Matrix, field: str, made: Deployment) -> bool:
     )
 
 
-def _missing(field: str, supported: Mapping[str, Deployment], said: set[str], sought: Sequence[LookedFor]) -> list[str]:
+def _missing(field: str, supported: Mapping[str, Deployment], covered: set[str], sought: Sequence[LookedFor]) -> list[str]:
     """Return the omitted releases of covered families, except those with a recorded search."""
-    families = {_family(field, release) for release in said}
+    families = {_family(field, release) for release in covered}
     return [
         release
         for release, made in supported.items()
-        if release not in said and _family(field, release) in families and not any(entry.is_about(made, field) for entry in sought)
+        if release not in covered and _family(field, release) in families and not any(entry.is_about(made, field) for entry in sought)
     ]
 
 

@@ -40,7 +40,7 @@ class Scope(NamedTuple):
 def parse_scopes(tree: Node, problems: Problems) -> tuple[Scope, ...]:
     """Return the entries under `products`."""
     if not isinstance(tree, Table):
-        problems.say("the scope must be a mapping", tree.place, "start with `products:`")
+        problems.add("the scope must be a mapping", tree.place, "start with `products:`")
         return ()
     return tuple(_scope(entry, problems) for entry in tables_of(tree, "products", problems))
 

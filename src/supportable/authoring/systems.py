@@ -68,20 +68,20 @@ def parse_systems(tree: Node, problems: Problems) -> tuple[System, ...]:
     """Parse the systems of a file, adding any errors to `problems`."""
     written = tree.get("systems") if isinstance(tree, Table) else None
     if not isinstance(written, Items):
-        problems.say("there is no list of systems", tree.place, "write `systems:` and one `- system: NAME` per system, with `facts:`")
+        problems.add("there is no list of systems", tree.place, "write `systems:` and one `- system: NAME` per system, with `facts:`")
         return ()
     systems: dict[str, System] = {}
     for entry in written.items:
         if not isinstance(entry, Table):
-            problems.say("a system must be a mapping", entry.place, "write `- system: NAME` and `facts: {...}`")
+            problems.add("a system must be a mapping", entry.place, "write `- system: NAME` and `facts: {...}`")
             continue
         known_keys(entry, ("system", "day", "facts"), problems)
         name, facts = required_scalar(entry, "system", problems), entry.get("facts")
         day = required_scalar(entry, "day", problems) if entry.get("day") is not None else None
         if day is not None and not is_date(day.text):
-            problems.say(f"`{day.text}` is not a date", day.place, "write YYYY-MM-DD, for example 2026-01-31")
+            problems.add(f"`{day.text}` is not a date", day.place, "write YYYY-MM-DD, for example 2026-01-31")
         if name is not None and name.text in systems:
-            problems.say(f"two systems are called `{name.text}`", name.place, "give them distinct names")
+            problems.add(f"two systems are called `{name.text}`", name.place, "give them distinct names")
         try:
             deployment = example_deployment(Example("system", facts, place_of(entry, "facts")))
         except DeploymentFileError as error:

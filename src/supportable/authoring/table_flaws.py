@@ -90,7 +90,7 @@ def _cut(piece: Box, other: Box) -> Iterator[Box]:
 def table_flaws(matrix: Matrix, place: Place | None = None) -> list[Flaw]:
     """Return the distinct flaws of a table over all its dates."""
     found: dict[tuple[str, ...], Flaw] = {}
-    standing: dict[str, list[bool]] = {}
+    shadowed: dict[str, list[bool]] = {}
     for table in _tables(matrix):
         grid = Grid(table)
         for key, flaw in _of_pairs(grid, place):
@@ -102,10 +102,10 @@ def table_flaws(matrix: Matrix, place: Place | None = None) -> list[Flaw]:
                 if other.id != row.id and other.listed == row.listed and not _ends_sooner(row, other, matrix)
             ]
             box = grid.boxes[row.id]
-            standing.setdefault(row.id, []).append(not all(box) or left_of(box, others) is None)
+            shadowed.setdefault(row.id, []).append(not all(box) or left_of(box, others) is None)
         for key, flaw in _holes(grid, place):
             found.setdefault(key, flaw)
-    for name, repeats in standing.items():
+    for name, repeats in shadowed.items():
         if all(repeats):
             message = f"row `{name}` is redundant with other rows"
             flaw = _flaw(ERROR, "table row repeats", matrix, place, message, "remove it, or fix its cells")

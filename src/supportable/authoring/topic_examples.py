@@ -10,7 +10,7 @@ from collections.abc import Iterable
 from functools import partial
 
 from supportable.authoring.examples import ExampleRun, MutantDetector, Ready
-from supportable.authoring.topic_mutants import TopicMutant, own_conditions, rule_mutants, scope_mutants, telling_apart
+from supportable.authoring.topic_mutants import TopicMutant, distinguishing_witnesses, own_conditions, rule_mutants, scope_mutants
 from supportable.checking import example_deployment
 from supportable.facts.conditions import Condition
 from supportable.facts.deployment import Deployment, deployment_of
@@ -47,7 +47,7 @@ def _mutate(clause: Clause, mutants: Iterable[TopicMutant], ready: Ready, pack: 
     examples = MutantDetector(ready)
     for mutant in mutants:
         noticed = examples.notices(mutant.clause, pack.matrices)
-        if noticed or any(True for _ in telling_apart(clause, mutant, pack.matrices)):
+        if noticed or any(True for _ in distinguishing_witnesses(clause, mutant, pack.matrices)):
             run.count(clause.id, mutant.change, noticed=noticed)
 
 

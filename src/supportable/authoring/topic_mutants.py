@@ -56,14 +56,14 @@ def scope_mutants(scope: Clause) -> Iterator[TopicMutant]:
         yield TopicMutant(scope._replace(applies=new), f"applies: {change}", (), scope.applies, new)
 
 
-def telling_apart(
+def distinguishing_witnesses(
     clause: Clause, mutant: TopicMutant, matrices: tuple[Matrix, ...], start: Mapping[FactRef, Value | _Absent] | None = None
 ) -> Iterator[Witness]:
     """Yield witnesses, extending `start`, on which a clause and its mutant differ even after derived facts are added."""
-    asked = tuple(matrix for matrix in matrices if matrix.id in matrices_read(clause))
+    tables = tuple(matrix for matrix in matrices if matrix.id in matrices_read(clause))
     for holding, failing in ((mutant.old, mutant.new), (mutant.new, mutant.old)):
-        witness = WitnessQuery((holding, Not(failing), *mutant.within), asked).ask(start, TRIES_MAX).witness
+        witness = WitnessQuery((holding, Not(failing), *mutant.within), tables).ask(start, TRIES_MAX).witness
         if witness is not None:
             deployment = derive(deployment_from(witness))
-            if outcome_of(clause, deployment, asked) != outcome_of(mutant.clause, deployment, asked):
+            if outcome_of(clause, deployment, tables) != outcome_of(mutant.clause, deployment, tables):
                 yield witness

@@ -151,15 +151,15 @@ def _validated(name: str, files: PackFiles) -> Pack:
     if not problems:
         return pack
     # Skip the general notice about a newer revision, and report the specific problem.
-    told = [problem for problem in problems if problem not in newer_than_shipped(_parts(name, files), name)]
-    unknown = [problem for problem in told if problem.hint != STALE_EXAMPLE]
+    reported = [problem for problem in problems if problem not in newer_than_shipped(_parts(name, files), name)]
+    unknown = [problem for problem in reported if problem.hint != STALE_EXAMPLE]
     if unknown:
         what = f"this version of supportable cannot load the pack `{name}`"
         hint = "install a newer version of supportable, which includes newer packs"
     else:
         what = f"the pack `{name}` fails its own examples"
         hint = f"{STALE_EXAMPLE}, or contact the pack's author; `supportable policy lint FOLDER` lists all problems"
-    first, more = (unknown or told)[0], f" (and {len(told) - 1} more)" if len(told) > 1 else ""
+    first, more = (unknown or reported)[0], f" (and {len(reported) - 1} more)" if len(reported) > 1 else ""
     raise SupportableError(f"{what}: {first.message}{more}", first.place or Place(name), f"{hint}; nothing was changed")
 
 

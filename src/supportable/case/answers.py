@@ -65,18 +65,18 @@ def vendor_answer(
     is_alone = overall is not None and overall.involved == (verdict.issuer,)
     answer = overall if overall is not None and is_alone else _answer(deployment, verdict.packs, question, waivers)
     answer = _with_gaps_filled(answer, deployment, verdict, others, question, waivers)
-    kept = _plain(answer)
+    stored = _plain(answer)
     if answer.status == NOT_COVERED and (components := components_of(deployment, verdict.issuer)):
         stripped = reduce(without_component, components, deployment)
         without = _with_gaps_filled(_answer(stripped, verdict.packs, question, waivers), stripped, verdict, others, question, waivers)
-        kept |= {"without_third_parties": SUPPORTED} if without.status == SUPPORTED else {}
+        stored |= {"without_third_parties": SUPPORTED} if without.status == SUPPORTED else {}
     if assumed := _duties_by_assumptions(deployment, (*verdict.packs, *others), question):
-        kept["duties_assumed"] = assumed
+        stored["duties_assumed"] = assumed
     if overall is not None:
-        kept["overall"] = {"status": overall.status, "headline": overall.headline, "conditions": list(overall.conditions)}
+        stored["overall"] = {"status": overall.status, "headline": overall.headline, "conditions": list(overall.conditions)}
     if own := [waiver for waiver in waivers if not waiver.deployments or deployment.name in waiver.deployments]:
-        kept["waivers"] = [{name: getattr(waiver, name) for name in _STORED_WAIVER_FIELDS} | waiver.ending._asdict() for waiver in own]
-    return kept
+        stored["waivers"] = [{name: getattr(waiver, name) for name in _STORED_WAIVER_FIELDS} | waiver.ending._asdict() for waiver in own]
+    return stored
 
 
 def _duties_by_assumptions(deployment: Deployment, packs: Sequence[Compiled], question: Question) -> dict[str, bool]:
@@ -108,9 +108,9 @@ def _with_gaps_filled(
 
 
 def _answer(deployment: Deployment, packs: Sequence[Compiled], question: Question, waivers: Sequence[Waiver]) -> Answer:
-    standings = status_of(waivers, [compiled.pack for compiled in for_topics(packs, deployment)], deployment.name, question)
-    verdicts = judge(with_active_contracts(deployment, question.as_of), packs, standings)
-    return answer_of(Judgement(deployment, verdicts, question.as_of, question.known, waivers=standings))
+    waiver_statuses = status_of(waivers, [compiled.pack for compiled in for_topics(packs, deployment)], deployment.name, question)
+    verdicts = judge(with_active_contracts(deployment, question.as_of), packs, waiver_statuses)
+    return answer_of(Judgement(deployment, verdicts, question.as_of, question.known, waivers=waiver_statuses))
 
 
 def _plain(answer: Answer) -> dict[str, Any]:
@@ -148,8 +148,8 @@ def waivers_of(answer: Mapping[str, Any] | None, new: Sequence[Waiver] = ()) -> 
 
 def overall_of(answer: Mapping[str, Any]) -> Overall:
     """Return the overall answer. Cases from earlier versions have only their own vendor's."""
-    kept = answer.get("overall", answer)
-    return Overall(kept["status"], kept["headline"], tuple(kept.get("conditions", ())))
+    overall = answer.get("overall", answer)
+    return Overall(overall["status"], overall["headline"], tuple(overall.get("conditions", ())))
 
 
 def vendor_line(answer: Mapping[str, Any], issuer: str) -> str:

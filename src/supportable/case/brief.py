@@ -54,9 +54,9 @@ def component_lines(case: CaseFile, width: int) -> Iterator[str]:
 _CAUSES = {"unrelated": ", ruled out", "suspected": ", suspected", "shown": ", believed to be the cause"}
 
 
-def answer_lines(kept: Mapping[str, Any], issuer: str, width: int) -> Iterator[str]:
+def answer_lines(stored_answer: Mapping[str, Any], issuer: str, width: int) -> Iterator[str]:
     """Yield the answer of `check`, and that of the case's vendor if it differs."""
-    for text in (overall_of(kept).headline, vendor_line(kept, issuer)):
+    for text in (overall_of(stored_answer).headline, vendor_line(stored_answer, issuer)):
         yield from wrap_lines(printable(text), width, 0, 2)
 
 

@@ -57,9 +57,9 @@ def select_policy(deployment: Deployment, question: Question, issuer: str, compi
     verdicts = judge_deployment(deployment, compiled)
     speaking = [verdict for verdict in verdicts if verdict.applies and (not issuer or verdict.issuer == issuer)]
     if not speaking:
-        whose = f" from {issuer_name(issuer)}" if issuer else ""
+        suffix = f" from {issuer_name(issuer)}" if issuer else ""
         raise CaseError(
-            f"no document{whose} covers `{deployment.name}`",
+            f"no document{suffix} covers `{deployment.name}`",
             None,
             "a case needs a policy that applies; run `supportable check` to see which facts are missing",
         )

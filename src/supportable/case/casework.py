@@ -35,7 +35,7 @@ from supportable.case.state import Environment, Ledger, entries_of, ledger_of, r
 from supportable.case.stores import files
 from supportable.case.stores.places import default_store, open_store
 from supportable.case.stores.store import CaseRow, CaseStore, Removal
-from supportable.case.stores.store import verify_case as verify_kept
+from supportable.case.stores.store import verify_case as verify_stored
 from supportable.errors import CaseConflict, CaseError, CaseFileError, Place, Problem, UsageError, reason_of
 from supportable.evidence.read import Reading, read_evidence
 from supportable.facts.component import CLUSTER_SERVICE, Component
@@ -105,8 +105,8 @@ def open_case(
         raise CaseError(f"case `{opening.name}` already exists", None, "choose another name, or omit it to have one generated")
     event = begin(name, at, body, token_hex(16), beside)
     case = _case_by((event,), [_CheckedEvidence(deployment, verdict, answer)], policy)
-    kept = {sha256(data).hexdigest(): data for data in (canonical(plain_of(deployment)), *copies.values())}
-    store.append((event,), summary(case), {**kept, **(contents or {})})
+    blobs = {sha256(data).hexdigest(): data for data in (canonical(plain_of(deployment)), *copies.values())}
+    store.append((event,), summary(case), {**blobs, **(contents or {})})
     return case
 
 
@@ -346,7 +346,7 @@ class Verified(NamedTuple):
 def verify_case(store: CaseStore, name: str, receipt: str, cache: Path | None) -> Verified:
     """Verify a stored case, optionally against a receipt (`NUMBER:DIGEST`), and recompute its verdict."""
     count, digest = _receipt(receipt)
-    problems = verify_kept(store, name, digest, count)
+    problems = verify_stored(store, name, digest, count)
     number, head = store.head(name)
     removed: tuple[Event, ...] = ()
     if not problems:
@@ -379,8 +379,8 @@ def import_case(store: CaseStore, path: Path, cache: Path | None = None) -> file
     """Verify an exported case and store it atomically."""
 
     def summarise(events: Sequence[Event], contents: Mapping[str, bytes]) -> dict[str, Any]:
-        log, kept = restored(events), _WithNew(store, contents)
-        return summary(_case_of(kept, log, stored_policy(kept, log[0].body, cache)))
+        log, overlay = restored(events), _WithNew(store, contents)
+        return summary(_case_of(overlay, log, stored_policy(overlay, log[0].body, cache)))
 
     try:
         with path.open(encoding="utf-8", errors="strict") as lines:

@@ -132,10 +132,10 @@ def _not_met(log: Sequence[Event], ledger: Ledger, duties: Sequence[Duty], today
             why = f"{what}, as agreed in event {line.number}{by_whom}"
             yield ComplianceProblem(0, "", Objection(kind=NOT_MET, party=line.party, act=line.act, clause=clause, why=why))
     met = {done.number: done.when for done in effective_events(log)}
-    for asked in ledger.requests:
-        if asked.until and asked.until < (met[asked.met][:10] if asked.met else today):
-            why = f"was due by {asked.until}, as requested in event {asked.number}; the policy does not require it"
-            yield ComplianceProblem(0, "", Objection(kind=NOT_MET, party=asked.party, act=asked.words, clause=None, why=why))
+    for request in ledger.requests:
+        if request.until and request.until < (met[request.met][:10] if request.met else today):
+            why = f"was due by {request.until}, as requested in event {request.number}; the policy does not require it"
+            yield ComplianceProblem(0, "", Objection(kind=NOT_MET, party=request.party, act=request.words, clause=None, why=why))
     # Outstanding duties are irrelevant once the issue is resolved or the customer withdraws.
     if state.end not in ("referred", "unresolved"):
         return

@@ -32,7 +32,9 @@ def plan_erasure(log: Sequence[Event], numbers: Collection[int]) -> tuple[Remova
     # These events have already been emptied in the store.
     gone = {int(number) for event in log if event.kind == REMOVAL for number in event.body["restated"]}
     whole = [
-        event for event in chosen if not event.seals and event.number not in gone and any(event.body.get(name) for name in ERASABLE_FIELDS)
+        event
+        for event in chosen
+        if not event.text_hashes and event.number not in gone and any(event.body.get(name) for name in ERASABLE_FIELDS)
     ]
     files = files_only_of(log, {event.number for event in apart})
     efforts = {done.number: done.body["first"] for done in effective_events(log) if done.body.get("what") == "effort"}

@@ -46,7 +46,7 @@ class Event(NamedTuple):
     """The hex SHA-256 of the `canonical` mapping of the fields above, with the body as returned by `hashed_body`."""
     salt: str = ""
     """The salt of the text hashes. Empty if the event has no erasable text, or it has been erased."""
-    seals: Mapping[str, str] = MappingProxyType({})
+    text_hashes: Mapping[str, str] = MappingProxyType({})
     """For each erasable body field, the hash of the salt and the value."""
 
 
@@ -79,26 +79,28 @@ def parse(text: str | bytes) -> Any:
 
 def hashed_body(event: Event) -> dict[str, Any]:
     """Return the body that an event's digest covers, with hashes in place of the erasable fields."""
-    if not event.seals:
+    if not event.text_hashes:
         return dict(event.body)
-    apart = {name: [] if isinstance(event.body.get(name), list) else REMOVED_TEXT for name in event.seals}
-    return {**event.body, **apart, SEALED: dict(event.seals)}
+    apart = {name: [] if isinstance(event.body.get(name), list) else REMOVED_TEXT for name in event.text_hashes}
+    return {**event.body, **apart, SEALED: dict(event.text_hashes)}
 
 
 def texts_of(event: Event) -> dict[str, Any]:
     """Return the erasable fields of an event."""
-    return {name: event.body.get(name) for name in event.seals} if event.salt else {}
+    return {name: event.body.get(name) for name in event.text_hashes} if event.salt else {}
 
 
 def with_texts(event: Event, salt: str, texts: Mapping[str, Any]) -> Event:
     """Rebuild a readable event from its hashed body and its separately stored text."""
-    seals = event.body.get(SEALED)
-    if not isinstance(seals, Mapping) or not all(type(seal) is str and _DIGEST.fullmatch(seal) for seal in seals.values()):
+    text_hashes = event.body.get(SEALED)
+    if not isinstance(text_hashes, Mapping) or not all(
+        type(text_hash) is str and _DIGEST.fullmatch(text_hash) for text_hash in text_hashes.values()
+    ):
         return event
-    if not seals or not seals.keys() <= event.body.keys() or (salt and seals.keys() != texts.keys()):
+    if not text_hashes or not text_hashes.keys() <= event.body.keys() or (salt and text_hashes.keys() != texts.keys()):
         return event
     body = {name: value for name, value in event.body.items() if name != SEALED}
-    return event._replace(body={**body, **texts}, salt=salt, seals=dict(seals))
+    return event._replace(body={**body, **texts}, salt=salt, text_hashes=dict(text_hashes))
 
 
 def append(
@@ -110,7 +112,7 @@ def append(
     """
     number, previous = (log[-1].number + 1, log[-1].digest) if log else (1, "")
     plain = _plain(body, "body", MAX_DEPTH - 1)
-    seals = {name: _salted_hash(salt, plain[name]) for name in apart if plain.get(name)} if salt else {}
+    text_hashes = {name: _salted_hash(salt, plain[name]) for name in apart if plain.get(name)} if salt else {}
     event = Event(
         case=case,
         number=number,
@@ -119,8 +121,8 @@ def append(
         body=plain,
         previous=previous,
         digest="",
-        salt=salt if seals else "",
-        seals=seals,
+        salt=salt if text_hashes else "",
+        text_hashes=text_hashes,
     )
     wrong = list(_ill_formed(event))
     if log and log[-1].case != case:
@@ -141,7 +143,7 @@ def _salted_hash(salt: str, value: Any) -> str:
 
 def _modified_texts(event: Event) -> list[str]:
     """Return the erasable fields that do not match their hashes."""
-    return [name for name, value in texts_of(event).items() if _salted_hash(event.salt, value) != event.seals[name]]
+    return [name for name, value in texts_of(event).items() if _salted_hash(event.salt, value) != event.text_hashes[name]]
 
 
 def check_log(
@@ -158,9 +160,9 @@ def check_log(
     for position, event in enumerate(events):
         place = places[position] if places else None
         # An emptied event retains only its digest, which its neighbours and receipts confirm.
-        seal, number = event.digest if event.number in emptied and not event.body else _digest_or_empty(event), event.number
+        computed, number = event.digest if event.number in emptied and not event.body else _digest_or_empty(event), event.number
         found: list[str] = []
-        if not seal or event.digest != seal:
+        if not computed or event.digest != computed:
             # Ignore its content. Either digest may be the original, so accept both to avoid blaming the next event.
             number = due
             found.append("was changed: its hash does not match its content")
@@ -170,14 +172,14 @@ def check_log(
                 problems.append(Problem(f"{_numbers(due, number - 1)} missing before event {number} of case `{event.case}`", place))
             found.extend(_sequence_problems(event, due, before, events[0].case))
         problems.extend(Problem(f"event {number} of case `{event.case}` {what}", place) for what in found)
-        due, before = number + 1, {event.digest, seal}
+        due, before = number + 1, {event.digest, computed}
     return problems + list(_against_receipt(events, head, count))
 
 
 def to_line(event: Event) -> str:
     """Serialise an event as one line of JSON, without a line ending."""
     fields = event._replace(body=hashed_body(event))._asdict()
-    del fields["seals"]
+    del fields["text_hashes"]
     if event.salt:
         fields["texts"] = texts_of(event)
     else:

@@ -82,7 +82,7 @@ def event_of(event: Event) -> dict[str, Any]:
     return {
         **{name: getattr(event, name) for name in names},
         "body": dict(event.body),
-        "texts_removed": bool(event.seals) and not event.salt,
+        "texts_removed": bool(event.text_hashes) and not event.salt,
     }
 
 
@@ -99,7 +99,7 @@ def clause_of(clause: Clause | None) -> dict[str, Any] | None:
     }
 
 
-def standing_of(duty: DutyStatus) -> dict[str, Any]:
+def duty_status_of(duty: DutyStatus) -> dict[str, Any]:
     """Return the status of a duty as JSON values."""
     clause = duty.clause
     return {
@@ -117,8 +117,8 @@ def standing_of(duty: DutyStatus) -> dict[str, Any]:
 
 
 def duty_of(duty: DutyStatus) -> dict[str, Any]:
-    """Like `standing_of`, plus the date on which the text was replaced, which the packet schema does not have."""
-    return {**standing_of(duty), "replaced": duty.replaced or None}
+    """Like `duty_status_of`, plus the date on which the text was replaced, which the packet schema does not have."""
+    return {**duty_status_of(duty), "replaced": duty.replaced or None}
 
 
 def objection_of(objected: ComplianceProblem) -> dict[str, Any]:
@@ -166,7 +166,7 @@ def decision_of(environment: Environment, decision: Decision) -> dict[str, Any]:
         "more_at_least": decision.more_at_least,
         "more_expected": {"at_background": decision.more_expected[0], "at_rate": decision.more_expected[1]},
         "rate_between": [decision.lower, decision.upper],
-        "holds_whatever": decision.holds_whatever,
+        "holds_whatever": decision.robust_to_missing,
         "contested": decision.contested,
     }
 
@@ -231,12 +231,12 @@ class Report:
             states=len(found.exploration.steps),
             asked=[
                 {
-                    "act": asked.act,
-                    "possible": asked.course is not None,
-                    "course": course_of(asked.course or ()),
-                    "clause": clause_of(asked.clause),
+                    "act": request.act,
+                    "possible": request.course is not None,
+                    "course": course_of(request.course or ()),
+                    "clause": clause_of(request.clause),
                 }
-                for asked in found.asked
+                for request in found.requests
             ],
             ends=[{"end": end, "course": course_of(course)} for end, course in found.ends],
             gaps=[

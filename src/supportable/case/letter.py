@@ -249,7 +249,7 @@ class _Objection(_Draft):
         return f"Please tell us its basis in writing, or otherwise {wanted}."
 
 
-_ASKED = {
+_REQUESTS = {
     "suggest-removal": "We suggest that you remove {component}.",
     "request-reproduction": "We ask you to reproduce the issue without {component}.",
     "require-reproduction": "We need you to reproduce the issue without {component}.",
@@ -270,8 +270,8 @@ class _Request(_Draft):
             yield Part(tuple(f"{day}: {found}" for day, found in days), is_list=True)
         else:
             yield _paragraph(reported, *(found if day == self.opened else f"On {day} {found[0].lower()}{found[1:]}" for day, found in days))
-        asked = "We are referring you to {maker}." if self.due.kind == REFERRAL else _ASKED.get(self.due.act, _REMOVE)
-        yield _paragraph(*map(self.component.fill, (asked, *self._next())))
+        request = "We are referring you to {maker}." if self.due.kind == REFERRAL else _REQUESTS.get(self.due.act, _REMOVE)
+        yield _paragraph(*map(self.component.fill, (request, *self._next())))
         yield from self.citation()
 
     def _reasons(self) -> list[tuple[str, str]]:

@@ -181,10 +181,10 @@ def _about_support(state: State, answer: Mapping[str, Any] | None, now: Sequence
         return Step(CUSTOMER, "change the deployment to a supported configuration and send new evidence", "evidence CASE PATH")
     is_owed = any((duty.clause.party, duty.clause.act, duty.clause.modality) == (PROVIDER, HELP, "must") for duty in now)
     if answer["status"] == OPEN and answer["questions"] and not is_owed and (PROVIDER, HELP) not in state.done:
-        asked = answer["questions"][0]
-        field = next((FIELDS[name] for name in asked["fields"] if name in FIELDS), None)
+        question = answer["questions"][0]
+        field = next((FIELDS[name] for name in question["fields"] if name in FIELDS), None)
         fact = "PATH" if field is None else f"{field.name}={'YES-OR-NO' if field.kind == 'boolean' else 'VALUE'}"
-        return Step(CUSTOMER, asked["text"], f"evidence CASE {fact}")
+        return Step(CUSTOMER, question["text"], f"evidence CASE {fact}")
     return None
 
 

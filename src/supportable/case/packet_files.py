@@ -16,7 +16,7 @@ from supportable.case.compliance import PartyDuties, next_acts
 from supportable.case.components import describe_component
 from supportable.case.events import Event
 from supportable.case.html import PLACES, Report, interval
-from supportable.case.json import case_of, clause_of, decision_of, standing_of, verdict_of
+from supportable.case.json import case_of, clause_of, decision_of, duty_status_of, verdict_of
 from supportable.case.packet_parts import Packet, Referral
 from supportable.case.redaction import Renamed
 from supportable.case.state import reproduction_of
@@ -110,10 +110,10 @@ def packet_of(packet: Packet, events: Sequence[Event]) -> dict[str, Any]:
                 }
                 for referral in packet.referrals
             ],
-            "possible": [standing_of(duty) for duty in packet.possible],
+            "possible": [duty_status_of(duty) for duty in packet.possible],
         },
         "duties": [
-            {"party": side.party, **{place: [standing_of(duty) for duty in getattr(side, place)] for place in PartyDuties._fields[1:]}}
+            {"party": side.party, **{place: [duty_status_of(duty) for duty in getattr(side, place)] for place in PartyDuties._fields[1:]}}
             for side in _duties(packet)
         ],
         "events": [
@@ -225,14 +225,18 @@ def _fact(read: Read) -> dict[str, Any]:
 def request_of(packet: Packet, events: Sequence[Event]) -> dict[str, Any]:
     """Return a TSANet Connect collaboration request. Fields that the case does not know are empty, for the sender to complete."""
     case = packet.case
-    kept, replied = latest_evidence(case.log).get("answer"), case.ledger.replied
-    level = kept["status"].replace("-", " ").upper() if kept else answer(case.verdict)
+    stored_answer, replied = latest_evidence(case.log).get("answer"), case.ledger.replied
+    level = stored_answer["status"].replace("-", " ").upper() if stored_answer else answer(case.verdict)
     summary = f"{case.opening['title']} ({case.opening['issuer']}: {level})"
     lines = [
         f"Issue: {case.opening['title']}",
         *([f"Third party: {describe_component(case.component)}"] if case.component != CLUSTER_SERVICE else []),
-        *([kept["overall"]["headline"]] if kept and kept["overall"]["status"] != kept["status"] else []),
-        f"Policy: {case.opening['issuer']}, {level}: {kept['headline'] if kept else case.verdict.label}",
+        *(
+            [stored_answer["overall"]["headline"]]
+            if stored_answer and stored_answer["overall"]["status"] != stored_answer["status"]
+            else []
+        ),
+        f"Policy: {case.opening['issuer']}, {level}: {stored_answer['headline'] if stored_answer else case.verdict.label}",
         *(_referred(referral) for referral in packet.referrals),
         "History:",
         *(f"- {utc(event.body['when'])}: {event_words(event)}" for event in events),
@@ -276,10 +280,10 @@ def cut(text: str, most: int) -> str:
     """
     if _units(text) <= most:
         return text
-    kept = text[: most - 3]
-    while _units(kept) > most - 3:
-        kept = kept[:-1]
-    return kept + "..."
+    shortened = text[: most - 3]
+    while _units(shortened) > most - 3:
+        shortened = shortened[:-1]
+    return shortened + "..."
 
 
 def _units(text: str) -> int:
@@ -301,7 +305,7 @@ class _Page(Report):
             eyebrow=f"For {_recipient(packet)}",
             case=case,
             packet=packet,
-            kept_answer=latest_evidence(case.log).get("answer"),
+            stored_answer=latest_evidence(case.log).get("answer"),
             events=events,
             efforts=_efforts(events),
             opinion=outline(judged).opinions[0],

@@ -41,11 +41,11 @@ def packet(store: CaseStore, case: CaseFile, recipient: str, keep_names: bool, c
     judged = dict.fromkeys(event.body["deployment"]["digest"] for event in case.log if event.kind in ("opened", "judged"))
     every = (case.deployment, *others.values(), *(stored_deployment(store, digest) for digest in judged if len(judged) > 1))
     redaction = Redaction(() if keep_names else names_of(every, texts, recipient, rules), rules)
-    kept = fields_to_include(rules, [name for attempt in case.ledger.attempts for pair in attempt.components for name in pair]) | topics_of(
-        case.deployment
-    )
+    included = fields_to_include(
+        rules, [name for attempt in case.ledger.attempts for pair in attempt.components for name in pair]
+    ) | topics_of(case.deployment)
     sides = frozenset(("support-provider", "customer", recipient))
-    redacted = _same_verdict(case, redaction, kept, sides, policy)
+    redacted = _same_verdict(case, redaction, included, sides, policy)
     acts = frozenset((*ACTS, *(duty.clause.act for duty in case.duties)))
     log = tuple(redact_event(_only_about(event, case.component), redaction, acts) for event in case.log)
     component = next((found for found in components_in(entries_of(log)) if found.id == case.component.id), case.component)
@@ -72,7 +72,7 @@ def packet(store: CaseStore, case: CaseFile, recipient: str, keep_names: bool, c
         referrals=tuple(_referrals(after, recipient)),
         possible=_possible(after.duties, after, recipient),
         environments={
-            redaction.different("environment", name): redact_deployment(deployment, redaction, kept, sides)
+            redaction.different("environment", name): redact_deployment(deployment, redaction, included, sides)
             for name, deployment in others.items()
         },
     )
@@ -123,10 +123,10 @@ def _without_sentences(duties: Sequence[Duty]) -> list[Duty]:
     return [duty._replace(clause=duty.clause._replace(says=""), component=CLUSTER_SERVICE) for duty in duties]
 
 
-def _same_verdict(case: CaseFile, redaction: Redaction, kept: frozenset[str], sides: frozenset[str], policy: Policy) -> Redacted:
+def _same_verdict(case: CaseFile, redaction: Redaction, included: frozenset[str], sides: frozenset[str], policy: Policy) -> Redacted:
     """Redact the deployment, omitting other parties' contracts if no clause depends on them. Raise if the verdict changes."""
     for parties in (sides, None):
-        redacted = redact_deployment(case.deployment, redaction, kept, parties)
+        redacted = redact_deployment(case.deployment, redaction, included, parties)
         if same_findings(case.verdict, _judged(redacted, policy)):
             return redacted
     raise CaseError("redaction would change the verdict; nothing was written", None, _HINT)

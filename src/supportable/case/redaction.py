@@ -277,17 +277,17 @@ class Redaction:
 
 
 def redact_deployment(
-    deployment: Deployment, redaction: Redaction, kept: frozenset[str], parties: frozenset[str] | None = None
+    deployment: Deployment, redaction: Redaction, included: frozenset[str], parties: frozenset[str] | None = None
 ) -> Redacted:
-    """Return a redacted deployment with only the fields in `kept`.
+    """Return a redacted deployment with only the fields in `included`.
 
     With `parties`, contracts with other parties are omitted too, and the list of contracts is marked incomplete.
     """
     left_out: Counter[str] = Counter(fact.field for fact in deployment.unattributed)
-    left_out.update(name for name in deployment.facts if name not in kept)
+    left_out.update(name for name in deployment.facts if name not in included)
     listings = {}
     for name, listing in deployment.listings.items():
-        if name not in kept and not any(FIELDS[field].listing == name for field in kept if field in FIELDS):
+        if name not in included and not any(FIELDS[field].listing == name for field in included if field in FIELDS):
             left_out.update([name] * len(listing.items))
             left_out.update(field for item in listing.items for field in item.facts)
             continue
@@ -297,15 +297,15 @@ def redact_deployment(
             if name == "contracts" and parties is not None and party is not None and party not in parties:
                 left_out.update([name, *item.facts])
                 continue
-            left_out.update(field for field in item.facts if field not in kept)
-            items.append(_item(name, item, redaction, kept))
+            left_out.update(field for field in item.facts if field not in included)
+            items.append(_item(name, item, redaction, included))
         listings[name] = _listing(listing, tuple(items), redaction)
-    facts = {name: redaction.fact(name, fact) for name, fact in deployment.facts.items() if name in kept}
+    facts = {name: redaction.fact(name, fact) for name, fact in deployment.facts.items() if name in included}
     return Redacted(deployment_of(redaction.text(deployment.name), facts, listings), dict(sorted(left_out.items())))
 
 
-def _item(listing: str, item: Item, redaction: Redaction, kept: frozenset[str]) -> Item:
-    facts = {name: redaction.fact(name, fact) for name, fact in item.facts.items() if name in kept}
+def _item(listing: str, item: Item, redaction: Redaction, included: frozenset[str]) -> Item:
+    facts = {name: redaction.fact(name, fact) for name, fact in item.facts.items() if name in included}
     return Item(redaction.item(listing, item.name), facts, values_of(facts))
 
 

@@ -257,7 +257,7 @@ class Rehearsal(NamedTuple):
     """
 
     exploration: Exploration
-    asked: tuple[PossibleRequest, ...]
+    requests: tuple[PossibleRequest, ...]
     ends: tuple[tuple[str, tuple[Transition, ...]], ...]
     gaps: tuple[Gap, ...]
     worst: WorstOutcome | None = None
@@ -272,9 +272,9 @@ def rehearse(duties: Sequence[Duty]) -> Rehearsal:
     for state in found.steps:
         if not state.is_open:
             ends.setdefault(end_of(state, found.component), state)
-    asked = tuple(_asked(found, duties, act) for act in burdens if _named(duties, act))
+    requests = tuple(_possible_request(found, duties, act) for act in burdens if _named(duties, act))
     shortest = tuple((end, found.course(ends[end])) for end in ends_in_order(found.component) if end in ends)
-    return Rehearsal(found, asked, shortest, support_gaps(found, duties), *_worst(found, duties))
+    return Rehearsal(found, requests, shortest, support_gaps(found, duties), *_worst(found, duties))
 
 
 def _worst(found: Exploration, duties: Sequence[Duty]) -> tuple[WorstOutcome | None, WorstOutcome | None]:
@@ -305,7 +305,7 @@ def _named(duties: Sequence[Duty], act: str) -> bool:
     return any(duty.clause.act == act for duty in duties if duty.applies is not FALSE)
 
 
-def _asked(found: Exploration, duties: Sequence[Duty], act: str) -> PossibleRequest:
+def _possible_request(found: Exploration, duties: Sequence[Duty], act: str) -> PossibleRequest:
     for state, steps in found.steps.items():
         for move, after in steps:
             if move.kind == "act" and move.what == act:

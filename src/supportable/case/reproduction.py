@@ -83,7 +83,7 @@ def run_lab_for_case(
     held = {(attempt.environment, attempt.when, attempt.outcome) for attempt in case.ledger.attempts}
     new = [trial for trial in trials if (trial.environment, trial.at, trial.outcome) not in held]
     commands = [_command(trial, judged[trial.environment][0], by) for trial in new]
-    contents = {digest: data for _, kept in judged.values() for digest, data in kept.items()}
+    contents = {digest: data for _, evidence_files in judged.values() for digest, data in evidence_files.items()}
     if commands:
         case = casework.add_all(store, case, commands, now(), contents, beside)
     return _run(lab, tuple(environment for environment, _ in judged.values()), trials, len(commands)), case

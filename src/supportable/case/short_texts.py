@@ -33,5 +33,5 @@ def first_words(text: str, most: int) -> str:
     'one, two…'
     """
     words = one_line(text).split()
-    kept = " ".join(words) if len(words) <= most else " ".join(words[:most]).rstrip(",;:.") + CUT
-    return within(kept, 30 + 12 * most)
+    shortened = " ".join(words) if len(words) <= most else " ".join(words[:most]).rstrip(",;:.") + CUT
+    return within(shortened, 30 + 12 * most)

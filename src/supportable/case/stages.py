@@ -85,7 +85,7 @@ class Diagram(NamedTuple):
 def diagram(rehearsal: Rehearsal, mark: str = "request-removal", *, stage: str = "") -> Diagram:
     """Build the diagram. It highlights `stage` if given, or else the shortest path to the action `mark`."""
     edges = picture(rehearsal.exploration)
-    course = next((asked.course for asked in rehearsal.asked if asked.act == mark and asked.course), ())
+    course = next((request.course for request in rehearsal.requests if request.act == mark and request.course), ())
     marked = (stage,) if stage else stages_along(rehearsal.exploration, course) if course else ()
     reached = {stage_of(rehearsal.exploration.start), *(edge.target for edge in edges)}
     stages = tuple(stage for stage in STAGES if stage in reached)

@@ -319,15 +319,15 @@ class Report:
             "",
             "What the vendor may ask for",
         ]
-        for asked in found.asked:
-            if asked.course is None:
-                lines += wrap_lines(f"{printable(act_words(asked.act, component))}: never", width, 2, 4)
+        for request in found.requests:
+            if request.course is None:
+                lines += wrap_lines(f"{printable(act_words(request.act, component))}: never", width, 2, 4)
             else:
-                lines += wrap_lines(f"{printable(act_words(asked.act, component))}: yes, at the earliest after these steps", width, 2, 4)
-                lines += course_lines(asked.course, width, 4, component)
-            if asked.clause is not None:
-                lines += _quotation(asked.clause, packs, width, 4)
-        if not found.asked:
+                lines += wrap_lines(f"{printable(act_words(request.act, component))}: yes, at the earliest after these steps", width, 2, 4)
+                lines += course_lines(request.course, width, 4, component)
+            if request.clause is not None:
+                lines += _quotation(request.clause, packs, width, 4)
+        if not found.requests:
             lines += wrap_lines("no rule allows any request to the customer", width, 2, 4)
         lines += ["", "Possible outcomes (best first)"]
         for end, course in found.ends:

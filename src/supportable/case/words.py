@@ -287,7 +287,7 @@ def describe_trial_result(environment: Environment, decision: Decision) -> Itera
         yield f"{need}; {expected}"
     if decision.contested:
         yield "later trials alone would give the opposite result: check what changed between them"
-    elif decision.outcome != "undecided" and not decision.holds_whatever:
+    elif decision.outcome != "undecided" and not decision.robust_to_missing:
         yield "the result could be different if the trials without an outcome had completed"
 
 

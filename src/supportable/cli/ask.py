@@ -102,7 +102,7 @@ def _reply(words: str, options: argparse.Namespace) -> Judgement:
         assert made.answer is not None
         return Advice(made.answer, made, {**given, **answers})
 
-    judgement = Dialogue(advise, say=print_report, hear=read_line).run(width()).judgement
+    judgement = Dialogue(advise, write=print_report, read_line=read_line).run(width()).judgement
     print_report("\n")
     return judgement
 
@@ -152,8 +152,8 @@ def _interview(options: argparse.Namespace) -> tuple[Judgement, Path]:
     interview = Interview(
         lambda known, answers: advisor.check(known, answers=answers, as_of=question.as_of, known=question.known, issuers=options.issuer),
         file,
-        say=print_report,
-        hear=read_line,
+        write=print_report,
+        read_line=read_line,
     )
     judgement = interview.run(width()).judgement
     print_report("\n")

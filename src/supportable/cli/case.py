@@ -166,8 +166,8 @@ def _list(options: argparse.Namespace) -> int:
         raise UsageError("your user name is not known", None, "set SUPPORTABLE_PERSON to your name, or use `--owner NAME`")
     with open_store(options) as store:
         rows = casework.listed(store)
-    asked = [row for row in rows if brief.matches_filters(row.summary, today(), owner=owner, is_open=options.open, late=options.late)]
-    print_report(report_in(options).listing(brief.by_urgency(asked, today()), _shown_location(options), today()))
+    matching = [row for row in rows if brief.matches_filters(row.summary, today(), owner=owner, is_open=options.open, late=options.late)]
+    print_report(report_in(options).listing(brief.by_urgency(matching, today()), _shown_location(options), today()))
     return MET
 
 

@@ -441,10 +441,14 @@ def _trial(options: argparse.Namespace) -> int:
     with open_store(options) as store:
         case = load(store, options)
         vouched = bool(options.vouched_by)
-        environment, kept = evidence.judge_environment(case, store, options.paths, options.environment, options.role, cache(), vouched)
+        environment, evidence_files = evidence.judge_environment(
+            case, store, options.paths, options.environment, options.role, cache(), vouched
+        )
         tried = Try(environment, options.outcome, options.by, when, options.count, options.reason, shown, (), options.vouched_by)
         first = [Record("goal", options.by, when, EVERY_TIME)] if options.every_time and case.ledger.goal != Goal(**EVERY_TIME) else []
-        case = casework.add_all(store, case, [*first, tried], at, {**kept, **contents}, EntryDetails(person(options.person), files))
+        case = casework.add_all(
+            store, case, [*first, tried], at, {**evidence_files, **contents}, EntryDetails(person(options.person), files)
+        )
     print_report(report_in(options).reproduction(case, casework.decisions(case)))
     return MET
 

@@ -112,8 +112,13 @@ def _check(paths: Sequence[str], options: argparse.Namespace, question: Question
     else:
         report = _for_ci(judgement, status, options.format, paths, options.full)
         print_report(report or checking.render(judgement, options.format, width=width(), colour=colour(), full=options.full))
-        asked = judgement.answer is not None and judgement.answer.questions
-        if asked and sys.stdout.isatty() and options.format == "text" and [reader for _, reader in judgement.read] == ["deployment-file"]:
+        questions = judgement.answer is not None and judgement.answer.questions
+        if (
+            questions
+            and sys.stdout.isatty()
+            and options.format == "text"
+            and [reader for _, reader in judgement.read] == ["deployment-file"]
+        ):
             print_report(f"\n  To answer the questions interactively: supportable ask --keep {paths[0]}\n")
     return MET if options.exit_zero else exit_code(status)
 

@@ -178,9 +178,9 @@ def _group(_options: argparse.Namespace) -> int:
     raise AssertionError("a group of commands is dispatched before this one")
 
 
-def exit_code(standing: str) -> int:
+def exit_code(outcome: str) -> int:
     """Return the exit code for a deployment's status."""
-    return {"met": MET, "not met": NOT_MET, "undecided": UNDECIDED, "nothing": NOTHING}[standing]
+    return {"met": MET, "not met": NOT_MET, "undecided": UNDECIDED, "nothing": NOTHING}[outcome]
 
 
 def _explain_arguments(parser: argparse.ArgumentParser) -> None:

@@ -117,9 +117,9 @@ def _candidates(before: Sequence[str], last: str) -> Iterator[tuple[str, str]]:
 def _arguments(name: str, command: Command, before: Sequence[str], last: str) -> Iterator[tuple[str, str]]:
     """Yield the candidates after a command: values of the previous option, options, or identifiers such as rule ids."""
     options = parser_of("", command)._option_string_actions
-    asked = options.get(before[-1]) if before else None
-    if asked is not None and asked.nargs != 0:
-        yield from ((value, "") for value in _values(asked))
+    option = options.get(before[-1]) if before else None
+    if option is not None and option.nargs != 0:
+        yield from ((value, "") for value in _values(option))
     elif last.startswith("-"):
         yield from ((option, action.help or "") for option, action in options.items() if option.startswith("--"))
     elif name == "explain":

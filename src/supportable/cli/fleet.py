@@ -107,8 +107,8 @@ def _init(options: argparse.Namespace) -> int:
         save_text(Path(options.output), text)
         check = f"supportable fleet check {shlex.quote(options.inventory)} --mapping {shlex.quote(options.output)}"
         check += "".join(f" --pack {shlex.quote(pack)}" for pack in options.pack)
-        asked = [f"  line {at}: {line.strip()}\n" for at, line in enumerate(text.splitlines(), 1) if _NEEDS_REVIEW.match(line)]
-        print_report(f"{options.output}: starter mapping written.\n{''.join(asked)}Review and complete it, then run:\n  {check}\n")
+        review_lines = [f"  line {at}: {line.strip()}\n" for at, line in enumerate(text.splitlines(), 1) if _NEEDS_REVIEW.match(line)]
+        print_report(f"{options.output}: starter mapping written.\n{''.join(review_lines)}Review and complete it, then run:\n  {check}\n")
     return MET
 
 

@@ -58,8 +58,8 @@ def run(options: argparse.Namespace) -> int:
     target = Path(options.output) if options.output else None
     if target is not None and target.exists():
         raise UsageError(f"`{target}` already exists", None, "specify another file, or remove it first")
-    asked = [OpenQuestion(question.text, (question.field,), "") for question in _questions(Advisor(), reading, examples)]
-    text = start_file(known, asked, str(target or "FILE"), examples)
+    questions = [OpenQuestion(question.text, (question.field,), "") for question in _questions(Advisor(), reading, examples)]
+    text = start_file(known, questions, str(target or "FILE"), examples)
     if target is None:
         print_report(text)
     else:
@@ -70,12 +70,12 @@ def run(options: argparse.Namespace) -> int:
 
 def _questions(advisor: Advisor, known: Reading, examples: dict[str, Value]) -> list[NextQuestion]:
     """Return the relevant questions in order, and add the sample answers to `examples`."""
-    asked: list[NextQuestion] = []
+    questions: list[NextQuestion] = []
     answers: dict[str, Value | None] = {}
     advice = advisor.check(known, as_of=today())
-    while advice.question is not None and len(asked) < QUESTIONS_MAX:
+    while advice.question is not None and len(questions) < QUESTIONS_MAX:
         question = advice.question
-        asked.append(question)
+        questions.append(question)
         # An unsupported system has no further questions, so choose an answer that keeps it supported.
         for answer in [*_sample_answers(question, examples), dict.fromkeys(question.fields)]:
             advice = advisor.check(known, answers=answers | answer, as_of=today())
@@ -84,7 +84,7 @@ def _questions(advisor: Advisor, known: Reading, examples: dict[str, Value]) -> 
         answers |= answer
         if answer.get(question.field) is not None:
             examples[question.field] = answer[question.field]  # type: ignore[assignment]
-    return asked
+    return questions
 
 
 def _sample_answers(question: NextQuestion, examples: Mapping[str, Value]) -> Iterator[dict[str, Value | None]]:

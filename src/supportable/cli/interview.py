@@ -36,10 +36,13 @@ STOP, BACK = ("stop", "quit", "exit", "q"), ("back", "b")
 
 
 class Dialogue:
-    """Asks questions one at a time. `advise` computes the advice for the answers so far, `say` prints, and `hear` reads a line."""
+    """Asks questions one at a time.
 
-    def __init__(self, advise: Callable[[Answers], Advice], *, say: Callable[[str], None], hear: Callable[[str], str]) -> None:
-        self.advise, self.say, self.hear = advise, say, hear
+    `advise` computes the advice for the answers so far, `write` prints, and `read_line` reads a line.
+    """
+
+    def __init__(self, advise: Callable[[Answers], Advice], *, write: Callable[[str], None], read_line: Callable[[str], str]) -> None:
+        self.advise, self.write, self.read_line = advise, write, read_line
         self.given: Given = []
         self.asked: list[NextQuestion] = []
 
@@ -47,7 +50,7 @@ class Dialogue:
         """Ask until no question remains or the user stops; return the final advice."""
         advice = self.advise({})
         if advice.question is not None:
-            self.say("\n".join(wrap_lines(HOW, width)) + "\n")
+            self.write("\n".join(wrap_lines(HOW, width)) + "\n")
         while advice.question is not None:
             if not self._ask(advice.question, width):
                 break
@@ -55,7 +58,7 @@ class Dialogue:
             self._keep(advice)
             # The headline of an open answer is its next question, unless something is wrong already.
             stands = "more information needed" if advice.answer.status == OPEN and not advice.answer.findings else advice.answer.headline
-            self.say("\n".join(wrap_lines(printable(f"So far: {stands}"), width, 0, 2)) + "\n")
+            self.write("\n".join(wrap_lines(printable(f"So far: {stands}"), width, 0, 2)) + "\n")
         return advice
 
     def _answers(self) -> dict[str, Value | None]:
@@ -63,12 +66,12 @@ class Dialogue:
 
     def _ask(self, question: NextQuestion, width: int) -> bool:
         """Repeat a question until it is answered; return `False` if the user stops."""
-        self.say("\n" + "\n".join([*wrap_lines(question.text, width, 0, 2), *listed(question, width)]) + "\n")
+        self.write("\n" + "\n".join([*wrap_lines(question.text, width, 0, 2), *listed(question, width)]) + "\n")
         if question.how:
-            self.say("\n".join(wrap_lines(printable(f"To find out: {question.how}"), width, 2, 4)) + "\n")
+            self.write("\n".join(wrap_lines(printable(f"To find out: {question.how}"), width, 2, 4)) + "\n")
         while True:
             try:
-                typed = self.hear("> ").strip()
+                typed = self.read_line("> ").strip()
             except EOFError:
                 return False
             if typed.casefold() in STOP:
@@ -79,18 +82,20 @@ class Dialogue:
                     self.asked.pop()
                 return True
             if typed.casefold() == "why":
-                self.say("\n".join(wrap_lines(printable(question.why or "It determines which vendors' rules apply."), width, 2, 4)) + "\n")
+                self.write(
+                    "\n".join(wrap_lines(printable(question.why or "It determines which vendors' rules apply."), width, 2, 4)) + "\n"
+                )
                 continue
             try:
                 answer = question.read(_chosen(question, typed) or None)
             except SupportableError as error:
-                self.say(f"{error}\n")
+                self.write(f"{error}\n")
                 continue
             self.given.append(answer)
             self.asked.append(question)
             understood = _understood(question, typed, answer)
             if understood:
-                self.say("\n".join(wrap_lines(printable(f"= {understood}"), width, 0, 2)) + "\n")
+                self.write("\n".join(wrap_lines(printable(f"= {understood}"), width, 0, 2)) + "\n")
             return True
 
     def _keep(self, advice: Advice) -> None:
@@ -105,10 +110,10 @@ class Interview(Dialogue):
         advise: Callable[[Reading, Answers], Advice],
         file: Path,
         *,
-        say: Callable[[str], None],
-        hear: Callable[[str], str],
+        write: Callable[[str], None],
+        read_line: Callable[[str], str],
     ) -> None:
-        super().__init__(lambda answers: advise(self.known, answers), say=say, hear=hear)
+        super().__init__(lambda answers: advise(self.known, answers), write=write, read_line=read_line)
         self.file = file
         self.known = read_evidence([file]) if file.exists() else Reading(Deployment(name_of_file(file)), (), ())
         try:
@@ -136,7 +141,7 @@ class Interview(Dialogue):
         except SupportableError as error:
             # Leave a file that cannot be edited unchanged, and save the answers to a new one.
             self.file, self.before = free_name(self.file), None
-            self.say(f"{error.message}; your answers are saved in {self.file}\n")
+            self.write(f"{error.message}; your answers are saved in {self.file}\n")
             self._keep(advice)
             return
         for question in self.asked:

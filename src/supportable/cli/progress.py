@@ -25,7 +25,7 @@ class Line:
             self._text = text
             self._draw()
 
-    def say(self, sentence: str) -> None:
+    def print_line(self, sentence: str) -> None:
         """Print a permanent line above the progress line."""
         with self._lock:
             self._wipe()

@@ -134,7 +134,7 @@ def _start(options: argparse.Namespace) -> int:
             _greet(options, folder)
         sys.stdout.flush()
 
-    run_server(folder, question, settings, host=host, port=_port(options), say=print_note, ready=ready)
+    run_server(folder, question, settings, host=host, port=_port(options), print_note=print_note, ready=ready)
     return MET
 
 

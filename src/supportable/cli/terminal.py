@@ -133,7 +133,7 @@ def progress(text: str) -> None:
 def print_note(sentence: str) -> None:
     """Print a permanent line to standard error."""
     for line in _lines:
-        line.say(sentence)
+        line.print_line(sentence)
     if not _lines:
         sys.stderr.write(f"{sentence}\n")
 

@@ -25,6 +25,6 @@ def run(options: argparse.Namespace) -> int:
 
     require_choice(options.why_not, LEVELS, "support level")
     require_choice(options.format, why_not.FORMATS, "format")
-    asked = why_not.why_not(options.words, Level[options.why_not.upper()], question_of(options))
-    print_report(why_not.render(asked, options.format, width()))
-    return MET if asked.speaks else NOTHING
+    result = why_not.why_not(options.words, Level[options.why_not.upper()], question_of(options))
+    print_report(why_not.render(result, options.format, width()))
+    return MET if result.speaks else NOTHING

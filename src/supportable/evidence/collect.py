@@ -34,7 +34,7 @@ def collect(
     stamp: str,
     environment: Mapping[str, str],
     limit_s: float | None = None,
-    told: Callable[[str], None] = lambda _: None,
+    on_progress: Callable[[str], None] = lambda _: None,
     items: Sequence[Item] = ITEMS,
     root: Path = Path("/"),
     *,
@@ -45,7 +45,7 @@ def collect(
     `when` and `stamp` are the same time, as seconds and as text. Databases are queried only with `login`.
     """
     check_bundle_path(place)
-    found = list(fetch(items, collection_context(environment, limit_s, root, login=login), lambda: False, told))
+    found = list(fetch(items, collection_context(environment, limit_s, root, login=login), lambda: False, on_progress))
     texts: dict[str, str] = {}
     for result in found:
         texts[result.item] = texts.get(result.item, "") + (result.data or b"").decode("utf-8", "replace")

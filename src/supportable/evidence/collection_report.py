@@ -18,12 +18,12 @@ _HINTS = {
 
 def render(manifest: Manifest, place: str, cluster: bool, is_root: bool, width: int) -> str:
     """Return the summary of a collection as text."""
-    kept = manifest.kept
-    size, redacted = sum(entry.size for entry in kept), sum(entry.redacted for entry in kept)
+    collected = manifest.collected_items
+    size, redacted = sum(entry.size for entry in collected), sum(entry.redacted for entry in collected)
     known = f" (`{manifest.node}` in its cluster)" if manifest.node != manifest.host else ""
     lines = [
         *wrap_lines(f"Collected on {printable(manifest.host)}{printable(known)} at {manifest.when}: {printable(place)}", width, 0, 2),
-        *wrap_lines(f"{counted(len(kept), 'item')}, {_size(size)}; {counted(redacted, 'secret')} redacted", width, 2, 4),
+        *wrap_lines(f"{counted(len(collected), 'item')}, {_size(size)}; {counted(redacted, 'secret')} redacted", width, 2, 4),
     ]
     lines += _failures(manifest.ended("failed", "timed-out", "not-permitted", "too-large"), width)
     if unasked := manifest.ended("not-asked"):
@@ -69,14 +69,14 @@ def render_json(manifest: Manifest, place: str) -> str:
     return json.dumps({**whole, "schema": "supportable/collection/1", "bundle": place}, indent=2, ensure_ascii=False) + "\n"
 
 
-def render_table(asked: Sequence[ItemToCollect], width: int) -> str:
+def render_table(items: Sequence[ItemToCollect], width: int) -> str:
     """Return the list of items to collect as text."""
     about = (
         "Each item lists its commands or files, which are tried in order until one succeeds, with their purpose and time limit. All"
         " commands are read-only. Passwords, keys, tokens, logins and email addresses are redacted before anything is saved."
     )
     lines = wrap_lines(about, width)
-    for item in asked:
+    for item in items:
         lines += ["", item.name]
         for number, way in enumerate(item.ways):
             lines += wrap_lines(f"{'otherwise: ' if number else ''}{way}", width, 4, 6)
@@ -90,7 +90,7 @@ def render_table(asked: Sequence[ItemToCollect], width: int) -> str:
     return "\n".join(lines) + "\n"
 
 
-def render_table_json(asked: Sequence[ItemToCollect]) -> str:
+def render_table_json(items: Sequence[ItemToCollect]) -> str:
     """Return the list of items to collect as JSON."""
-    rows = [item._asdict() for item in asked]
+    rows = [item._asdict() for item in items]
     return json.dumps({"schema": "supportable/collected-items/1", "items": rows}, indent=2, ensure_ascii=False) + "\n"

@@ -53,7 +53,7 @@ class Manifest(NamedTuple):
     items: tuple[CollectedItem, ...] = ()
 
     @property
-    def kept(self) -> tuple[CollectedItem, ...]:
+    def collected_items(self) -> tuple[CollectedItem, ...]:
         """The items whose file is in the bundle."""
         return tuple(item for item in self.items if item.outcome == "collected")
 
@@ -155,7 +155,7 @@ def lacking(file: str, manifest: Manifest) -> tuple[tuple[str, str], ...]:
     ]
     found += [
         (f"{inside}{item.name}", f"incomplete, so missing entries are treated as unknown: {item.reason}")
-        for item in manifest.kept
+        for item in manifest.collected_items
         if item.reason
     ]
     absent = list(dict.fromkeys(item.how for item in manifest.ended("not-here")))

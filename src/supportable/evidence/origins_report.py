@@ -35,10 +35,10 @@ def render(report: Origins, read: tuple[tuple[str, str], ...], unread: tuple[Unr
     for observation in report.stray:
         lines += _found(observation, readers, width)
     whole = report.listing is None or report.listing.complete
-    open_ones = not whole or any(origin.why_unknown for origin in report.origins)
-    if open_ones:
+    has_unknown = not whole or any(origin.why_unknown for origin in report.origins)
+    if has_unknown:
         lines += ["", *wrap_lines(f"How to find it: {collect(report.field)}", width, 0, 2)]
-    if unread and open_ones:
+    if unread and has_unknown:
         lines += ["", f"Files that were not read and may contain it: {len(unread)}"]
         for file in unread[:20]:
             lines += wrap_lines(f"{printable(file.file)}: {printable(file.reason)}", width, 2, 4)

@@ -135,12 +135,12 @@ def _entries_of(values: Mapping[str, object]) -> list[Entry]:
     return [entry._replace(source=Source(USER_INPUT, None, _shown(entry))) for entry in found]
 
 
-def _shown(said: Entry) -> str:
-    if isinstance(said, Observation):
-        value = "none" if said.value is ABSENT else str(said.value)
-        written = said.written or (value.lower() if isinstance(said.value, bool) else value)
-        return written if said.field in LISTINGS else f"{said.source.place}: {written}"
-    return said.words if isinstance(said, Interpretation) else said.listing
+def _shown(entry: Entry) -> str:
+    if isinstance(entry, Observation):
+        value = "none" if entry.value is ABSENT else str(entry.value)
+        written = entry.written or (value.lower() if isinstance(entry.value, bool) else value)
+        return written if entry.field in LISTINGS else f"{entry.source.place}: {written}"
+    return entry.words if isinstance(entry, Interpretation) else entry.listing
 
 
 def _node(value: object, pointer: str, problems: list[Problem]) -> Node | None:

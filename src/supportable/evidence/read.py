@@ -90,7 +90,7 @@ def _gather(bundles: Iterable[Callable[[], Iterable[Member | Unopened]]], otherw
     unread: list[Unread] = []
     name: str | None = None
     for opened in bundles:
-        seals, before = ManifestVerifier(opened), (len(everything), len(read), len(unread))
+        verifier, before = ManifestVerifier(opened), (len(everything), len(read), len(unread))
         for member in opened():
             if not isinstance(member, Member):
                 found, reason = read_oversized(member)
@@ -99,7 +99,7 @@ def _gather(bundles: Iterable[Callable[[], Iterable[Member | Unopened]]], otherw
                 continue
             evidence = unwrapped(Evidence(member.name, member.data))
             known, found, fault = read_file(evidence)
-            seals.see(member, found)
+            verifier.see(member, found)
             everything.extend(found)
             if fault is not None:
                 unread.append(Unread(member.name, fault))
@@ -107,7 +107,7 @@ def _gather(bundles: Iterable[Callable[[], Iterable[Member | Unopened]]], otherw
                 read.append((member.name, ", ".join(known)))
             if known == ("deployment-file",) and name is None:
                 name = open_reader("deployment_file").deployment_name(evidence)
-        settled = seals.settle(everything[before[0] :], read[before[1] :], unread[before[2] :])
+        settled = verifier.settle(everything[before[0] :], read[before[1] :], unread[before[2] :])
         everything[before[0] :], read[before[1] :], unread[before[2] :] = settled
     if any(readers not in NEVER_QUOTED for _, readers in read) or unread:
         # Imported lazily for fast startup: a deployment file needs none of it.
@@ -123,8 +123,8 @@ def _gather(bundles: Iterable[Callable[[], Iterable[Member | Unopened]]], otherw
     waivers = tuple([entry for entry in everything if type(entry) is Waiver])
     unrecognised = tuple([entry for entry in everything if type(entry) is Unrecognised])
     observations = tuple([entry for entry in everything if isinstance(entry, _OBSERVED)])
-    telling = {entry.source.file for entry in observations + waivers}
-    silent = tuple(file for file, _ in read if file not in telling)
+    files_with_facts = {entry.source.file for entry in observations + waivers}
+    silent = tuple(file for file, _ in read if file not in files_with_facts)
     return Gathered(
         name=name or otherwise,
         observations=observations,

@@ -131,9 +131,9 @@ def _named(file: str, command: str) -> str:
     words = command.split()
     if not words:
         return file
-    asked = _CLASS.search(command)
-    if asked is not None:
-        return f"{file}/{asked[0]}"
+    match = _CLASS.search(command)
+    if match is not None:
+        return f"{file}/{match[0]}"
     if words[0] == "cat" and len(words) > 1:
         return f"{file}/{words[1].lstrip('/')}"
     # Follow the file naming of sos reports.

@@ -159,9 +159,9 @@ def assemble(name: str, observations: Iterable[Observation | Listed | Collected 
         fields = by_item.setdefault((listing, key), {})
         if observation.field in FIELDS:
             fields.setdefault(observation.field, []).append(observation)
-    for one_list in listed:
-        for item in one_list.names:
-            names[one_list.listing].setdefault(item_key(one_list.listing, item), item)
+    for member_list in listed:
+        for item in member_list.names:
+            names[member_list.listing].setdefault(item_key(member_list.listing, item), item)
     facts = {field_name: fact_of(many) for field_name, many in whole.items()}
     owned = {
         listing: {key: {field_name: fact_of(many) for field_name, many in by_item.get((listing, key), {}).items()} for key in found}

@@ -86,9 +86,9 @@ LOCK = RLock()
 
 def per_catalogue(make: Callable[..., _Made]) -> Callable[..., _Made]:
     """Cache a function's results until a vocabulary is added."""
-    kept = cache(make)
-    ON_ADDITION.append(kept.cache_clear)
-    return kept
+    cached = cache(make)
+    ON_ADDITION.append(cached.cache_clear)
+    return cached
 
 
 def add(vocabularies: Iterable[Vocabulary], into: list[Vocabulary] = ADDED) -> None:

@@ -15,7 +15,7 @@ from supportable.files.yaml_nodes import Scalar, Table
 class Problems(list[Problem]):
     """The problems found so far."""
 
-    def say(self, message: str, place: Place, hint: str | None = None) -> None:
+    def add(self, message: str, place: Place, hint: str | None = None) -> None:
         self.append(Problem(message, place, hint))
 
 
@@ -34,7 +34,7 @@ def known_keys(table: Table, keys: Iterable[str], problems: Problems) -> None:
     """Report the table's keys that are not in `keys`."""
     for key, _ in table.pairs:
         if key.text not in keys:
-            problems.say(f"unknown key `{key.text}`", key.place, near(key.text, keys, f"valid keys: {', '.join(keys)}"))
+            problems.add(f"unknown key `{key.text}`", key.place, near(key.text, keys, f"valid keys: {', '.join(keys)}"))
 
 
 def required_scalar(table: Table, key: str, problems: Problems, hint: str | None = None) -> Scalar | None:
@@ -42,13 +42,13 @@ def required_scalar(table: Table, key: str, problems: Problems, hint: str | None
     node = table.get(key)
     if isinstance(node, Scalar) and node.text.strip():
         return node
-    problems.say(f"`{key}` is missing or empty", place_of(table, key), hint or f"write `{key}: ...`")
+    problems.add(f"`{key}` is missing or empty", place_of(table, key), hint or f"write `{key}: ...`")
     return None
 
 
 def one_of(text: str, values: Iterable[str], table: Table, key: str, problems: Problems) -> str:
     """Return the text if it is one of `values`; otherwise report it and return "". Empty text is not reported again."""
     if text and text not in values:
-        problems.say(f"`{text}` is not a value of `{key}`", place_of(table, key), near(text, values, f"one of {', '.join(values)}"))
+        problems.add(f"`{text}` is not a value of `{key}`", place_of(table, key), near(text, values, f"one of {', '.join(values)}"))
         return ""
     return text

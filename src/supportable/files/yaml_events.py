@@ -75,7 +75,7 @@ class _Builder:
             if isinstance(event, _BEGINS):
                 count += 1
                 if count > NODES_MAX:
-                    self.say(f"more than {NODES_MAX} values", event, "split the file")
+                    self.add_problem(f"more than {NODES_MAX} values", event, "split the file")
                     break
                 self.begin(event)
                 if self.skipped > GIVE_UP_DEPTH - DEPTH_MAX:
@@ -85,10 +85,10 @@ class _Builder:
             elif isinstance(event, yaml.DocumentStartEvent):
                 documents += 1
                 if documents > 1:
-                    self.say("a second document starts here", event, "put each document in a separate file")
+                    self.add_problem("a second document starts here", event, "put each document in a separate file")
                     break
             elif isinstance(event, yaml.AliasEvent) and not self.skipped:
-                self.say(f"alias `*{event.anchor}` is not allowed", event, "write the value itself")
+                self.add_problem(f"alias `*{event.anchor}` is not allowed", event, "write the value itself")
                 self.attach(Scalar("", self.place(event)))
         return self.root
 
@@ -98,12 +98,12 @@ class _Builder:
             self.skipped += not isinstance(event, yaml.ScalarEvent)
             return
         if event.anchor is not None or (event.tag is not None and event.tag != "!"):
-            self.say("anchors and tags are not allowed", event, "write the plain value")
+            self.add_problem("anchors and tags are not allowed", event, "write the plain value")
         place = self.place(event)
         if isinstance(event, yaml.ScalarEvent):
             self.attach(Scalar(event.value, place, event.style in ("'", '"')))
         elif len(self.stack) >= DEPTH_MAX:
-            self.say(f"nested deeper than {DEPTH_MAX} levels", event, "flatten this part")
+            self.add_problem(f"nested deeper than {DEPTH_MAX} levels", event, "flatten this part")
             self.attach(Scalar("", place))
             self.skipped = 1
         else:
@@ -141,7 +141,7 @@ class _Builder:
             parent.keys.setdefault(node.text, node.place)
             self.keys[-1] = node
 
-    def say(self, message: str, event: yaml.Event, hint: str) -> None:
+    def add_problem(self, message: str, event: yaml.Event, hint: str) -> None:
         self.problems.append(Problem(message, self.place(event), hint))
 
     def place(self, event: yaml.Event) -> Place:

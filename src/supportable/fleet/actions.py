@@ -84,7 +84,7 @@ def _action(having: Sequence[tuple[FirstTask, DeploymentGroup]]) -> Action:
 
 
 def fleet_actions(
-    answering: AnswerCollector, question: Question, topics: Sequence[str], plans_max: int, say: Callable[[str], None]
+    answering: AnswerCollector, question: Question, topics: Sequence[str], plans_max: int, on_progress: Callable[[str], None]
 ) -> Actions:
     """Return the actions for the next twelve months, with the plans of `fleet plan`."""
 
@@ -92,7 +92,7 @@ def fleet_actions(
     def planning() -> Planning:
         from supportable.plan.make import Planning, Request
 
-        say("planning the top actions")
+        on_progress("planning the top actions")
         return Planning(Request(reasons=False), question, topics=topics)
 
     def planner(kind: int, answer: Answer) -> FirstTask | None:

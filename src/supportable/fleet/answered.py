@@ -114,9 +114,9 @@ class FleetAnswers(NamedTuple):
     """The problems again, with each deployment counted only under its worst."""
     label: str = ""
     """The name of the first label of the mapping."""
-    standings_by_group: Mapping[str | None, Mapping[str, int]] = {}
+    displayed_by_group: Mapping[str | None, Mapping[str, int]] = {}
     """Counts by displayed status for each value of that label; `None` holds the deployments without a value."""
-    standings_of_each: tuple[str, ...] = ()
+    displayed_statuses: tuple[str, ...] = ()
     """The displayed status of each deployment in `each`."""
 
     def shown(self, group: str | None = None) -> dict[str, int]:

@@ -48,7 +48,7 @@ def _current(findings: Sequence[Problem], life_cycles: Container[str]) -> list[P
 
 def count_answers(answers: Iterable[tuple[Answer, DeploymentGroup]], life_cycles: Container[str] = ()) -> FleetAnswers:
     """Count deployments by status, problem, question and assumption. `life_cycles` holds the ids of the life-cycle clauses."""
-    statuses, standings, questions, uncovered, assumed = (Counter[str]() for _ in range(5))
+    statuses, displayed, questions, uncovered, assumed = (Counter[str]() for _ in range(5))
     problems: dict[tuple[str, str | None], list[tuple[Problem, DeploymentGroup]]] = {}
     worst: dict[tuple[str, str | None], list[tuple[Problem, DeploymentGroup]]] = {}
     also: dict[tuple[str, str | None], Counter[str]] = {}
@@ -59,7 +59,7 @@ def count_answers(answers: Iterable[tuple[Answer, DeploymentGroup]], life_cycles
     for answer, alike in answers:
         count = alike.labels.total()
         statuses[answer.status] += count
-        standings[refined_status(answer)] += count
+        displayed[refined_status(answer)] += count
         for name, own in alike.labels.items():
             shown.setdefault(name, Counter())[displayed_status(answer)] += own
             if name is not None:
@@ -91,10 +91,10 @@ def count_answers(answers: Iterable[tuple[Answer, DeploymentGroup]], life_cycles
         assumed=tuple(sorted(ranked(assumed), key=lambda entry: entry[0] not in doubtful)),
         conditional=conditional.total(),
         conditional_by_group={name: count for name, count in conditional.items() if name is not None},
-        in_support=standings[IN_SUPPORT],
-        ended=standings[ENDED],
+        in_support=displayed[IN_SUPPORT],
+        ended=displayed[ENDED],
         worst=_in_order(_problem_count(having)._replace(also=ranked(also[key])) for key, having in worst.items()),
-        standings_by_group=shown,
+        displayed_by_group=shown,
     )
 
 

@@ -43,7 +43,7 @@ class Task(NamedTuple):
 class ConfigurationPlan(NamedTuple):
     """The plan for one configuration, and its `status` beforehand.
 
-    If no plan exists, `core` holds the clauses that cannot be met and `walls` describes them. `first` holds the unknown fields that
+    If no plan exists, `core` holds the clauses that cannot be met and `obstacles` describes them. `first` holds the unknown fields that
     identify the software. `asks` holds the questions for the user or a vendor, and `short` the support that still ends too early.
     """
 
@@ -54,7 +54,7 @@ class ConfigurationPlan(NamedTuple):
     proven: bool = False
     tasks: tuple[Task, ...] = ()
     core: tuple[str, ...] = ()
-    walls: tuple[str, ...] = ()
+    obstacles: tuple[str, ...] = ()
     first: tuple[str, ...] = ()
     asks: tuple[str, ...] = ()
     offers: tuple[str, ...] = ()
@@ -82,7 +82,7 @@ def summarise_plan(planned: Planned) -> ConfigurationPlan:
         proven=outcome in ("proven", "no way"),
         tasks=tuple(_tasks(planned, described)),
         core=tuple(blocker.requirement.clause.id for blocker in plan.core),
-        walls=tuple(" ".join(wall).strip() for wall in described.walls),
+        obstacles=tuple(" ".join(obstacle).strip() for obstacle in described.obstacles),
         first=tuple(fact.field for fact in plan.first),
         asks=tuple(asks) if outcome != NOT_COVERED_OUTCOME else (),
         offers=tuple(map(offer_words, advice.offers)),
@@ -116,7 +116,9 @@ def _tasks(planned: Planned, described: PlanSummary) -> Iterator[Task]:
             by=phase.by,
             why=problems if phase.by is None else (f"{sentence(printable(phase.because))}{when}.",),
             steps=described_phase.steps,
-            hours=sum(step.price.effort * ((len(step.step.items) or nodes) if step.each and not machine else 1) for step in phase.steps),
+            hours=sum(
+                step.price.effort * ((len(step.step.items) or nodes) if step.per_node and not machine else 1) for step in phase.steps
+            ),
         )
 
 

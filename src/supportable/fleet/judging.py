@@ -303,13 +303,13 @@ def _ranked(counted: Counter[str]) -> tuple[tuple[str, int], ...]:
     return tuple(sorted(counted.items(), key=lambda entry: (-entry[1], entry[0])))
 
 
-def answering_for(asked: FleetQuestion, compiled: Sequence[Compiled], each: bool) -> AnswerCollector | None:
-    """Return the collector of answers, or `None` with `--document`. With `each`, it answers every deployment without a limit."""
+def answering_for(asked: FleetQuestion, compiled: Sequence[Compiled], list_each: bool) -> AnswerCollector | None:
+    """Return the collector of answers, or `None` with `--document`. With `list_each`, it answers every deployment without a limit."""
     if asked.documents:
-        if each:
+        if list_each:
             raise UsageError("`--answers` cannot be used with `--document`", None, "use only one of them")
         return None
-    if each:
+    if list_each:
         return AnswerCollector(compiled, asked.as_of, keys_max=sys.maxsize, different_max=sys.maxsize)
     return AnswerCollector(compiled, asked.as_of, different_max=asked.different_max)
 

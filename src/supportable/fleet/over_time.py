@@ -65,7 +65,7 @@ def forecast_fleet(asked: FleetQuestion, until: str, on_progress: Progress, cach
     made = {issuer: _forecast_tables(issuer, packs, asked, until) for issuer, packs in issuers.items()}
     compiled = compiled_packs(asked.question(cache))
     endings = EndOfSupportCounter(compiled, asked.as_of, asked.known)
-    answering = answering_for(asked._replace(different_max=min(asked.different_max, ANSWERED_MAX)), compiled, each=False)
+    answering = answering_for(asked._replace(different_max=min(asked.different_max, ANSWERED_MAX)), compiled, list_each=False)
     with open_mapped(asked.inventory, mapping) as inventory:
         fleet = Fleet(inventory, mapping)
         observers: list[BatchObserver] = [endings] if answering is None else [endings, answering]

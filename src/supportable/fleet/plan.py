@@ -74,7 +74,7 @@ def _planned(
         known = Configurations(FactCodes([*planning.whole, requirements.rules.pack], model, (*request.allow, *planning.topics)))
         buffer = JudgedRows(folder / "planned")
         compiled = [pack for pack in compiled_packs(asked.question(cache)) if not request.issuers or pack.pack.issuer in request.issuers]
-        answering = answering_for(asked, compiled, each=False)
+        answering = answering_for(asked, compiled, list_each=False)
         counted, kind_of = _sorted_rows(fleet, judging, known, answering, buffer if writer is not None else None, on_progress)
         answers = answering.answers(on_progress) if answering is not None else []
         plans = _plans(planning, known, {number: answers[kind] for number, kind in kind_of.items()} if answers else {}, on_progress)

@@ -65,7 +65,7 @@ class Blocker(NamedTuple):
     clauses: tuple[str, ...]
     deployments: int
     key: str
-    walls: tuple[str, ...]
+    obstacles: tuple[str, ...]
 
 
 class FleetPlan(NamedTuple):
@@ -185,9 +185,11 @@ class WeightedPlans:
         found: dict[object, Blocker] = {}
         for configuration in self.found:
             if configuration.plan.outcome == "no way":
-                clauses, walls = configuration.plan.core, configuration.plan.walls
-                before = found.get((clauses, walls), Blocker(clauses=clauses, deployments=0, key=configuration.keys[0], walls=walls))
-                found[clauses, walls] = before._replace(deployments=before.deployments + configuration.deployments)
+                clauses, obstacles = configuration.plan.core, configuration.plan.obstacles
+                before = found.get(
+                    (clauses, obstacles), Blocker(clauses=clauses, deployments=0, key=configuration.keys[0], obstacles=obstacles)
+                )
+                found[clauses, obstacles] = before._replace(deployments=before.deployments + configuration.deployments)
         return tuple(sorted(found.values(), key=lambda blocker: (-blocker.deployments, blocker.clauses)))
 
 

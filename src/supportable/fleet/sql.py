@@ -101,11 +101,11 @@ def masks_query(pack: Pack, dialect: Dialect, source: str, columns: Columns | No
 
 
 def condition_query(
-    asked: Sequence[Condition], matrices: Iterable[Matrix], dialect: Dialect, source: str, columns: Columns | None = None
+    wanted: Sequence[Condition], matrices: Iterable[Matrix], dialect: Dialect, source: str, columns: Columns | None = None
 ) -> str:
     """Return the query that gives the key of each row and the truth (0, 1, 2) of each condition as `truth_0`, `truth_1`, ..."""
     known: dict[Condition, Condition] = {}
-    roots = [shared(condition, known) for condition in asked]
+    roots = [shared(condition, known) for condition in wanted]
     conditions = Conditions(roots, tuple(matrices), dialect, columns or all_columns())
     stages = _Stages(conditions)
     truths = [(f"truth_{number}", partial(conditions.truth, root)) for number, root in enumerate(roots)]

@@ -40,8 +40,8 @@ def is_everyday(words: str) -> bool:
 
 def forms_of(word: str) -> tuple[str, ...]:
     """Return a word in lower case, and its possible base forms."""
-    bare = _APOSTROPHE.sub("", word.casefold())
-    stem = _ENDING.sub("", bare)
-    if stem == bare or len(stem) < 2:
-        return (bare,)
-    return bare, stem, f"{stem}e", stem.removesuffix("al"), re.sub("i$", "y", stem), stem[:-1] if stem[-1] == stem[-2] else stem
+    stripped = _APOSTROPHE.sub("", word.casefold())
+    stem = _ENDING.sub("", stripped)
+    if stem == stripped or len(stem) < 2:
+        return (stripped,)
+    return stripped, stem, f"{stem}e", stem.removesuffix("al"), re.sub("i$", "y", stem), stem[:-1] if stem[-1] == stem[-2] else stem

@@ -106,22 +106,22 @@ class Tools:
         reading = reading_of(facts)
         if len(reading.deployment.listing("nodes").items) > NODES_PLANNED:
             raise UsageError(f"this tool plans for up to {NODES_PLANNED} nodes", None, "list only one node of each kind")
-        said = summary_of(make.plan(reading, make.Request(reasons=False), self._advisor.question(as_of)))
+        summary = summary_of(make.plan(reading, make.Request(reasons=False), self._advisor.question(as_of)))
         reply = {
-            "now": said.headline,
-            "result": said.answer,
-            "steps": _steps(said, ("how", "estimate", "source") if full else ("how",)),
-            "or_first": [step.title for phase in said.phases for step in phase.instead],
-            "obstacles": [" ".join(wall).strip() for wall in said.walls],
-            "notes": (*said.notes, *said.offers),
-            "not_covered": said.ask,
-            "questions": [*map(_question, said.questions)],
-            "assumed": said.ordinary,
-            "note": "" if full or not said.phases else "full: true adds how each step is done, an estimate and its source.",
+            "now": summary.headline,
+            "result": summary.answer,
+            "steps": _steps(summary, ("how", "estimate", "source") if full else ("how",)),
+            "or_first": [step.title for phase in summary.phases for step in phase.instead],
+            "obstacles": [" ".join(obstacle).strip() for obstacle in summary.obstacles],
+            "notes": (*summary.notes, *summary.offers),
+            "not_covered": summary.ask,
+            "questions": [*map(_question, summary.questions)],
+            "assumed": summary.assumptions,
+            "note": "" if full or not summary.phases else "full: true adds how each step is done, an estimate and its source.",
         }
         shown = truncated_to_fit(reply, first=("steps", "obstacles"), room=_room(full))
         return (
-            truncated_to_fit(reply | {"steps": _steps(said, ())}, first=("steps", "obstacles"))
+            truncated_to_fit(reply | {"steps": _steps(summary, ())}, first=("steps", "obstacles"))
             if "steps" in shown.get("more", ())
             else shown
         )
@@ -190,8 +190,8 @@ def _brief(rule: Rule) -> Reply:
     return {**brief, "note": "; ".join(rule.notes)}
 
 
-def _question(asked: OpenQuestion) -> Reply:
-    return {"text": asked.text, "fields": asked.fields, "how": asked.how}
+def _question(question: OpenQuestion) -> Reply:
+    return {"text": question.text, "fields": question.fields, "how": question.how}
 
 
 def _finding(problem: Problem, *, full: bool) -> Reply:
@@ -208,7 +208,7 @@ def answer_reply(advice: Advice, *, full: bool) -> Reply:
         "findings": [_finding(problem, full=full) for problem in answer.findings],
         "not_covered": answer.not_covered,
         "questions": [*map(_question, answer.questions)],
-        "fine": [{"rule": fine.clause, "text": fine.text} for fine in answer.fine],
+        "fine": [{"rule": check.clause, "text": check.text} for check in answer.fine],
         "third_party": [{"rule": note.clause, "text": note.text} for note in answer.third_party],
         "advice": [{"rule": passage.clause, "text": passage.text} for passage in answer.advice],
         "caveats": (*answer.caveats, *answer.bought),
@@ -239,11 +239,11 @@ def _facts(deployment: Deployment) -> Iterator[str]:
         yield f"{field}: {', '.join(values)}"
 
 
-def _steps(said: PlanSummary, details: Sequence[str]) -> list[Reply]:
+def _steps(summary: PlanSummary, details: Sequence[str]) -> list[Reply]:
     return [
         {"when": phase.title if step is phase.steps[0] else "", "do": step.title, "then": step.after}
         | {key: text for key, text in (("how", step.how), ("estimate", step.takes), ("source", step.source)) if key in details}
-        for phase in said.phases
+        for phase in summary.phases
         for step in phase.steps
     ]
 

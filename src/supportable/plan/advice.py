@@ -61,8 +61,8 @@ class Advice(NamedTuple):
     @property
     def leading(self) -> Phase | None:
         """The first phase with a required step, without its optional updates."""
-        asked = (phase._replace(steps=tuple(done for done in phase.steps if not done.optional)) for phase in self.phases)
-        return next((phase for phase in asked if phase.steps), None)
+        required_phases = (phase._replace(steps=tuple(done for done in phase.steps if not done.optional)) for phase in self.phases)
+        return next((phase for phase in required_phases if phase.steps), None)
 
     @property
     def first(self) -> tuple[Step, ...]:
@@ -112,9 +112,9 @@ def _settled(way: Alternative | None, planner: Planner, answers: ResultEvaluator
     nodes = [node.values for node in answers.known.listing("nodes").items]
     everywhere = (field for values in nodes[:1] for field in values if all(field in other for other in nodes))
     moves = planner.space.model.moves
-    worked = [field for field, _ in planner.anew(way.choice)] if way is not None else []
-    anew = (other for field in worked if field in moves for other in moves[field].resets)
-    return frozenset((*answers.known.values, *everywhere, *worked, *anew))
+    worked = [field for field, _ in planner.direct_changes(way.choice)] if way is not None else []
+    reset_fields = (other for field in worked if field in moves for other in moves[field].resets)
+    return frozenset((*answers.known.values, *everywhere, *worked, *reset_fields))
 
 
 def stopgap_of(advice: Advice, now: TargetResult, *, answers: ResultEvaluator) -> Phase | None:
@@ -162,7 +162,7 @@ def _phases(way: Alternative, planner: Planner, *, answers: ResultEvaluator, bou
 def _carried_out(schedule: Schedule, due: DueWork, *, answer_each: bool) -> tuple[list[ScheduledStep], DueWork | None]:
     """Return the steps of a phase, and the remainder that can wait because an intermediate release is supported long enough."""
     steps: list[ScheduledStep] = []
-    wanted = any(asked.pack.issuer == YOU for step in due.steps for asked in step.needed)
+    wanted = any(requirement.pack.issuer == YOU for step in due.steps for requirement in step.needed)
     worth = add_days(due.by or schedule.answers.as_of, GAIN_DAYS)
     for done in schedule.carry_out(due.steps):
         left = schedule.left_of(due.steps)

@@ -74,7 +74,7 @@ class ResultEvaluator:
         """Finds the end date of a result from all dated rules; the answer itself only knows the dates in tables."""
         self._shared = shared or SharedAnswers()
         self._shared.make_room()
-        self._asked = frozenset(compiled.pack.issuer for compiled in packs)
+        self._issuers = frozenset(compiled.pack.issuer for compiled in packs)
 
     def answer(self, planner: Planner, choice: Choice, *, made: Choice | None = None) -> Answer:
         """Return the answer for the deployment after a choice and the additional settings in `made`."""
@@ -96,12 +96,12 @@ class ResultEvaluator:
 
     def failures(self) -> list[Failure]:
         """Return the requirements that the deployment fails now, with their offers. No text is generated."""
-        ground = context_of(self._judged(self.known)) if self.waivers else context_among_many(self.known, self.packs, self._shared.memory)
-        return surely_failing(ground, ground.run(ground.known))
+        context = context_of(self._judged(self.known)) if self.waivers else context_among_many(self.known, self.packs, self._shared.memory)
+        return surely_failing(context, context.run(context.known))
 
     def answer_for(self, deployment: Deployment, ready: Answer | None = None) -> Answer:
         """Return the cached answer for a deployment. Pass `ready` if the answer is already known."""
-        key, answers = (self._asked, self.documents, state_of(deployment)), self._shared.answers
+        key, answers = (self._issuers, self.documents, state_of(deployment)), self._shared.answers
         if key not in answers:
             answers[key] = ready or self._answered(deployment)
         return answers[key]
@@ -112,7 +112,7 @@ class ResultEvaluator:
         if self.days is None:
             return LastDay(None), deployment
         # A choice may exchange one assumed release for another.
-        unnamed = {slot[0] for slot, value in choice.items() if slot in space.latitude.usual and value is not ABSENT}
+        unnamed = {slot[0] for slot, value in choice.items() if slot in space.exceptions.usual and value is not ABSENT}
         return self.days.last(deployment, clauses, unnamed.intersection(fields_of_releases())), deployment
 
     def _judged(self, deployment: Deployment) -> Judgement:
@@ -140,8 +140,8 @@ def _ends(last: LastDay, deployment: Deployment) -> str:
     reads = reads_that_fail(*Explainer(deployment, pack.matrices).evaluate_clause(clause))
     ahead = ending_of(clause.id)
     # A sentence with the end date is in the past tense, so it does not fit here.
-    saying = ahead or ("" if "end" in placeholders_of(clause.failed) else clause.failed)
-    finding = render_template(saying, Placeholders(pack.issuer, deployment, reads).value, capital=not ahead) if saying else None
+    template = ahead or ("" if "end" in placeholders_of(clause.failed) else clause.failed)
+    finding = render_template(template, Placeholders(pack.issuer, deployment, reads).value, capital=not ahead) if template else None
     return (finding or f"this rule is no longer met: {clause.says}").rstrip(".")
 
 
@@ -154,7 +154,7 @@ def nameless(deployment: Deployment) -> Deployment:
 
 def after(known: Deployment, planner: Planner, choice: Choice) -> Deployment:
     """Return the known facts after the work of a choice."""
-    usual = planner.space.latitude.usual
+    usual = planner.space.exceptions.usual
     chosen: dict[FactRef, Fact] = {
         slot: Absent() if value is ABSENT else Known(value)
         for slot, value in choice.items()

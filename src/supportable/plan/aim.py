@@ -89,26 +89,26 @@ class TargetSearch:
 
     def __init__(
         self,
-        footing: Baseline,
+        baseline: Baseline,
         packs: Sequence[Compiled],
         packs_on: Callable[[str], Iterable[Compiled]],
         terms: Constraints,
         planner_for: Callable[[SearchSpace], Planner],
-        grounds: RequirementsByDate,
+        requirement_sets: RequirementsByDate,
     ) -> None:
-        """`grounds` is a cache that all deployments with the same packs and terms may share."""
-        self.footing, self.packs, self.packs_on, self.terms, self.planner_for = footing, packs, packs_on, terms, planner_for
-        if None not in grounds:
-            grounds[None] = Requirements(packs, terms.level, terms.issuers, terms.model.rules)
+        """`requirement_sets` is a cache that all deployments with the same packs and terms may share."""
+        self.baseline, self.packs, self.packs_on, self.terms, self.planner_for = baseline, packs, packs_on, terms, planner_for
+        if None not in requirement_sets:
+            requirement_sets[None] = Requirements(packs, terms.level, terms.issuers, terms.model.rules)
             if not terms.wanted:
-                grounds[None, Ending()] = grounds[None]
-        self.ground = grounds[None]
+                requirement_sets[None, Ending()] = requirement_sets[None]
+        self.requirement_set = requirement_sets[None]
         """Today's requirements, without those from `--want`."""
-        self._grounds = grounds
+        self._requirement_sets = requirement_sets
         self._runs: dict[object, Outcomes] = {}
         self.excluded: set[tuple[FactRef, Value | _Absent]] = set()
         """Values that plans must avoid, because no document covers the result."""
-        self.kept: tuple[str, ...] = ()
+        self.fixed_platforms: tuple[str, ...] = ()
         """Platform fields that are not changed merely to last longer."""
 
     def reach(self, now: TargetResult, until: str, *, longer: Sequence[str], answers: ResultEvaluator) -> TargetResult:
@@ -119,7 +119,7 @@ class TargetSearch:
         if now.found.choice is None:
             return now
         changed_now = {field for field, _ in now.found.choice}
-        self.kept = tuple(field for field in PLATFORMS if field not in changed_now)
+        self.fixed_platforms = tuple(field for field in PLATFORMS if field not in changed_now)
         best = self._try(until, now.opened)
         if best.found.choice is None:
             best = self._longest(now, until, answers)
@@ -183,7 +183,7 @@ class TargetSearch:
             if more.found.choice is None or more.found.choice == way.found.choice:
                 break
             way = more
-        ends = {field for rule in self.ground.requirements if rule.clause.id in ending for field in rule.fields}
+        ends = {field for rule in self.requirement_set.requirements if rule.clause.id in ending for field in rule.fields}
         if ends & (_fields(best) - _fields(now)):
             # A replacement that still expires early must also gain enough time.
             first, last = (answers.answer(reached.planner, reached.found.choice or {}).until for reached in (now, best))
@@ -192,22 +192,22 @@ class TargetSearch:
 
     def _silent_on_hosts(self, way: TargetResult, ending: frozenset[str]) -> frozenset[str]:
         """Return the clauses that may be silent on a newer host release. A question for the vendor is better than an end of support."""
-        asked = self.ground.requirements
-        fields = _host_fields().intersection(field for rule in asked if rule.clause.id in ending for field in rule.fields)
+        requirements = self.requirement_set.requirements
+        fields = _host_fields().intersection(field for rule in requirements if rule.clause.id in ending for field in rule.fields)
         space, chosen = way.planner.space, way.found.choice or {}
         newest = {row.value for field in fields for entry in numbered_releases(field) for row in entry.releases[-1:]}
         if all(chosen.get(slot, space.current_value(slot)) in newest or not space.is_change(slot) for slot in space.slots_of(fields)):
             return frozenset()
-        about = (rule for rule in asked if not fields.isdisjoint(rule.fields) and not is_life_cycle(rule.pack))
+        about = (rule for rule in requirements if not fields.isdisjoint(rule.fields) and not is_life_cycle(rule.pack))
         return frozenset(rule.clause.id for rule in about if may_be_silent(rule))
 
     def _without_ends(self, now: TargetResult, until: str) -> tuple[TargetResult, frozenset[str]]:
         """Return the plan that lasts until a date except for the clauses that cannot be met then, and those clauses."""
         # The cause is usually the short-lived hypervisor. Try that first: finding it clause by clause costs more than the whole plan.
-        asked = self._grounds[until, Ending()].requirements
+        requirements = self._requirement_sets[until, Ending()].requirements
         ending = frozenset(
             requirement.clause.id
-            for requirement in asked
+            for requirement in requirements
             if is_later(requirement.pack) and not _host_fields().isdisjoint(requirement.fields)
         )
         if ending and (way := self._try(until, now.opened, Ending(ending))).found.choice is not None:
@@ -218,8 +218,8 @@ class TargetSearch:
             if way.found.choice is not None:
                 return way, ending
             core, _ = core_of(way.planner, way.found.cost, NODES_MAX // 3) if way.found.proven else ((), False)
-            asked = [way.planner.space.ground.requirements[number] for number in core if number != NO_POLICY_APPLIES]
-            later = {requirement.clause.id for requirement in asked if is_later(requirement.pack)}
+            requirements = [way.planner.space.requirement_set.requirements[number] for number in core if number != NO_POLICY_APPLIES]
+            later = {requirement.clause.id for requirement in requirements if is_later(requirement.pack)}
             if not later - ending:
                 break
             ending |= later
@@ -230,10 +230,10 @@ class TargetSearch:
         found, space = planner.cheapest(), planner.space
         # Extended support for one release does not carry over to the next.
         moved = {field for field, _ in found.choice or ()}.intersection((RELEASE, SYSTEM))
-        over = {number for number in space.latitude.lifted if moved.intersection(space.ground.requirements[number].fields)}
-        over = {number for number in over if day is None or is_later(space.ground.requirements[number].pack)}
+        over = {number for number in space.exceptions.lifted if moved.intersection(space.requirement_set.requirements[number].fields)}
+        over = {number for number in over if day is None or is_later(space.requirement_set.requirements[number].pack)}
         if over:
-            space.latitude = space.latitude._replace(lifted=space.latitude.lifted - over)
+            space.exceptions = space.exceptions._replace(lifted=space.exceptions.lifted - over)
             planner = self.planner_for(space)
             found = planner.cheapest()
         return TargetResult(planner, found, opened, ending)
@@ -241,14 +241,16 @@ class TargetSearch:
     def planner(self, day: str | None = None, opened: frozenset[str] = frozenset(), ending: Ending = Ending()) -> Planner:  # noqa: B008
         """Return the planner for a state that reaches the level today and, if given, on `day`."""
         terms, key = self.terms, (day, ending)
-        if key not in self._grounds:
+        if key not in self._requirement_sets:
             later = [] if day is None else list(later_packs(self.packs, self.packs_on(day), day, without=ending.clauses))
             if ending.day is not None:
                 later += later_packs(self.packs, self.packs_on(ending.day), ending.day, only=ending.clauses)
-            self._grounds[key] = Requirements([*self.packs, *later, *terms.wanted], terms.level, terms.issuers, terms.model.rules)
-        ground = self._grounds[key]
-        keep = (*terms.keep, *self.kept)
-        space = SearchSpace(ground, self.footing.deployment, terms.model, keep, terms.allow, latitude=self._latitude(ground, opened))
+            self._requirement_sets[key] = Requirements([*self.packs, *later, *terms.wanted], terms.level, terms.issuers, terms.model.rules)
+        requirement_set = self._requirement_sets[key]
+        keep = (*terms.keep, *self.fixed_platforms)
+        space = SearchSpace(
+            requirement_set, self.baseline.deployment, terms.model, keep, terms.allow, exceptions=self._exceptions(requirement_set, opened)
+        )
         space.runs = self._runs
         return self.planner_for(space.without(self.excluded) if self.excluded else space)
 
@@ -257,20 +259,22 @@ class TargetSearch:
 
         The fields in `first` are changed before a migration.
         """
-        terms, usual = self.terms, self.planner(None, opened).space.latitude.usual
-        base = changed(self.footing.deployment, {slot: value for slot, value in choice.items() if slot in usual})
+        terms, usual = self.terms, self.planner(None, opened).space.exceptions.usual
+        base = changed(self.baseline.deployment, {slot: value for slot, value in choice.items() if slot in usual})
         work = {slot: value for slot, value in choice.items() if slot not in usual}
         moves = terms.model.moves
         ordered = {field: moves[field]._replace(after=(*moves[field].after, *first)) for field in MIGRATION_FIELDS if field in moves}
         model = terms.model._replace(moves={**moves, **ordered})
-        return SearchSpace(self.ground, base, model, terms.keep, terms.allow, latitude=self._latitude(self.ground, opened)), work
+        return SearchSpace(
+            self.requirement_set, base, model, terms.keep, terms.allow, exceptions=self._exceptions(self.requirement_set, opened)
+        ), work
 
-    def _latitude(self, ground: Requirements, opened: frozenset[str]) -> SearchExceptions:
-        found = exceptions_of(self.footing, ground)
+    def _exceptions(self, requirement_set: Requirements, opened: frozenset[str]) -> SearchExceptions:
+        found = exceptions_of(self.baseline, requirement_set)
         if not opened:
             return found
         return found._replace(
-            open=found.open.union(requirement.number for requirement in ground.requirements if requirement.clause.id in opened)
+            open=found.open.union(requirement.number for requirement in requirement_set.requirements if requirement.clause.id in opened)
         )
 
     def _opened(self, blocked: TargetResult) -> TargetResult:
@@ -281,8 +285,10 @@ class TargetSearch:
             if not last.found.proven:
                 break
             core, _ = core_of(last.planner, last.found.cost, NODES_MAX // 3)
-            asked = [last.planner.space.ground.requirements[number] for number in core if number != NO_POLICY_APPLIES]
-            silent = [requirement.clause.id for requirement in asked if may_be_silent(requirement) and requirement.clause.id not in opened]
+            requirements = [last.planner.space.requirement_set.requirements[number] for number in core if number != NO_POLICY_APPLIES]
+            silent = [
+                requirement.clause.id for requirement in requirements if may_be_silent(requirement) and requirement.clause.id not in opened
+            ]
             if not silent:
                 break
             ways = [self._try(None, opened | {clause_id}) for clause_id in silent]
@@ -308,7 +314,7 @@ def _answer_after(way: TargetResult, answers: ResultEvaluator) -> Answer:
 
 def _fields(way: TargetResult) -> set[str]:
     """Return the fields that a plan changes."""
-    return {field for field, _ in way.planner.anew(way.found.choice or {})}
+    return {field for field, _ in way.planner.direct_changes(way.found.choice or {})}
 
 
 def may_be_silent(requirement: Requirement) -> bool:

@@ -49,16 +49,16 @@ DefaultSlots = dict[str, list[tuple[FactRef, tuple[Default, ...]]]]
 class Baseline(NamedTuple):
     """The starting point of a plan.
 
-    `deployment` has every named node and the assumed values. Nothing is assumed for the `asked` fields. A plan sets the `doubted` ones
+    `deployment` has every named node and the assumed values. Nothing is assumed for the `unassumed` fields. A plan sets the `doubted` ones
     to their usual value. `first` must be known before planning.
     """
 
-    ground: Context
+    context: Context
     deployment: Deployment
-    asked: frozenset[str]
+    unassumed: frozenset[str]
     doubted: frozenset[str]
     first: tuple[str, ...]
-    ordinary: DefaultSlots
+    default_slots: DefaultSlots
 
 
 def baseline_of(
@@ -68,21 +68,21 @@ def baseline_of(
 
     With `certain`, the plan sets the fields whose assumed values are often wrong.
     """
-    ground = context_of(judgement)._replace(memory=memory)
+    context = context_of(judgement)._replace(memory=memory)
     known = judgement.deployment
     around = [known.values, *(item.values for item in known.listing("nodes").items)]
     identity = () if are_hosts(known) else IDENTITY
     first = tuple(entry.field for entry in identity if not any(entry.field in values for values in around))
     doubted = frozenset(_doubted(known, model, certain)).difference(wanted)
-    settled = apply_defaults(ground, fixing=True)
+    settled = apply_defaults(context, fixing=True)
     whole = _spread(known, settled, doubted.union(wanted))
     return Baseline(
-        ground=ground,
+        context=context,
         deployment=whole,
-        asked=settled.asked.union(wanted, doubted),
+        unassumed=settled.unsolved.union(wanted, doubted),
         doubted=doubted,
         first=first,
-        ordinary=_default_slots(whole),
+        default_slots=_default_slots(whole),
     )
 
 
@@ -150,13 +150,13 @@ def _without(item: Item, wanted: Collection[str]) -> Item:
     )
 
 
-def exceptions_of(footing: Baseline, ground: Requirements) -> SearchExceptions:
+def exceptions_of(baseline: Baseline, requirement_set: Requirements) -> SearchExceptions:
     """Return the exceptions for a search: requirements that are already unknown, those lifted by extended support, and assumed slots."""
-    deployment = footing.deployment
+    deployment = baseline.deployment
     listings, unknown, lifted = listings_of(deployment), list[int](), list[int]()
     failed: list[tuple[int, Judged]] = []
     offers: list[Judged] = []
-    for compiled, places, selling in zip(ground.packs, ground.by_pack, ground.offers, strict=True):
+    for compiled, places, selling in zip(requirement_set.packs, requirement_set.by_pack, requirement_set.offers, strict=True):
         pack, codes = compiled.pack, compiled.run(deployment.values, listings).outcomes
         unknown += [number for place, number in places if codes[place] in (UNKNOWN, UNKNOWN_BUT_HARMLESS)]
         failed += [(number, Judged(pack.clauses[place], pack, FALSE)) for place, number in places if codes[place] == FALSE]
@@ -166,20 +166,20 @@ def exceptions_of(footing: Baseline, ground: Requirements) -> SearchExceptions:
             lifted.append(number)
     return SearchExceptions(
         # Requirements on doubted fields must be met.
-        open=frozenset(number for number in unknown if footing.doubted.isdisjoint(ground.requirements[number].fields)),
+        open=frozenset(number for number in unknown if baseline.doubted.isdisjoint(requirement_set.requirements[number].fields)),
         lifted=frozenset(lifted),
-        usual=dict(_usual(footing, ground)),
-        doubted=dict(_doubted_slots(footing, ground)),
+        usual=dict(_usual(baseline, requirement_set)),
+        doubted=dict(_doubted_slots(baseline, requirement_set)),
     )
 
 
-def _doubted_slots(footing: Baseline, ground: Requirements) -> Iterator[tuple[FactRef, tuple[Value | _Absent, ...]]]:
+def _doubted_slots(baseline: Baseline, requirement_set: Requirements) -> Iterator[tuple[FactRef, tuple[Value | _Absent, ...]]]:
     """Yield the unknown slots that a plan sets to a usual value, with those values."""
-    deployment = footing.deployment
-    for entry in defaults() if footing.doubted else ():
-        for field in [name for name in entry.values if entry.question and name in footing.doubted]:
+    deployment = baseline.deployment
+    for entry in defaults() if baseline.doubted else ():
+        for field in [name for name in entry.values if entry.question and name in baseline.doubted]:
             for owner in deployment.listing("nodes").items if FIELDS[field].listing == "nodes" else (deployment,):
-                if field not in owner.facts and ground.reads(field) and fits(entry.when, {**deployment.values, **owner.values}):
+                if field not in owner.facts and requirement_set.reads(field) and fits(entry.when, {**deployment.values, **owner.values}):
                     yield (field, owner.name if isinstance(owner, Item) else None), entry.usual(field)
 
 
@@ -206,22 +206,22 @@ def _default_slots(deployment: Deployment) -> DefaultSlots:
     return found
 
 
-def _usual(footing: Baseline, ground: Requirements) -> Iterator[tuple[FactRef, tuple[Value | _Absent, ...]]]:
+def _usual(baseline: Baseline, requirement_set: Requirements) -> Iterator[tuple[FactRef, tuple[Value | _Absent, ...]]]:
     """Yield the slots that have a default now or after a change, each with all its usual values."""
-    deployment = footing.deployment
-    for field, slots in footing.ordinary.items():
-        if not ground.reads(field) or field in footing.asked:
+    deployment = baseline.deployment
+    for field, slots in baseline.default_slots.items():
+        if not requirement_set.reads(field) or field in baseline.unassumed:
             continue
         # If nodes must match, another node's value is usual too.
         owners = deployment.listing("nodes").items if FIELDS[field].listing == "nodes" else (deployment,)
-        others = [other.values[field] for other in owners if field in other.values] if field in ground.compared else []
+        others = [other.values[field] for other in owners if field in other.values] if field in requirement_set.compared else []
         for slot, entries in slots:
             key = (field, tuple(others), *map(id, entries))
-            if key not in ground.usual:
-                ground.usual[key] = tuple(
-                    dict.fromkeys([*others, *(value for entry in entries for value in _values(entry, field, ground))])
+            if key not in requirement_set.usual:
+                requirement_set.usual[key] = tuple(
+                    dict.fromkeys([*others, *(value for entry in entries for value in _values(entry, field, requirement_set))])
                 )
-            yield slot, ground.usual[key]
+            yield slot, requirement_set.usual[key]
 
 
 @per_catalogue
@@ -246,8 +246,8 @@ def _derived_fields() -> frozenset[str]:
     return frozenset(rule.field for rule in rules() if any(field in (*RELEASES, "cluster.service") for field, _ in rule.when))
 
 
-def _values(entry: Default, field: str, ground: Requirements) -> Iterable[Value | _Absent]:
+def _values(entry: Default, field: str, requirement_set: Requirements) -> Iterable[Value | _Absent]:
     """Return a default's usual values; for `as-required`, the values that the documents name."""
     if entry.values[field] is AS_REQUIRED:
-        return [value for value in ground.values(field) if not ground.made_up(field, value)]
+        return [value for value in requirement_set.values(field) if not requirement_set.made_up(field, value)]
     return entry.usual(field)

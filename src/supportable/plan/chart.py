@@ -25,11 +25,11 @@ def render(planned: Planned) -> str:
 
 
 def _lines(planned: Planned) -> Iterator[str]:
-    said, advice = summary_of(planned), planned.advice
+    summary, advice = summary_of(planned), planned.advice
     assert advice is not None
-    yield f"now[{_label([f'{said.name}, {said.day}', said.headline])}]:::{FILLS[shown_status(advice.before)]}"
+    yield f"now[{_label([f'{summary.name}, {summary.day}', summary.headline])}]:::{FILLS[shown_status(advice.before)]}"
     before = "now"
-    for phase, judged in zip(said.phases, advice.phases, strict=True):
+    for phase, judged in zip(summary.phases, advice.phases, strict=True):
         for step in phase.steps:
             when = f"|{_label([phase.title])}|" if phase.title and step is phase.steps[0] else ""
             yield f"step{step.number}[{_label([f'Step {step.number}: {step.title}', sentence(step.takes)])}]"
@@ -39,12 +39,12 @@ def _lines(planned: Planned) -> Iterator[str]:
         yield f"then{last.number}([{_label([sentence(last.after)])}]):::{FILLS[shown_status(judged.after)]}"
         yield f"{before} --> then{last.number}"
         before = f"then{last.number}"
-    asked = [*said.ask, *(question.text for question in said.questions)]
+    questions = [*summary.ask, *(question.text for question in summary.questions)]
     for name, beside, texts in (
-        ("order", "now", [*said.order, said.on_the_way]),
-        ("offers", "now", list(said.offers)),
-        ("answer", before, [said.answer, *(text for wall in said.walls for text in wall), *said.notes]),
-        ("asked", before, ["To find out", *asked] if asked else []),
+        ("order", "now", [*summary.order, summary.on_the_way]),
+        ("offers", "now", list(summary.offers)),
+        ("answer", before, [summary.answer, *(text for obstacle in summary.obstacles for text in obstacle), *summary.notes]),
+        ("asked", before, ["To find out", *questions] if questions else []),
     ):
         if any(texts):
             yield f"{name}[{_label([text for text in texts if text])}]"

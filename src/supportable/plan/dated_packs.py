@@ -26,8 +26,8 @@ class PacksByDay:
         self.today = compiled_with_topics(compiled_packs(question, about, self._cache), topics)
         self._folders = pack_folders(tuple(map(Path, question.packs)))
         if question.documents:
-            asked = set(question.documents)
-            self._folders = [folder for folder in self._folders if any(doc.id in asked for doc in self._cache.whole(folder).documents)]
+            documents = set(question.documents)
+            self._folders = [folder for folder in self._folders if any(doc.id in documents for doc in self._cache.whole(folder).documents)]
         self._dated: dict[int, PackDays] = {}
 
     def dated(self, issuers: Collection[str] | None = None) -> Iterator[PackDays]:

@@ -25,8 +25,8 @@ class SearchExceptions(NamedTuple):
 
 
 RELEASE_SPECIFIC = frozenset(
-    f"{whose}.{what}"
-    for whose in ("workload", "nodes.os")
+    f"{prefix}.{what}"
+    for prefix in ("workload", "nodes.os")
     for what in ("service_pack", "cumulative_update", "update_rollup", "minor_release", "build", "version")
 )
 """Fields whose numbers are meaningful only within one release."""

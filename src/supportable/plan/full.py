@@ -29,15 +29,15 @@ def render(planned: Planned, width: int = 80) -> str:
     caution = summary_of(planned).rollout_caution
     lines += ["", *wrap_lines(caution, width)] if caution else []
     lines += _path(path_page(planned.path), width) if planned.path is not None else ()
-    if page.minding:
+    if page.duties:
         lines += ["", DUTIES_HEADING]
-        lines += [line for duty in page.minding for line in wrap_lines(f"- {duty.says} ({duty.clause})", width, 0, 2)]
+        lines += [line for duty in page.duties for line in wrap_lines(f"- {duty.says} ({duty.clause})", width, 0, 2)]
     lines += _others(page, width)
     if page.core:
         lines += ["", *wrap_lines(page.core_head[:1].upper() + page.core_head[1:], width, 0, 2)]
         for blocker in page.core:
             lines += [
-                *_requirement(blocker.ground, 2, width),
+                *_requirement(blocker.requirement, 2, width),
                 *(line for fact in blocker.facts for line in wrap_lines(f"- {fact}", width, 4, 6)),
             ]
     if page.unread:
@@ -61,37 +61,35 @@ def _way(page: Page, width: int) -> Iterator[str]:
 def _step(step: StepLines, width: int) -> Iterator[str]:
     room = len(f"{step.number}. ")
     yield from wrap_lines(f"{step.number}. {step.title}", width, 0, room)
-    for told in (*step.now, step.must, f"how to find it: {step.get_it}" if step.get_it else "", step.otherwise):
-        if told:
-            yield from wrap_lines(told, width, room, room + 2)
+    for text in (*step.now, step.must, f"how to find it: {step.get_it}" if step.get_it else "", step.otherwise):
+        if text:
+            yield from wrap_lines(text, width, room, room + 2)
     yield from wrap_lines(step.costs, width, room, room + 2)
-    for ground in step.asked_by[:_ASKED_MAX]:
-        yield from wrap_lines(
-            f"required by {ground.clause}: " + (f'"{ground.quote}"' if ground.quote else ground.says), width, room, room + 2
-        )
-    if len(step.asked_by) > _ASKED_MAX:
-        further = [rule.clause for rule in step.asked_by[_ASKED_MAX:]]
+    for rule in step.required_by[:_ASKED_MAX]:
+        yield from wrap_lines(f"required by {rule.clause}: " + (f'"{rule.quote}"' if rule.quote else rule.says), width, room, room + 2)
+    if len(step.required_by) > _ASKED_MAX:
+        further = [rule.clause for rule in step.required_by[_ASKED_MAX:]]
         names = ", ".join(further[:_NAMED_MAX]) + (f" and {len(further) - _NAMED_MAX} more" if len(further) > _NAMED_MAX else "")
         yield from wrap_lines(f"and by {names}", width, room, room + 2)
 
 
 def _path(path: PathPage, width: int) -> Iterator[str]:
     yield ""
-    for text in (sentence(path.answer), *path.notes, path.looks, *(deadline.said for deadline in path.deadlines), path.until):
+    for text in (sentence(path.answer), *path.notes, path.unknown_facts_note, *(deadline.text for deadline in path.deadlines), path.until):
         if text:
             yield from wrap_lines(text, width, 0, 2)
     yield from _at("at the start", path.start, 0, width)
     for stage in path.stages:
         yield ""
         yield from _stage(stage, width)
-    for ground, by in path.blocked:
-        yield from _requirement(ground, 2, width)
+    for rule, by in path.blocked:
+        yield from _requirement(rule, 2, width)
         yield from wrap_lines(by, width, 4, 6)
     if path.clauses:
         yield ""
         yield "Rules not met during the rollout or after its deadlines"
-    for ground in path.clauses:
-        yield from _requirement(ground, 2, width)
+    for rule in path.clauses:
+        yield from _requirement(rule, 2, width)
 
 
 def _stage(stage: StageLines, width: int) -> Iterator[str]:
@@ -123,8 +121,8 @@ def _others(page: Page, width: int) -> Iterator[str]:
             yield from wrap_lines(f"{'-' if not number else ' '} {text}", width, 2, 6)
 
 
-def _requirement(ground: RequirementLines, room: int, width: int) -> Iterator[str]:
-    yield from wrap_lines(f"{ground.clause} ({ground.issuer})" if ground.issuer else ground.clause, width, room, room + 2)
-    yield from wrap_lines(f'"{ground.quote}"' if ground.quote else ground.says, width, room + 2, room + 3)
-    if ground.place:
-        yield from wrap_lines(ground.place, width, room + 2, room + 2)
+def _requirement(rule: RequirementLines, room: int, width: int) -> Iterator[str]:
+    yield from wrap_lines(f"{rule.clause} ({rule.issuer})" if rule.issuer else rule.clause, width, room, room + 2)
+    yield from wrap_lines(f'"{rule.quote}"' if rule.quote else rule.says, width, room + 2, room + 3)
+    if rule.place:
+        yield from wrap_lines(rule.place, width, room + 2, room + 2)

@@ -88,26 +88,30 @@ class Goals:
     """Builds and caches the goals of one search space."""
 
     def __init__(self, space: SearchSpace) -> None:
-        self.space, self.ground = space, space.ground
+        self.space, self.requirement_set = space, space.requirement_set
         self._made: dict[object, Goal] = {}
         self._pack: Pack
 
     def requirement(self, number: int) -> Goal:
         """Return the goal that a requirement does not apply, or holds; for a rule of the model, that it is not broken."""
         if number not in self._made:
-            requirement = self.ground.requirements[number]
-            if number in self.space.latitude.lifted:
+            requirement = self.requirement_set.requirements[number]
+            if number in self.space.exceptions.lifted:
                 return YES
             self._pack = requirement.pack
             assert requirement.clause.requires is not None
-            aims = (HOLDS_NOT, FAILS_NOT) if number in self.ground.of_rules or number in self.space.latitude.open else (FAILS, HOLDS)
+            aims = (
+                (HOLDS_NOT, FAILS_NOT)
+                if number in self.requirement_set.of_rules or number in self.space.exceptions.open
+                else (FAILS, HOLDS)
+            )
             parts = zip((requirement.clause.applies, requirement.clause.requires), aims, strict=True)
             self._made[number] = _join(False, (self._goal(condition, aim, None) for condition, aim in parts))
         return self._made[number]
 
     def harmless(self, number: int) -> Goal:
         """Return the goal that a requirement does not apply, or that another requirement of its issuer surely does."""
-        requirement = self.ground.requirements[number]
+        requirement = self.requirement_set.requirements[number]
         speaks = self.speaking((requirement.pack.issuer,))
         self._pack = requirement.pack
         return _join(False, (self._goal(requirement.clause.applies, FAILS, None), speaks))
@@ -120,15 +124,15 @@ class Goals:
 
     def heard(self) -> Goal:
         """Return the goal that every named issuer, or else any issuer, has a requirement that applies."""
-        if not self.ground.named:
-            return self.speaking(self.ground.issuers)
+        if not self.requirement_set.named:
+            return self.speaking(self.requirement_set.issuers)
         if "heard" not in self._made:
-            self._made["heard"] = _join(True, (self.speaking((issuer,)) for issuer in self.ground.named))
+            self._made["heard"] = _join(True, (self.speaking((issuer,)) for issuer in self.requirement_set.named))
         return self._made["heard"]
 
     def _applying(self, issuers: Iterable[str]) -> Iterable[Goal]:
         for issuer in issuers:
-            for applies, pack in self.ground.speaking[issuer]:
+            for applies, pack in self.requirement_set.speaking[issuer]:
                 self._pack = pack
                 yield self._goal(applies, HOLDS, None)
 
@@ -168,13 +172,13 @@ class Goals:
         slot = (atom.field, item if item is not None and FIELDS[atom.field].listing is not None else None)
         states = self.space.states(slot)
         key = (id(atom), aim, states)
-        fits = self.ground.fitting.get(key)
+        fits = self.requirement_set.fitting.get(key)
         if fits is None:
-            if len(self.ground.fitting) > KNOWN_MAX:
-                self.ground.fitting.clear()
-            truth = self.ground.truth
+            if len(self.requirement_set.fitting) > KNOWN_MAX:
+                self.requirement_set.fitting.clear()
+            truth = self.requirement_set.truth
             fits = frozenset(state for state in states if aim.fits(UNKNOWN if state is None else truth(atom, state)))
-            self.ground.fitting[key] = fits
+            self.requirement_set.fitting[key] = fits
         return self._leaf(slot, fits, len(fits) == len(states))
 
     def _leaf(self, slot: FactRef, fits: frozenset[Current], any_does: bool) -> Goal:

@@ -34,15 +34,15 @@ _WORDS: Mapping[str, Callable[..., Any]] = {
 
 def render(planned: Planned) -> str:
     """Return the page."""
-    told, said = page_of(planned), summary_of(planned)
+    content, summary = page_of(planned), summary_of(planned)
     ways = planned.plan.ways
     return page(
         "plan/page.html.jinja",
         {**FILTERS, **_WORDS},
-        page=told,
-        said=said,
+        page=content,
+        summary=summary,
         state=TONES[shown_status(planned.advice.before)] if planned.advice is not None else "open",
-        minding=DUTIES_HEADING,
+        duties_heading=DUTIES_HEADING,
         instead=INSTEAD,
         costs=[step.cost for step in ways[0].steps] if ways else [],
         whole=ways[0].cost if ways else 0,

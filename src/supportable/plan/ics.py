@@ -40,53 +40,55 @@ def render(planned: Planned) -> str:
         from icalendar import Calendar, Event, Journal
     except ImportError:
         raise SupportableError("calendar output requires `icalendar`", None, f"run `{install_command('fleet')}`") from None
-    said = summary_of(planned)
+    summary = summary_of(planned)
     calendar = Calendar()
     calendar.add("prodid", PRODUCT)
     calendar.add("version", "2.0")
-    calendar.add("x-wr-calname", f"Plan for {said.name}")
+    calendar.add("x-wr-calname", f"Plan for {summary.name}")
     # A phase replaces the rollout steps that are due on the same date.
-    days = {(due.day, due.kind): due for due in (*_of_path(planned, said), *_of_advice(planned, said))}
+    days = {(due.day, due.kind): due for due in (*_of_path(planned, summary), *_of_advice(planned, summary))}
     for day in sorted(days.values()):
         event = Event()
-        _fill(event, planned, day.day, f"{said.name} - {day.summary}", "\n".join(filter(None, day.lines)), day.kind)
+        _fill(event, planned, day.day, f"{summary.name} - {day.summary}", "\n".join(filter(None, day.lines)), day.kind)
         event.add("transp", "TRANSPARENT")
         calendar.add_component(event)
     if not days:
         note = Journal()
-        text = "\n".join([said.headline, said.answer, *(text for text, _ in said.walls)])
-        _fill(note, planned, planned.as_of, f"{said.name} - no step has a deadline", text)
+        text = "\n".join([summary.headline, summary.answer, *(text for text, _ in summary.obstacles)])
+        _fill(note, planned, planned.as_of, f"{summary.name} - no step has a deadline", text)
         calendar.add_component(note)
     made: bytes = calendar.to_ical()
     return made.decode()
 
 
-def _of_advice(planned: Planned, said: PlanSummary) -> Iterator[_Day]:
+def _of_advice(planned: Planned, summary: PlanSummary) -> Iterator[_Day]:
     """Yield the work due now, each later deadline, and the date on which the result expires."""
     advice = planned.advice
     assert advice is not None
-    for phase, told in zip(advice.phases, said.phases, strict=True):
-        steps = (" ".join(filter(None, (f"{step.number}. {step.title}.", step.how, f"{sentence(step.takes)}."))) for step in told.steps)
-        work = "; ".join(inside(step.title) for step in told.steps)
+    for phase, phase_summary in zip(advice.phases, summary.phases, strict=True):
+        steps = (
+            " ".join(filter(None, (f"{step.number}. {step.title}.", step.how, f"{sentence(step.takes)}."))) for step in phase_summary.steps
+        )
+        work = "; ".join(inside(step.title) for step in phase_summary.steps)
         yield _Day(
             day=phase.by or planned.as_of,
             kind="deadline" if phase.by else "now",
             summary=f"{'deadline' if phase.by else 'due now'}: {work}",
-            lines=(told.title if phase.by else said.headline, *steps),
+            lines=(phase_summary.title if phase.by else summary.headline, *steps),
         )
     last = advice.last
     if last.until is not None and (advice.phases or planned.plan.met):
-        lines = ("The planned configuration is supported until this date. Plan again well in advance.", *said.notes)
+        lines = ("The planned configuration is supported until this date. Plan again well in advance.", *summary.notes)
         yield _Day(day=last.until, kind="end", summary=printable(last.ends or "support ends"), lines=lines)
 
 
-def _of_path(planned: Planned, said: PlanSummary) -> Iterator[_Day]:
+def _of_path(planned: Planned, plan_summary: PlanSummary) -> Iterator[_Day]:
     """Yield the deadlines of single rollout steps."""
     if planned.path is not None:
         path = path_page(planned.path)
         for deadline in path.deadlines:
             summary = f"complete step {deadline.step}: {_step(path, deadline.step)}"
-            yield _Day(day=deadline.day, kind="deadline", summary=summary, lines=(_description(said.headline, path, deadline),))
+            yield _Day(day=deadline.day, kind="deadline", summary=summary, lines=(_description(plan_summary.headline, path, deadline),))
 
 
 def _fill(component: Component, planned: Planned, day: str, summary: str, description: str, kind: str = "deadline") -> None:
@@ -105,9 +107,9 @@ def _step(path: PathPage, number: int) -> str:
 
 def _description(head: str, path: PathPage, deadline: Deadline) -> str:
     steps = [f"step {step.number}: {step.title}" for stage in path.stages for step in stage.steps if step.number <= deadline.step]
-    return "\n".join([head, f"{sentence(deadline.said)}.", *map(_clause, deadline.then), *steps])
+    return "\n".join([head, f"{sentence(deadline.text)}.", *map(_clause, deadline.then), *steps])
 
 
 def _clause(requirement: Requirement) -> str:
-    ground = requirement_lines_of(requirement)
-    return f"{ground.clause}: {ground.quote or ground.says}" + (f" - {ground.place}" if ground.place else "")
+    lines = requirement_lines_of(requirement)
+    return f"{lines.clause}: {lines.quote or lines.says}" + (f" - {lines.place}" if lines.place else "")

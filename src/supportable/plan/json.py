@@ -40,12 +40,12 @@ def render(planned: Planned) -> str:
         "model": planned.model.name,
         "met": plan.met,
         "proven": plan.proven,
-        "all_told": plan.all_told,
+        "all_told": plan.all_listed,
         "at_least": plan.at_least if plan.ways or plan.met else None,
         "now": [_verdict(verdict) for verdict in plan.now if verdict.applies],
         "first": [_step(step) for step in plan.first],
         "ways": [_way(way) for way in plan.ways],
-        "minding": [requirement(duty) for duty in plan.minding],
+        "minding": [requirement(duty) for duty in plan.duties],
         "core": [_blocked(blocker) for blocker in plan.core],
         "core_smallest": plan.core_smallest,
         "advice": _advice(planned),
@@ -60,20 +60,20 @@ def _advice(planned: Planned) -> Json | None:
     advice = planned.advice
     if advice is None:
         return None
-    last, said = advice.last, summary_of(planned)
+    last, summary = advice.last, summary_of(planned)
     return {
         "until": planned.until,
         "now": _status(advice.before),
         "phases": [
             {
                 "by": phase.by,
-                "steps": [_advised(done, step) for done, step in zip(phase.steps, told.steps, strict=True)],
-                "instead": [_advised(done, step) for done, step in zip(phase.instead, told.instead, strict=True)],
+                "steps": [_advised(done, step) for done, step in zip(phase.steps, phase_summary.steps, strict=True)],
+                "instead": [_advised(done, step) for done, step in zip(phase.instead, phase_summary.instead, strict=True)],
                 "after": _status(phase.after),
             }
-            for phase, told in zip(advice.phases, said.phases, strict=True)
+            for phase, phase_summary in zip(advice.phases, summary.phases, strict=True)
         ],
-        "notes": list(said.notes),
+        "notes": list(summary.notes),
         "offers": [
             {
                 "name": offer.name,
@@ -87,24 +87,24 @@ def _advice(planned: Planned) -> Json | None:
             for offer in advice.offers
         ],
         "questions": [
-            {"text": printable(question.text), "fields": list(question.fields), "how": question.how} for question in said.questions
+            {"text": printable(question.text), "fields": list(question.fields), "how": question.how} for question in summary.questions
         ],
         "not_covered": [printable(text) for text in last.not_covered],
         "assumed": [printable(assumption.text) for assumption in last.assumed],
     }
 
 
-def _advised(done: ScheduledStep, said: StepSummary) -> Json:
+def _advised(done: ScheduledStep, step_summary: StepSummary) -> Json:
     return {
         "field": done.step.field,
         "items": [printable(item) for item in done.step.items],
         "values": [value(target) for target in done.step.values],
         "interim": done.interim,
-        "title": said.title,
-        "how": said.how,
-        "source": said.source,
-        "documented": said.documented,
-        "takes": said.takes,
+        "title": step_summary.title,
+        "how": step_summary.how,
+        "source": step_summary.source,
+        "documented": step_summary.documented,
+        "takes": step_summary.takes,
         "after": _status(done.after) if done.after is not None else None,
     }
 

@@ -49,7 +49,7 @@ class Bounds:
         self.space = space
         self._bits: dict[FactRef, int] = {}
         self._slots: list[FactRef] = []
-        self.asked = 0
+        self.evaluations = 0
         """The number of goals evaluated, as a measure of work done."""
 
     def slots(self, bits: int) -> Iterable[FactRef]:
@@ -61,7 +61,7 @@ class Bounds:
 
     def ask(self, goal: Goal, state: State) -> LowerBound:
         """Return the lower bound for a goal in a state."""
-        self.asked += 1
+        self.evaluations += 1
         if isinstance(goal, Leaf):
             slot = goal.slot
             value = state.held[slot] if slot in state.held else None if slot in state.reset else self.space.current_value(slot)

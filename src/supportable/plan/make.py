@@ -78,12 +78,14 @@ class Request(NamedTuple):
     reasons: bool = True
 
 
-def plan(paths: Sequence[Path | str] | Reading, wish: Request, question: Question, say: Callable[[str], None] | None = None) -> Planned:
-    """Plan for evidence, given as paths or already read. `say` receives progress messages."""
+def plan(
+    paths: Sequence[Path | str] | Reading, wish: Request, question: Question, on_progress: Callable[[str], None] | None = None
+) -> Planned:
+    """Plan for evidence, given as paths or already read. `on_progress` receives progress messages."""
     reading = paths if isinstance(paths, Reading) else read_evidence(paths)
     deployment = reading.deployment
     planning = Planning(wish, question, waivers=reading.waivers, name=deployment.name, topics=topics_of(deployment), about=deployment)
-    return planning.plan(deployment, say=say or _quietly)._replace(read=reading.read, unread=reading.unread)
+    return planning.plan(deployment, on_progress=on_progress or _quietly)._replace(read=reading.read, unread=reading.unread)
 
 
 def _quietly(_: str) -> None:
@@ -118,7 +120,7 @@ class Planning:
         _check_issuers(wish.issuers, {compiled.pack.issuer for compiled in self.packs.today})
         self.asked = [compiled for compiled in self.packs.today if not wish.issuers or compiled.pack.issuer in wish.issuers]
         self._issuers = tuple(dict.fromkeys(compiled.pack.issuer for compiled in self.asked))
-        self._grounds: dict[object, RequirementsByDate] = {}
+        self._requirement_sets: dict[object, RequirementsByDate] = {}
         self._days: dict[object, ExpiryFinder] = {}
         self._shared: dict[tuple[str, bool], SharedAnswers] = {}
         self._answering: dict[object, Callable[[Deployment], ResultEvaluator]] = {}
@@ -149,7 +151,7 @@ class Planning:
         return self._answering[key](deployment)
 
     def plan(
-        self, known: Deployment, *, say: Callable[[str], None] = _quietly, among_many: bool = False, before: Answer | None = None
+        self, known: Deployment, *, on_progress: Callable[[str], None] = _quietly, among_many: bool = False, before: Answer | None = None
     ) -> Planned:
         """Return one deployment's plan. With `among_many`, a named issuer need not apply; `before` is the current answer, if known."""
         wish, question, model = self.wish, self.question, self.model
@@ -159,37 +161,37 @@ class Planning:
         # As in the answer, an unnamed placeholder machine represents every node.
         deployment = with_unattributed(read)[0]
         memory = self._shared_on(question.as_of, brief=among_many).memory
-        footing = baseline_of(judgement._replace(deployment=deployment), model, wish.want, wish.certain, memory=memory)
+        baseline = baseline_of(judgement._replace(deployment=deployment), model, wish.want, wish.certain, memory=memory)
         # If the model lets plans guess the identifying fields, any issuer may turn out to be involved.
-        first = footing.first if model.first else ()
+        first = baseline.first if model.first else ()
         named = () if among_many else wish.issuers
-        involved = named or (footing.ground.involved if first == footing.first else self._issuers)
+        involved = named or (baseline.context.involved if first == baseline.first else self._issuers)
         answers_on = partial(self._answers_on, deployment=deployment, involved=involved, brief=among_many)
         answers, key = answers_on(question.as_of), (named, involved)
         terms = Constraints(wish.level, named, wish.keep, wish.allow, model, (wanted(wish.want),) if wish.want else ())
         aims = TargetSearch(
-            footing, answers.packs, lambda day: answers_on(day).packs, terms, planner_for, self._grounds.setdefault(key, {})
+            baseline, answers.packs, lambda day: answers_on(day).packs, terms, planner_for, self._requirement_sets.setdefault(key, {})
         )
         if not among_many:
-            _check_conflicts(judgement, aims.ground.fields)
+            _check_conflicts(judgement, aims.requirement_set.fields)
         if key not in self._days:
-            self._days[key] = ExpiryFinder(aims.ground, self.packs.dated(involved), question.as_of, question.known, surely=True)
+            self._days[key] = ExpiryFinder(aims.requirement_set, self.packs.dated(involved), question.as_of, question.known, surely=True)
         answers.documents, answers.days = question.documents, self._days[key]
-        say(f"searching for changes that stay supported until {self.until}")
+        on_progress(f"searching for changes that stay supported until {self.until}")
         longer = () if wish.until else tuple(years_after(question.as_of, years) for years in LONGER)
         # `check` has no answer for single documents, and a fleet shares its answers.
         before = answers.answer_for(deployment, before) if among_many or question.documents else answer_of(judgement)
         now = aims.today(answers, before)
         reached = aims.reach(now, self.until, longer=longer, answers=answers)
         if wish.reasons:
-            say("searching for alternatives and ruling out cheaper plans")
+            on_progress("searching for alternatives and ruling out cheaper plans")
         found = plan_of(reached.planner, answers.packs, reached.found, first=first, reasons=wish.reasons)
         way = found.ways[0] if found.ways else None
         advice = advice_of(way, reached.planner, answers, answers_on, self.until, before=before)
         advice = advice._replace(stopgap=stopgap_of(advice, now, answers=answers))
         path = None
         if wish.path and way is not None:
-            say("ordering the steps")
+            on_progress("ordering the steps")
             # Work that is due later is ordered by the plan that is made then.
             chosen = advice.leading.choice if advice.leading is not None else way.choice
             due = {slot: value for slot, value in chosen.items() if slot[0] != MINOR or slot in way.choice}

@@ -17,25 +17,25 @@ from supportable.report.markdown import code, prose
 
 def render(planned: Planned) -> str:
     """Return the report: the steps, then the details."""
-    page, said = page_of(planned), summary_of(planned)
-    lines = [f"# {prose(page.name)}", "", f"**{prose(said.headline)}**", "", f"{prose(sentence(page.asked))}."]
-    lines += ["", prose(said.answer)] if said.answer else []
+    page, summary = page_of(planned), summary_of(planned)
+    lines = [f"# {prose(page.name)}", "", f"**{prose(summary.headline)}**", "", f"{prose(sentence(page.asked))}."]
+    lines += ["", prose(summary.answer)] if summary.answer else []
     for title, body in (
-        ("What to do", [*_phases(said), *(f"- {prose(note)}" for note in said.notes)]),
-        ("What blocks a plan", [f"- {prose(f'{text} {held}'.strip())}" for text, held in said.walls]),
-        ("Rollout order", [*([f"{number}. {prose(text)}" for number, text in enumerate(said.order, 1)]), *_after(said.on_the_way)]),
-        ("Extended support", [f"- {prose(offer)}" for offer in said.offers]),
-        ("Ask the vendor", [f"- {prose(text)}" for text in said.ask]),
-        ("Check before you start", [f"- [ ] {prose(question.text)} {prose(question.how)}".rstrip() for question in said.questions]),
-        ("Assumptions", [f"- {prose(text)}" for text in said.ordinary]),
-        (DUTIES_HEADING, [f"- {prose(duty.says)} ({code(duty.clause)})" for duty in page.minding]),
+        ("What to do", [*_phases(summary), *(f"- {prose(note)}" for note in summary.notes)]),
+        ("What blocks a plan", [f"- {prose(f'{text} {held}'.strip())}" for text, held in summary.obstacles]),
+        ("Rollout order", [*([f"{number}. {prose(text)}" for number, text in enumerate(summary.order, 1)]), *_after(summary.on_the_way)]),
+        ("Extended support", [f"- {prose(offer)}" for offer in summary.offers]),
+        ("Ask the vendor", [f"- {prose(text)}" for text in summary.ask]),
+        ("Check before you start", [f"- [ ] {prose(question.text)} {prose(question.how)}".rstrip() for question in summary.questions]),
+        ("Assumptions", [f"- {prose(text)}" for text in summary.assumptions]),
+        (DUTIES_HEADING, [f"- {prose(duty.says)} ({code(duty.clause)})" for duty in page.duties]),
         (
             "Steps and the rules that require them",
-            [*_standings(page), "", f"{prose(sentence(page.answer))}.", *_counts(page), "", *_steps(page)],
+            [*_levels_by_issuer(page), "", f"{prose(sentence(page.answer))}.", *_counts(page), "", *_steps(page)],
         ),
         (
             "Rollout, step by step",
-            [*reversed(_after(said.rollout_caution)), *_path(path_page(planned.path))] if planned.path is not None else [],
+            [*reversed(_after(summary.rollout_caution)), *_path(path_page(planned.path))] if planned.path is not None else [],
         ),
         ("Alternatives", [*_others(page)]),
         ("Why there is no cheaper plan" if page.ways else "Why there is no plan", [*_core(page)]),
@@ -54,8 +54,8 @@ def _counts(page: Page) -> list[str]:
     return ["", f"{prose(sentence(page.unknown_facts_note))}."] if page.unknown_facts_note else []
 
 
-def _phases(said: PlanSummary) -> Iterator[str]:
-    for phase in said.phases:
+def _phases(summary: PlanSummary) -> Iterator[str]:
+    for phase in summary.phases:
         if phase.title:
             yield from (f"### {prose(phase.title)}", "")
         for step in phase.steps:
@@ -74,14 +74,14 @@ def _details(step: StepSummary) -> Iterator[str]:
     return (f"    - {prose(text)}" for text in texts if text)
 
 
-def _standings(page: Page) -> Iterator[str]:
-    if not page.standings:
+def _levels_by_issuer(page: Page) -> Iterator[str]:
+    if not page.levels_by_issuer:
         yield "No document applies to this deployment."
         return
     yield "| Vendor | Before | After |" if page.ways else "| Vendor | Now |"
     yield "| --- | --- | --- |" if page.ways else "| --- | --- |"
-    for standing in page.standings:
-        yield f"| {_cell(standing.issuer)} | {_cell(standing.now)} |" + (f" {_cell(standing.after)} |" if page.ways else "")
+    for levels in page.levels_by_issuer:
+        yield f"| {_cell(levels.issuer)} | {_cell(levels.now)} |" + (f" {_cell(levels.after)} |" if page.ways else "")
 
 
 def _cell(text: str) -> str:
@@ -105,7 +105,7 @@ def _step(step: StepLines) -> Iterator[str]:
     for text in (*step.now, step.must, get_it, step.otherwise, step.costs):
         if text:
             yield f"    - {prose(text)}"
-    for rule in step.asked_by:
+    for rule in step.required_by:
         yield f"    - required by {_requirement(rule)}"
 
 
@@ -113,9 +113,9 @@ def _path(path: PathPage) -> Iterator[str]:
     for text in (
         path.answer,
         *path.notes,
-        path.looks,
+        path.unknown_facts_note,
         f"at the start: {_at(path.start)}",
-        *(deadline.said for deadline in path.deadlines),
+        *(deadline.text for deadline in path.deadlines),
         path.until,
     ):
         if text:
@@ -134,8 +134,8 @@ def _path(path: PathPage) -> Iterator[str]:
             if not step.same:
                 when = step.while_out or "then"
                 yield f"    - {prose(f'{when}: {_at(step.after)}')}"
-    for ground, by in path.blocked:
-        yield f"- {_requirement(ground)}; {prose(by)}"
+    for rule, by in path.blocked:
+        yield f"- {_requirement(rule)}; {prose(by)}"
     if path.clauses:
         yield from (
             "",
@@ -165,10 +165,10 @@ def _core(page: Page) -> Iterator[str]:
     yield f"{prose(sentence(page.core_reason))}:"
     yield ""
     for blocker in page.core:
-        yield f"- {_requirement(blocker.ground)}"
+        yield f"- {_requirement(blocker.requirement)}"
         yield from (f"  - {prose(fact)}" for fact in blocker.facts)
 
 
 def _requirement(requirement_lines: RequirementLines) -> str:
-    said = f"“{prose(requirement_lines.quote)}”" if requirement_lines.quote else prose(requirement_lines.says)
-    return f"{code(requirement_lines.clause)}: {said}" + (f" — {prose(requirement_lines.place)}" if requirement_lines.place else "")
+    quotation = f"“{prose(requirement_lines.quote)}”" if requirement_lines.quote else prose(requirement_lines.says)
+    return f"{code(requirement_lines.clause)}: {quotation}" + (f" — {prose(requirement_lines.place)}" if requirement_lines.place else "")

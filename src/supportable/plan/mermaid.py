@@ -25,8 +25,8 @@ def render(planned: Planned) -> str:
 
 
 def _lines(page: Page, path: PathPage | None, later: Sequence[PhaseSummary]) -> Iterator[str]:
-    said = [f"{standing.issuer}: {standing.now}" for standing in page.standings] or ["no document applies"]
-    yield f"now[{label([page.name, page.asked, *said])}]:::{worst_of(standing.now_state for standing in page.standings)}"
+    now = [f"{levels.issuer}: {levels.now}" for levels in page.levels_by_issuer] or ["no document applies"]
+    yield f"now[{label([page.name, page.asked, *now])}]:::{worst_of(levels.now_state for levels in page.levels_by_issuer)}"
     if page.ways:
         yield from _chain(page, path, later)
     else:
@@ -77,17 +77,17 @@ def _chain(page: Page, path: PathPage | None, later: Sequence[PhaseSummary]) -> 
             yield f"{name}[{label([*until_then, phase.title, *(f'{step.title}: {step.takes}' for step in phase.steps)])}]"
             yield f"{before} --> {name}"
             before = name
-    after = [f"{standing.issuer}: {standing.after}" for standing in page.standings if standing.after_state != "silent"] or [
+    after = [f"{levels.issuer}: {levels.after}" for levels in page.levels_by_issuer if levels.after_state != "silent"] or [
         "no document applies"
     ]
     ended = [path.until] if path is not None and path.until and not later else []
-    state = worst_of(standing.after_state for standing in page.standings)
+    state = worst_of(levels.after_state for levels in page.levels_by_issuer)
     yield f"after([{label([*after, *ended, f'total cost: {first.cost}'])}]):::{state}"
     yield f"{before} {arrow} after"
     if any(step.kind == "look" and not step.fixable for step in steps):
         yield f"again([{label(['plan again with the actual value'])}])"
-    if page.minding:
-        yield f"minding[{label([DUTIES_HEADING, *(f'{duty.says} ({duty.clause})' for duty in page.minding)])}]"
+    if page.duties:
+        yield f"minding[{label([DUTIES_HEADING, *(f'{duty.says} ({duty.clause})' for duty in page.duties)])}]"
         yield "after -.- minding"
     for number, way in enumerate(page.ways[1:], 2):
         yield f"way{number}[{label(['an alternative at the same cost', *way.differs])}]"
@@ -95,10 +95,10 @@ def _chain(page: Page, path: PathPage | None, later: Sequence[PhaseSummary]) -> 
 
 
 def _begun(path: PathPage) -> Iterator[str]:
-    yield from (text for text in (path.answer, *path.notes, path.looks) if text)
+    yield from (text for text in (path.answer, *path.notes, path.unknown_facts_note) if text)
     yield from _at("at the start", path.start)
-    yield from (deadline.said for deadline in path.deadlines)
-    yield from (f"{ground.clause}: {ground.quote or ground.says}; {by}" for ground, by in path.blocked)
+    yield from (deadline.text for deadline in path.deadlines)
+    yield from (f"{rule.clause}: {rule.quote or rule.says}; {by}" for rule, by in path.blocked)
 
 
 def _stage(stage: StageLines) -> Iterator[str]:
@@ -106,8 +106,8 @@ def _stage(stage: StageLines) -> Iterator[str]:
     yield f"subgraph stage{stage.number}[{label(title)}]"
     for step in stage.steps:
         does = stage.does if step is stage.steps[0] else ()
-        told = () if step.same else _at(step.while_out or "then", step.after)
-        lines = [*does, f"step {step.number}: {step.title}", *step.beside, *told]
+        state_lines = () if step.same else _at(step.while_out or "then", step.after)
+        lines = [*does, f"step {step.number}: {step.title}", *step.beside, *state_lines]
         yield f"    walk{step.number}[{label(lines)}]:::{step.after.state}"
     yield "end"
 
@@ -121,7 +121,7 @@ def _at(when: str, at: StateLines) -> Iterator[str]:
 def _step(step: StepLines) -> Iterator[str]:
     yield f"step {step.number}: {step.title}"
     yield from (text for text in (step.must, step.costs) if text)
-    yield from (f"required by {rule.clause}" for rule in step.asked_by)
+    yield from (f"required by {rule.clause}" for rule in step.required_by)
 
 
 def _core(page: Page) -> Iterator[str]:
@@ -130,7 +130,7 @@ def _core(page: Page) -> Iterator[str]:
     yield f"why[{label([page.core_head])}]"
     yield f"{'after' if page.ways else 'answer'} -.- why"
     for number, blocker in enumerate(page.core, 1):
-        yield f"core{number}[{label([*_requirement(blocker.ground), *blocker.facts])}]"
+        yield f"core{number}[{label([*_requirement(blocker.requirement), *blocker.facts])}]"
         yield f"why -.- core{number}"
 
 

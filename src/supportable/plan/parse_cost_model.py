@@ -33,7 +33,7 @@ _FIELDS_HINT = "All fields: `supportable facts --fields`"
 def parse_changing(tree: Node, under: Model, problems: Problems) -> Model:
     """Return the base model `under`, overridden by the entries of a tree."""
     if not isinstance(tree, Table):
-        problems.say("a cost model must be a mapping", tree.place, "start with `model: NAME`; `docs/plan.md` has an example")
+        problems.add("a cost model must be a mapping", tree.place, "start with `model: NAME`; `docs/plan.md` has an example")
         return under
     known_keys(tree, _TOP, problems)
     name = required_scalar(tree, "model", problems, "write `model: NAME`")
@@ -49,7 +49,7 @@ def parse_changing(tree: Node, under: Model, problems: Problems) -> Model:
             given[key.text] = node.text if isinstance(node, Scalar) else ""
             moves.pop(key.text, None)
             if not isinstance(node, Scalar) or not node.text.strip():
-                problems.say(f"`{key.text}` is listed under `given` without a reason", node.place, "say why it cannot be changed")
+                problems.add(f"`{key.text}` is listed under `given` without a reason", node.place, "say why it cannot be changed")
     _no_circles(tree, moves, problems)
     weights = tree.get("weights")
     own = _rules(tree, problems)
@@ -73,9 +73,9 @@ def _released(tree: Table, under: Model, problems: Problems) -> dict[str, dict[V
         fields = [field.name for field in FIELDS.values() if field.ordered and value.text in field.values]
         if not fields:
             known = (text for field in FIELDS.values() if field.ordered for text in field.values)
-            problems.say(f"unknown release `{value.text}`", value.place, near(value.text, known, _FIELDS_HINT))
+            problems.add(f"unknown release `{value.text}`", value.place, near(value.text, known, _FIELDS_HINT))
         elif not isinstance(day, Scalar) or not is_date(day.text):
-            problems.say(f"`{value.text}` has no valid date", day.place, "write its release date as YYYY-MM-DD")
+            problems.add(f"`{value.text}` has no valid date", day.place, "write its release date as YYYY-MM-DD")
         else:
             for field in fields:
                 found.setdefault(field, {})[value.text] = day.text
@@ -88,7 +88,7 @@ def _usual(tree: Table, problems: Problems) -> dict[str, tuple[Value | _Absent, 
         if not _is_field(key, problems):
             continue
         if not isinstance(node, Scalar | Items):
-            problems.say(f"`usual` for `{key.text}` must be a value or a list of values", node.place, "write `[VALUE, VALUE]`")
+            problems.add(f"`usual` for `{key.text}` must be a value or a list of values", node.place, "write `[VALUE, VALUE]`")
             continue
         values = parse_test(key.text, with_identifiers(node, key.text), problems)
         if isinstance(values, Is):
@@ -106,30 +106,30 @@ def _no_circles(tree: Table, moves: dict[str, Move], problems: Problems) -> None
             reached |= new
             waiting += sorted(new)
         if key.text in reached:
-            problems.say(f"the `resets` of `{key.text}` form a cycle", key.place, "remove one of the `resets`")
+            problems.add(f"the `resets` of `{key.text}` form a cycle", key.place, "remove one of the `resets`")
 
 
 def _rules(tree: Table, problems: Problems) -> list[Rule]:
     found = []
     for key, node in _pairs(tree, "rules", problems):
         if not isinstance(node, Table):
-            problems.say(f"the rule `{key.text}` must be a mapping", node.place, "write `{if: ..., then: ..., why: ...}`")
+            problems.add(f"the rule `{key.text}` must be a mapping", node.place, "write `{if: ..., then: ..., why: ...}`")
             continue
         known_keys(node, _RULE, problems)
         why = required_scalar(node, "why", problems, "give the reason and its source in one sentence")
         parts = [node.get(name) for name in ("if", "then")]
         if None in parts:
-            problems.say("`if` or `then` is missing", node.place, "write conditions as in a pack")
+            problems.add("`if` or `then` is missing", node.place, "write conditions as in a pack")
             continue
         conditions = [parse_condition(with_identifiers(part), problems) for part in parts if part is not None]
         if any(isinstance(part, InMatrix) for condition in conditions for part in walk(condition)):
-            problems.say(
+            problems.add(
                 f"the rule `{key.text}` refers to a table, but a cost model has no tables", node.place, "list the compatible values instead"
             )
             continue
         before = node.get("before")
         if before is not None and not (isinstance(before, Scalar) and is_date(before.text)):
-            problems.say("`before` is not a date", before.place, "write the first date on which the rule no longer applies as YYYY-MM-DD")
+            problems.add("`before` is not a date", before.place, "write the first date on which the rule no longer applies as YYYY-MM-DD")
             continue
         found.append(
             Rule(
@@ -147,7 +147,7 @@ def _work(tree: Table, problems: Problems) -> dict[str, Work]:
     found = {}
     for key, node in _pairs(tree, "work", problems):
         if not isinstance(node, Table):
-            problems.say(f"the work `{key.text}` must be a mapping", node.place, "write `{says: ..., effort: 1}`")
+            problems.add(f"the work `{key.text}` must be a mapping", node.place, "write `{says: ..., effort: 1}`")
             continue
         known_keys(node, _WORK, problems)
         says, further = required_scalar(node, "says", problems), node.get("further")
@@ -167,21 +167,21 @@ def _yes(node: Table, key: str, hint: str, problems: Problems) -> bool:
     if written is None:
         return False
     if not (isinstance(written, Scalar) and written.text in ("true", "false")):
-        problems.say(f"`{key}` must be true or false", written.place, hint)
+        problems.add(f"`{key}` must be true or false", written.place, hint)
         return False
     return written.text == "true"
 
 
 def _price(node: Node, problems: Problems) -> Price:
     if not isinstance(node, Table):
-        problems.say("a price must be a mapping", node.place, f"write `{{{', '.join(f'{field}: 1' for field in Price._fields)}}}`")
+        problems.add("a price must be a mapping", node.place, f"write `{{{', '.join(f'{field}: 1' for field in Price._fields)}}}`")
         return Price()
     known_keys(node, Price._fields, problems)
     points = {}
     for key, value in node.pairs:
         text = value.text if isinstance(value, Scalar) else ""
         if not (text.isascii() and text.isdigit() and len(text) < 8 and int(text) <= POINTS_MAX):
-            problems.say(f"`{key.text}` is not a valid number of points", value.place, f"write a whole number from 0 to {POINTS_MAX}")
+            problems.add(f"`{key.text}` is not a valid number of points", value.place, f"write a whole number from 0 to {POINTS_MAX}")
         elif key.text in Price._fields:
             points[key.text] = int(text)
     return Price(**points)
@@ -189,19 +189,19 @@ def _price(node: Node, problems: Problems) -> Price:
 
 def _move(key: Scalar, node: Node, work: dict[str, Work], problems: Problems) -> Move | None:
     if not isinstance(node, Table):
-        problems.say(f"the entry for `{key.text}` must be a mapping", node.place, "write `{work: ...}`")
+        problems.add(f"the entry for `{key.text}` must be a mapping", node.place, "write `{work: ...}`")
         return None
     known_keys(node, _MOVE, problems)
     kind = required_scalar(node, "work", problems)
     if kind is not None and kind.text not in work:
-        problems.say(f"unknown work `{kind.text}`", kind.place, near(kind.text, work, f"kinds of work: {', '.join(work)}"))
+        problems.add(f"unknown work `{kind.text}`", kind.place, near(kind.text, work, f"kinds of work: {', '.join(work)}"))
     to, does = node.get("to"), node.get("does")
     later = _yes(node, "later", "write `later: true` if the field can only be upgraded", problems)
     if later and not FIELDS[key.text].comparable:
-        problems.say(f"the values of `{key.text}` are not ordered", key.place, "remove `later`")
+        problems.add(f"the values of `{key.text}` are not ordered", key.place, "remove `later`")
     values = parse_test(key.text, with_identifiers(to, key.text), problems) if isinstance(to, Scalar | Items) else None
     if isinstance(to, Table):
-        problems.say("`to` must be a value or a list of values", to.place, "write `to: [VALUE, VALUE]`")
+        problems.add("`to` must be a value or a list of values", to.place, "write `to: [VALUE, VALUE]`")
     return Move(
         field=key.text,
         work=kind.text if kind is not None else "",
@@ -221,7 +221,7 @@ def _records(node: Table, problems: Problems) -> str:
     if isinstance(written, Scalar) and written.text in kinds:
         return written.text
     text = written.text if isinstance(written, Scalar) else ""
-    problems.say(f"unknown change `{text}`", written.place, near(text, kinds, f"changes: {', '.join(kinds)}"))
+    problems.add(f"unknown change `{text}`", written.place, near(text, kinds, f"changes: {', '.join(kinds)}"))
     return ""
 
 
@@ -230,7 +230,7 @@ def _fields(node: Table, key: str, problems: Problems) -> tuple[str, ...]:
     if written is None:
         return ()
     if not isinstance(written, Items):
-        problems.say(f"`{key}` must be a list of fields", written.place, f"write `{key}: [FIELD, FIELD]`")
+        problems.add(f"`{key}` must be a list of fields", written.place, f"write `{key}: [FIELD, FIELD]`")
         return ()
     named = [item for item in written.items if isinstance(item, Scalar) and _is_field(item, problems)]
     return tuple(scalar.text for scalar in named)
@@ -241,7 +241,7 @@ def _pairs(tree: Table, key: str, problems: Problems) -> list[tuple[Scalar, Node
     if node is None:
         return []
     if not isinstance(node, Table):
-        problems.say(f"`{key}` must be a mapping", node.place, "write one `NAME: ...` per line below it")
+        problems.add(f"`{key}` must be a mapping", node.place, "write one `NAME: ...` per line below it")
         return []
     return node.pairs
 
@@ -249,5 +249,5 @@ def _pairs(tree: Table, key: str, problems: Problems) -> list[tuple[Scalar, Node
 def _is_field(key: Scalar, problems: Problems) -> bool:
     if key.text in FIELDS:
         return True
-    problems.say(f"unknown field `{key.text}`", key.place, near(key.text, FIELDS, _FIELDS_HINT))
+    problems.add(f"unknown field `{key.text}`", key.place, near(key.text, FIELDS, _FIELDS_HINT))
     return False

@@ -76,7 +76,7 @@ def phases_of(
 
 def _extended_deadline(step: Step, bought: Iterable[Offer]) -> tuple[str, str] | None:
     """Return the end of the extended support bought for the release that a step replaces."""
-    lifting = (offer for offer in bought if any(asked.clause.id in offer.lifts for asked in step.needed))
+    lifting = (offer for offer in bought if any(requirement.clause.id in offer.lifts for requirement in step.needed))
     return next(((offer.until, f"extended support for {offer.product} ends") for offer in lifting if offer.until), None)
 
 
@@ -107,9 +107,9 @@ def _due_now(planner: Planner, choice: Choice, work: Sequence[Step]) -> list[Ste
     # Steps that depend on each other can only be postponed together.
     move = [step for step in work if step.field in MIGRATION_FIELDS]
     failing = _unmet_today(planner, {})
-    asked_by_it = [step for step in work if step in move or failing.isdisjoint(requirement.number for requirement in step.needed)]
+    dependent = [step for step in work if step in move or failing.isdisjoint(requirement.number for requirement in step.needed)]
     kept = list(work)
-    for waiting in (work, asked_by_it, move, *([step] for step in sorted(work, key=lambda step: -step.cost))):
+    for waiting in (work, dependent, move, *([step] for step in sorted(work, key=lambda step: -step.cost))):
         fewer = [step for step in kept if step not in waiting]
         if not _unmet_today(planner, part_of(planner, choice, fewer)):
             kept = fewer
@@ -117,8 +117,8 @@ def _due_now(planner: Planner, choice: Choice, work: Sequence[Step]) -> list[Ste
 
 
 def _unmet_today(planner: Planner, choice: Choice) -> set[int]:
-    asked = planner.space.ground.requirements
-    return {number for number in planner.unmet_after(choice) if number != NO_POLICY_APPLIES and not is_later(asked[number].pack)}
+    requirements = planner.space.requirement_set.requirements
+    return {number for number in planner.unmet_after(choice) if number != NO_POLICY_APPLIES and not is_later(requirements[number].pack)}
 
 
 def part_of(planner: Planner, choice: Choice, steps: Sequence[Step]) -> Choice:
@@ -134,8 +134,8 @@ def part_of(planner: Planner, choice: Choice, steps: Sequence[Step]) -> Choice:
         if slot in done or (not space.is_change(slot) and slot not in comes) or any(by in done for by in space.resetters(slot))
     }
     # A default of the new release need not be one of the old release.
-    for field in dict.fromkeys(slot[0] for slot in part if slot in space.latitude.usual):
-        without = {slot: value for slot, value in part.items() if slot[0] != field or slot not in space.latitude.usual}
+    for field in dict.fromkeys(slot[0] for slot in part if slot in space.exceptions.usual):
+        without = {slot: value for slot, value in part.items() if slot[0] != field or slot not in space.exceptions.usual}
         if _unmet_today(planner, without) <= _unmet_today(planner, part):
             part = without
     return part

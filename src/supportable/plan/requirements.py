@@ -128,10 +128,10 @@ class Requirements:
         self.speaking: dict[str, list[tuple[Condition, Pack]]] = {issuer: [] for issuer in issuers}
         for index in indexes:
             self._add_speaking(index)
-        self.asked = (*self.packs, self.rules)
+        self.packs_and_rules = (*self.packs, self.rules)
         """The packs, the rules of the model last."""
         self.readers: dict[str, list[int]] = {}
-        """For each field or listing, the positions in `asked` of the packs that read it."""
+        """For each field or listing, the positions in `packs_and_rules` of the packs that read it."""
         for place, index in enumerate((*indexes, of_rules)):
             for field in index.fields:
                 self.readers.setdefault(field, []).append(place)
@@ -154,10 +154,10 @@ class Requirements:
             self.requirements.append(Requirement(number, clause, index.pack, fields))
             yield place, number
 
-    def _ask(self, asked: _FieldTests) -> None:
-        for field, atoms in asked.atoms.items():
+    def _ask(self, tests: _FieldTests) -> None:
+        for field, atoms in tests.atoms.items():
             self._atoms.setdefault(field, {}).update(atoms)
-        self.compared.update(asked.compared)
+        self.compared.update(tests.compared)
 
     def _add_speaking(self, index: _Index) -> None:
         """Record when the issuer's policy applies: wherever any requirement does, even one that cannot lower the level."""

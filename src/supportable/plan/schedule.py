@@ -29,16 +29,16 @@ from supportable.verdict.deciding import FactRef
 class ScheduledStep(NamedTuple):
     """A scheduled step, the changes that come with it, and the answer after it (`None` if the next step completes it).
 
-    With `each`, `price` is per node. `beside`: it is done on a new cluster. `name` is the target release, if the value alone is unclear.
-    `hosts`: it is work on the hosts. An `interim` step is not part of the search result: the upgrade `path` requires it, or it is a
-    stopgap update.
+    With `per_node`, `price` is per node. `beside`: it is done on a new cluster. `name` is the target release, if the value
+    alone is unclear. `hosts`: it is work on the hosts. An `interim` step is not part of the search result: the upgrade `path` requires
+    it, or it is a stopgap update.
     """
 
     step: Step
     along: tuple[Step, ...]
     after: Answer | None
     price: Price
-    each: bool
+    per_node: bool
     procedure: Procedure | None
     beside: bool
     settings: tuple[Setting, ...]
@@ -126,7 +126,7 @@ class Schedule:
         # An upgrade in place keeps the edition and the like.
         kept = [field for field in resets if field not in RELEASE_SPECIFIC and FIELDS[field].kind == "name" and field in known]
         stays = {
-            slot: known[slot[0]] for field in kept for slot in self._slots(field, step) if slot not in self.planner.space.latitude.usual
+            slot: known[slot[0]] for field in kept for slot in self._slots(field, step) if slot not in self.planner.space.exceptions.usual
         }
         self._drop_interim(own)
         self._interim = {**self._interim, **stays, **{slot: part.values[0] for part in (own, *along) for slot in slots_of(part)}}
@@ -187,7 +187,7 @@ class Schedule:
             along=along,
             after=None,
             price=price,
-            each=per_node,
+            per_node=per_node,
             procedure=how,
             beside=beside,
             settings=settings,

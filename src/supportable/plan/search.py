@@ -61,7 +61,7 @@ class _Node(NamedTuple):
 
     held: dict[FactRef, Current]
     settled: frozenset[FactRef]
-    anew: tuple[FactRef, ...]
+    direct_changes: tuple[FactRef, ...]
     cost: int
     last: FactRef | None = None
     before: _NodeEvaluation | None = None
@@ -98,7 +98,7 @@ class Planner:
         """
         if self._handed_over and self.fall_back is not None:
             return self.fall_back.cheapest(self, below, only)
-        found = self._search(below, only, nodes_max, 1, None if self.fall_back is None else self.bounds.asked + EVALUATIONS_MAX)
+        found = self._search(below, only, nodes_max, 1, None if self.fall_back is None else self.bounds.evaluations + EVALUATIONS_MAX)
         if found.proven or (self.fall_back is None and not quickly):
             return found
         if self.fall_back is not None:
@@ -109,16 +109,18 @@ class Planner:
         looked_at = found.looked_at + quick.looked_at
         return quick._replace(proven=quick.cost <= found.at_least, at_least=found.at_least, looked_at=looked_at)
 
-    def _search(self, below: int, only: Collection[int] | None, nodes_max: int, greed: int, asked_max: int | None = None) -> SearchResult:
+    def _search(
+        self, below: int, only: Collection[int] | None, nodes_max: int, greed: int, evaluations_max: int | None = None
+    ) -> SearchResult:
         """Search by cost plus `greed` times the lower bound. Only a `greed` of 1 proves the result."""
-        start = _Node(held={}, settled=frozenset(), anew=(), cost=0)
+        start = _Node(held={}, settled=frozenset(), direct_changes=(), cost=0)
         queue: list[tuple[int, int, int, _Node, _NodeEvaluation | None]] = [(0, 0, 0, start, None)]
         looked_at = pushed = 0
         while queue:
             rank, _, _, node, seen = heappop(queue)
             if seen is None:
                 looked_at += 1
-                if looked_at > nodes_max or (asked_max is not None and self.bounds.asked > asked_max):
+                if looked_at > nodes_max or (evaluations_max is not None and self.bounds.evaluations > evaluations_max):
                     return SearchResult(choice=None, cost=NEVER, proven=False, at_least=rank, looked_at=looked_at)
                 seen = self._look(node, only)
                 if seen is None or node.cost + seen.bound >= below:
@@ -149,13 +151,13 @@ class Planner:
 
     def cost(self, choice: Choice) -> int:
         """Return what a choice of values costs."""
-        anew, total = self.anew(choice), 0
+        direct_changes, total = self.direct_changes(choice), 0
         for slot, value in choice.items():
-            options = self.space.options(slot, self._is_reset(slot, anew))
+            options = self.space.options(slot, self._is_reset(slot, direct_changes))
             total += next((option.cost for option in options if option.value == value), 0)
         return total
 
-    def anew(self, choice: Choice) -> tuple[FactRef, ...]:
+    def direct_changes(self, choice: Choice) -> tuple[FactRef, ...]:
         """Return the slots that are changed directly, and so may reset others, in the order of the choice."""
 
         def own(slot: FactRef) -> bool:
@@ -169,18 +171,20 @@ class Planner:
 
     def unmet_after(self, choice: Choice) -> list[int]:
         """Return the requirements that are unmet after a choice."""
-        return self._left(dict(choice), self.anew(choice))
+        return self._left(dict(choice), self.direct_changes(choice))
 
     def first(self) -> tuple[FactRef, ...]:
         """Return the identifying slots that are unknown and that unmet requirements read. They must be known before planning."""
         found = self.unmet_after({})
-        asked = {field for number in found if number != NO_POLICY_APPLIES for field in self.space.ground.requirements[number].fields}
-        return tuple(slot for slot in self.space.what_runs() if NO_POLICY_APPLIES in found or slot[0] in asked)
+        fields = {
+            field for number in found if number != NO_POLICY_APPLIES for field in self.space.requirement_set.requirements[number].fields
+        }
+        return tuple(slot for slot in self.space.what_runs() if NO_POLICY_APPLIES in found or slot[0] in fields)
 
     def reset_slots(self, choice: Choice) -> list[FactRef]:
         """Return the slots that a choice resets."""
         found: dict[FactRef, None] = {}
-        for slot in self.anew(choice):
+        for slot in self.direct_changes(choice):
             found.update(dict.fromkeys(self._resets(slot)))
         return list(found)
 
@@ -192,20 +196,20 @@ class Planner:
             found = self._reset_by[slot] = tuple(other for other in slots if slot in self.space.resetters(other))
         return found
 
-    def _left(self, held: Mapping[FactRef, Current], anew: Iterable[FactRef]) -> list[int]:
+    def _left(self, held: Mapping[FactRef, Current], direct_changes: Iterable[FactRef]) -> list[int]:
         """Return the unmet requirements. Only packs that read a changed field are run again."""
         new: dict[FactRef, Current] = {}
-        for slot in anew:
+        for slot in direct_changes:
             new.update(dict.fromkeys(self._resets(slot)))
         new.update(held)
         inputs: tuple[Mapping[str, Value | _Absent], Listings] | None = None
         runs = []
-        readers = self.space.ground.readers
+        readers = self.space.requirement_set.readers
         parts: dict[int, list[tuple[FactRef, Current]]] = {}
         for entry in new.items():
             for number in readers.get(entry[0][0], ()):
                 parts.setdefault(number, []).append(entry)
-        for number, compiled in enumerate(self.space.ground.asked):
+        for number, compiled in enumerate(self.space.requirement_set.packs_and_rules):
             key = (id(compiled), frozenset(parts.get(number, ())))
             found = self._runs.get(key)
             if found is None:
@@ -229,10 +233,10 @@ class Planner:
 
     def _look(self, node: _Node, only: Collection[int] | None) -> _NodeEvaluation | None:
         """Evaluate a node, or return `None` if it is a dead end."""
-        found = self._left(node.held, node.anew)
+        found = self._left(node.held, node.direct_changes)
         if only is not None:
             found = [number for number in found if number in only or number == NO_POLICY_APPLIES]
-        state = State(node.held, node.settled, frozenset(reset for by in node.anew for reset in self._resets(by)))
+        state = State(node.held, node.settled, frozenset(reset for by in node.direct_changes for reset in self._resets(by)))
         repairs, again = self._as_before(found, node, state.used)
         for number in again:
             repair = repairs[number] = self._repair(number, state)
@@ -289,29 +293,38 @@ class Planner:
 
     def _any_slot(self, numbers: Iterable[int], node: _Node) -> FactRef | None:
         slots = (slot for number in numbers for slot in self._slots(number) if slot not in node.settled)
-        return next((slot for slot in slots if self.space.options(slot, self._is_reset(slot, node.anew))), None)
+        return next((slot for slot in slots if self.space.options(slot, self._is_reset(slot, node.direct_changes))), None)
 
-    def _is_reset(self, slot: FactRef, anew: Collection[FactRef]) -> bool:
-        return bool(anew) and any(by in anew for by in self.space.resetters(slot))
+    def _is_reset(self, slot: FactRef, direct_changes: Collection[FactRef]) -> bool:
+        return bool(direct_changes) and any(by in direct_changes for by in self.space.resetters(slot))
 
     def _children(self, node: _Node, seen: _NodeEvaluation) -> Sequence[_Node]:
         """Return the nodes with one more slot decided, the most promising last. Slots that reset a slot are decided before it."""
         wanted, first = seen.first.slot, seen.first.value
         assert wanted is not None
         slot = wanted
-        while not self._is_reset(slot, node.anew):
+        while not self._is_reset(slot, node.direct_changes):
             by = next((resetter for resetter in self.space.resetters(slot) if resetter not in node.settled), None)
             if by is None:
                 break
             slot = by
         settled = node.settled | {slot}
-        kept = _Node(held=node.held, settled=settled, anew=node.anew, cost=node.cost, last=slot, before=seen)
-        anew = (*node.anew, slot) if self._moves(slot) and not self._is_reset(slot, node.anew) else node.anew
+        kept = _Node(held=node.held, settled=settled, direct_changes=node.direct_changes, cost=node.cost, last=slot, before=seen)
+        direct_changes = (
+            (*node.direct_changes, slot) if self._moves(slot) and not self._is_reset(slot, node.direct_changes) else node.direct_changes
+        )
         options = sorted(
-            self.space.options(slot, self._is_reset(slot, node.anew)), key=lambda option: (option.value == first, -option.cost)
+            self.space.options(slot, self._is_reset(slot, node.direct_changes)), key=lambda option: (option.value == first, -option.cost)
         )
         made = [
-            _Node(held={**node.held, slot: option.value}, settled=settled, anew=anew, cost=node.cost + option.cost, last=slot, before=seen)
+            _Node(
+                held={**node.held, slot: option.value},
+                settled=settled,
+                direct_changes=direct_changes,
+                cost=node.cost + option.cost,
+                last=slot,
+                before=seen,
+            )
             for option in options
         ]
         return [*made, kept] if slot != wanted else [kept, *made]
@@ -387,7 +400,7 @@ def _fewest(planner: Planner, cost: int, left: frozenset[int], nodes_max: int) -
     """Shrink `left` to a minimal set that some choice cheaper than `cost` leaves unmet, which prunes more."""
     for number in sorted(left):
         if number in left and len(left) > 1:
-            met = frozenset(range(len(planner.space.ground.requirements))) - left | {number}
+            met = frozenset(range(len(planner.space.requirement_set.requirements))) - left | {number}
             found = planner.cheapest(cost, met, nodes_max // 10, quickly=False)
             if found.choice is not None:
                 left = _left_by(planner, found.choice)
@@ -421,9 +434,9 @@ def _smallest_hitting(sets: Sequence[frozenset[int]]) -> frozenset[int]:
 
 def work_of(planner: Planner, choice: Choice) -> frozenset[tuple[FactRef, Value | _Absent]]:
     """Return what distinguishes a plan: the slots that cost something, with the values of those that change."""
-    space, anew = planner.space, planner.anew(choice)
-    worked = (slot for slot in choice if slot not in space.latitude.usual)
-    own = (slot for slot in worked if not any(by in anew for by in space.resetters(slot)))
+    space, direct_changes = planner.space, planner.direct_changes(choice)
+    worked = (slot for slot in choice if slot not in space.exceptions.usual)
+    own = (slot for slot in worked if not any(by in direct_changes for by in space.resetters(slot)))
     return frozenset((slot, CHECKED if space.current_value(slot) is None else choice[slot]) for slot in own)
 
 
@@ -441,8 +454,8 @@ def others(planner: Planner, first: SearchResult, limit: int, nodes_max: int = N
     budget = nodes_max
     while waiting:
         without = waiting.pop(0)
-        asked = Planner(planner.space.without(without))
-        found = asked.cheapest(below=first.cost + 1, nodes_max=budget)
+        relaxed = Planner(planner.space.without(without))
+        found = relaxed.cheapest(below=first.cost + 1, nodes_max=budget)
         budget -= found.looked_at
         if budget <= 0 or len(plans) > limit or (found.choice is None and not found.proven):
             return tuple(plans.values())[1:], False

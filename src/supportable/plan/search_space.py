@@ -34,17 +34,17 @@ class SearchSpace:
 
     def __init__(
         self,
-        ground: Requirements,
+        requirement_set: Requirements,
         deployment: Deployment,
         model: Model,
         keep: Iterable[str] = (),
         allow: Mapping[str, tuple[Value | _Absent, ...]] | None = None,
         certain: bool = False,
-        latitude: SearchExceptions = SearchExceptions(),  # noqa: B008 - never changed
+        exceptions: SearchExceptions = SearchExceptions(),  # noqa: B008 - never changed
     ) -> None:
-        self.ground = ground
-        self.latitude = latitude
-        self._given = {*latitude.usual, *latitude.doubted}
+        self.requirement_set = requirement_set
+        self.exceptions = exceptions
+        self._given = {*exceptions.usual, *exceptions.doubted}
         self.deployment = deployment
         self.model = model
         self.keep = frozenset(keep)
@@ -63,12 +63,12 @@ class SearchSpace:
         self._held_by: dict[str, tuple[Value, ...]] = {}
         self._states: dict[FactRef, tuple[Current, ...]] = {}
         self._resetters: dict[FactRef, tuple[FactRef, ...]] = {}
-        codes = ground.rules.run(deployment.values, listings_of(deployment)).outcomes
-        self.broken = frozenset(number for place, number in ground.by_rule if codes[place] == FALSE)
+        codes = requirement_set.rules.run(deployment.values, listings_of(deployment)).outcomes
+        self.broken = frozenset(number for place, number in requirement_set.by_rule if codes[place] == FALSE)
 
     def without(self, excluded: Iterable[tuple[FactRef, Value | _Absent]]) -> SearchSpace:
         """Return the space without these values for these slots. `CHECKED` excludes checking the slot."""
-        other = SearchSpace(self.ground, self.deployment, self.model, self.keep, self.allow, self.certain, self.latitude)
+        other = SearchSpace(self.requirement_set, self.deployment, self.model, self.keep, self.allow, self.certain, self.exceptions)
         out = dict(self.excluded)
         for slot, value in excluded:
             out[slot] = out.get(slot, frozenset()) | {value}
@@ -111,7 +111,7 @@ class SearchSpace:
         field = slot[0]
         if slot in self.excluded or field in LISTINGS or field in self.keep or field in self.allow or slot in self._given:
             return self._made(slot, reset)
-        known = self.ground.options_of(self.model)
+        known = self.requirement_set.options_of(self.model)
         key = (field, self.current_value(slot), reset, self.certain, self._held(field), self._families(field), id(self._releases(slot)))
         if key not in known:
             known[key] = self._made(slot, reset)
@@ -140,19 +140,24 @@ class SearchSpace:
         certain = self.is_set_by_plan(slot)
         real = reset or now is not None or certain
         not_yet = self.not_yet(field)
-        if slot in self.latitude.usual and not reset:
-            found = [Option(value, 0) for value in self.latitude.usual[slot] if value != now and value not in not_yet]
+        if slot in self.exceptions.usual and not reset:
+            found = [Option(value, 0) for value in self.exceptions.usual[slot] if value != now and value not in not_yet]
         listed = self._listed(slot, reset)
-        values = self.latitude.doubted.get(slot, self._values(slot) if listed is None else listed)
+        values = self.exceptions.doubted.get(slot, self._values(slot) if listed is None else listed)
         stays = reset and now is not None and field not in RELEASE_SPECIFIC and FIELDS[field].kind != "version"
         if stays and isinstance(now, int):
             # The current number represents all that no document distinguishes from it.
             values = [now, *values]
         real = real and listed is None
-        for value in values if reset or slot not in self.latitude.usual else ():
+        for value in values if reset or slot not in self.exceptions.usual else ():
             if value in not_yet:
                 continue
-            if real and self.ground.made_up(field, value) and value not in self._held(field) and value not in self.allow.get(field, ()):
+            if (
+                real
+                and self.requirement_set.made_up(field, value)
+                and value not in self._held(field)
+                and value not in self.allow.get(field, ())
+            ):
                 continue
             if reset:
                 if move is None or move.to is None or value in move.to or (stays and value == now and field not in self.allow):
@@ -163,8 +168,12 @@ class SearchSpace:
             elif value != now and move is not None and not kept and reaches(move, now, value):
                 found.append(Option(value, self.model.cost(self.price(slot, now, value))))
         if not reset and slot in self.excluded:
-            out = [self.ground.apart(field, value) for value in self.excluded[slot] if value is not CHECKED]
-            found = [option for option in found if CHECKED not in self.excluded[slot] and self.ground.apart(field, option.value) not in out]
+            out = [self.requirement_set.apart(field, value) for value in self.excluded[slot] if value is not CHECKED]
+            found = [
+                option
+                for option in found
+                if CHECKED not in self.excluded[slot] and self.requirement_set.apart(field, option.value) not in out
+            ]
         best: dict[object, Option] = {}
         first = move.to if move is not None and move.to is not None else ()
 
@@ -173,9 +182,9 @@ class SearchSpace:
             return option.cost, self._far(field, now, option.value, reset), place
 
         for option in sorted(found, key=nearest):
-            best.setdefault(self.ground.apart(field, option.value), option)
-        own = None if now is None or reset else self.ground.apart(field, now)
-        return tuple(option for apart, option in best.items() if apart != own or field in self.ground.compared)
+            best.setdefault(self.requirement_set.apart(field, option.value), option)
+        own = None if now is None or reset else self.requirement_set.apart(field, now)
+        return tuple(option for apart, option in best.items() if apart != own or field in self.requirement_set.compared)
 
     @staticmethod
     def _far(field: str, now: Current, value: Value | _Absent, reset: bool) -> int:
@@ -186,8 +195,8 @@ class SearchSpace:
 
     def _values(self, slot: FactRef) -> list[Value | _Absent]:
         field = slot[0]
-        values = [*self.allow.get(field, ()), *self.ground.values(field)]
-        return list(dict.fromkeys([*values, *self._held(field)] if field in self.ground.compared else values))
+        values = [*self.allow.get(field, ()), *self.requirement_set.values(field)]
+        return list(dict.fromkeys([*values, *self._held(field)] if field in self.requirement_set.compared else values))
 
     def _releases(self, slot: FactRef) -> NumberedReleases | None:
         """Return the releases of the product whose version the slot holds now."""
@@ -206,15 +215,17 @@ class SearchSpace:
         if not entries:
             return None
         values = [release.value for entry in entries for release in entry.releases if release.out <= self.model.day]
-        named = [value for value in self.ground.values(field) if not self.ground.made_up(field, value)]
+        named = [value for value in self.requirement_set.values(field) if not self.requirement_set.made_up(field, value)]
         updates = [value for value in named if own is not None and not reset and is_update(own, now, value)]
-        return list(dict.fromkeys([*self.allow.get(field, ()), *self.ground.wanted.get(field, ()), *values, *updates, *self._held(field)]))
+        return list(
+            dict.fromkeys([*self.allow.get(field, ()), *self.requirement_set.wanted.get(field, ()), *values, *updates, *self._held(field)])
+        )
 
     def _held(self, field: str) -> tuple[Value, ...]:
         """Return the items' current values, if they are valid targets: to make items equal, or as real versions and texts."""
         found = self._held_by.get(field)
         if found is None:
-            counts = field in self.ground.compared or FIELDS[field].kind in ("version", "text")
+            counts = field in self.requirement_set.compared or FIELDS[field].kind in ("version", "text")
             items = self.listings[FIELDS[field].listing or "nodes"].items if counts else ()
             facts = (item.fact(field) for item in items)
             found = self._held_by[field] = tuple(dict.fromkeys(fact.value for fact in facts if isinstance(fact, Known)))
@@ -239,7 +250,7 @@ class SearchSpace:
         for field in self.model.first:
             slots = self.slots_of((field,))
             known = self.certain or any(self.current_value(slot) is not None for slot in slots)
-            found += slots if self.ground.reads(field) and not known else ()
+            found += slots if self.requirement_set.reads(field) and not known else ()
         return tuple(found)
 
     def price(self, slot: FactRef, old: Current, new: Value | _Absent) -> Price:
@@ -258,11 +269,11 @@ class SearchSpace:
 
     def _resetters_of(self, slot: FactRef) -> Iterable[FactRef]:
         field, owner = slot
-        if field in LISTINGS or field in self.keep or self.latitude.usual.get(slot):
+        if field in LISTINGS or field in self.keep or self.exceptions.usual.get(slot):
             # Kept and assumed values survive all other work.
             return
         for move in self._resetting.get(field, ()):
-            if not self.ground.reads(move.field):
+            if not self.requirement_set.reads(move.field):
                 continue
             listing = FIELDS[move.field].listing
             if listing is None:
@@ -275,11 +286,11 @@ class SearchSpace:
 
     def is_change(self, slot: FactRef) -> bool:
         """Whether choosing a value is real work, which may reset other slots, rather than a check or an assumption."""
-        return (self.current_value(slot) is not None or self.is_set_by_plan(slot)) and slot not in self.latitude.usual
+        return (self.current_value(slot) is not None or self.is_set_by_plan(slot)) and slot not in self.exceptions.usual
 
     def is_set_by_plan(self, slot: FactRef) -> bool:
         """Whether an unknown slot is set to a value rather than checked."""
-        return self.certain or slot in self.latitude.doubted
+        return self.certain or slot in self.exceptions.doubted
 
     def slots_of(self, fields: Iterable[str]) -> tuple[FactRef, ...]:
         """Return the slots of these fields and listings, over all items."""
@@ -300,27 +311,27 @@ class SearchSpace:
         A requirement that may or may not apply is unmet too, unless it holds and another of its issuer surely applies. So is a
         compatibility rule that a change breaks.
         """
-        return self.left_by([compiled.run(values, listings) for compiled in self.ground.asked])
+        return self.left_by([compiled.run(values, listings) for compiled in self.requirement_set.packs_and_rules])
 
     def left_by(self, runs: Sequence[Outcomes]) -> list[int]:
-        """Return the unmet requirements from the outcomes of the packs, in the order of `Requirements.asked`."""
+        """Return the unmet requirements from the outcomes of the packs, in the order of `Requirements.packs_and_rules`."""
         found: list[int] = []
-        speaking = dict.fromkeys(self.ground.speaking, False)
+        speaking = dict.fromkeys(self.requirement_set.speaking, False)
         harmless: dict[str, list[int]] = {}
-        for place, (compiled, run) in enumerate(zip(self.ground.packs, runs, strict=False)):
+        for place, (compiled, run) in enumerate(zip(self.requirement_set.packs, runs, strict=False)):
             issuer = compiled.pack.issuer
             speaking[issuer] = speaking[issuer] or run.applies
-            for number, code in self.ground.unmet(place, run.outcomes):
-                if number in self.latitude.lifted or (code != FALSE and number in self.latitude.open):
+            for number, code in self.requirement_set.unmet(place, run.outcomes):
+                if number in self.exceptions.lifted or (code != FALSE and number in self.exceptions.open):
                     continue
                 if code in (FALSE, UNKNOWN):
                     found.append(number)
                 elif code == UNKNOWN_BUT_HARMLESS:
                     harmless.setdefault(issuer, []).append(number)
         codes = runs[-1].outcomes
-        found += [number for place, number in self.ground.by_rule if codes[place] == FALSE and number not in self.broken]
+        found += [number for place, number in self.requirement_set.by_rule if codes[place] == FALSE and number not in self.broken]
         found += [number for issuer, numbers in harmless.items() if not speaking[issuer] for number in numbers]
-        named, issuers = self.ground.named, self.ground.issuers
+        named, issuers = self.requirement_set.named, self.requirement_set.issuers
         if not (all(speaking[issuer] for issuer in named) if named else any(speaking[issuer] for issuer in issuers)):
             found.append(NO_POLICY_APPLIES)
         return found

@@ -13,9 +13,9 @@ from supportable.verdict.deciding import FactRef
 
 def simplified(planner: Planner, choice: Choice) -> Choice:
     """Return a choice with the same cost, without unneeded values, and with one value for all items where possible."""
-    space, anew = planner.space, planner.anew(choice)
-    free = [slot for slot in choice if any(by in anew for by in space.resetters(slot))]
-    for slot in (*(other for other in choice if other in space.latitude.usual), *free):
+    space, direct_changes = planner.space, planner.direct_changes(choice)
+    free = [slot for slot in choice if any(by in direct_changes for by in space.resetters(slot))]
+    for slot in (*(other for other in choice if other in space.exceptions.usual), *free):
         without = {other: value for other, value in choice.items() if other != slot}
         if not planner.unmet_after(without):
             choice = without
@@ -31,7 +31,7 @@ def simplified(planner: Planner, choice: Choice) -> Choice:
 
 def _alike(planner: Planner, choice: Choice) -> Choice:
     """Give all changed items the same value, and numbers the nearest one, if that costs the same."""
-    space, changed = planner.space, planner.anew(choice)
+    space, changed = planner.space, planner.direct_changes(choice)
     for field in dict.fromkeys(slot[0] for slot in changed):
         slots = [slot for slot in changed if slot[0] == field]
         now, values = space.current_value(slots[0]), sorted({choice[slot] for slot in slots}, key=str, reverse=True)
@@ -52,9 +52,9 @@ def _settled(planner: Planner, choice: Choice) -> Choice | None:
     left = planner.unmet_after(choice)
     if not left:
         return choice
-    asked = {field for number in left if number >= 0 for field in planner.space.ground.requirements[number].fields}
-    for slot, values in planner.space.latitude.usual.items():
-        for value in values if slot[0] in asked else ():
+    fields = {field for number in left if number >= 0 for field in planner.space.requirement_set.requirements[number].fields}
+    for slot, values in planner.space.exceptions.usual.items():
+        for value in values if slot[0] in fields else ():
             if not planner.unmet_after({**choice, slot: value}):
                 return {**choice, slot: value}
     return None

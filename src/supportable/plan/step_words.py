@@ -55,9 +55,9 @@ class StepWords:
     def __init__(self, before: Answer, model: Model, nodes: int, *, machine: bool) -> None:
         self._before, self._model, self._nodes, self._machine = before, model, nodes, machine
         self._fixes = {finding.clause: finding.fix for finding in before.findings if finding.fix}
-        self._said: dict[str, str] = {}
+        self._described: dict[str, str] = {}
 
-    def said(self, done: ScheduledStep, number: int, phase: Sequence[ScheduledStep], label: str = "") -> StepSummary:
+    def describe(self, done: ScheduledStep, number: int, phase: Sequence[ScheduledStep], label: str = "") -> StepSummary:
         """Describe one step of a phase."""
         # A new cluster for a new release is built by the procedure for that release.
         leading = next((other for other in phase if other.beside and other.step.field == RELEASE), done) if done.beside else done
@@ -76,7 +76,7 @@ class StepWords:
             label=label or str(number),
             title=self.title(done, phase),
             how=" ".join(filter(None, (*self._how(done, label or str(number)), lacking))),
-            takes=takes(done.price, per="host" if done.hosts else "node" if done.each and not self._machine else ""),
+            takes=takes(done.price, per="host" if done.hosts else "node" if done.per_node and not self._machine else ""),
             after="" if done.after is None else self.after(done.after),
             source=printable("; ".join(dict.fromkeys(sources))),
             documented=not lacking,
@@ -102,7 +102,7 @@ class StepWords:
             }
             return titles.get(step.field, f"On the new {new}, before the cutover: {f'install {value}' if done.name else inside(does)}")
         if done.procedure is not None and done.procedure.title:
-            return done.procedure.title.format(value=value, nodes=whom, each=" each" if done.each else "")
+            return done.procedure.title.format(value=value, nodes=whom, each=" each" if done.per_node else "")
         if done.hosts:
             return f"Upgrade the hosts{'' if every else f' of {whom}'} to {value}"
         if step.field == SYSTEM:
@@ -129,15 +129,15 @@ class StepWords:
 
     def _how(self, done: ScheduledStep, label: str) -> Iterator[str]:
         """Yield why an intermediate step is needed, the commands of the rule that requires it, and the vendor's procedure."""
-        if done.path is not None and self._said.setdefault(done.path.why, label) == label:
+        if done.path is not None and self._described.setdefault(done.path.why, label) == label:
             yield done.path.why
         if done.optional:
             yield "The installed minor release no longer receives fixes."
         yield from dict.fromkeys(self._topic_fixes(done.step)) if done.step.field.startswith(USES) else (self._fix(done),)
         if done.procedure is not None:
-            first = self._said.setdefault(done.procedure.how, label)
+            first = self._described.setdefault(done.procedure.how, label)
             yield done.procedure.how if first == label else f"As in step {first}."
-        yield from (note.says for note in done.notes if self._said.setdefault(note.says, label) == label)
+        yield from (note.says for note in done.notes if self._described.setdefault(note.says, label) == label)
         yield from (setting.how for setting in done.settings)
 
     def _fix(self, done: ScheduledStep) -> str:

@@ -87,7 +87,7 @@ class Plan(NamedTuple):
     `now` are the current verdicts; `met`: no change is needed. `ways` are alternatives with equal cost, the lowest possible if `proven`.
     There are none if no plan exists, none was found, or no document applies and no issuer was named. `at_least` is a lower bound on the
     cost. `core` cannot all be met more cheaply, or at all if there is no plan; `core_smallest`: no smaller such set exists. `issuers`
-    are those that the user named. `first` must be known before planning. `minding` are the customer's duties before or after the
+    are those that the user named. `first` must be known before planning. `duties` are the customer's duties before or after the
     changes, except those in a support case.
     """
 
@@ -98,12 +98,12 @@ class Plan(NamedTuple):
     met: bool
     ways: tuple[Alternative, ...]
     proven: bool
-    all_told: bool
+    all_listed: bool
     at_least: int
     core: tuple[Blocked, ...]
     core_smallest: bool
     first: tuple[Step, ...] = ()
-    minding: tuple[Requirement, ...] = ()
+    duties: tuple[Requirement, ...] = ()
 
 
 def plan_of(
@@ -115,7 +115,7 @@ def plan_of(
     Without `reasons`, neither alternatives nor the reason against a cheaper plan are searched for.
     """
     space = planner.space
-    level, named = space.ground.level, space.ground.named
+    level, named = space.requirement_set.level, space.requirement_set.named
     now = _judged(space.deployment, packs, named)
     plan = Plan(
         deployment=space.deployment,
@@ -125,14 +125,14 @@ def plan_of(
         met=False,
         ways=(),
         proven=True,
-        all_told=True,
+        all_listed=True,
         at_least=0,
         core=(),
         core_smallest=True,
     )
     in_the_way = planner.unmet_after({})
     if first and not set(in_the_way) - {NO_POLICY_APPLIES}:
-        return plan._replace(proven=False, all_told=False, first=tuple(_first(planner, space.slots_of(first))))
+        return plan._replace(proven=False, all_listed=False, first=tuple(_first(planner, space.slots_of(first))))
     if not in_the_way:
         return plan._replace(met=True)
     if not named and not any(verdict.applies for verdict in now):
@@ -140,12 +140,12 @@ def plan_of(
         return plan
     unknown = tuple(_first(planner, planner.first()))
     if unknown:
-        return plan._replace(proven=False, all_told=False, first=unknown)
+        return plan._replace(proven=False, all_listed=False, first=unknown)
     found = found or planner.cheapest()
     more: tuple[Choice, ...] = ()
-    all_told = False
+    all_listed = False
     if found.choice is not None and found.proven and reasons:
-        more, all_told = others(planner, found, OTHERS_MAX, NODES_MAX // 3)
+        more, all_listed = others(planner, found, OTHERS_MAX, NODES_MAX // 3)
     choices = [simplified(planner, choice) for choice in (found.choice, *more)] if found.choice is not None else []
     ways = tuple(alternative_of(planner, choice, packs, named) for choice in choices)
     explained = found.proven and (reasons or found.choice is None)
@@ -155,11 +155,11 @@ def plan_of(
     return plan._replace(
         ways=ways,
         proven=found.proven,
-        all_told=all_told,
+        all_listed=all_listed,
         at_least=found.at_least,
         core=blocked,
         core_smallest=smallest,
-        minding=minding,
+        duties=minding,
     )
 
 
@@ -198,11 +198,11 @@ def _first(planner: Planner, slots_asked: Iterable[FactRef]) -> Iterator[Step]:
     alike: dict[str, list[FactRef]] = {}
     for slot in slots_asked:
         alike.setdefault(slot[0], []).append(slot)
-    in_the_way = [space.ground.requirements[number] for number in planner.unmet_after({}) if number != NO_POLICY_APPLIES]
+    in_the_way = [space.requirement_set.requirements[number] for number in planner.unmet_after({}) if number != NO_POLICY_APPLIES]
     for field, slots in alike.items():
         items = _owners(slots)
         old = tuple((owner, _fact(planner, (field, owner))) for _, owner in slots)
-        asked = tuple(requirement for requirement in in_the_way if field in requirement.fields)
+        needed = tuple(requirement for requirement in in_the_way if field in requirement.fields)
         price = space.model.look.times(len(slots))
         yield Step(
             kind="first",
@@ -215,7 +215,7 @@ def _first(planner: Planner, slots_asked: Iterable[FactRef]) -> Iterator[Step]:
             price=price,
             cost=space.model.cost(price),
             otherwise=None,
-            needed=asked,
+            needed=needed,
         )
 
 
@@ -227,7 +227,7 @@ def _steps(planner: Planner, choice: Choice) -> Iterable[Step]:
     alike: dict[tuple[int, str, tuple[Value | _Absent, ...], Current], list[FactRef]] = {}
     order = {field: number for number, field in enumerate((*LISTINGS, *in_order({field for field, _ in choice})))}
     # Assumed values need no step: they already hold, or come with the work.
-    for slot in sorted((key for key in choice if key not in planner.space.latitude.usual), key=lambda key: order[key[0]]):
+    for slot in sorted((key for key in choice if key not in planner.space.exceptions.usual), key=lambda key: order[key[0]]):
         kind = _kind(planner, choice, slot)
         values = _working_values(planner, choice, slot) if kind == "look" else (choice[slot],)
         alike.setdefault((_ORDER.index(kind), slot[0], values, planner.space.current_value(slot)), []).append(slot)
@@ -236,8 +236,8 @@ def _steps(planner: Planner, choice: Choice) -> Iterable[Step]:
 
 
 def _kind(planner: Planner, choice: Choice, slot: FactRef) -> str:
-    anew = planner.anew(choice)
-    if any(by in anew for by in planner.space.resetters(slot)):
+    direct_changes = planner.direct_changes(choice)
+    if any(by in direct_changes for by in planner.space.resetters(slot)):
         return "choose"
     return "look" if planner.space.current_value(slot) is None and not planner.space.is_set_by_plan(slot) else "change"
 
@@ -246,7 +246,7 @@ def _working_values(planner: Planner, choice: Choice, slot: FactRef) -> tuple[Va
     """Return the values of a slot with which the rest of the choice still works."""
     if slot[0] in LISTINGS:
         return (True,)
-    values = planner.space.ground.values(slot[0])
+    values = planner.space.requirement_set.values(slot[0])
     fitting = tuple(value for value in values if not planner.unmet_after({**choice, slot: value}))
     return fitting or (choice[slot],)
 
@@ -268,8 +268,8 @@ def _step(planner: Planner, choice: Choice, kind: str, slots: Sequence[FactRef],
     items = _owners(slots)
     does = move.does if move is not None else ""
     old = tuple((owner, _fact(planner, (field, owner))) for _, owner in slots)
-    requirements = tuple(space.ground.requirements[number] for number in needed if number != NO_POLICY_APPLIES)
-    every = space.ground.values(field) if kind == "look" and field not in LISTINGS else ()
+    requirements = tuple(space.requirement_set.requirements[number] for number in needed if number != NO_POLICY_APPLIES)
+    every = space.requirement_set.values(field) if kind == "look" and field not in LISTINGS else ()
     others_than = tuple(value for value in every if value not in values)
     unusual = kind == "look" and any(space.model.is_unusual(field, choice[slot]) for slot in slots)
     return Step(
@@ -297,7 +297,7 @@ def _fact(planner: Planner, slot: FactRef) -> Fact:
 
 
 def _blocked(planner: Planner, number: int) -> Blocked:
-    requirement = planner.space.ground.requirements[number]
+    requirement = planner.space.requirement_set.requirements[number]
     alike: dict[tuple[str, str, tuple[Value | _Absent, ...], Current], list[FactRef]] = {}
     for slot in planner.space.slots_of(field for field in requirement.fields if field not in LISTINGS):
         options = tuple(option.value for option in planner.space.options(slot))
@@ -342,6 +342,6 @@ def _why_fixed(planner: Planner, slot: FactRef) -> str:
         return "no suitable value has been released yet"
     if field in space.allow:
         return ALLOWED
-    if move.later and not any(reaches(move, now, value) for value in space.ground.values(field)):
+    if move.later and not any(reaches(move, now, value) for value in space.requirement_set.values(field)):
         return "it can only be upgraded, and no document names a later value"
     return "the documents treat all its other possible values the same"

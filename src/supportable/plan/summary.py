@@ -43,7 +43,7 @@ class PhaseSummary(NamedTuple):
 class PlanSummary(NamedTuple):
     """The summary of a plan, in display order.
 
-    `answer` is the outcome. `order` has one line per rollout stage, if requested. `walls` are the blockers, each with the user's
+    `answer` is the outcome. `order` has one line per rollout stage, if requested. `obstacles` are the blockers, each with the user's
     constraint or the release date behind it. `ask` has the questions for the vendor, and `notes` further remarks on how long the result
     lasts.
     """
@@ -56,12 +56,12 @@ class PlanSummary(NamedTuple):
     notes: tuple[str, ...]
     order: tuple[str, ...]
     on_the_way: str
-    walls: tuple[tuple[str, str], ...]
+    obstacles: tuple[tuple[str, str], ...]
     offers: tuple[str, ...]
     ask: tuple[str, ...]
     questions: tuple[OpenQuestion, ...]
-    ordinary: tuple[str, ...]
-    minding: tuple[str, ...]
+    assumptions: tuple[str, ...]
+    duties: tuple[str, ...]
 
     @property
     def rollout_caution(self) -> str:
@@ -88,12 +88,12 @@ def summary_of(planned: Planned) -> PlanSummary:
         notes=tuple(_notes(planned, advice, nodes)),
         order=order,
         on_the_way=on_the_way,
-        walls=tuple(_blockers(planned)),
+        obstacles=tuple(_blockers(planned)),
         offers=tuple(_offer(offer, advice.before) for offer in advice.offers),
         ask=tuple(printable(text) for text in last.not_covered),
         questions=_questions(planned, advice),
-        ordinary=_assumptions(last),
-        minding=tuple(_duties(planned, advice)),
+        assumptions=_assumptions(last),
+        duties=tuple(_duties(planned, advice)),
     )
 
 
@@ -104,7 +104,7 @@ def _questions(planned: Planned, advice: Advice) -> tuple[OpenQuestion, ...]:
         return tuple(OpenQuestion(question_of(step.field), (step.field,), how_to_find(step.field, plan.deployment)) for step in plan.first)
     if not advice.phases or last.status == OPEN:
         return last.questions
-    return tuple(asked for asked in last.questions if not asked.fields or not advice.settled.issuperset(asked.fields))
+    return tuple(question for question in last.questions if not question.fields or not advice.settled.issuperset(question.fields))
 
 
 def _answer(planned: Planned, advice: Advice) -> str:
@@ -135,8 +135,8 @@ def _phases(planned: Planned, advice: Advice, nodes: int) -> Iterator[PhaseSumma
     numbers = count(1)
     words = StepWords(advice.before, planned.model, nodes, machine=advice.machine)
     for phase in advice.phases:
-        steps = tuple(words.said(done, next(numbers), phase.steps) for done in phase.steps)
-        instead = tuple(words.said(done, at + 1, phase.instead, chr(ord("a") + at)) for at, done in enumerate(phase.instead))
+        steps = tuple(words.describe(done, next(numbers), phase.steps) for done in phase.steps)
+        instead = tuple(words.describe(done, at + 1, phase.instead, chr(ord("a") + at)) for at, done in enumerate(phase.instead))
         yield PhaseSummary(_when(phase, advice), steps, instead)
 
 
@@ -182,8 +182,8 @@ def _blockers(planned: Planned) -> Iterator[tuple[str, str]]:
             _constraint(obstacle, wanted) for obstacle in blocked.obstacles if obstacle.field in required or obstacle.why in (KEPT, ALLOWED)
         )
         yield printable(text), " ".join(dict.fromkeys(filter(None, held)))
-    told = {findings[blocker.requirement.clause.id].text for blocker in failing}
-    for text, fix in {finding.text: finding.fix for finding in findings.values() if finding.text not in told}.items():
+    reported = {findings[blocker.requirement.clause.id].text for blocker in failing}
+    for text, fix in {finding.text: finding.fix for finding in findings.values() if finding.text not in reported}.items():
         yield printable(f"Also to fix: {text} {fix or ''}".strip()), ""
 
 
@@ -223,5 +223,5 @@ def _duties(planned: Planned, advice: Advice) -> Iterator[str]:
     moves, work = planned.model.moves, planned.model.work
     if any(step.step.items and step.step.field in moves and work[moves[step.step.field].work].takes_node_out for step in steps):
         # Several documents of one vendor repeat the same duty.
-        duties = {duty.clause.id.rpartition(".")[2]: duty.clause.says for duty in planned.plan.minding if duty.clause.when}
+        duties = {duty.clause.id.rpartition(".")[2]: duty.clause.says for duty in planned.plan.duties if duty.clause.when}
         yield from map(printable, duties.values())

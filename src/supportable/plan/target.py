@@ -32,13 +32,13 @@ def wanted(values: Mapping[str, tuple[Value | _Absent, ...]]) -> Compiled:
 def _clause(field: str, values: tuple[Value | _Absent, ...]) -> Clause:
     listing = FIELDS[field].listing
     test: Condition = Is(field, values)
-    asked = test if listing is None else Every(listing, test)
+    condition = test if listing is None else Every(listing, test)
     says = f"You requested: {FIELDS[field].meaning.partition(';')[0]}: {joined([name_of(field, value) for value in values], 'or')}."
     return Clause(
         id=f"--want {field}",
         kind="requirement",
         applies=Always(Truth.TRUE),
-        requires=asked,
+        requires=condition,
         caps="not",
         says=says,
         why="",

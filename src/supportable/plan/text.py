@@ -26,27 +26,27 @@ _TEXT = 5
 
 def render(planned: Planned, width: int = 80, whole: bool = False) -> str:
     """Return the report. `whole` adds all assumptions and sources, and drops the pointers to `--full`."""
-    said = summary_of(planned)
-    room = width - len(said.name) - len(said.day)
-    lines = [f"{said.name}{' ' * room}{said.day}"] if room > 1 else wrap_lines(f"{said.name}, {said.day}", width, 0, 2)
-    lines += wrap_lines(said.headline, width, 0, 2)
+    summary = summary_of(planned)
+    room = width - len(summary.name) - len(summary.day)
+    lines = [f"{summary.name}{' ' * room}{summary.day}"] if room > 1 else wrap_lines(f"{summary.name}, {summary.day}", width, 0, 2)
+    lines += wrap_lines(summary.headline, width, 0, 2)
     last = _sources_and_assumptions if whole else _notes
     for part in (_answer, _phases, _order, _beside, _before, *(() if whole else (_duties,)), last):
-        body = list(part(said, width))
+        body = list(part(summary, width))
         lines += ["", *body] if body else []
     return "\n".join(lines) + "\n"
 
 
-def _answer(said: PlanSummary, width: int) -> Iterator[str]:
-    yield from wrap_lines(said.answer, width) if said.answer else ()
-    for text, held in said.walls:
+def _answer(summary: PlanSummary, width: int) -> Iterator[str]:
+    yield from wrap_lines(summary.answer, width) if summary.answer else ()
+    for text, held in summary.obstacles:
         yield from wrap_lines(f"- {text}", width, 2, 4)
         if held:
             yield from wrap_lines(held, width, 4, 4)
 
 
-def _phases(said: PlanSummary, width: int) -> Iterator[str]:
-    for number, phase in enumerate(said.phases):
+def _phases(summary: PlanSummary, width: int) -> Iterator[str]:
+    for number, phase in enumerate(summary.phases):
         if number:
             yield ""
         if phase.title:
@@ -69,34 +69,34 @@ def _step(step: StepSummary, width: int) -> Iterator[str]:
         yield from wrap_lines(f"Result: {step.after}.", width, _TEXT, _TEXT + 2)
 
 
-def _order(said: PlanSummary, width: int) -> Iterator[str]:
-    if said.on_the_way:
+def _order(summary: PlanSummary, width: int) -> Iterator[str]:
+    if summary.on_the_way:
         yield "Rollout order"
-        for number, text in enumerate(said.order, 1):
+        for number, text in enumerate(summary.order, 1):
             yield from wrap_lines(f"{number}. {text}.", width, _TEXT - len(f"{number}. "), _TEXT)
-        yield from wrap_lines(said.on_the_way, width, 2, 2)
+        yield from wrap_lines(summary.on_the_way, width, 2, 2)
 
 
-def _beside(said: PlanSummary, width: int) -> Iterator[str]:
-    for text in (*said.notes, *said.offers):
+def _beside(summary: PlanSummary, width: int) -> Iterator[str]:
+    for text in (*summary.notes, *summary.offers):
         yield from wrap_lines(text, width, 0, 2)
 
 
-def _duties(said: PlanSummary, width: int) -> Iterator[str]:
-    if said.minding:
+def _duties(summary: PlanSummary, width: int) -> Iterator[str]:
+    if summary.duties:
         yield DUTIES_HEADING
-        yield from _listed(said.minding[:DUTIES_MAX], width)
-        if len(said.minding) > DUTIES_MAX:
-            yield f"  {len(said.minding) - DUTIES_MAX} more: `--full` lists them"
+        yield from _listed(summary.duties[:DUTIES_MAX], width)
+        if len(summary.duties) > DUTIES_MAX:
+            yield f"  {len(summary.duties) - DUTIES_MAX} more: `--full` lists them"
 
 
-def _before(said: PlanSummary, width: int) -> Iterator[str]:
-    if said.ask:
+def _before(summary: PlanSummary, width: int) -> Iterator[str]:
+    if summary.ask:
         yield "Ask the vendor (no known document answers this)"
-        yield from _listed(said.ask, width)
-    if said.questions:
-        yield "Check before you start" if said.phases else "To find out"
-        for number, question in enumerate(said.questions):
+        yield from _listed(summary.ask, width)
+    if summary.questions:
+        yield "Check before you start" if summary.phases else "To find out"
+        for number, question in enumerate(summary.questions):
             yield from wrap_lines(printable(f"- {question.text}"), width, 2, 4)
             if number < HOW_MAX and question.how and question.how.casefold() != ASK:
                 yield from wrap_lines(printable(question.how), width, 4, 4)
@@ -107,23 +107,23 @@ def _listed(texts: Iterable[str], width: int) -> Iterator[str]:
         yield from wrap_lines(f"- {text}", width, 2, 4)
 
 
-def _notes(said: PlanSummary, width: int) -> Iterator[str]:
-    taken, shown = list(said.ordinary), list[str]()
+def _notes(summary: PlanSummary, width: int) -> Iterator[str]:
+    taken, shown = list(summary.assumptions), list[str]()
     while taken and (not shown or len("; ".join((*shown, taken[0]))) < ASSUMPTION_LINES * width - _ROOM):
         shown.append(taken.pop(0))
     if shown:
         more = f"; and {len(taken)} more (`--full`)" if taken else ""
         yield from wrap_lines(f"{ASSUMPTIONS}: {'; '.join(shown)}{more}.", width, 0, 2)
-    if said.phases:
-        path = "" if said.on_the_way else ", `--path` for the rollout order"
+    if summary.phases:
+        path = "" if summary.on_the_way else ", `--path` for the rollout order"
         yield from wrap_lines(f"{ESTIMATES} Use `--full` for sources and reasons{path}.", width, 0, 2)
 
 
-def _sources_and_assumptions(said: PlanSummary, width: int) -> Iterator[str]:
-    for step in (step for phase in said.phases for step in (*phase.steps, *phase.instead) if step.source):
+def _sources_and_assumptions(summary: PlanSummary, width: int) -> Iterator[str]:
+    for step in (step for phase in summary.phases for step in (*phase.steps, *phase.instead) if step.source):
         yield from wrap_lines(f"Sources for step {step.label}: {step.source}", width, 0, 2)
-    if said.ordinary:
+    if summary.assumptions:
         yield ASSUMPTIONS
-        yield from _listed(said.ordinary, width)
-    if said.phases:
+        yield from _listed(summary.assumptions, width)
+    if summary.phases:
         yield ESTIMATES

@@ -53,7 +53,7 @@ class StepLines(NamedTuple):
     get_it: str
     cost: str
     otherwise: str
-    asked_by: tuple[RequirementLines, ...]
+    required_by: tuple[RequirementLines, ...]
     fixable: bool = False
     """Whether the plan can continue if a check finds an unexpected value."""
 
@@ -75,7 +75,7 @@ class WayLines(NamedTuple):
 class Obstruction(NamedTuple):
     """A clause from the smallest set that cannot all be met, and the facts that block it."""
 
-    ground: RequirementLines
+    requirement: RequirementLines
     facts: tuple[str, ...]
 
 
@@ -94,14 +94,14 @@ class Page(NamedTuple):
 
     name: str
     asked: str
-    standings: tuple[BeforeAndAfter, ...]
+    levels_by_issuer: tuple[BeforeAndAfter, ...]
     now: tuple[str, ...]
     answer: str
     changes: tuple[str, ...]
     first: tuple[StepLines, ...]
     ways: tuple[WayLines, ...]
     unknown_facts_note: str
-    minding: tuple[RequirementLines, ...]
+    duties: tuple[RequirementLines, ...]
     others: str
     core_reason: str
     core: tuple[Obstruction, ...]
@@ -125,18 +125,18 @@ def page_of(planned: Planned) -> Page:
     whom = f" for {', '.join(plan.issuers)}" if plan.issuers else ""
     as_of, known = day_in_words(planned.as_of), day_in_words(planned.known)
     first = plan.ways[0] if plan.ways else None
-    looks = sum(len(step.items) or 1 for step in first.steps if step.kind == "look") if first is not None else 0
+    unknown_facts = sum(len(step.items) or 1 for step in first.steps if step.kind == "look") if first is not None else 0
     return Page(
         name=printable(plan.deployment.name),
         asked=f"target: {plan.level.word} support{whom} on {as_of}, with policy data as of {known}",
-        standings=tuple(_standings(plan.now, first.verdicts if first is not None else plan.now)),
-        now=tuple(_standing(verdict) for verdict in plan.now if verdict.applies),
+        levels_by_issuer=tuple(_levels_by_issuer(plan.now, first.verdicts if first is not None else plan.now)),
+        now=tuple(_level_line(verdict) for verdict in plan.now if verdict.applies),
         answer=_answer(plan, planned.certain),
         changes=tuple(_title(step) for step in first.steps if step.kind == "change") if first is not None else (),
         first=tuple(_step(step, number) for number, step in enumerate(plan.first, 1)),
         ways=tuple(_way(way, first) for way in plan.ways),
-        unknown_facts_note=_unknown_facts_note(first, looks),
-        minding=tuple(requirement_lines_of(duty) for duty in plan.minding),
+        unknown_facts_note=_unknown_facts_note(first, unknown_facts),
+        duties=tuple(requirement_lines_of(duty) for duty in plan.duties),
         others=_others(plan),
         core_reason=_core_reason(plan),
         core=tuple(_obstruction(blocker, not plan.ways) for blocker in plan.core),
@@ -149,19 +149,19 @@ IDENTIFYING_FIELDS = ("workload.product", "workload.release", "cluster.service",
 """The fields that identify a deployment. If one of them turns out differently, the whole plan is invalid."""
 
 
-def _unknown_facts_note(way: Alternative | None, looks: int) -> str:
-    if way is None or not looks:
+def _unknown_facts_note(way: Alternative | None, unknown_facts: int) -> str:
+    if way is None or not unknown_facts:
         return ""
-    told = f"the plan relies on {counted(looks, 'unknown fact')}; check these first, because they may change the plan"
+    note = f"the plan relies on {counted(unknown_facts, 'unknown fact')}; check these first, because they may change the plan"
     runs = [step.field for step in way.steps if step.kind == "look" and step.field in IDENTIFYING_FIELDS]
-    return told + (f". The installed software is not known ({', '.join(runs)}): find that out first and plan again" if runs else "")
+    return note + (f". The installed software is not known ({', '.join(runs)}): find that out first and plan again" if runs else "")
 
 
-def _standing(verdict: Verdict) -> str:
+def _level_line(verdict: Verdict) -> str:
     return f"{verdict.issuer}: {answer(verdict)}"
 
 
-def _standings(before: Sequence[Verdict], after: Sequence[Verdict]) -> Iterator[BeforeAndAfter]:
+def _levels_by_issuer(before: Sequence[Verdict], after: Sequence[Verdict]) -> Iterator[BeforeAndAfter]:
     for verdict, then in zip(before, after, strict=True):
         if verdict.applies or then.applies:
             yield BeforeAndAfter(
@@ -200,10 +200,10 @@ def _others(plan: Plan) -> str:
     if not more:
         return (
             "no alternative has the same cost"
-            if plan.all_told
+            if plan.all_listed
             else "alternatives at the same cost may exist; the search was not exhaustive"
         )
-    return f"{counted(more, 'alternative')} at the same cost" + ("" if plan.all_told else "; there may be more")
+    return f"{counted(more, 'alternative')} at the same cost" + ("" if plan.all_listed else "; there may be more")
 
 
 def _core_reason(plan: Plan) -> str:
@@ -221,7 +221,7 @@ def _these(core: Sequence[Blocked]) -> str:
 
 
 def _way(way: Alternative, first: Alternative | None) -> WayLines:
-    after = tuple(_standing(verdict) for verdict in way.verdicts if verdict.applies)
+    after = tuple(_level_line(verdict) for verdict in way.verdicts if verdict.applies)
     differs = tuple(_title(step) for step in way.steps if first is not None and way is not first and not _has(first, step))
     return WayLines(
         cost=_price(way.price, way.cost),
@@ -250,7 +250,7 @@ def _step(step: Step, number: int) -> StepLines:
         get_it=collect(step.field) if step.kind in ("look", "first") else "",
         cost=_price(step.price, step.cost) if step.kind != "choose" else "included in the step above",
         otherwise=_otherwise(step) if look else "",
-        asked_by=tuple(requirement_lines_of(requirement) for requirement in step.needed) if step.kind != "first" else (),
+        required_by=tuple(requirement_lines_of(requirement) for requirement in step.needed) if step.kind != "first" else (),
         fixable=look and step.otherwise is not None and step.field not in LISTINGS,
     )
 
@@ -318,8 +318,8 @@ def _obstacle(obstacle: Obstacle) -> str:
     head = f"{obstacle.field}{of(obstacle.items)} is {value}: "
     later = ", ".join(f"{value_words(value)} (on {day_in_words(day)})" for value, day in obstacle.later[:_LATER_MAX])
     more = " and others" if len(obstacle.later) > _LATER_MAX else ""
-    told = f"; not yet released: {later}{more}" if later else ""
-    return head + (obstacle.why or f"it can be changed to {either(obstacle.could_be)}") + told
+    note = f"; not yet released: {later}{more}" if later else ""
+    return head + (obstacle.why or f"it can be changed to {either(obstacle.could_be)}") + note
 
 
 DUTIES_HEADING = "During this work, the customer"
@@ -342,8 +342,8 @@ def _price(price: Price, cost: int) -> str:
 
 
 def _parts(price: Price) -> str:
-    told = [f"{name} {points}" for name, points in price._asdict().items() if points]
-    return ", ".join(told) or "nothing"
+    parts = [f"{name} {points}" for name, points in price._asdict().items() if points]
+    return ", ".join(parts) or "nothing"
 
 
 def done_words(does: str, field: str, value: Value | _Absent) -> str:

@@ -92,8 +92,8 @@ class Cache:
         in_force, set_aside = calendar.in_force(documents, as_of, known)
         name = f"{folder.name}-{fingerprint((in_force, [left_out for left_out, _ in set_aside]))}"
         form = self._forms.get((entries, name))
-        if form is None and (kept := _load_compiled(entries, name)):
-            form = kept[0]._replace(pack=_with_topic_rules(kept[0].pack, kept[1], entries, folder))
+        if form is None and (cached := _load_compiled(entries, name)):
+            form = cached[0]._replace(pack=_with_topic_rules(cached[0].pack, cached[1], entries, folder))
         elif form is None:
             whole = whole or self.whole(folder)
             form = compile_pack(select(whole, documents, as_of, known)._replace(matrices=whole.matrices, set_aside=()))
@@ -105,8 +105,8 @@ class Cache:
     def whole(self, folder: Path) -> Pack:
         """Return a pack with all its dates and without examples."""
         entries, name = self.entries((folder,)), f"{folder.name}-whole"
-        if kept := entries.load(name):
-            return _with_topic_rules(kept[0], kept[1], entries, folder)
+        if cached := entries.load(name):
+            return _with_topic_rules(cached[0], cached[1], entries, folder)
         pack = packs.load_pack(folder, examples=False)
         if self.folder is not None and pack.topic_rules:
             entries.save(f"{folder.name}-topics", _pickled_rules(pack))
@@ -123,10 +123,10 @@ class Cache:
         """Return the stored heads of these packs in folder order, or `None` if they were not used together before."""
         entries = self.entries(folders)
         days = entries.load("heads")
-        kept = _load_compiled(entries, _heads_name(days, as_of, known)) if isinstance(days, Calendar) else None
-        if kept is None:
+        cached = _load_compiled(entries, _heads_name(days, as_of, known)) if isinstance(days, Calendar) else None
+        if cached is None:
             return None
-        questions, (heads, dated) = kept
+        questions, (heads, dated) = cached
         for place, calendar in dated.items():
             heads[place] = heads[place]._replace(pack=heads[place].pack._replace(set_aside=calendar.in_force((), as_of, known)[1]))
         return Heads(tuple(heads), questions)

@@ -73,28 +73,28 @@ def classes_read(conditions: Iterable[Condition], matrices: Mapping[str, Matrix]
 
 def classes_of(field: str, atoms: Iterable[Atom]) -> Classes:
     """Return the classes that these atoms make of the values of the field."""
-    asked = tuple(dict.fromkeys(atoms))
-    numbers: dict[tuple[int, ...], int] = {(1,) * len(asked): UNKNOWN_CLASS}
+    distinct_atoms = tuple(dict.fromkeys(atoms))
+    numbers: dict[tuple[int, ...], int] = {(1,) * len(distinct_atoms): UNKNOWN_CLASS}
 
     def number(truths: Iterable[int]) -> int:
         return numbers.setdefault(tuple(truths), len(numbers))
 
     kind = FIELDS[field].kind
-    absent = number(int(holds(atom, ABSENT)) for atom in asked)
-    named = {value: number(int(holds(atom, value)) for atom in asked) for value in _named(field, asked)}
+    absent = number(int(holds(atom, ABSENT)) for atom in distinct_atoms)
+    named = {value: number(int(holds(atom, value)) for atom in distinct_atoms) for value in _named(field, distinct_atoms)}
     below: list[tuple[Any, bool, int]] = []
     if kind == "boolean":
-        unordered = other = number(int(holds(atom, False)) for atom in asked)
+        unordered = other = number(int(holds(atom, False)) for atom in distinct_atoms)
     elif kind in ("integer", "date"):
-        *below, (_, _, other) = _ranges(field, asked, number)
+        *below, (_, _, other) = _ranges(field, distinct_atoms, number)
         unordered = other
     else:
-        unordered = other = number(2 if isinstance(atom, Present) else int(isinstance(atom, Order)) for atom in asked)
+        unordered = other = number(2 if isinstance(atom, Present) else int(isinstance(atom, Order)) for atom in distinct_atoms)
         if kind == "version":
-            *below, (_, _, other) = _ranges(field, asked, number)
+            *below, (_, _, other) = _ranges(field, distinct_atoms, number)
         else:
             named = {value: found for value, found in named.items() if found != other}
-    truths = {atom: tuple(truths[place] for truths in numbers) for place, atom in enumerate(asked)}
+    truths = {atom: tuple(truths[place] for truths in numbers) for place, atom in enumerate(distinct_atoms)}
     return Classes(
         field=field, size=len(numbers), absent=absent, named=named, unordered=unordered, below=tuple(below), other=other, truths=truths
     )

@@ -348,9 +348,13 @@ class Calendar(NamedTuple):
     known: tuple[str, ...]
     asking: tuple[tuple[str, str], ...] = ()
 
-    def in_force(self, asked: Sequence[str], as_of: str, known: str) -> tuple[tuple[str, ...], tuple[tuple[str, str], ...]]:
+    def in_force(self, document_ids: Sequence[str], as_of: str, known: str) -> tuple[tuple[str, ...], tuple[tuple[str, str], ...]]:
         """Return which of the asked documents (all when empty) are in force, and the other documents and clauses with the reason."""
-        reasons = [(document.id, document.set_aside(as_of, known)) for document in self.documents if not asked or document.id in asked]
+        reasons = [
+            (document.id, document.set_aside(as_of, known))
+            for document in self.documents
+            if not document_ids or document.id in document_ids
+        ]
         in_force = tuple(name for name, reason in reasons if reason is None)
         reasons += [(clause, _set_aside(dates, as_of)) for clause, document, dates in self.clauses if document in in_force]
         if as_of == NO_DATE:
@@ -426,11 +430,11 @@ def digest_of(clause: Clause, matrices: tuple[Matrix, ...]) -> str:
     """
     from hashlib import sha256
 
-    asked = matrices_read(clause)
+    matrix_ids = matrices_read(clause)
     tables = [
         (matrix.id, matrix.columns, matrix.unlisted, matrix.lapses, [(row.cells, row.listed, row.dates) for row in matrix.rows])
         for matrix in matrices
-        if matrix.id in asked
+        if matrix.id in matrix_ids
     ]
     precedence = [(other.clause, other.rule) for other in clause.yields_to]
     meaning = (clause.kind, clause.applies, clause.requires, clause.caps, clause.citation.words, clause.dates, precedence, tables)
@@ -459,9 +463,9 @@ _FIELDS_IN: dict[int, tuple[Condition, tuple[Matrix, ...], tuple[str, ...]]] = {
 
 def fields_in(condition: Condition | None, matrices: tuple[Matrix, ...]) -> tuple[str, ...]:
     """Return the fields and listings that a condition reads, in order and possibly repeated."""
-    kept = _FIELDS_IN.get(id(condition))
-    if kept is not None and kept[1] is matrices:
-        return kept[2]
+    cached = _FIELDS_IN.get(id(condition))
+    if cached is not None and cached[1] is matrices:
+        return cached[2]
     match condition:
         case Is() | Order() | Present():
             found: tuple[str, ...] = (condition.field,)

@@ -39,7 +39,7 @@ WORDS_MAX = 12
 def parse_pack(head: Node, clause_files: Iterable[Node], matrix_files: Iterable[Node], problems: Problems) -> Pack | None:
     """Return the pack, adding any errors to `problems`. It must not be used if there are any."""
     if not isinstance(head, Table):
-        problems.say("a pack file must be a mapping", head.place, "start with `pack: NAME`")
+        problems.add("a pack file must be a mapping", head.place, "start with `pack: NAME`")
         return None
     known_keys(head, ("pack", "issuer", "subject", "life_cycle", "revision", "tiers", "documents"), problems)
     tiers = tuple(_tier(entry, problems) for entry in tables_of(head, "tiers", problems))
@@ -75,12 +75,12 @@ def _is_life_cycle(head: Table, problems: Problems) -> bool:
 
 def _clause_file(file: Node, documents: dict[str, Document], clauses: list[Clause], no_rules: list[NoRule], problems: Problems) -> None:
     if not isinstance(file, Table):
-        problems.say("a clause file must be a mapping", file.place, "start with `document: NAME`")
+        problems.add("a clause file must be a mapping", file.place, "start with `document: NAME`")
         return
     known_keys(file, ("document", "applies", "clauses", "no_rule"), problems)
     document = text_of(file, "document", problems)
     if document and document not in documents:
-        problems.say(f"unknown document `{document}`", file.place, near(document, documents, "documents are defined in `pack.yaml`"))
+        problems.add(f"unknown document `{document}`", file.place, near(document, documents, "documents are defined in `pack.yaml`"))
     confidence = documents[document].confidence if document in documents else "full"
     scope = file.get("applies")
     shared = parse_condition(scope, problems) if scope is not None else None
@@ -126,7 +126,7 @@ def _document(entry: Table, problems: Problems) -> Document:
     for key in ("published", "not_before", "retrieved", "replaced"):
         written = entry.get(key)
         if isinstance(written, Scalar) and not _is_date(written.text):
-            problems.say(f"`{written.text}` is not a date", written.place, "write YYYY-MM-DD, YYYY-MM or YYYY")
+            problems.add(f"`{written.text}` is not a date", written.place, "write YYYY-MM-DD, YYYY-MM or YYYY")
     return Document(
         id=text_of(entry, "id", problems),
         title=text_of(entry, "title", problems),
@@ -150,7 +150,7 @@ def _effective(entry: Table, problems: Problems) -> Dates:
     if written is None:
         return UNDATED
     if not isinstance(written, Table):
-        problems.say(
+        problems.add(
             "`effective` must be a mapping", written.place, "write `effective: {from: 2026-01-01, until: 2026-12-31}`, or one of them"
         )
         return UNDATED
@@ -164,13 +164,13 @@ def _dates(entry: Table, problems: Problems) -> Dates:
     for key in ("from", "until", "published", "withdrawn"):
         written = optional_text(entry, key)
         if written is not None and not is_date(written):
-            problems.say(f"`{written}` is not a date", place_of(entry, key), "write YYYY-MM-DD, for example 2026-01-31")
+            problems.add(f"`{written}` is not a date", place_of(entry, key), "write YYYY-MM-DD, for example 2026-01-31")
             written = None
         found.append(written)
     since, until, published, withdrawn = found
     for key, first, last in (("until", since, until), ("withdrawn", published, withdrawn)):
         if first is not None and last is not None and last < first:
-            problems.say(f"`{last}` is before `{first}`", place_of(entry, key), "a period cannot end before it begins")
+            problems.add(f"`{last}` is before `{first}`", place_of(entry, key), "a period cannot end before it begins")
     return Dates(since=since, until=until, published=published, withdrawn=withdrawn) if any(found) else UNDATED
 
 
@@ -199,15 +199,15 @@ def _clause(entry: Table, document: str, confidence: str, scope: Condition | Non
     kind = _one_of(entry, "kind", KINDS, problems)
     for key in _NEEDED.get(kind, ()):
         if entry.get(key) is None:
-            problems.say(f"a {kind} needs `{key}`", entry.place, f"add `{key}:` to this clause")
+            problems.add(f"a {kind} needs `{key}`", entry.place, f"add `{key}:` to this clause")
     words, level_words = text_of(entry, "words", problems), optional_text(entry, "level_words") or ""
     for key, length in (("words", len(words.split())), ("level_words", len(level_words.split()))):
         if length > WORDS_MAX:
             message = f"a quotation of {length} words; at most {WORDS_MAX} are allowed"
-            problems.say(message, place_of(entry, key), "quote the words that state the rule")
+            problems.add(message, place_of(entry, key), "quote the words that state the rule")
     applies, requires = entry.get("applies"), entry.get("requires")
     if applies is None and scope is None:
-        problems.say("a clause needs `applies`", entry.place, "write the condition, here or for the whole document, or `applies: always`")
+        problems.add("a clause needs `applies`", entry.place, "write the condition, here or for the whole document, or `applies: always`")
     own = [scope] if scope is not None else []
     own += [parse_condition(applies, problems)] if applies is not None else []
     return Clause(
@@ -256,12 +256,12 @@ def _offer(entry: Table, problems: Problems) -> Offer | None:
     if written is None:
         return None
     if not isinstance(written, Table):
-        problems.say("`offer` must be a mapping", written.place, "write `offer: {name: ..., lifts: [CLAUSE], bought: {FIELD: VALUE}}`")
+        problems.add("`offer` must be a mapping", written.place, "write `offer: {name: ..., lifts: [CLAUSE], bought: {FIELD: VALUE}}`")
         return None
     known_keys(written, ("name", "lifts", "bought", "included"), problems)
     bought = written.get("bought")
     if bought is None:
-        problems.say("`bought` is missing", written.place, "write the condition: `bought: {FIELD: VALUE}`")
+        problems.add("`bought` is missing", written.place, "write the condition: `bought: {FIELD: VALUE}`")
     condition = parse_condition(bought, problems) if bought is not None else Always(UNKNOWN)
     name, lifts = text_of(written, "name", problems), tuple(texts_of(written, "lifts", problems))
     return Offer(name, lifts, condition, included=optional_text(written, "included") or "")
@@ -272,7 +272,7 @@ def template_of(entry: Table, key: str, problems: Problems) -> str:
     text = optional_text(entry, key) or ""
     for place in unknown_placeholders(text):
         hint = near(place, (*FIELDS, *PLACEHOLDERS), f"use a field, or one of {', '.join(PLACEHOLDERS)}")
-        problems.say(f"`{{{place}}}` is not a known placeholder", place_of(entry, key), hint)
+        problems.add(f"`{{{place}}}` is not a known placeholder", place_of(entry, key), hint)
     return text
 
 
@@ -286,7 +286,7 @@ def _case_conditions(entry: Table, key: str, problems: Problems) -> tuple[str, .
     names = texts_of(entry, key, problems)
     for name in names:
         if name not in CASE_CONDITIONS:
-            problems.say(
+            problems.add(
                 f"unknown case condition `{name}`",
                 place_of(entry, key),
                 near(name, CASE_CONDITIONS, f"known conditions: {', '.join(CASE_CONDITIONS)}"),
@@ -300,13 +300,13 @@ def examples_of(entry: Table, problems: Problems) -> tuple[Example, ...]:
     if written is None:
         return ()
     if not isinstance(written, Table):
-        problems.say("`examples` must be a mapping", written.place, "write `holds:`, `fails:` and `unknown:`, each a list of deployments")
+        problems.add("`examples` must be a mapping", written.place, "write `holds:`, `fails:` and `unknown:`, each a list of deployments")
         return ()
     known_keys(written, ("holds", "fails", "unknown", "not-applicable"), problems)
     found: list[Example] = []
     for kind, node in written.pairs:
         if not isinstance(node, Items):
-            problems.say(f"`{kind.text}` must be a list of deployments", node.place, "write `- {field: value, ...}`")
+            problems.add(f"`{kind.text}` must be a list of deployments", node.place, "write `- {field: value, ...}`")
             continue
         found.extend(example_of(kind.text, item, problems) for item in node.items)
     return tuple(found)
@@ -319,7 +319,7 @@ def example_of(kind: str, node: Node, problems: Problems) -> Example:
     days = {key: optional_text(node, key) for key in ("as_of", "known")}
     for key, day in days.items():
         if day is not None and not is_date(day):
-            problems.say(f"`{day}` is not a date", place_of(node, key), "write YYYY-MM-DD, for example 2026-01-31")
+            problems.add(f"`{day}` is not a date", place_of(node, key), "write YYYY-MM-DD, for example 2026-01-31")
     facts = node._replace(pairs=[pair for pair in node.pairs if pair[0].text not in days])
     return Example(kind=kind, deployment=facts, place=node.place, as_of=days["as_of"], known=days["known"])
 
@@ -335,7 +335,7 @@ def _matrices(
     sentences: list[tuple[str, str, str]] = []
     for file in files:
         if not isinstance(file, Table):
-            problems.say("a matrix file must be a mapping", file.place, "start with `matrix: NAME`")
+            problems.add("a matrix file must be a mapping", file.place, "start with `matrix: NAME`")
             continue
         known_keys(file, ("matrix", "document", "section", "words", "unlisted", "unlisted_why", "after_until", "columns", "rows"), problems)
         name, document = text_of(file, "matrix", problems), text_of(file, "document", problems)
@@ -368,7 +368,7 @@ def _row(entry: Table, columns: list[str], problems: Problems) -> tuple[Row, lis
             continue
         test = parse_test(column, written, problems)
         if not isinstance(test, Is | Order | Present):
-            problems.say("a cell must contain a single test", written.place, "write a value, a list of values, or one operator")
+            problems.add("a cell must contain a single test", written.place, "write a value, a list of values, or one operator")
             test = Present(column)
         cells.append(test)
     row = Row(

@@ -21,7 +21,7 @@ def parse_choices(file: Table, problems: Problems) -> list[Choices]:
 def _choices(entry: Table, problems: Problems) -> Choices:
     field = field_of(entry, problems)
     if sum(entry.get(key) is not None for key in _LISTS) > 1:
-        problems.say("`options`, `values` and `families` are mutually exclusive", entry.place, "keep one of them")
+        problems.add("`options`, `values` and `families` are mutually exclusive", entry.place, "keep one of them")
     return Choices(
         field=field,
         when=parse_scope(entry, "when", problems),

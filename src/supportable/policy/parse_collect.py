@@ -41,7 +41,7 @@ def _way(entry: Table, platforms: Mapping[str, Condition], problems: Problems) -
     known_keys(entry, ("how", "platform", "when", "read_by"), problems)
     when, platform = parse_scope(entry, "when", problems), optional_text(entry, "platform")
     if platform and platform not in platforms:
-        problems.say(
+        problems.add(
             f"unknown platform `{platform}`", place_of(entry, "platform"), near(platform, platforms, f"one of {', '.join(platforms)}")
         )
     return CollectionMethod(

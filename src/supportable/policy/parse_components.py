@@ -48,7 +48,7 @@ def parse_third_party_products(file: Table, problems: Problems) -> list[Product]
         name, noun, maker, issuer = (optional_text(entry, key) or "" for key in ("name", "noun", "maker", "issuer"))
         aliases, kinds, shipped_by = (tuple(texts_of(entry, key, problems)) for key in ("aliases", "kinds", "shipped_by"))
         if not kinds or not (name or noun):
-            problems.say(
+            problems.add(
                 "a product needs a `name` and `kinds`", entry.place, "write `{id: acme-shield, name: Acme Shield, kinds: antivirus}`"
             )
         fact, when, implies = _facts(entry, "fact", problems), _condition(entry, "when", problems), _facts(entry, "implies", problems)
@@ -69,7 +69,7 @@ def check_product_kinds(files: Iterable[Table], problems: Problems) -> None:
 def _id(entry: Table, problems: Problems) -> str:
     text = text_of(entry, "id", problems)
     if text != slug(text):
-        problems.say("an `id` must be lower-case words joined by hyphens", place_of(entry, "id"), f"write `{slug(text)}`")
+        problems.add("an `id` must be lower-case words joined by hyphens", place_of(entry, "id"), f"write `{slug(text)}`")
     return text
 
 
@@ -80,5 +80,5 @@ def _condition(entry: Table, key: str, problems: Problems) -> Condition | None:
 def _facts(entry: Table, key: str, problems: Problems) -> FieldValues:
     facts = {} if entry.get(key) is None else facts_of(entry, key, problems)
     for name in (name for name in facts if FIELDS[name].listing not in (None, "nodes")):
-        problems.say(f"`{name}` is not allowed in `{key}`", place_of(entry, key), "use topics, or fields of the deployment and its nodes")
+        problems.add(f"`{name}` is not allowed in `{key}`", place_of(entry, key), "use topics, or fields of the deployment and its nodes")
     return facts

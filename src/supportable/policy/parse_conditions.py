@@ -38,13 +38,13 @@ def parse_condition(node: Node, problems: Problems) -> Condition:
     if isinstance(node, Scalar):
         if node.text in ("always", "never"):
             return Always(TRUE if node.text == "always" else FALSE)
-        problems.say(f"`{node.text}` is not a condition", node.place, "write `{field: value}`, `always` or `never`")
+        problems.add(f"`{node.text}` is not a condition", node.place, "write `{field: value}`, `always` or `never`")
         return NEVER
     if isinstance(node, Items):
-        problems.say("a list is not a condition", node.place, "write `all: [...]` or `any: [...]`")
+        problems.add("a list is not a condition", node.place, "write `all: [...]` or `any: [...]`")
         return NEVER
     if not node.pairs:
-        problems.say("the condition is empty", node.place, "write `always` if that is intended")
+        problems.add("the condition is empty", node.place, "write `always` if that is intended")
         return NEVER
     parts = tuple(_form(key, value, problems) for key, value in node.pairs)
     return parts[0] if len(parts) == 1 else All(parts)
@@ -56,7 +56,7 @@ def _form(key: Scalar, node: Node, problems: Problems) -> Condition:
         return form(node, problems)
     if key.text in FIELDS:
         return parse_test(key.text, node, problems)
-    problems.say(f"unknown field `{key.text}`", key.place, near(key.text, [*FIELDS, *_FORMS], "All fields: `supportable facts --fields`"))
+    problems.add(f"unknown field `{key.text}`", key.place, near(key.text, [*FIELDS, *_FORMS], "All fields: `supportable facts --fields`"))
     return NEVER
 
 
@@ -73,7 +73,7 @@ def parse_test(field: str, node: Node, problems: Problems) -> Condition:
             if bound and bound[0] is not ABSENT:
                 parts.append(Order(field, key.text, bound[0]))
             elif bound:
-                problems.say("`none` cannot be compared by order", value.place, "compare with a value")
+                problems.add("`none` cannot be compared by order", value.place, "compare with a value")
         elif key.text in ("is", "one_of"):
             parts.append(Is(field, _values(field, value.items if isinstance(value, Items) else [value], problems)))
         elif key.text in ("is_not", "none_of"):
@@ -83,7 +83,7 @@ def parse_test(field: str, node: Node, problems: Problems) -> Condition:
         elif key.text == "present" and isinstance(value, Scalar) and value.text in ("true", "false"):
             parts.append(Present(field) if value.text == "true" else Not(Present(field)))
         else:
-            problems.say(
+            problems.add(
                 f"unknown operator `{key.text}`", key.place, near(key.text, _OPERATOR_WORDS, f"operators: {', '.join(_OPERATOR_WORDS)}")
             )
     if not parts:
@@ -103,7 +103,7 @@ def _of_families(field: str, node: Node, problems: Problems) -> Condition:
         if text in known:
             parts.append(Order(field, "at_least", FIELDS[field].family(text)[0]))
         else:
-            problems.say(f"`{text}` is not a family of `{field}`", name.place, near(text, known, f"families: {', '.join(known) or 'none'}"))
+            problems.add(f"`{text}` is not a family of `{field}`", name.place, near(text, known, f"families: {', '.join(known) or 'none'}"))
     return parts[0] if len(parts) == 1 else Any(tuple(parts)) if parts else NEVER
 
 
@@ -112,7 +112,7 @@ def parse_scope(entry: Table, key: str, problems: Problems) -> Condition:
     node = entry.get(key)
     condition = Always(TRUE) if node is None else parse_condition(node, problems)
     if node is not None and any(isinstance(part, (Every, Some, Same, Count, InMatrix)) for part in walk(condition)):
-        problems.say(f"`{key}` is evaluated for one node at a time", node.place, "use the field directly: `{nodes.virtual: true}`")
+        problems.add(f"`{key}` is evaluated for one node at a time", node.place, "use the field directly: `{nodes.virtual: true}`")
     return condition
 
 
@@ -125,7 +125,7 @@ def parse_topics(node: Node | None, problems: Problems) -> tuple[str, ...]:
             found.append(USES + text)
         else:
             known = (topic.removeprefix(USES) for topic in TOPICS)
-            problems.say(f"unknown topic `{text}`", name.place, near(text, known, "a vocabulary defines it under `topics:`"))
+            problems.add(f"unknown topic `{text}`", name.place, near(text, known, "a vocabulary defines it under `topics:`"))
     return tuple(found)
 
 
@@ -138,12 +138,12 @@ def _values(field: str, nodes: list[Node], problems: Problems) -> tuple[Value | 
     found: list[Value | _Absent] = []
     for node in nodes:
         if not isinstance(node, Scalar):
-            problems.say(f"`{field}` must be compared with plain values", node.place)
+            problems.add(f"`{field}` must be compared with plain values", node.place)
             continue
         try:
             found.append(FIELDS[field].parse(node.text))
         except ValueError as error:
-            problems.say(
+            problems.add(
                 str(error),
                 node.place,
                 near(node.text, FIELDS[field].values, f"values of `{field}`: {', '.join(FIELDS[field].values) or FIELDS[field].kind}"),
@@ -154,7 +154,7 @@ def _values(field: str, nodes: list[Node], problems: Problems) -> tuple[Value | 
 def _joined(make: Callable[[tuple[Condition, ...]], Condition]) -> Callable[[Node, Problems], Condition]:
     def form(node: Node, problems: Problems) -> Condition:
         if not isinstance(node, Items) or not node.items:
-            problems.say("`all` and `any` take a list of conditions", node.place, "write `all: [{field: value}, ...]`")
+            problems.add("`all` and `any` take a list of conditions", node.place, "write `all: [{field: value}, ...]`")
             return NEVER
         return make(tuple(parse_condition(part, problems) for part in node.items))
 
@@ -168,13 +168,13 @@ def _quantified(node: Node, problems: Problems, word: str) -> tuple[str, Conditi
     for key, value in pairs:
         if key.text == "if_empty" and word == "every":
             if not isinstance(value, Scalar) or value.text not in IF_EMPTY:
-                problems.say("`if_empty` must be `holds`, `fails` or `unknown`", value.place)
+                problems.add("`if_empty` must be `holds`, `fails` or `unknown`", value.place)
             else:
                 if_empty = IF_EMPTY[value.text]
         else:
             rest.append((key, value))
     if len(rest) != 1 or rest[0][0].text not in LISTINGS:
-        problems.say(
+        problems.add(
             f"`{word}` takes one listing and a condition",
             node.place,
             f"write `{word}: {{nodes: {{...}}}}`; listings: {', '.join(LISTINGS)}",
@@ -196,7 +196,7 @@ def _some(node: Node, problems: Problems) -> Condition:
 def _same(node: Node, problems: Problems) -> Condition:
     if not isinstance(node, Scalar) or node.text not in FIELDS or FIELDS[node.text].listing is None:
         text = node.text if isinstance(node, Scalar) else ""
-        problems.say(
+        problems.add(
             "`same` takes a field of a listing",
             node.place,
             near(text, [name for name in FIELDS if FIELDS[name].listing], "for example `same: nodes.os.release`"),
@@ -214,19 +214,19 @@ def _count(node: Node, problems: Problems) -> Condition:
             if listing.text in LISTINGS and operator.text in OPERATORS and isinstance(bound, Scalar) and bound.text.isdigit():
                 parts.append(Count(listing.text, operator.text, int(bound.text)))
             else:
-                problems.say(
+                problems.add(
                     "`count` takes a listing, an operator and a whole number", operator.place, "write `count: {nodes: {at_most: 16}}`"
                 )
     if not parts:
         hint = "write `count: {nodes: {at_most: 16}}`, or `count: {nodes: odd}`"
-        problems.say("`count` takes a listing, an operator and a whole number", node.place, hint)
+        problems.add("`count` takes a listing, an operator and a whole number", node.place, hint)
         return NEVER
     return parts[0] if len(parts) == 1 else All(tuple(parts))
 
 
 def _in_matrix(node: Node, problems: Problems) -> Condition:
     if not isinstance(node, Scalar):
-        problems.say("`in_matrix` takes the name of a matrix", node.place)
+        problems.add("`in_matrix` takes the name of a matrix", node.place)
         return NEVER
     return InMatrix(node.text)
 

@@ -26,10 +26,10 @@ def parse_defaults(file: Table, problems: Problems) -> list[Default]:
 def _default(entry: Table, problems: Problems) -> Default:
     question, if_so = optional_text(entry, "question") or "", optional_text(entry, "if_so") or ""
     if if_so and not question:
-        problems.say("`if_so` needs a `question`", place_of(entry, "if_so"), "write the question that checks the assumption")
+        problems.add("`if_so` needs a `question`", place_of(entry, "if_so"), "write the question that checks the assumption")
     doubted = texts_of(entry, "ask_for", problems)
     if entry.get("builds") is not None and not doubted:
-        problems.say(
+        problems.add(
             "`builds` needs `ask_for`", place_of(entry, "builds"), "list the update fields that must not be assumed when a build is known"
         )
     return Default(
@@ -52,11 +52,11 @@ def _assumed(entry: Table, problems: Problems) -> Iterator[tuple[str, Usual]]:
     for key, node in pairs_of(entry, "assume", problems):
         if key.text in LISTINGS:
             if key.text == "nodes" or not isinstance(node, Scalar) or node.text != "none":
-                problems.say(f"this cannot be assumed for `{key.text}`", node.place, "a listing other than `nodes` can be assumed `none`")
+                problems.add(f"this cannot be assumed for `{key.text}`", node.place, "a listing other than `nodes` can be assumed `none`")
             yield key.text, (ABSENT,)
         elif is_field(key.text, key.place, problems):
             if FIELDS[key.text].listing not in (None, "nodes"):
-                problems.say(f"`{key.text}` cannot be assumed", key.place, "defaults are about the deployment and its nodes")
+                problems.add(f"`{key.text}` cannot be assumed", key.place, "defaults are about the deployment and its nodes")
             yield key.text, _usual(key.text, node, problems)
 
 
@@ -72,7 +72,7 @@ def _range(field: str, node: Table, problems: Problems) -> Usual:
     known_keys(node, ("from", "to"), problems)
     first, last = (number_of(node, key, problems) if required_scalar(node, key, problems) else 0 for key in ("from", "to"))
     if FIELDS[field].kind != "integer" or abs(last - first) > RANGE_MAX:
-        problems.say(f"a range requires an integer field and can span at most {RANGE_MAX}", node.place, "list the values")
+        problems.add(f"a range requires an integer field and can span at most {RANGE_MAX}", node.place, "list the values")
         return ()
     step = 1 if first <= last else -1
     return tuple(range(first, last + step, step))
@@ -84,7 +84,7 @@ def parse_fewest_nodes(file: Table, problems: Problems) -> list[NodeCount]:
     for entry in table_entries(file, "fewest_nodes", ("when", "nodes", "one_for_each"), problems):
         field = field_of(entry, problems, "one_for_each") if entry.get("one_for_each") else ""
         if field and (FIELDS[field].kind != "integer" or FIELDS[field].listing):
-            problems.say(f"`{field}` is not an integer field of the whole deployment", place_of(entry, "one_for_each"))
+            problems.add(f"`{field}` is not an integer field of the whole deployment", place_of(entry, "one_for_each"))
         nodes = number_of(entry, "nodes", problems) if required_scalar(entry, "nodes", problems) else 0
         found.append(NodeCount(parse_scope(entry, "when", problems), nodes, field))
     return found

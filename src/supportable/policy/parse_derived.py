@@ -30,7 +30,7 @@ def _rules(entry: Table, problems: Problems) -> Iterator[Rule]:
     why, usual, rank = text_of(entry, "why", problems), flag_of(entry, "usual", problems), number_of(entry, "rank", problems)
     for key, node in pairs:
         if FIELDS[key.text].listing not in _LISTINGS:
-            problems.say(f"`{key.text}` cannot be derived", key.place, "derived facts are about the deployment and its nodes")
+            problems.add(f"`{key.text}` cannot be derived", key.place, "derived facts are about the deployment and its nodes")
         if not isinstance(node, Table):
             yield Rule(key.text, value_of(key.text, node, problems), tests, why, usual, None, rank)
             continue
@@ -38,7 +38,7 @@ def _rules(entry: Table, problems: Problems) -> Iterator[Rule]:
         source = field_of(node, problems, "value_of")
         if source and (not usual or FIELDS[source].listing or source not in dict(tests) or FIELDS[source].kind != FIELDS[key.text].kind):
             hint = "use a deployment-level field of the same kind that `when` tests, and add `usual: true`"
-            problems.say(f"the value of `{source}` cannot be copied", node.place, hint)
+            problems.add(f"the value of `{source}` cannot be copied", node.place, hint)
         yield Rule(key.text, ABSENT, tests, why, usual, source, rank)
 
 
@@ -46,7 +46,7 @@ def _tests(entry: Table, problems: Problems, *, of_node: bool) -> tuple[tuple[st
     """Return the parts of `when`, each with the one field that it tests. Fleets test a column at a time, so no part may mix fields."""
     node, before = entry.get("when"), len(problems)
     if node is None:
-        problems.say("`when` is missing", entry.place, "write the facts from which it follows")
+        problems.add("`when` is missing", entry.place, "write the facts from which it follows")
         return ()
     tests: dict[tuple[str, int | None], Condition] = {}
     for number, part in enumerate(conjuncts(parse_condition(node, problems))):
@@ -60,5 +60,5 @@ def _tests(entry: Table, problems: Problems, *, of_node: bool) -> tuple[tuple[st
             tests[key] = All((tests[key], test)) if key in tests else test
         elif len(problems) == before:
             hint = "write one entry for each alternative"
-            problems.say("each part of `when` must test one field of the deployment or of a node", place_of(entry, "when"), hint)
+            problems.add("each part of `when` must test one field of the deployment or of a node", place_of(entry, "when"), hint)
     return tuple((field, test) for (field, _), test in tests.items())

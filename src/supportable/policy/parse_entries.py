@@ -25,14 +25,14 @@ def number_of(entry: Table, key: str, problems: Problems, default: int = 0) -> i
     if isinstance(node, Scalar) and node.text.isascii() and node.text.isdecimal() and len(node.text) < 10:
         return int(node.text)
     if node is not None:
-        problems.say(f"`{key}` must be a whole number", node.place)
+        problems.add(f"`{key}` must be a whole number", node.place)
     return default
 
 
 def is_field(name: str, place: Place, problems: Problems) -> bool:
     """Return whether a field exists, reporting an unknown non-empty name."""
     if name and name not in FIELDS:
-        problems.say(f"unknown field `{name}`", place, near(name, FIELDS, "All fields: `supportable facts --fields`"))
+        problems.add(f"unknown field `{name}`", place, near(name, FIELDS, "All fields: `supportable facts --fields`"))
     return name in FIELDS
 
 
@@ -50,13 +50,13 @@ def fields_of(entry: Table, key: str, problems: Problems) -> tuple[str, ...]:
 def value_of(field: str, node: Node, problems: Problems) -> Value | _Absent:
     """Return one value of a field."""
     if not isinstance(node, Scalar):
-        problems.say(f"`{field}` takes one plain value here", node.place)
+        problems.add(f"`{field}` takes one plain value here", node.place)
         return ABSENT
     try:
         return FIELDS[field].parse(node.text)
     except ValueError as error:
         values = FIELDS[field].values
-        problems.say(str(error), node.place, near(node.text, values, f"values of `{field}`: {', '.join(values) or FIELDS[field].kind}"))
+        problems.add(str(error), node.place, near(node.text, values, f"values of `{field}`: {', '.join(values) or FIELDS[field].kind}"))
         return ABSENT
 
 
@@ -78,7 +78,7 @@ def pairs_of(entry: Table, key: str, problems: Problems) -> list[tuple[Scalar, N
     """Return the pairs of a required mapping from fields to values."""
     node = entry.get(key)
     if not isinstance(node, Table) or not node.pairs:
-        problems.say(f"`{key}` must be a mapping of fields to values", place_of(entry, key), f"write `{key}: {{nodes.virtual: false}}`")
+        problems.add(f"`{key}` must be a mapping of fields to values", place_of(entry, key), f"write `{key}: {{nodes.virtual: false}}`")
         return []
     return node.pairs
 
@@ -96,4 +96,4 @@ def check_placeholders(entry: Table, key: str, places: tuple[str, ...], problems
     for place in places:
         rest = rest.replace(f"{{{place}}}", "")
     if "{" in rest or "}" in rest:
-        problems.say(f"`{key}` has an unknown placeholder", place_of(entry, key), f"use {', '.join(f'{{{place}}}' for place in places)}")
+        problems.add(f"`{key}` has an unknown placeholder", place_of(entry, key), f"use {', '.join(f'{{{place}}}' for place in places)}")

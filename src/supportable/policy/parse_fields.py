@@ -27,15 +27,15 @@ def parse_field(key: Scalar, entry: Table, problems: Problems) -> Field:
     known_keys(entry, _FIELD_KEYS, problems)
     if not _FIELD.fullmatch(key.text) or key.text == "nodes.name":
         hint = f"write GROUP.some_words, where GROUP is one of {', '.join(GROUPS)}"
-        problems.say(f"`{key.text}` is not a valid field name", key.place, hint)
+        problems.add(f"`{key.text}` is not a valid field name", key.place, hint)
     kind = one_of(text_of(entry, "kind", problems), FIELD_KINDS, entry, "kind", problems)
     if kind and any(entry.get(name) is not None for name in ("values", "families", "like")) != (kind == "name"):
-        problems.say("a field has `values` if and only if its kind is `name`", entry.place, "write `kind: name` and `values: [one, two]`")
+        problems.add("a field has `values` if and only if its kind is `name`", entry.place, "write `kind: name` and `values: [one, two]`")
     ordered = mapping_of(entry, "families", problems)
     lists = [(ordered, name.text) for name, _ in ordered.pairs] if ordered else [(entry, "values")] if entry.get("values") else []
     none_is = optional_text(entry, "none_is")
     if none_is is not None and not (kind == "integer" and none_is.isdecimal()):
-        problems.say("`none_is` must be the whole number that `none` stands for", place_of(entry, "none_is"), "write `none_is: 0`")
+        problems.add("`none_is` must be the whole number that `none` stands for", place_of(entry, "none_is"), "write `none_is: 0`")
     like = optional_text(entry, "like") or ""
     return Field(
         name=key.text,
@@ -67,12 +67,12 @@ def check_like(field: Field, entry: Table, problems: Problems) -> None:
     like = FIELDS.get(field.like)
     if field.like and (like is None or like.kind != "name" or like.like):
         hint = near(field.like, FIELDS, "use a field of the kind `name` that has no `like` itself")
-        problems.say(f"`{field.like}` is not a field with its own values", place_of(entry, "like"), hint)
+        problems.add(f"`{field.like}` is not a field with its own values", place_of(entry, "like"), hint)
         return
     releases = like.values if like and like.ordered else ()
     for first in (value for value in field.takes or () if value not in releases):
         hint = near(first, releases, "`from` names releases of the field under `like`")
-        problems.say(f"`{first}` is not a release of that field", place_of(entry, "from"), hint)
+        problems.add(f"`{first}` is not a release of that field", place_of(entry, "from"), hint)
 
 
 def parse_listings(file: Table, problems: Problems) -> Iterator[tuple[str, ListingKind]]:
@@ -93,11 +93,11 @@ def parse_order(file: Table, problems: Problems) -> dict[str, list[str]]:
 def parse_topic(key: Scalar, entry: Table, problems: Problems) -> Field:
     """Return one entry of `topics` as a field; its words are read with the phrases."""
     if not re.fullmatch(r"[a-z0-9]+(?:-[a-z0-9]+)*", key.text):
-        problems.say(f"`{key.text}` is not a valid topic name", key.place, "use lower-case letters, digits and `-`")
+        problems.add(f"`{key.text}` is not a valid topic name", key.place, "use lower-case letters, digits and `-`")
     kind = one_of(optional_text(entry, "kind") or "boolean", TOPIC_KINDS, entry, "kind", problems)
     like = optional_text(entry, "like") or ""
     if like and like not in FIELDS:
-        problems.say(
+        problems.add(
             f"unknown field `{like}`", place_of(entry, "like"), near(like, FIELDS, "specify the field whose values the topic takes")
         )
     name, question = text_of(entry, "name", problems), optional_text(entry, "question") or ""

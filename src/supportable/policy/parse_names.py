@@ -45,7 +45,7 @@ def parse_values(file: Table, problems: Problems) -> Iterator[Values]:
     for key, _ in values.pairs:
         if key.text not in FIELDS or FIELDS[key.text].kind != "name":
             hint = near(key.text, FIELDS, "a new field lists its own `values` under `fields:`")
-            problems.say(f"`{key.text}` is not a field with named values", key.place, hint)
+            problems.add(f"`{key.text}` is not a field with named values", key.place, hint)
             continue
         for entry in entries_of(values, key.text, "id", problems):
             yield (_value if entry.get("family") is None else _family)(key.text, entry, problems)
@@ -70,7 +70,7 @@ def entries_of(table: Table, key: str, short: str, problems: Problems) -> list[T
     node = table.get(key)
     items = [] if node is None else node.items if isinstance(node, Items) else [node]
     if any(isinstance(item, Items) for item in items):
-        problems.say(f"an entry of `{key}` must be a text or a mapping", place_of(table, key))
+        problems.add(f"an entry of `{key}` must be a text or a mapping", place_of(table, key))
     written = (item for item in items if not isinstance(item, Items))
     return [item if isinstance(item, Table) else Table([(Scalar(short, item.place), item)], item.place) for item in written]
 
@@ -78,7 +78,7 @@ def entries_of(table: Table, key: str, short: str, problems: Problems) -> list[T
 def identifier(text: str, entry: Table, key: str, problems: Problems) -> str:
     """Return a text, reporting it if it is not a valid identifier."""
     if text in _RESERVED or (text and not _ID.fullmatch(text)):
-        problems.say(
+        problems.add(
             f"`{text}` is not a valid identifier",
             place_of(entry, key),
             f"use lower-case letters, digits, `-` and `.`, and not {', '.join(_RESERVED)}",
@@ -103,7 +103,7 @@ def _family(field: str, entry: Table, problems: Problems) -> Values:
     patterns = [text for key in ("name", "full_name") if (text := optional_text(entry, key))]
     is_named = all(RELEASE in text for text in patterns) if patterns else all(release.get("name") for release in releases)
     if not releases or not is_named:
-        problems.say(
+        problems.add(
             f"a family needs `releases`, and {RELEASE} in its name", entry.place, 'write `name: "Acme {release}", releases: ["7"]`'
         )
     series = _series(field, family, prefix, entry, problems) if patterns else None
@@ -125,7 +125,7 @@ def _series(field: str, family: str, prefix: str, entry: Table, problems: Proble
         if target in FIELDS and FIELDS[target].kind == kind:
             implies.append((target, mark))
         elif target:
-            problems.say(
+            problems.add(
                 f"`{target}` is not a field of the kind `{kind}`", place_of(entry, key), near(target, FIELDS, "use a field of that kind")
             )
     return named._replace(
@@ -145,7 +145,7 @@ def _name(field: str, value: str, entry: Table, problems: Problems, series: Name
     aliases = tuple(" ".join(alias.split()) for alias in texts_of(entry, "aliases", problems))
     full = optional_text(entry, "full_name") or full
     if any(sign in name for name in (short, full, *aliases) for sign in "|;*"):
-        problems.say("a name cannot contain `|`, `;` or `*`", entry.place, "write each other name as an item of `aliases`")
+        problems.add("a name cannot contain `|`, `;` or `*`", entry.place, "write each other name as an item of `aliases`")
     implied = mapping_of(entry, "implies", problems) or Table([], entry.place)
     return Name(field, value, short, full, aliases, tuple((key.text, text_of(implied, key.text, problems)) for key, _ in implied.pairs))
 
@@ -154,16 +154,16 @@ def check_references(field: str, entry: Table, problems: Problems) -> None:
     """Report undefined references in a value's entry. Call this once the catalogue has the values of all packs."""
     family, below = optional_text(entry, "family"), optional_text(entry, "built_on")
     if family and field == _PRODUCT_RELEASE and family not in FIELDS[_PRODUCT].values:
-        problems.say(f"`{family}` is not a product", place_of(entry, "family"), f"a family of `{field}` has the id of a `{_PRODUCT}`")
+        problems.add(f"`{family}` is not a product", place_of(entry, "family"), f"a family of `{field}` has the id of a `{_PRODUCT}`")
     if below and (below not in FIELDS[field].values or below == optional_text(entry, "id")):
         hint = near(below, FIELDS[field].values, "`built_on` names another value of the same field")
-        problems.say(f"`{below}` is not another value of `{field}`", place_of(entry, "built_on"), hint)
+        problems.add(f"`{below}` is not another value of `{field}`", place_of(entry, "built_on"), hint)
     implied = entry.get("implies")
     for key, node in implied.pairs if isinstance(implied, Table) else ():
         if key.text not in FIELDS:
-            problems.say(f"unknown field `{key.text}`", key.place, near(key.text, FIELDS, "All fields: `supportable facts --fields`"))
+            problems.add(f"unknown field `{key.text}`", key.place, near(key.text, FIELDS, "All fields: `supportable facts --fields`"))
         elif isinstance(node, Scalar):
             try:
                 FIELDS[key.text].parse(node.text)
             except ValueError as error:
-                problems.say(str(error), node.place, near(node.text, FIELDS[key.text].values, "write the identifier of a value"))
+                problems.add(str(error), node.place, near(node.text, FIELDS[key.text].values, "write the identifier of a value"))

@@ -41,7 +41,7 @@ def parse_phrases(file: Table, problems: Problems) -> list[Indexed]:
     for entry in tables_of(file, "phrases", problems, optional=True):
         found.append(reader.phrase(entry, "phrases"))
         if not found[-1].say:
-            problems.say("a phrase needs `say`", entry.place, "write `say: [TEMPLATE]`")
+            problems.add("a phrase needs `say`", entry.place, "write `say: [TEMPLATE]`")
     return [_indexed(phrase, [keys_of(template) for template in phrase.say]) for phrase in found]
 
 
@@ -139,14 +139,14 @@ class _Reader:
                 for slot in slots_of(template):
                     _check_slot(slot)
             except TemplateError as error:
-                self.problems.say(f"invalid template: {error}", item.place, "see `Templates` in docs/phrases.md")
+                self.problems.add(f"invalid template: {error}", item.place, "see `Templates` in docs/phrases.md")
             else:
                 yield template
 
     def _field(self, node: Node) -> str:
         name = node.text if isinstance(node, Scalar) else ""
         if name not in FIELDS:
-            self.problems.say(f"unknown field `{name}`", node.place, near(name, (*FIELDS, *TOPICS), "a topic is written `uses.TOPIC`"))
+            self.problems.add(f"unknown field `{name}`", node.place, near(name, (*FIELDS, *TOPICS), "a topic is written `uses.TOPIC`"))
         return name
 
     def _fields(self, entry: Table, key: str) -> Iterator[tuple[str, Node]]:
@@ -164,13 +164,13 @@ class _Reader:
         try:
             return FIELDS[field].parse(text)
         except ValueError as error:
-            self.problems.say(str(error), node.place, near(text, FIELDS[field].values, f"`{field}` is of the kind {FIELDS[field].kind}"))
+            self.problems.add(str(error), node.place, near(text, FIELDS[field].values, f"`{field}` is of the kind {FIELDS[field].kind}"))
             return text
 
     def _formula(self, text: str, node: Node) -> Formula:
         terms = [[factor.strip() for factor in term.split("*")] for term in text.split("+")]
         if not all(_FACTOR.fullmatch(factor) for term in terms for factor in term):
-            self.problems.say(
+            self.problems.add(
                 f"`{text}` is not a valid formula", node.place, "write slots and whole numbers with `+` and `*`: `$1 * $2 + 1`"
             )
             return Formula(())
@@ -181,7 +181,7 @@ class _Reader:
         field = next((field for field in _RELEASES if family in FIELDS[field].family_names), None)
         if family and field is None:
             known = [name for field in _RELEASES for name in FIELDS[field].family_names]
-            self.problems.say(f"unknown family `{family}`", place_of(entry, "release_of"), f"families: {', '.join(known)}")
+            self.problems.add(f"unknown family `{family}`", place_of(entry, "release_of"), f"families: {', '.join(known)}")
         return (field, family) if field and family else None
 
     def _tried(self, field: str, node: Node) -> tuple[str, ...]:

@@ -86,7 +86,7 @@ def parse_numbered_releases(file: Table, problems: Problems) -> list[NumberedRel
         field, name = field_of(entry, problems), text_of(entry, "name", problems)
         text_of(entry, "source", problems)
         if field and FIELDS[field].kind not in ("version", "integer"):
-            problems.say(
+            problems.add(
                 f"`{field}` is neither a version nor an integer field", place_of(entry, "field"), "list named releases under `values`"
             )
         elif field:
@@ -109,10 +109,10 @@ def parse_numbered_releases(file: Table, problems: Problems) -> list[NumberedRel
 def _release(row: Table, field: str, name: str, problems: Problems) -> Release | None:
     node, out = row.get("release"), optional_text(row, "out") or ""
     if node is None:
-        problems.say("`release` is missing", row.place, 'write `{release: "8.0", out: "2022-10-11"}`')
+        problems.add("`release` is missing", row.place, 'write `{release: "8.0", out: "2022-10-11"}`')
         return None
     if out and not is_date(out):
-        problems.say(f"`{out}` is not a date", place_of(row, "out"), "write YYYY-MM-DD")
+        problems.add(f"`{out}` is not a date", place_of(row, "out"), "write YYYY-MM-DD")
     value = value_of(field, node, problems)
     return None if isinstance(value, _Absent) else Release(value, optional_text(row, "name") or name.replace("{release}", str(value)), out)
 
@@ -124,6 +124,6 @@ def parse_new_system_settings(file: Table, problems: Problems) -> list[Setting]:
         after, how, source = parse_scope(entry, "after", problems), text_of(entry, "how", problems), _source(entry, problems)
         for field, value in facts_of(entry, "set", problems).items():
             if FIELDS[field].kind != "boolean" or FIELDS[field].listing != "nodes":
-                problems.say(f"`{field}` is not a node setting", place_of(entry, "set"), "use a node field that must be `true` or `false`")
+                problems.add(f"`{field}` is not a node setting", place_of(entry, "set"), "use a node field that must be `true` or `false`")
             found.append(Setting(after, field, value is True, how, source))
     return found

@@ -23,7 +23,7 @@ def parse_candidates(file: Table, problems: Problems) -> list[Candidates]:
         field = field_of(entry, problems)
         values, families = names_of(entry, "values", field, problems), families_of(entry, field, problems)
         if field and (FIELDS[field].kind != "name" or not (values or families) or "none" in values):
-            problems.say("candidates must be named values of a field", entry.place, "list them under `values` or `families`")
+            problems.add("candidates must be named values of a field", entry.place, "list them under `values` or `families`")
         found.append(Candidates(field, parse_scope(entry, "when", problems), values, families, number_of(entry, "rank", problems)))
     return found
 
@@ -81,7 +81,7 @@ def parse_impossible(file: Table, problems: Problems) -> list[Condition]:
     found = []
     for entry in table_entries(file, "impossible", ("when",), problems):
         if entry.get("when") is None:
-            problems.say("`when` is missing", entry.place, "write the facts that cannot be combined")
+            problems.add("`when` is missing", entry.place, "write the facts that cannot be combined")
         found.append(parse_scope(entry, "when", problems))
     return found
 
@@ -92,5 +92,5 @@ def parse_endings(file: Table, problems: Problems) -> list[Ending]:
     for entry in table_entries(file, "endings", Ending._fields, problems):
         found.append(Ending(text_of(entry, "says", problems), tuple(texts_of(entry, "clauses", problems))))
         for place in unknown_placeholders(found[-1].says):
-            problems.say(f"`{{{place}}}` is not a known placeholder", entry.place, "use a field")
+            problems.add(f"`{{{place}}}` is not a known placeholder", entry.place, "use a field")
     return found

@@ -33,9 +33,9 @@ def _question(entry: Table, problems: Problems) -> RequiredQuestion:
     for key in ("text", "fine", "ends"):
         for name in unknown_placeholders(optional_text(entry, key) or ""):
             hint = near(name, (*FIELDS, *PLACEHOLDERS), f"use a field, or one of {', '.join(PLACEHOLDERS)}")
-            problems.say(f"`{key}` has the unknown placeholder `{name}`", place_of(entry, key), hint)
+            problems.add(f"`{key}` has the unknown placeholder `{name}`", place_of(entry, key), hint)
     if not any(entry.get(key) for key in _FIELD_LISTS):
-        problems.say("any requirement would answer this question", entry.place, f"list its fields under one of {', '.join(_FIELD_LISTS)}")
+        problems.add("any requirement would answer this question", entry.place, f"list its fields under one of {', '.join(_FIELD_LISTS)}")
     return RequiredQuestion(
         id=text_of(entry, "id", problems),
         question=text_of(entry, "text", problems),

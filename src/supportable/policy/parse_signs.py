@@ -19,20 +19,20 @@ def parse_signs(file: Table, problems: Problems) -> list[Sign]:
     for entry in table_entries(file, "signs", _KEYS, problems):
         kinds = [kind for kind in KINDS if entry.get(kind) is not None]
         if not kinds:
-            problems.say("a sign needs names", entry.place, f"list them under one of: {', '.join(KINDS)}")
+            problems.add("a sign needs names", entry.place, f"list them under one of: {', '.join(KINDS)}")
         for key in (key for key in _OF_PACKAGES if entry.get(key) is not None and kinds != ["package"]):
-            problems.say(f"`{key}` is for packages only", place_of(entry, key), "give the packages their own entry")
+            problems.add(f"`{key}` is for packages only", place_of(entry, key), "give the packages their own entry")
         shows = {} if entry.get("shows") is None else facts_of(entry, "shows", problems)
         for name in (name for name in shows if FIELDS[name].listing not in (None, "nodes") or name == "workload.product"):
             hint = "name the product under `application`, and here other fields of the deployment and its nodes"
-            problems.say(f"`{name}` is not allowed in `shows`", place_of(entry, "shows"), hint)
+            problems.add(f"`{name}` is not allowed in `shows`", place_of(entry, "shows"), hint)
         version_in = "" if entry.get("version_in") is None else field_of(entry, problems, "version_in")
         if version_in and FIELDS[version_in].kind != "version":
-            problems.say(f"`{version_in}` is not a version field", place_of(entry, "version_in"), "use a field of the kind `version`")
+            problems.add(f"`{version_in}` is not a version field", place_of(entry, "version_in"), "use a field of the kind `version`")
         release = optional_text(entry, "release") or ""
         if release and not (release.endswith("*") and any(value.startswith(release[:-1]) for value in FIELDS["workload.release"].values)):
             hint = "write a value of `workload.release` with `*` in place of its number"
-            problems.say(f"no release matches `{release}`", place_of(entry, "release"), hint)
+            problems.add(f"no release matches `{release}`", place_of(entry, "release"), hint)
         sign = Sign(
             kind="",
             names=(),

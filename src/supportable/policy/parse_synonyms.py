@@ -13,5 +13,5 @@ def parse_synonyms(file: Table, problems: Problems) -> list[tuple[str, ...]]:
     groups = [(key.text, *texts_of(synonyms, key.text, problems)) for key, _ in synonyms.pairs]
     for group in groups:
         if len(group) < 2 or not all(any(sign.isalnum() for sign in term) for term in group):
-            problems.say(f"`{group[0]}` needs synonyms, each with a word", place_of(synonyms, group[0]), "write `term: [other term]`")
+            problems.add(f"`{group[0]}` needs synonyms, each with a word", place_of(synonyms, group[0]), "write `term: [other term]`")
     return groups

@@ -24,19 +24,19 @@ def parse_topic_rules(files: Iterable[Node], pack: Pack, problems: Problems, *, 
     rules: dict[str, TopicRule] = {}
     for file in files:
         if not isinstance(file, Table):
-            problems.say("a topic rule file must be a mapping", file.place, "start with `parts:`")
+            problems.add("a topic rule file must be a mapping", file.place, "start with `parts:`")
             continue
         known_keys(file, ("parts",), problems)
         for group in tables_of(file, "parts", problems):
             known_keys(group, ("of", "example", "examples", "rules"), problems)
             parent = text_of(group, "of", problems)
             if parent not in clauses:
-                problems.say(f"unknown clause `{parent}`", place_of(group, "of"), near(parent, clauses, "use a clause of this pack"))
+                problems.add(f"unknown clause `{parent}`", place_of(group, "of"), near(parent, clauses, "use a clause of this pack"))
                 continue
             tested_on = _group(group, problems) if examples else None
             for rule in (_rule(entry, parent, problems) for entry in tables_of(group, "rules", problems)):
                 if rule.id in rules or rule.id in clauses:
-                    problems.say(f"clause `{rule.id}` is defined twice", rule.place, "give one of them its own `id`")
+                    problems.add(f"clause `{rule.id}` is defined twice", rule.place, "give one of them its own `id`")
                 elif rule.uses:
                     rules[rule.id] = rule._replace(group=tested_on) if examples else rule._replace(examples=())
     return tuple(rules.values())
@@ -50,7 +50,7 @@ def _group(group: Table, problems: Problems) -> TopicGroup:
 def _rule(entry: Table, parent: str, problems: Problems) -> TopicRule:
     known_keys(entry, _KEYS, problems)
     if entry.get("uses") is None:
-        problems.say("a rule about a topic needs `uses`", entry.place, "write `uses: TOPIC`")
+        problems.add("a rule about a topic needs `uses`", entry.place, "write `uses: TOPIC`")
     uses, caps = parse_topics(entry.get("uses"), problems), optional_text(entry, "caps")
     applies, requires = (node and parse_condition(node, problems) for node in (entry.get("applies"), entry.get("requires")))
     for key in ("failed", "fix") if caps else ("caps",) if requires or entry.get("failed") else ():

@@ -14,11 +14,11 @@ def tables_of(table: Table, key: str, problems: Problems, optional: bool = False
     if node is None and optional:
         return []
     if not isinstance(node, Items):
-        problems.say(f"`{key}` must be a list of mappings", (node or table).place, f"write `{key}:` and one `- ...` per entry")
+        problems.add(f"`{key}` must be a list of mappings", (node or table).place, f"write `{key}:` and one `- ...` per entry")
         return []
     for item in node.items:
         if not isinstance(item, Table):
-            problems.say(f"an entry of `{key}` must be a mapping", item.place)
+            problems.add(f"an entry of `{key}` must be a mapping", item.place)
     return [item for item in node.items if isinstance(item, Table)]
 
 
@@ -43,7 +43,7 @@ def texts_of(table: Table, key: str, problems: Problems) -> list[str]:
         return [node.text]
     if isinstance(node, Items) and all(isinstance(item, Scalar) for item in node.items):
         return [item.text for item in node.items if isinstance(item, Scalar)]
-    problems.say(f"`{key}` must be a list of words", node.place)
+    problems.add(f"`{key}` must be a list of words", node.place)
     return []
 
 
@@ -51,7 +51,7 @@ def flag_of(table: Table, key: str, problems: Problems) -> bool:
     """Return whether a key is `true`; a missing key is false."""
     node = table.get(key)
     if node is not None and not (isinstance(node, Scalar) and node.text in ("true", "false")):
-        problems.say(f"`{key}` must be `true` or `false`", node.place)
+        problems.add(f"`{key}` must be `true` or `false`", node.place)
     return isinstance(node, Scalar) and node.text == "true"
 
 
@@ -59,7 +59,7 @@ def mapping_of(table: Table, key: str, problems: Problems) -> Table | None:
     """Return the mapping under a key, `None` where there is none."""
     node = table.get(key)
     if node is not None and not isinstance(node, Table):
-        problems.say(f"`{key}` must be a mapping", node.place, "see the example in docs/vocabulary.md")
+        problems.add(f"`{key}` must be a mapping", node.place, "see the example in docs/vocabulary.md")
     return node if isinstance(node, Table) else None
 
 

@@ -20,7 +20,7 @@ def parse_current_builds(file: Table, problems: Problems) -> list[Versions]:
     for entry in table_entries(file, "current_builds", (*_KEYS, "shows"), problems):
         shows = texts_of(entry, "shows", problems)
         if not shows:
-            problems.say("`shows` is missing or empty", entry.place, "list the fields of the updates that these builds show to be current")
+            problems.add("`shows` is missing or empty", entry.place, "list the fields of the updates that these builds show to be current")
         fields = tuple(name for name in shows if is_field(name, place_of(entry, "shows"), problems))
         found.append(_versions(entry, problems)._replace(shows=fields))
     return found
@@ -39,13 +39,13 @@ def version_fields(entry: Table, key: str, problems: Problems) -> tuple[str, ...
     names = tuple(name for name in texts_of(entry, key, problems) if is_field(name, place_of(entry, key), problems))
     for name in names:
         if FIELDS[name].kind != "version":
-            problems.say(f"`{name}` is not a version field", place_of(entry, key), "use a field of the kind `version`")
+            problems.add(f"`{name}` is not a version field", place_of(entry, key), "use a field of the kind `version`")
     return names
 
 
 def _versions(entry: Table, problems: Problems) -> Versions:
     if entry.get("fields") is None:
-        problems.say("`fields` is missing", entry.place, "list the fields that contain the version")
+        problems.add("`fields` is missing", entry.place, "list the fields that contain the version")
     return Versions(
         when=parse_scope(entry, "when", problems),
         fields=version_fields(entry, "fields", problems),
@@ -58,5 +58,5 @@ def _range(entry: Table, problems: Problems) -> Range:
     known_keys(entry, Range._fields, problems)
     bounds = [optional_text(entry, key) or "" for key in Range._fields]
     if not any(bounds) or any(bound and version_key(bound) is None for bound in bounds):
-        problems.say("invalid version range", entry.place, 'write `{at_least: "2.1", below: "3"}`, or one of the two')
+        problems.add("invalid version range", entry.place, 'write `{at_least: "2.1", below: "3"}`, or one of the two')
     return Range(*bounds)

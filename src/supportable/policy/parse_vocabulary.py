@@ -157,7 +157,7 @@ def _written(files: Files, problems: Problems) -> _Written:
                 known_keys(tree, BASE_KEYS if pack == BASE.name and not issuer else KEYS, problems)
                 tables.append(tree)
             elif tree is not None:
-                problems.say("a vocabulary must be a mapping", tree.place, "start with `values:` or `fields:`")
+                problems.add("a vocabulary must be a mapping", tree.place, "start with `values:` or `fields:`")
     return _Written(pack, issuer, tables)
 
 
@@ -184,7 +184,7 @@ def _fields(
         if (field.name, None) in owners or (field.name in FIELDS and owner_of(field.name) != pack.pack) or is_group:
             first = f"it is defined at {owners[field.name, None]}; " if (field.name, None) in owners else ""
             hint = f"{first}use it without defining it again, or choose another name"
-            problems.say(f"the {key.removesuffix('s')} `{name.text}` already exists", name.place, hint)
+            problems.add(f"the {key.removesuffix('s')} `{name.text}` already exists", name.place, hint)
         else:
             owners.update({(field.name, value): name.place for value in (None, *field.values)})
             yield field
@@ -215,7 +215,7 @@ def _values(pack: _Written, owners: _Owners, problems: Problems) -> Iterator[Val
     for family, names, entry in (found for file in pack.files for found in parse_values(file, problems)):
         for value in family.values:
             if (family.field, value) in owners or (value in FIELDS[family.field].values and owner_of(family.field, value) != pack.pack):
-                problems.say(
+                problems.add(
                     f"`{value}` is already a value of `{family.field}`", entry.place, "use it in clauses without defining it again"
                 )
             owners[family.field, value] = entry.place

@@ -56,10 +56,12 @@ def heads_of(packs: Sequence[Pack]) -> Heads:
         begin = len(questions)
         asked = list(_questions(pack))
         questions += asked
-        bare = pack._replace(documents=(), clauses=(), matrices=(), matrix_citations=(), row_sentences=(), no_rules=(), topic_rules=())
+        emptied = pack._replace(documents=(), clauses=(), matrices=(), matrix_citations=(), row_sentences=(), no_rules=(), topic_rules=())
         documents = tuple(dict.fromkeys(clause.citation.document for clause in pack.clauses))
         known = bool(asked) or not pack.clauses
-        heads.append(Head(pack=bare, clauses=len(pack.clauses), documents=documents, questions=(begin, len(questions)) if known else None))
+        heads.append(
+            Head(pack=emptied, clauses=len(pack.clauses), documents=documents, questions=(begin, len(questions)) if known else None)
+        )
     empty = Pack(id="heads", issuer="", subject="", revision="", tiers=(), documents=(), clauses=())
     # Only the function is needed; its clauses would be most of what each run loads.
     return Heads(tuple(heads), compile_pack(empty._replace(clauses=tuple(questions)))._replace(pack=empty))

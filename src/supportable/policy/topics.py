@@ -18,8 +18,8 @@ from supportable.facts.truth import FALSE
 from supportable.policy.clauses import Clause, Pack, TopicRule
 from supportable.policy.compile import Compiled, compile_pack
 
-_KEPT_MAX = 512
-_KEPT: dict[tuple[int, frozenset[str]], tuple[Compiled, Compiled | None]] = {}
+_CACHE_MAX = 512
+_CACHE: dict[tuple[int, frozenset[str]], tuple[Compiled, Compiled | None]] = {}
 """By the identity of a pack, which an entry keeps alive; emptied when it grows."""
 
 
@@ -130,13 +130,13 @@ def _compiled(compiled: Compiled, stated: frozenset[str]) -> Compiled | None:
     if not compiled.pack.topic_rules:
         return None
     key = (id(compiled), stated)
-    kept = _KEPT.get(key)
-    if kept is None:
-        if len(_KEPT) >= _KEPT_MAX:
-            _KEPT.clear()
+    cached = _CACHE.get(key)
+    if cached is None:
+        if len(_CACHE) >= _CACHE_MAX:
+            _CACHE.clear()
         clauses = topic_clauses(compiled.pack, stated)
-        kept = _KEPT[key] = (compiled, only_topics(compiled.pack, clauses) if clauses else None)
-    return kept[1]
+        cached = _CACHE[key] = (compiled, only_topics(compiled.pack, clauses) if clauses else None)
+    return cached[1]
 
 
 def _clauses(pack: Pack, rules: Sequence[TopicRule], stated: Collection[str] | None) -> Iterable[Clause]:

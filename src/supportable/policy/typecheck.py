@@ -111,8 +111,8 @@ def _cannot(clause: Clause, kind: str, pack: Pack) -> bool:
     """
     if kind == "holds":
         return clause.requires == Always(FALSE)
-    asked = clause.requires.part if isinstance(clause.requires, Every) else clause.requires
-    tables = [matrix for matrix in pack.matrices if isinstance(asked, InMatrix) and matrix.id == asked.matrix]
+    condition = clause.requires.part if isinstance(clause.requires, Every) else clause.requires
+    tables = [matrix for matrix in pack.matrices if isinstance(condition, InMatrix) and matrix.id == condition.matrix]
     return kind == "fails" and any(
         table.unlisted is not FALSE and all(row.listed and row.dates.until is None for row in table.rows) for table in tables
     )

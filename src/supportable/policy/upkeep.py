@@ -48,9 +48,9 @@ _COMMIT = re.compile(r"[0-9a-f]{7,40}")
 
 def source_of(document: Document, upkeep: Upkeep) -> DocumentSource | None:
     """Return a document's public source from the upkeep, else from its address, or `None`."""
-    said = next((source for source in upkeep.kept_in if source.document == document.id), None)
-    if said is not None:
-        return said
+    declared = next((source for source in upkeep.kept_in if source.document == document.id), None)
+    if declared is not None:
+        return declared
     found = _ON_GITHUB.fullmatch(document.address)
     if found is not None:
         return DocumentSource(
@@ -74,11 +74,11 @@ _REPOSITORY = re.compile(r"[A-Za-z0-9._-]+/[A-Za-z0-9._-]+")
 def parse_upkeep(tree: Node, pack: Pack, problems: Problems) -> Upkeep:
     """Parse the file, adding any errors to `problems`."""
     if not isinstance(tree, Table):
-        problems.say("`upkeep.yaml` must be a mapping", tree.place, "write `kept_in:` and `looked_for:`")
+        problems.add("`upkeep.yaml` must be a mapping", tree.place, "write `kept_in:` and `looked_for:`")
         return Upkeep()
     known_keys(tree, ("kept_in", "looked_for"), problems)
     return Upkeep(
-        kept_in=tuple(_kept(entry, pack, problems) for entry in _entries(tree, "kept_in", problems)),
+        kept_in=tuple(_document_source(entry, pack, problems) for entry in _entries(tree, "kept_in", problems)),
         looked_for=tuple(_looked_for(entry, pack, problems) for entry in _entries(tree, "looked_for", problems)),
     )
 
@@ -86,11 +86,11 @@ def parse_upkeep(tree: Node, pack: Pack, problems: Problems) -> Upkeep:
 def _entries(tree: Table, key: str, problems: Problems) -> list[Table]:
     written = tree.get(key)
     if written is not None and not (isinstance(written, Items) and all(isinstance(item, Table) for item in written.items)):
-        problems.say(f"`{key}` must be a list of mappings", written.place, f"write `{key}:` and one `- ...` per entry")
+        problems.add(f"`{key}` must be a list of mappings", written.place, f"write `{key}:` and one `- ...` per entry")
     return [item for item in written.items if isinstance(item, Table)] if isinstance(written, Items) else []
 
 
-def _kept(entry: Table, pack: Pack, problems: Problems) -> DocumentSource:
+def _document_source(entry: Table, pack: Pack, problems: Problems) -> DocumentSource:
     known_keys(entry, ("document", "repository", "path", "commit", "branch"), problems)
     document, repository = (_text(entry, key, problems) for key in ("document", "repository"))
     is_list = isinstance(entry.get("path"), Items)
@@ -98,13 +98,13 @@ def _kept(entry: Table, pack: Pack, problems: Problems) -> DocumentSource:
     commit, branch = (_text(entry, key, problems) if entry.get(key) is not None else "" for key in ("commit", "branch"))
     _check_names([document] if document else [], [document.id for document in pack.documents], (entry, "document"), problems)
     if repository and not _REPOSITORY.fullmatch(repository):
-        problems.say(f"`{repository}` is not a repository name", place_of(entry, "repository"), "write OWNER/NAME")
+        problems.add(f"`{repository}` is not a repository name", place_of(entry, "repository"), "write OWNER/NAME")
     for path in (path for path in paths if path.startswith("/") or ".." in path.split("/")):
-        problems.say(f"`{path}` is outside the repository", place_of(entry, "path"), "write the path inside the repository")
+        problems.add(f"`{path}` is outside the repository", place_of(entry, "path"), "write the path inside the repository")
     if commit and not _COMMIT.fullmatch(commit):
-        problems.say(f"`{commit}` is not a commit hash", place_of(entry, "commit"), "write 7 to 40 hexadecimal digits")
+        problems.add(f"`{commit}` is not a commit hash", place_of(entry, "commit"), "write 7 to 40 hexadecimal digits")
     if branch and not _BRANCH.fullmatch(branch):
-        problems.say(f"`{branch}` is not a branch name", place_of(entry, "branch"), "write its name, such as maintenance/12")
+        problems.add(f"`{branch}` is not a branch name", place_of(entry, "branch"), "write its name, such as maintenance/12")
     return DocumentSource(document=document, repository=repository, path=paths[0], commit=commit, branch=branch, parts=tuple(paths[1:]))
 
 
@@ -112,30 +112,30 @@ def _looked_for(entry: Table, pack: Pack, problems: Problems) -> LookedFor:
     known_keys(entry, ("text", "day", "about", "clauses", "differs"), problems)
     text, day, about = _text(entry, "text", problems), _text(entry, "day", problems), entry.get("about")
     if day and not is_date(day):
-        problems.say(f"`{day}` is not a date", place_of(entry, "day"), "write YYYY-MM-DD, for example 2026-01-31")
+        problems.add(f"`{day}` is not a date", place_of(entry, "day"), "write YYYY-MM-DD, for example 2026-01-31")
     if not isinstance(about, Table) or not about.pairs:
-        problems.say("`about` must be a mapping of fields", place_of(entry, "about"), "write `about: {FIELD: VALUE}`")
+        problems.add("`about` must be a mapping of fields", place_of(entry, "about"), "write `about: {FIELD: VALUE}`")
     tests: list[tuple[str, Condition]] = []
     for key, node in about.pairs if isinstance(about, Table) else ():
         if key.text in FIELDS:
             tests.append((key.text, parse_test(key.text, node, problems)))
         else:
-            problems.say(f"unknown field `{key.text}`", key.place, near(key.text, FIELDS, "`supportable facts --fields` lists them"))
+            problems.add(f"unknown field `{key.text}`", key.place, near(key.text, FIELDS, "`supportable facts --fields` lists them"))
     written = entry.get("clauses")
     clauses = tuple(item.text for item in written.items if not isinstance(item, Items | Table)) if isinstance(written, Items) else ()
     if written is not None and not clauses:
-        problems.say("`clauses` must be a list of ids", written.place, "write `clauses: [ID]`, or leave it out")
+        problems.add("`clauses` must be a list of ids", written.place, "write `clauses: [ID]`, or leave it out")
     _check_names(clauses, [clause.id for clause in pack.clauses], (entry, "clauses"), problems)
     differs = _text(entry, "differs", problems) if entry.get("differs") is not None else ""
     if differs and not (differs in FIELDS and FIELDS[differs].listing == "nodes"):
-        problems.say(f"`{differs}` is not a node field", place_of(entry, "differs"), "use one such as nodes.os.minor_release")
+        problems.add(f"`{differs}` is not a node field", place_of(entry, "differs"), "use one such as nodes.os.minor_release")
     return LookedFor(text=text, day=day, about=tuple(tests), clauses=clauses, differs=differs)
 
 
 def _check_names(names: Iterable[str], known: list[str], where: tuple[Table, str], problems: Problems) -> None:
     for name in names:
         if name not in known:
-            problems.say(f"the pack has no `{name}`", place_of(*where), near(name, known, "`supportable policy show` lists them"))
+            problems.add(f"the pack has no `{name}`", place_of(*where), near(name, known, "`supportable policy show` lists them"))
 
 
 def _text(entry: Table, key: str, problems: Problems) -> str:

@@ -98,12 +98,12 @@ def _load(folders: Sequence[str], into: list[Vocabulary]) -> None:
     added = into is not vocabulary.SHIPPED
     entries = _entries(found, [shipped.digest for shipped in vocabulary.SHIPPED] if added else None)
     with vocabulary.LOCK:
-        kept = entries.load("vocabulary")
-        if kept is not None:
+        cached = entries.load("vocabulary")
+        if cached is not None:
             if added:
-                vocabulary.add(kept[0], into)
+                vocabulary.add(cached[0], into)
             else:
-                vocabulary.start_with(*kept)
+                vocabulary.start_with(*cached)
             return
         parsed = _parsed([read_files(Path(folder), VOCABULARY_PARTS) for folder in found], words=added)
         vocabulary.add(parsed, into)

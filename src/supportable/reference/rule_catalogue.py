@@ -75,7 +75,10 @@ def product_called(text: str, shelf: RuleCatalogue) -> Product:
     """Return the product, with its release if any, or the vendor that words name; raise `UsageError` with the nearest names."""
     issuers = {shelved.pack.issuer for shelved in shelf.values()}
     understood = understand(text)
-    meanings = [*(said.fields for said in understood.said), *(meaning for asked in understood.questions for meaning in asked.meanings)]
+    meanings = [
+        *(mention.fields for mention in understood.mentions),
+        *(meaning for question in understood.questions for meaning in question.meanings),
+    ]
     values: dict[str, dict[Value, None]] = {}
     for meaning in (*meanings, _naming(understood.fields)):
         for field, value in meaning.items():
@@ -83,7 +86,7 @@ def product_called(text: str, shelf: RuleCatalogue) -> Product:
                 values.setdefault(field, {})[value] = None
     if releases := [release for product in values.get(PRODUCT, ()) for release in FIELDS[RELEASE].family(str(product))]:
         values.setdefault(RELEASE, dict.fromkeys(releases))
-    if (issuer := issuer_called(text)) in issuers and (understood.left or not understood.said):
+    if (issuer := issuer_called(text)) in issuers and (understood.left or not understood.mentions):
         return Product({}, issuer)
     if not values or understood.left:
         raise _unknown(text, {field: tuple(found) for field, found in values.items()}, issuers)

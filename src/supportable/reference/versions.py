@@ -103,9 +103,9 @@ def _in_order(found: Sequence[tuple[tuple[int, ...], VersionRule]]) -> tuple[Ver
 def _version_rule(shelved: CatalogueEntry, products: Sequence[Product], question: Question, *, met: bool | None) -> VersionRule:
     clause, has_dates = shelved.clause, is_life_cycle(shelved.pack)
     # A table in `applies` only says whom a requirement is for.
-    asked = matrices_read(clause._replace(applies=clause.requires or clause.applies))
+    matrix_ids = matrices_read(clause._replace(applies=clause.requires or clause.applies))
     named = {field for product in products for field in product.values}
-    tables = [matrix for matrix in shelved.pack.matrices if matrix.id in asked]
+    tables = [matrix for matrix in shelved.pack.matrices if matrix.id in matrix_ids]
     tables = [matrix for matrix in tables if (_dates_them if has_dates else _combines_them)(matrix, named)]
     beyond_scope = [product for product in products if not product.is_subject_of(shelved)]
     rows = rows_of(tables, products, question, naming=None if has_dates else beyond_scope)
@@ -151,8 +151,8 @@ def _is_about(shelved: CatalogueEntry, product: Product) -> bool:
 
 
 def _tests(shelved: CatalogueEntry) -> Iterator[Is | Order]:
-    asked = matrices_read(shelved.clause)
-    cells = (cell for matrix in shelved.pack.matrices if matrix.id in asked for row in matrix.rows for cell in row.cells)
+    matrix_ids = matrices_read(shelved.clause)
+    cells = (cell for matrix in shelved.pack.matrices if matrix.id in matrix_ids for row in matrix.rows for cell in row.cells)
     return (cell for cell in cells if isinstance(cell, Is | Order))
 
 

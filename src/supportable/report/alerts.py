@@ -66,9 +66,9 @@ def default_result(judgement: Judgement) -> str:
     return {SUPPORTED: "met", LIMITED: "not met", NOT_SUPPORTED: "not met"}.get(judgement.answer.status, "undecided")
 
 
-def unaccepted(judgement: Judgement, standing: str) -> str:
+def unaccepted(judgement: Judgement, outcome: str) -> str:
     """Explain why a "supported" answer does not pass; empty for any other answer."""
-    if judgement.answer is None or judgement.answer.status != SUPPORTED or standing != "undecided":
+    if judgement.answer is None or judgement.answer.status != SUPPORTED or outcome != "undecided":
         return ""
     assumed = "; ".join(dict.fromkeys(entry.text for entry in judgement.answer.assumed))
     return f"The answer depends on assumptions: state them as facts, or pass `--accept-assumptions`. Assumed: {assumed}."

@@ -93,7 +93,7 @@ class Waived(NamedTuple):
     clause: str
     state: str
     counts: bool
-    told: str
+    description: str
     place: str
 
 
@@ -250,16 +250,16 @@ def _long_dates(text: str) -> str:
     return _ISO_DATE.sub(lambda date: day_in_words(date[1]) + (f" (UTC{date[2].strip('Z')})" if date[2] else ""), text)
 
 
-def _waived(standing: WaiverStatus, judgement: Judgement) -> Waived:
-    waiver = standing.waiver
+def _waived(waiver_status: WaiverStatus, judgement: Judgement) -> Waived:
+    waiver = waiver_status.waiver
     details = f"{issuer_name(waiver.issuer)}, {waiver.reference}, " + _long_dates(f"granted {waiver.granted} until {waiver.until}")
     details += f", approved by {waiver.approver}: {waiver.reason}"
-    state = waiver_needed(standing, judgement.verdicts)
+    state = waiver_needed(waiver_status, judgement.verdicts)
     return Waived(
         clause=printable(waiver.clause),
         state=printable(_long_dates(state)),
-        counts=standing.counts,
-        told=printable(details),
+        counts=waiver_status.counts,
+        description=printable(details),
         place=printable(str(waiver.source)),
     )
 

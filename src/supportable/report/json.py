@@ -44,13 +44,13 @@ def render(judgement: Judgement) -> str:
     return indented(document)
 
 
-def _waiver_of(standing: WaiverStatus) -> dict[str, Any]:
-    waiver = standing.waiver
+def _waiver_of(waiver_status: WaiverStatus) -> dict[str, Any]:
+    waiver = waiver_status.waiver
     names = ("clause", "issuer", "reference", "approver", "reason", "granted", "until", "clause_digest")
     found: dict[str, Any] = {name: getattr(waiver, name) for name in names}
     found |= {"deployments": list(waiver.deployments), "leaves": waiver.leaves or None}
     source = {"file": waiver.source.file, "line": waiver.source.line, "place": waiver.source.place}
-    return {**found, "counts": standing.counts, "why_not": standing.why, "source": source}
+    return {**found, "counts": waiver_status.counts, "why_not": waiver_status.why, "source": source}
 
 
 def _levels_of(verdict: Verdict) -> dict[str, Any]:

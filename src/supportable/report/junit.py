@@ -30,11 +30,11 @@ class Result(NamedTuple):
     message: str
 
 
-def render(judgement: Judgement, full: bool = False, standing: str = "") -> str:
-    """Return the XML document; `standing` is the result behind the exit code."""
+def render(judgement: Judgement, full: bool = False, outcome: str = "") -> str:
+    """Return the XML document; `outcome` is the result behind the exit code."""
     root = ElementTree.Element("testsuites", {"name": _clean(f"supportable: {judgement.deployment.name}")})
     if is_answered(judgement) and not full:
-        suites = list(_suites_of_answer(judgement, standing or default_result(judgement)))
+        suites = list(_suites_of_answer(judgement, outcome or default_result(judgement)))
     else:
         suites = [_strict_suite(verdict, judgement) for verdict in judgement.verdicts]
     suites = suites or [_suite("supportable", {}, (), ["no policy pack was selected", *_not_read(judgement)])]
@@ -45,24 +45,24 @@ def render(judgement: Judgement, full: bool = False, standing: str = "") -> str:
     return '<?xml version="1.0" encoding="UTF-8"?>\n' + ElementTree.tostring(root, encoding="unicode") + "\n"
 
 
-def _suites_of_answer(judgement: Judgement, standing: str) -> Iterator[ElementTree.Element]:
+def _suites_of_answer(judgement: Judgement, outcome: str) -> Iterator[ElementTree.Element]:
     answer, alerts = judgement.answer, alerts_of(judgement)
     headline = answer.headline if answer is not None else NO_FACT
     properties = _properties(judgement, answer.status if answer is not None else "nothing", headline)
     worst = next((alert.level for alert in alerts if alert.level), "unknown")
-    whole = _PASSED if standing == "met" else Result("failure", worst, headline)
-    reasons = [alert.text for alert in alerts] or [unaccepted(judgement, standing)]
+    whole = _PASSED if outcome == "met" else Result("failure", worst, headline)
+    reasons = [alert.text for alert in alerts] or [unaccepted(judgement, outcome)]
     cases = [_case("supportable", "answer", whole, reasons)]
-    cases += [_alert_case(alert, standing) for alert in alerts if alert.problem is None]
+    cases += [_alert_case(alert, outcome) for alert in alerts if alert.problem is None]
     yield _suite("supportable", properties, cases, [headline, *(answer.details if answer else ()), *_not_read(of_involved(judgement))])
     for verdict in judgement.verdicts if answer is not None else ():
-        cases = [_alert_case(alert, standing) for alert in alerts if alert.problem and alert.problem.issuer == verdict.issuer]
+        cases = [_alert_case(alert, outcome) for alert in alerts if alert.problem and alert.problem.issuer == verdict.issuer]
         if answer is not None and (cases := cases + list(_passed_cases(answer, verdict))):
             yield _suite(verdict.issuer, properties, cases, [headline])
 
 
-def _alert_case(alert: Alert, standing: str) -> ElementTree.Element:
-    result = Result("skipped" if standing == "met" else "failure", alert.level or "unknown", alert.text)
+def _alert_case(alert: Alert, outcome: str) -> ElementTree.Element:
+    result = Result("skipped" if outcome == "met" else "failure", alert.level or "unknown", alert.text)
     if alert.problem is None:
         return _case("supportable", f"{alert.rule}: {alert.about}" if alert.about else alert.rule, result, alert.details)
     places = [f"{place.file}:{place.line}" if place.line else place.file for place in alert.problem.where if place.file]
@@ -72,9 +72,9 @@ def _alert_case(alert: Alert, standing: str) -> ElementTree.Element:
 def _passed_cases(answer: Answer, verdict: Verdict) -> Iterator[ElementTree.Element]:
     """Yield a case for each passed or waived check."""
     failed = {problem.clause for problem in answer.findings}
-    fine = {entry.clause: entry for entry in answer.fine if entry.issuer == verdict.issuer and entry.clause not in failed}
-    for finding in verdict.opened_findings if fine else ():
-        if entry := fine.get(finding.clause.id):
+    passed = {entry.clause: entry for entry in answer.fine if entry.issuer == verdict.issuer and entry.clause not in failed}
+    for finding in verdict.opened_findings if passed else ():
+        if entry := passed.get(finding.clause.id):
             yield _case(_class_of(finding), entry.clause, Result("skipped", "waiver", entry.text) if entry.by_waiver else _PASSED)
 
 

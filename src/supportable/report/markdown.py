@@ -37,7 +37,10 @@ def render(judgement: Judgement) -> str:
         ("Vendor notes", _by_issuer(page, _statements)),
         (
             "Waivers",
-            [f"- {code(waiver.clause)} {prose(waiver.state)}\n  - {prose(waiver.told)} ({code(waiver.place)})" for waiver in page.waivers],
+            [
+                f"- {code(waiver.clause)} {prose(waiver.state)}\n  - {prose(waiver.description)} ({code(waiver.place)})"
+                for waiver in page.waivers
+            ],
         ),
         ("Skipped", [f"- {code(what)}: {prose(reason)}" for what, reason in (*page.not_judged, *page.unread)]),
         ("Checked", [*_judged(page)]),
@@ -138,9 +141,9 @@ def _summary(answer: Answer) -> Iterator[str]:
     yield from (f"- {prose(printable(contradiction.text))}" for contradiction in answer.contradictions)
     yield from (f"- Question: {prose(question.text)}" for question in answer.questions)
     yield from (f"- Passed: {prose(printable(check.text))}" for check in answer.fine)
-    ordinary = list(dict.fromkeys(assumption.text for assumption in answer.assumed if not assumption.ask))
-    if ordinary:
-        yield f"- Assumptions: {prose('; '.join(ordinary))}."
+    assumptions = list(dict.fromkeys(assumption.text for assumption in answer.assumed if not assumption.ask))
+    if assumptions:
+        yield f"- Assumptions: {prose('; '.join(assumptions))}."
     if answer.until is not None:
         yield f"- {prose(printable(validity(answer)))}"
     yield ""

@@ -47,21 +47,21 @@ _NOTIFICATIONS = (
 )
 
 
-def render(judgement: Judgement, full: bool = False, places: Mapping[str, str] | None = None, standing: str = "", path: str = "") -> str:
+def render(judgement: Judgement, full: bool = False, places: Mapping[str, str] | None = None, outcome: str = "", path: str = "") -> str:
     """Return the SARIF log of one deployment; the arguments are those of `run_of`."""
-    return _log(run_of(judgement, full, places or {}, standing, path))
+    return _log(run_of(judgement, full, places or {}, outcome, path))
 
 
-def run_of(judgement: Judgement, full: bool, places: Mapping[str, str], standing: str, path: str) -> dict[str, Any]:
+def run_of(judgement: Judgement, full: bool, places: Mapping[str, str], outcome: str, path: str) -> dict[str, Any]:
     """Return the run of one deployment.
 
-    `places` maps evidence files to their paths in the repository, and `standing` is the status behind the exit code. `path` is the
+    `places` maps evidence files to their paths in the repository, and `outcome` is the status behind the exit code. `path` is the
     deployment's own path there, if any: it identifies the deployment, because names need not be unique.
     """
     where, answer = _Locations(judgement, places, path), judgement.answer
     answered = is_answered(judgement) and not full
     rules, results = _of_answer(judgement, where) if answered else _of_clauses(judgement, where, full=full)
-    notifications = list(_notifications(of_involved(judgement) if answered else judgement, where, standing))
+    notifications = list(_notifications(of_involved(judgement) if answered else judgement, where, outcome))
     headline = answer.headline if answer is not None else NO_FACT if judgement.empty else ""
     summary = answer and {"status": answer.status, "headline": headline, "details": answer.details, "conditions": answer.conditions}
     category = path if path not in ("", ".") else judgement.deployment.name.replace("/", "-")
@@ -320,8 +320,8 @@ def _locations(reads: Iterable[Read], where: _Locations) -> Iterator[dict[str, A
         yield {**place, "logicalLocations": names} if names else place
 
 
-def _notifications(judgement: Judgement, where: _Locations, standing: str) -> Iterator[dict[str, Any]]:
-    if reason := unaccepted(judgement, standing):
+def _notifications(judgement: Judgement, where: _Locations, outcome: str) -> Iterator[dict[str, Any]]:
+    if reason := unaccepted(judgement, outcome):
         yield _notification("assumptions", "warning", reason)
     for unread in judgement.unread:
         yield {

@@ -200,7 +200,7 @@ def _missing(gaps: tuple[Gap, ...], width: int) -> Iterator[str]:
 
 def _waived(waiver: Waived, width: int) -> Iterator[str]:
     yield from wrap_lines(f"{waiver.clause}: {waiver.state}", width, 2, 4)
-    yield from wrap_lines(waiver.told, width, 4, 4)
+    yield from wrap_lines(waiver.description, width, 4, 4)
     yield from wrap_lines(waiver.place, width, 4, 4)
 
 

@@ -86,9 +86,10 @@ class Index:
             return {}
         from supportable.search.vectors import similarity
 
-        asked = self._model.vector([text])
+        query_vector = self._model.vector([text])
         return {
-            number: similarity(asked, vector) for number, vector in self._among("SELECT number, vector FROM rules WHERE number", numbers)
+            number: similarity(query_vector, vector)
+            for number, vector in self._among("SELECT number, vector FROM rules WHERE number", numbers)
         }
 
     def entries(self, numbers: Iterable[int]) -> dict[int, Entry]:

@@ -76,7 +76,7 @@ def query_of(text: str, without: Collection[str] = ()) -> Query:
     text = text[:TEXT_MAX]
     prose = _ADDRESS.sub(" ", text)
     understood = read_text(prose, None, {}, typos=False)
-    certain = [pair for said in understood.said for pair in (*said.fields.items(), *said.implied.items())]
+    certain = [pair for mention in understood.mentions for pair in (*mention.fields.items(), *mention.implied.items())]
     possible = [pair for question in understood.questions for meaning in question.meanings for pair in meaning.items()]
     named: dict[str, list[str]] = {}
     for field, value in dict.fromkeys((*certain, *possible)):
@@ -84,8 +84,10 @@ def query_of(text: str, without: Collection[str] = ()) -> Query:
             named.setdefault(field, []).append(value)
     every, stop = words_of(prose), word_list("stop").union(without)
     content = [word for word in dict.fromkeys(every) if word not in stop]
-    in_names = {word for said in understood.said for word in words_of(prose[said.start : said.end])}
-    written = [(field, value) for said in understood.said for field, value in said.fields.items() if value in named.get(field, ())]
+    in_names = {word for mention in understood.mentions for word in words_of(prose[mention.start : mention.end])}
+    written = [
+        (field, value) for mention in understood.mentions for field, value in mention.fields.items() if value in named.get(field, ())
+    ]
     synonyms = [*(word for field, value in written for word in words_of(full_name_of(field, value))), *_synonyms(every)]
     return Query(
         text=text,

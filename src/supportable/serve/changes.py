@@ -67,8 +67,8 @@ def changes_between(old: Knowledge, new: Knowledge) -> list[Change]:
         found += _listing_changed(name, before.listing(name), after.listing(name))
     changed = {change.field for change in found}
     for fields, others, words in (
-        (new.nobody_knows, old.nobody_knows, ("unanswered", "marked as unknown")),
-        (old.nobody_knows, new.nobody_knows, ("marked as unknown", "unanswered")),
+        (new.marked_unknown, old.marked_unknown, ("unanswered", "marked as unknown")),
+        (old.marked_unknown, new.marked_unknown, ("marked as unknown", "unanswered")),
     ):
         found += [Change(fact_label(field), *words, field) for field in fields if field not in others and field not in changed]
     waivers = [{waiver.clause: waiver for waiver in known.reading.waivers} for known in (old, new)]
@@ -138,7 +138,7 @@ def _state(known: Knowledge) -> _State:
     sets = {
         "words": deployment.words,
         "unattributed": deployment.unattributed,
-        "nobody_knows": known.nobody_knows,
+        "nobody_knows": known.marked_unknown,
         **{name: getattr(reading, name) for name in ("read", "unread", "waivers", "silent")},
     }
     return state | {(name, member): True for name, members in sets.items() for member in members}
@@ -164,7 +164,7 @@ def _knowledge(state: _State, like: Knowledge) -> Knowledge:
         waivers=tuple({waiver.clause: waiver for waiver in reversed(members("waivers"))}.values()),
         silent=members("silent"),
     )
-    return like._replace(reading=reading, nobody_knows=members("nobody_knows"))
+    return like._replace(reading=reading, marked_unknown=members("nobody_knows"))
 
 
 def derived_again(deployment: Deployment) -> Deployment:

@@ -95,9 +95,9 @@ def _settings(top: Table, problems: Problems) -> Settings:
     sign_in, notifications = top.get("sign_in"), top.get("notifications")
     grants = tuple(_grant(node, problems) for node in values.items(top.get("access")))
     if sign_in is not None and not grants:
-        problems.say("`access` is missing, so nobody could sign in", top.place, "add `access: [{group: NAME, role: administrator}]`")
+        problems.add("`access` is missing, so nobody could sign in", top.place, "add `access: [{group: NAME, role: administrator}]`")
     if sign_in is None and grants:
-        problems.say("`access` has no effect without `sign_in`", place_of(top, "access"), "add `sign_in`, or remove `access`")
+        problems.add("`access` has no effect without `sign_in`", place_of(top, "access"), "add `sign_in`, or remove `access`")
     return Settings(
         sign_in=None if sign_in is None else _sign_in(sign_in, problems),
         grants=grants,
@@ -109,7 +109,7 @@ def _grant(node: Node, problems: Problems) -> Grant:
     entry = values.table(node, ("group", "role", "owners"), problems)
     role, owners = one_of(values.text(entry, "role", problems), ROLES, entry, "role", problems), values.texts(entry, "owners", problems)
     if role == ADMINISTRATOR and owners is not None:
-        problems.say("an administrator cannot be limited to owners", place_of(entry, "owners"), "use `role: engineer`, or remove `owners`")
+        problems.add("an administrator cannot be limited to owners", place_of(entry, "owners"), "use `role: engineer`, or remove `owners`")
     return Grant(values.text(entry, "group", problems), role, owners)
 
 
@@ -120,7 +120,7 @@ def _sign_in(node: Node, problems: Problems) -> OpenId | Proxy | None:
         return _open_id(values.table(oidc, ("issuer", "client_id", "client_secret_file", "scopes", "groups_claim"), problems), problems)
     if proxy is not None and oidc is None:
         return _proxy(values.table(proxy, ("secret_file", *_HEADERS), problems), problems)
-    problems.say("`sign_in` needs exactly one of `oidc` and `proxy`", node.place)
+    problems.add("`sign_in` needs exactly one of `oidc` and `proxy`", node.place)
     return None
 
 
@@ -138,5 +138,5 @@ def _proxy(section: Table, problems: Problems) -> Proxy:
     headers = {key: values.text(section, key, problems, default) for key, default in _HEADERS.items()}
     for key, name in headers.items():
         if name and not re.fullmatch(r"[A-Za-z0-9-]+", name):
-            problems.say(f"`{name}` is not the name of a header", place_of(section, key), f"the default is {_HEADERS[key]}")
+            problems.add(f"`{name}` is not the name of a header", place_of(section, key), f"the default is {_HEADERS[key]}")
     return Proxy(secret=values.secret(section, "secret_file", problems, shortest=PROXY_SECRET_MIN), **headers)

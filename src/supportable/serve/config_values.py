@@ -16,7 +16,7 @@ from supportable.files.yaml_nodes import Items, Node, Scalar, Table
 def table(node: Node, keys: Iterable[str], problems: Problems) -> Table:
     """Return a mapping that has only these keys."""
     if not isinstance(node, Table):
-        problems.say("a mapping is expected here", node.place, f"its keys are {', '.join(keys)}")
+        problems.add("a mapping is expected here", node.place, f"its keys are {', '.join(keys)}")
         return Table([], node.place)
     known_keys(node, keys, problems)
     return node
@@ -41,7 +41,7 @@ def texts(parent: Table, key: str, problems: Problems) -> tuple[str, ...] | None
         return None
     found = tuple(" ".join(item.text.split()) if isinstance(item, Scalar) else "" for item in items(node))
     if not found or not all(found):
-        problems.say(f"`{key}` is empty or has an item that is not text", node.place, f"write `{key}: [first, second]`, or remove the key")
+        problems.add(f"`{key}` is empty or has an item that is not text", node.place, f"write `{key}: [first, second]`, or remove the key")
     return found
 
 
@@ -49,7 +49,7 @@ def url(parent: Table, key: str, problems: Problems) -> str:
     """Return a URL that is safe to send secrets to: HTTPS, or HTTP on this machine."""
     found = text(parent, key, problems)
     if found and (why := address_problem(found)):
-        problems.say(f"`{key}` {why}", place_of(parent, key), "write a URL such as https://host.example.com")
+        problems.add(f"`{key}` {why}", place_of(parent, key), "write a URL such as https://host.example.com")
     return found
 
 
@@ -62,9 +62,9 @@ def secret(parent: Table, key: str, problems: Problems, *, shortest: int = 1) ->
         found = secret_text((Path(place.file).parent / name).read_bytes())
     except (OSError, ValueError) as error:
         why = reason_of(error) if isinstance(error, OSError) else "its name is not valid"
-        problems.say(f"the file of `{key}` cannot be read: {why}", place, "give the path of a file that holds only the secret")
+        problems.add(f"the file of `{key}` cannot be read: {why}", place, "give the path of a file that holds only the secret")
         return ""
     if len(found) < shortest or re.search(r"[\0-\x1f\ufffd]", found):
         wanted = f"one line of at least {shortest} characters" if shortest > 1 else "one line of text"
-        problems.say(f"the file of `{key}` must hold {wanted}", place, "put only the secret into it")
+        problems.add(f"the file of `{key}` must hold {wanted}", place, "put only the secret into it")
     return found

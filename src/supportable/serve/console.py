@@ -46,7 +46,7 @@ class Console:
         self.readers, self._reporters = Workers(folder.scratch, READING), Workers(folder.scratch, REPORTING)
         self.renewal = Renewal(folder, self.advisor, self.question, notify=self.settings.notifications is not None)
         self.notifier = Notifier(folder, self.settings)
-        self.standings: LruCache[Any] = LruCache(STATUSES_CACHED)
+        self.statuses: LruCache[Any] = LruCache(STATUSES_CACHED)
         self.loaded_cases: LruCache[Any] = LruCache(8)
         self._reports: LruCache[tuple[Future[Report], Progress]] = LruCache(REPORTS_CACHED)
         self._waiters = BoundedSemaphore(_WAITERS)

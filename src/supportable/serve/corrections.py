@@ -34,7 +34,7 @@ def corrected(known: Knowledge, field: str, answers: Answers, *, item: str) -> K
     chosen = [item] if item in names else names
     if not stated:
         made = derived_again(_without(old, field, chosen))
-        known = known._replace(nobody_knows=tuple(dict.fromkeys((*known.nobody_knows, *answers))))
+        known = known._replace(marked_unknown=tuple(dict.fromkeys((*known.marked_unknown, *answers))))
     elif listing is None or (listing == "nodes" and not (item and names)):
         known = answered(known, stated)
         made = known.reading.deployment
@@ -42,7 +42,7 @@ def corrected(known: Knowledge, field: str, answers: Answers, *, item: str) -> K
         raise UsageError(f"`{listing}` has no items", None, "add one in the deployment file first")
     else:
         made = with_newer(old, _with_item_facts(listing, chosen, stated))
-        known = known._replace(nobody_knows=tuple(name for name in known.nobody_knows if name not in stated))
+        known = known._replace(marked_unknown=tuple(name for name in known.marked_unknown if name not in stated))
     words = tuple(words for words in old.words if not any(name in answers for name, _ in words.fields))
     return known._replace(reading=known.reading._replace(deployment=made._replace(words=words)))
 

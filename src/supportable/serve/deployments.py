@@ -110,7 +110,7 @@ def history(call: Call, deployment: str) -> Sequence[Row]:
 
 def advice_for(call: Call, known: Knowledge, *, as_of: str = "") -> Advice:
     """Return the answer for a set of facts."""
-    return call.console.advisor.check(known.reading, answers=dict.fromkeys(known.nobody_knows), as_of=as_of or None)
+    return call.console.advisor.check(known.reading, answers=dict.fromkeys(known.marked_unknown), as_of=as_of or None)
 
 
 def reading_without_words(call: Call, known: Knowledge) -> Reading:
@@ -265,7 +265,7 @@ def current_statuses(call: Call, deployments: Sequence[str]) -> list[DeploymentS
     for deployment in deployments:
         if rows := history(call, deployment):
             key = (call.who.tenant, deployment, *rows[0], clock.today())
-            found.append(call.console.standings.get(key, partial(_current_status, call, deployment, rows)))
+            found.append(call.console.statuses.get(key, partial(_current_status, call, deployment, rows)))
     return found
 
 

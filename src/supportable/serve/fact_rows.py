@@ -52,14 +52,14 @@ def forms_for(deployment: Deployment, fields: Sequence[str]) -> list[Form]:
     return [Form(question_about(field, deployment)) for field in possible]
 
 
-def question_forms(questions: Sequence[OpenQuestion], deployment: Deployment, nobody_knows: Sequence[str]) -> list[Form]:
+def question_forms(questions: Sequence[OpenQuestion], deployment: Deployment, marked_unknown: Sequence[str]) -> list[Form]:
     """Return a form for each question, for the first of its fields that is still unknown."""
     forms = []
-    for asked in questions:
-        left = [field for field in asked.fields if field not in nobody_knows]
+    for question in questions:
+        left = [field for field in question.fields if field not in marked_unknown]
         for form in forms_for(deployment, [field for field in left if not is_known(field, deployment)] or left)[:1]:
-            whole = len(asked.fields) == 1 or has_options(form.question.field)
-            forms.append(Form(form.question._replace(text=asked.text if whole else form.question.text, how=asked.how)))
+            whole = len(question.fields) == 1 or has_options(form.question.field)
+            forms.append(Form(form.question._replace(text=question.text if whole else form.question.text, how=question.how)))
     return forms
 
 
@@ -95,7 +95,7 @@ def _rows(deployment: Deployment, field: str, facts: Mapping[str, Fact], *, is_s
     for value, names in alike.items():
         first, derived = facts[names[0]], all(is_derived(facts[name]) for name in names)
         sources = tuple(dict.fromkeys(source for name in names for source in facts[name].sources))
-        loose = any(said.source in sources for said in deployment.unattributed if said.field == field)
+        loose = any(observation.source in sources for observation in deployment.unattributed if observation.field == field)
         for_all = listing is None or (listing == "nodes" and names == every)
         items = {**({EVERY_ITEM: "all"} if for_all else {}), **{name: name for name in (*names, *every)}, EVERY_ITEM: "all"}
         question = question_about(field, deployment)

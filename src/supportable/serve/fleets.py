@@ -44,13 +44,13 @@ UNTIL = Input("until", "Forecast until", "day", help="Leave it empty for three y
 
 
 class Fleet(NamedTuple):
-    """`files` holds the name and digest of each file by role; `looks` holds the proposed mapping and each column's frequent values."""
+    """`files` holds the name and digest of each file by role; `profile` holds the proposed mapping and each column's frequent values."""
 
     id: str
     name: str
     at: str
     mapping: str
-    looks: Mapping[str, Any]
+    profile: Mapping[str, Any]
     files: Mapping[str, tuple[str, str]]
 
 
@@ -69,7 +69,7 @@ def load(call: Call, fleet: str = "") -> Fleet:
     row = call.database.row("SELECT * FROM fleets WHERE tenant = ? AND id = ?", *key)
     if row is None:
         raise not_found("fleet")
-    return Fleet(id=row["id"], name=row["name"], at=row["at"], mapping=row["mapping"], looks=json.loads(row["looks"]), files=files)
+    return Fleet(id=row["id"], name=row["name"], at=row["at"], mapping=row["mapping"], profile=json.loads(row["looks"]), files=files)
 
 
 def _inspect_uploads(call: Call, sheet: str | None) -> dict[str, Any]:
@@ -103,7 +103,7 @@ def update(call: Call, mapping: str) -> Fleet:
     inspection = _inspect_uploads(call, _sheet(mapping or fleet.mapping))
     call.database.begin()
     if inspection:
-        values = (json.dumps({**load(call).looks, **inspection}), clock.now(), call.who.person, call.who.tenant, fleet.id)
+        values = (json.dumps({**load(call).profile, **inspection}), clock.now(), call.who.person, call.who.tenant, fleet.id)
         call.database.write("UPDATE fleets SET looks = ?, at = ?, person = ? WHERE tenant = ? AND id = ?", *values)
     return _changed(call, fleet.id, mapping=mapping)
 
@@ -123,8 +123,8 @@ def _changed(call: Call, fleet: str, *, mapping: str) -> Fleet:
         call.database.write("UPDATE fleets SET mapping = ? WHERE tenant = ? AND id = ?", mapping, call.who.tenant, fleet)
     if found.mapping != (mapping or found.mapping) or call.given.get("export") or call.given.get("clusters"):
         # Other servers cannot be told to forget a cached plan, so its key includes this value.
-        found = found._replace(looks={**found.looks, "revision": token_hex(8)})
-        call.database.write("UPDATE fleets SET looks = ? WHERE tenant = ? AND id = ?", json.dumps(found.looks), call.who.tenant, fleet)
+        found = found._replace(profile={**found.profile, "revision": token_hex(8)})
+        call.database.write("UPDATE fleets SET looks = ? WHERE tenant = ? AND id = ?", json.dumps(found.profile), call.who.tenant, fleet)
         _recheck(call, fleet)
     sent = [part for part in ("export", "clusters") if call.given.get(part)] + ["mapping"] * bool(mapping)
     call.audit(audit.CHANGE, f"Fleet “{found.name}”: saved its {' and '.join(sent)}")
@@ -169,5 +169,5 @@ def _work(call: Call, fleet: Fleet, kind: str) -> tuple[Hashable, Callable[[], R
         mapping=fleet.mapping,
     )
     if kind == LINES:
-        return (kind, stored, fleet.looks.get("revision")), partial(plan_fleet, stored, call.console.question())
+        return (kind, stored, fleet.profile.get("revision")), partial(plan_fleet, stored, call.console.question())
     return (kind, stored, until), partial(fleet_tasks.report, stored, call.console.question(), kind=kind, until=until)

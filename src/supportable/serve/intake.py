@@ -113,7 +113,7 @@ def added(old: Knowledge, new: Knowledge, *, machine: str, fewer: bool) -> Knowl
         ),
         silent=(*after.silent, *(file for file in before.silent if file not in again)),
     )
-    return Knowledge(reading, old.nobody_knows, new.more_unread)
+    return Knowledge(reading, old.marked_unknown, new.more_unread)
 
 
 def answered(known: Knowledge, answers: Answers) -> Knowledge:
@@ -122,18 +122,18 @@ def answered(known: Knowledge, answers: Answers) -> Knowledge:
         return known
     old = known.reading.deployment
     nodes = old.listing("nodes")
-    said = with_answers(
+    answered = with_answers(
         deployment_of(old.name, {}, {"nodes": nodes._replace(items=tuple(node_of(item.name, {}) for item in nodes.items))}), answers
     )
     of_all = {name for item in nodes.items[:1] for name in item.values if all(name in item.values for item in nodes.items)}
     stays = {item.name: set(item.values) - of_all for item in nodes.items}
     items = tuple(
         node_of(item.name, {name: fact for name, fact in item.facts.items() if name not in stays.get(item.name, ())})
-        for item in said.listing("nodes").items
+        for item in answered.listing("nodes").items
     )
-    deployment = with_newer(old, with_nodes(said, items))._replace(words=old.words)
-    unknown = tuple(name for name, value in {**dict.fromkeys(known.nobody_knows), **answers}.items() if value is None)
-    return known._replace(reading=known.reading._replace(deployment=deployment), nobody_knows=unknown)
+    deployment = with_newer(old, with_nodes(answered, items))._replace(words=old.words)
+    unknown = tuple(name for name, value in {**dict.fromkeys(known.marked_unknown), **answers}.items() if value is None)
+    return known._replace(reading=known.reading._replace(deployment=deployment), marked_unknown=unknown)
 
 
 def renamed(known: Knowledge, name: str) -> Knowledge:

@@ -29,7 +29,7 @@ def run_server(
     *,
     host: str,
     port: int,
-    say: Callable[[str], None],
+    print_note: Callable[[str], None],
     ready: Callable[[int], None],
 ) -> None:
     """Upgrade the data, listen, call `ready` with the port, and answer until SIGINT or SIGTERM. New policies restart the process."""
@@ -39,7 +39,7 @@ def run_server(
         PolicyWatch(question.packs) as watch,
         locked_folder(folder),
         watch.inherited or _listening(host, port) as listener,
-        serving(folder, say),
+        serving(folder, print_note),
     ):
         with open_database(folder.database) as database:
             local = f"http://{'[::1]' if host == '::1' else '127.0.0.1'}:{listener.getsockname()[1]}"

@@ -59,9 +59,9 @@ FILTER = (
 AFTER = Input("after", "The cursor from `next`", most=8_000)
 
 
-def selected(call: Call, asked: Mapping[str, Any] | None = None) -> Selection:
+def selected(call: Call, filters: Mapping[str, Any] | None = None) -> Selection:
     """Return the selection for a filter, by default the request's. All selections are built here, so access limits always apply."""
-    given: dict[str, Any] = {field.name: (call.given if asked is None else asked).get(field.name) or "" for field in FILTER}
+    given: dict[str, Any] = {field.name: (call.given if filters is None else filters).get(field.name) or "" for field in FILTER}
     owner, status, ends = given.pop("owner"), given.pop("status"), given.pop("ends")
     days = days_of(ends) if ends else None
     return Selection(call.who.tenant, owners=narrowed_owners(call.who, owner), statuses=(status,) if status else None, days=days, **given)
@@ -158,7 +158,7 @@ def plan(call: Call, system: System) -> tasks.Report | None:
     return call.console.report(("plan", call.who.tenant, system.id, system.facts, until, order), task)
 
 
-def kept_as(call: Call, system: System) -> str:
+def saved_as(call: Call, system: System) -> str:
     """Return the id of the system's own deployment or of the one saved from it, or an empty string."""
     found = system.deployment or sources.deployment_of_system(call.database, call.who.tenant, system.id)
     return found if sees_deployment(call.database, call.who, found) else ""
@@ -168,7 +168,7 @@ def save_as_deployment(call: Call, system: System) -> str:
     """Save a fleet row as a deployment, unless it already was, and return the deployment's id."""
     known = knowledge_of(call, system)
     call.database.begin()
-    if found := kept_as(call, system):
+    if found := saved_as(call, system):
         return found
     if sources.deployment_of_system(call.database, call.who.tenant, system.id):
         raise Refusal(409, "this system was already saved as a deployment, which now has another owner", "ask an administrator")

@@ -196,10 +196,10 @@ class _Search:
         if not self.names:
             return "the two environments do not differ in any component that is known"
         subject, reference = frozenset(self.names), frozenset[str]()
-        for configuration, whose in ((subject, "subject"), (reference, "reference")):
+        for configuration, role in ((subject, "subject"), (reference, "reference")):
             reason = self.reason(configuration)
             if reason is not None:
-                return f"the {whose} environment itself is marked as impossible to build: {reason}"
+                return f"the {role} environment itself is marked as impossible to build: {reason}"
         if not self.appears(subject, "the issue must be reproduced in the subject environment first"):
             return "the issue is not reproduced in the subject environment, so no cause can be identified"
         if self.appears(reference, "the issue must not appear in the reference environment"):

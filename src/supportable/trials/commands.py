@@ -105,8 +105,8 @@ class _Output:
         tail = _without(bytes(self.tail[-(OUTPUT_MAX // 2 + _MARGIN) :]), secrets)
         tail = tail[max(len(tail) - OUTPUT_MAX // 2, _MARGIN // 4) :]
         tail = tail.partition("\n")[2] if "\n" in tail else tail.partition(" ")[2]
-        kept = len(head.encode()) + len(tail.encode())
-        return f"{head}\n[about {self.length - kept} of {self.length} bytes omitted]\n{tail}"
+        kept_bytes = len(head.encode()) + len(tail.encode())
+        return f"{head}\n[about {self.length - kept_bytes} of {self.length} bytes omitted]\n{tail}"
 
 
 def _without(data: bytes, secrets: list[str]) -> str:

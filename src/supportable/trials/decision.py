@@ -74,7 +74,7 @@ class Decision(NamedTuple):
     more_expected: tuple[float, float]
     upper: float
     lower: float
-    holds_whatever: bool
+    robust_to_missing: bool
     """Whether the result would be the same for any outcomes of the trials that had none."""
     more_with: int = 0
     """Further appearances in a row that would decide "reproduced"; 0 when decided."""
@@ -218,12 +218,12 @@ def decide(outcomes: Iterable[str], goal: Goal) -> Decision:
     rate of at least `rate` the same holds for 1/L, which ever reaches 1/alpha with probability at most alpha.
 
     Both hold whether or not the other boundary was reached before, and whenever the test is checked or stopped. Trials without an
-    outcome count for neither side, which is right only where the reason was not the issue itself: see `holds_whatever`.
+    outcome count for neither side, which is right only where the reason was not the issue itself: see `robust_to_missing`.
 
     >>> decide(["not-appeared"] * 29, Goal(rate=0.1)).outcome
     'not-reproduced'
     >>> found = decide(["not-appeared"] * 20 + ["no-outcome"], Goal(rate=0.1))
-    >>> found.outcome, found.more_without, found.more_at_least, found.holds_whatever
+    >>> found.outcome, found.more_without, found.more_at_least, found.robust_to_missing
     ('undecided', 9, 1, False)
     >>> decide(["not-appeared", "appeared"], Goal(rate=0.1)).outcome
     'reproduced'
@@ -249,7 +249,7 @@ def decide(outcomes: Iterable[str], goal: Goal) -> Decision:
         more_expected=more_expected,
         upper=upper,
         lower=lower,
-        holds_whatever=_is_robust(made, walk, ran),
+        robust_to_missing=_is_robust(made, walk, ran),
         more_with=more_with,
         more_without=more_without,
         decided_after=ran.after,

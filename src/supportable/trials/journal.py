@@ -39,11 +39,11 @@ class JournalContents(NamedTuple):
 class Journal:
     """The journal of a run, open for one writer."""
 
-    def __init__(self, folder: Path, stream: IO[bytes], kept: JournalContents) -> None:
+    def __init__(self, folder: Path, stream: IO[bytes], contents: JournalContents) -> None:
         self.folder = folder
-        self.kept = kept
+        self.contents = contents
         self._stream = stream
-        self._lines = kept.lines
+        self._lines = contents.lines
 
     @property
     def lines(self) -> int:
@@ -145,14 +145,14 @@ def open_journal(lab: Lab, folder: Path, started: str) -> Iterator[Journal]:
         yield journal
 
 
-def _matching(kept: JournalContents, lab: Lab, path: Path) -> JournalContents:
-    if kept.sha256 != lab.sha256:
-        message = f"`{lab.file}` is not the lab file that these trials were started with on {kept.started}"
+def _matching(contents: JournalContents, lab: Lab, path: Path) -> JournalContents:
+    if contents.sha256 != lab.sha256:
+        message = f"`{lab.file}` is not the lab file that these trials were started with on {contents.started}"
         raise TrialsError(message, Place(str(path), 1), "restore that lab file to resume, or start again in another folder")
-    named = {name for _, name in kept.open_trials} | set(kept.up) | {trial.environment for _, trial in kept.trials}
+    named = {name for _, name in contents.open_trials} | set(contents.up) | {trial.environment for _, trial in contents.trials}
     for stray in sorted(named - {environment.name for environment in lab.environments}):
         raise TrialsError(f"the lab file has no environment `{stray}`", Place(str(path)), "restore the journal, or start again")
-    return kept
+    return contents
 
 
 def _parse_journal(data: bytes, path: Path) -> JournalContents:

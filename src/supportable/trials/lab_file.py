@@ -78,7 +78,7 @@ def read_lab(path: Path) -> Lab:
     if isinstance(tree, Table):
         lab = _lab(tree, path, hashlib.sha256(data).hexdigest(), problems)
     elif tree is not None or not problems:
-        problems.say("a lab file must be a mapping", tree.place if tree else Place(str(path)), "start with `lab: NAME`")
+        problems.add("a lab file must be a mapping", tree.place if tree else Place(str(path)), "start with `lab: NAME`")
     if problems or lab is None:
         raise LabError(problems)
     return lab
@@ -103,7 +103,7 @@ def _lab(tree: Table, path: Path, sha256: str, problems: Problems) -> Lab:
 def _goal(tree: Table, problems: Problems) -> Goal:
     node = tree.get("goal")
     if not isinstance(node, Table):
-        problems.say("`goal` is missing or not a mapping", (node or tree).place, "write `goal: {rate: 0.5, alpha: 0.05, beta: 0.05}`")
+        problems.add("`goal` is missing or not a mapping", (node or tree).place, "write `goal: {rate: 0.5, alpha: 0.05, beta: 0.05}`")
         return Goal(1, 0.5, 0.5)
     known_keys(node, _GOAL, problems)
     values: dict[str, float | None] = {}
@@ -113,12 +113,12 @@ def _goal(tree: Table, problems: Problems) -> Goal:
             continue
         number = _number(node, key, problems)
         if number is not None and not (0 <= number < 1 if key == "background" else 0 < number < 1 or (key == "rate" and number == 1)):
-            problems.say(f"`{key}` of the goal must be a probability", place_of(node, key), "write a number between 0 and 1, such as 0.05")
+            problems.add(f"`{key}` of the goal must be a probability", place_of(node, key), "write a number between 0 and 1, such as 0.05")
             number = None
         values[key] = number
     rate, background = values["rate"], values["background"]
     if rate is not None and background is not None and background >= rate:
-        problems.say(
+        problems.add(
             "`background` is not below `rate`", place_of(node, "background"), "it is the rate at which the issue appears by chance"
         )
     return Goal(*(values[key] or 0.0 for key in _GOAL))
@@ -130,14 +130,14 @@ def _limits(tree: Table, problems: Problems) -> dict[str, float]:
     if node is None:
         return limits
     if not isinstance(node, Table):
-        problems.say("`time_limits_s` must be a mapping", node.place, "write `time_limits_s: {trigger: 30, probe: 30}`")
+        problems.add("`time_limits_s` must be a mapping", node.place, "write `time_limits_s: {trigger: 30, probe: 30}`")
         return limits
     known_keys(node, tuple(LIMITS_S), problems)
     for step in LIMITS_S:
         if node.get(step) is not None:
             number = _number(node, step, problems)
             if number is not None and not 0 < number <= _WEEK_S:
-                problems.say(f"the time limit of `{step}` is out of range", place_of(node, step), f"write seconds, up to {_WEEK_S}")
+                problems.add(f"the time limit of `{step}` is out of range", place_of(node, step), f"write seconds, up to {_WEEK_S}")
             limits[step] = number or limits[step]
     return limits
 
@@ -145,32 +145,32 @@ def _limits(tree: Table, problems: Problems) -> dict[str, float]:
 def _environments(tree: Table, folder: Path, problems: Problems) -> tuple[Environment, ...]:
     node = tree.get("environments")
     if not isinstance(node, Table) or not node.pairs:
-        problems.say(
+        problems.add(
             "`environments` is missing or empty", (node or tree).place, "write `environments:` and below it `subject: {role: subject, ...}`"
         )
         return ()
     found = []
     for name, entry in node.pairs:
         if not _NAME.fullmatch(name.text):
-            problems.say(
+            problems.add(
                 f"`{name.text}` is not a valid environment name", name.place, "use letters, digits, `-`, `_` and `.`, at most 64 characters"
             )
         if isinstance(entry, Table):
             found.append(_environment(name, entry, folder, problems))
         else:
-            problems.say(
+            problems.add(
                 f"the environment `{name.text}` must be a mapping", entry.place, "write `role:`, `deployment:`, `trigger:` and `probe:`"
             )
     roles = [environment.role for environment in found]
     if len(found) == len(node.pairs) and all(roles):
         if roles.count("subject") != 1:
-            problems.say(
+            problems.add(
                 f"{roles.count('subject')} environments have the role `subject`",
                 node.place,
                 "give that role only to the environment that has the issue",
             )
         if roles.count("reference") > 1:
-            problems.say(f"{roles.count('reference')} environments have the role `reference`", node.place, "give the others `role: other`")
+            problems.add(f"{roles.count('reference')} environments have the role `reference`", node.place, "give the others `role: other`")
     return tuple(found)
 
 
@@ -178,16 +178,16 @@ def _environment(name: Scalar, entry: Table, folder: Path, problems: Problems) -
     known_keys(entry, _ENVIRONMENT, problems)
     role = _text(entry, "role", problems)
     if role and role not in ROLES:
-        problems.say(f"`{role}` is not a role", place_of(entry, "role"), near(role, ROLES, f"one of {', '.join(ROLES)}"))
+        problems.add(f"`{role}` is not a role", place_of(entry, "role"), near(role, ROLES, f"one of {', '.join(ROLES)}"))
         role = ""
     host = _text(entry, "host", problems, optional=True)
     if host.startswith("-") or re.search(r"\s", host):
-        problems.say(f"`{host}` is not a host", place_of(entry, "host"), "write `user@host` or a host alias from your SSH configuration")
+        problems.add(f"`{host}` is not a host", place_of(entry, "host"), "write `user@host` or a host alias from your SSH configuration")
     commands = tuple((step, _text(entry, step, problems, optional=step not in ("trigger", "probe"))) for step in LIMITS_S)
     variables = _pairs(entry, "variables", problems)
     for key, _ in variables:
         if not _VARIABLE.fullmatch(key):
-            problems.say(f"`{key}` is not a valid variable name", place_of(entry, "variables"), "use letters, digits and `_`")
+            problems.add(f"`{key}` is not a valid variable name", place_of(entry, "variables"), "use letters, digits and `_`")
     return Environment(
         name=name.text,
         role=role,
@@ -210,10 +210,10 @@ def _deployment(entry: Table, folder: Path, problems: Problems) -> Path:
         if path.is_file():
             path.open("rb").close()
         elif not path.is_dir():
-            problems.say(f"the deployment `{written}` does not exist", place_of(entry, "deployment"), hint)
+            problems.add(f"the deployment `{written}` does not exist", place_of(entry, "deployment"), hint)
     except (OSError, ValueError) as error:
         why = getattr(error, "strerror", None) or str(error)
-        problems.say(f"the deployment `{written}` cannot be read: {why}", place_of(entry, "deployment"), hint)
+        problems.add(f"the deployment `{written}` cannot be read: {why}", place_of(entry, "deployment"), hint)
     return path
 
 
@@ -222,7 +222,7 @@ def _pairs(table: Table, key: str, problems: Problems) -> tuple[tuple[str, str],
     if node is None:
         return ()
     if not isinstance(node, Table) or not all(isinstance(value, Scalar) for _, value in node.pairs):
-        problems.say(f"`{key}` must map names to plain values", node.place, f"write `{key}: {{NAME: value}}`")
+        problems.add(f"`{key}` must map names to plain values", node.place, f"write `{key}: {{NAME: value}}`")
         return ()
     return tuple((name.text, _safe_text(value, key, problems)) for name, value in node.pairs if isinstance(value, Scalar))
 
@@ -237,7 +237,7 @@ def _text(table: Table, key: str, problems: Problems, optional: bool = False) ->
 def _safe_text(node: Scalar, key: str, problems: Problems) -> str:
     """Return the text if it can be passed to a command, or report a problem."""
     if "\0" in node.text or any("\ud800" <= character <= "\udfff" for character in node.text):
-        problems.say(
+        problems.add(
             f"`{key}` contains a character that cannot be passed to a command", node.place, "remove the null byte or invalid character"
         )
         return ""
@@ -247,7 +247,7 @@ def _safe_text(node: Scalar, key: str, problems: Problems) -> str:
 def _number(table: Table, key: str, problems: Problems) -> float | None:
     text = _text(table, key, problems)
     if text and not re.fullmatch(r"\d{1,9}(\.\d{1,9})?", text, re.ASCII):
-        problems.say(f"`{text}` is not a number", place_of(table, key), f"write `{key}` as 0.5 or 30")
+        problems.add(f"`{text}` is not a number", place_of(table, key), f"write `{key}` as 0.5 or 30")
         return None
     return float(text) if text else None
 
@@ -257,6 +257,6 @@ def _integer(table: Table, key: str, otherwise: int | None, least: int, problems
         return otherwise
     text = _text(table, key, problems)
     if text and (not re.fullmatch(r"\d{1,18}", text, re.ASCII) or int(text) < least):
-        problems.say(f"`{text}` is not an integer of at least {least}", place_of(table, key), f"write `{key}: 20`")
+        problems.add(f"`{text}` is not an integer of at least {least}", place_of(table, key), f"write `{key}: 20`")
         return otherwise
     return int(text) if text else otherwise

@@ -88,14 +88,14 @@ class _Performer:
         self.interrupts = interrupts
         self.on_progress = on_progress
         self.environments = {environment.name: environment for environment in lab.environments}
-        self.finished = dict(journal.kept.trials)
-        self.up = dict.fromkeys(journal.kept.up)
+        self.finished = dict(journal.contents.trials)
+        self.up = dict.fromkeys(journal.contents.up)
         self.failures: dict[str, int] = {}
         self.left_alone: set[str] = set()
 
     def clean_up(self) -> None:
         """Tear down what a run that was killed has left behind."""
-        for number, name in self.journal.kept.open_trials:
+        for number, name in self.journal.contents.open_trials:
             steps = _Steps(self.environments[name], number, [])
             self._run(steps, "tear_down")
             self._keep_apart(steps)
@@ -105,7 +105,7 @@ class _Performer:
 
     def perform_missing(self, is_decided: IsDecided, now: Callable[[], str], by: str) -> None:
         """Perform every trial that is still missing, in the order of the seed."""
-        plan = order_of_trials(self.journal.kept.seed, tuple(self.environments), self.lab.trials_at_most)
+        plan = order_of_trials(self.journal.contents.seed, tuple(self.environments), self.lab.trials_at_most)
         last = {name: number for number, name in plan}
         for number, name in plan:
             if self.interrupts.any:
@@ -157,7 +157,7 @@ class _Performer:
         )
         self.journal.write("trial", number=number, **trial.to_body())
         self.finished[number] = trial
-        self._tell(steps, "finished", outcome)
+        self._report_progress(steps, "finished", outcome)
         self._count_failures(steps, not_set_up or not_torn_down, not_torn_down)
 
     def _set_up(self, steps: _Steps) -> str:
@@ -195,7 +195,7 @@ class _Performer:
         self._keep_apart(steps)
         self.journal.write("down", environment=name, reason=why)
         if why:
-            self._tell(steps, "tear_down_once", sentence=f"`{name}` may still be running: {why}")
+            self._report_progress(steps, "tear_down_once", sentence=f"`{name}` may still be running: {why}")
 
     def _run(self, steps: _Steps, step: str) -> str:
         """Run a step where the environment has a command for it; return why it failed, `""` when it did not."""
@@ -203,7 +203,7 @@ class _Performer:
         line = environment.command(step)
         if not line:
             return ""
-        self._tell(steps, step)
+        self._report_progress(steps, step)
         variables = (("SUPPORTABLE_ENVIRONMENT", environment.name), ("SUPPORTABLE_TRIAL", str(steps.number)), *environment.variables)
         where = CommandTarget(folder=self.lab.folder, host=environment.host, remote_folder=environment.folder, variables=variables)
         counted = len(self.interrupts.names)
@@ -245,11 +245,13 @@ class _Performer:
             times = f"{FAILURES_AT_MOST} times in a row"
             sentence = f"`{name}` is skipped: set-up or tear-down failed {times}; last error: {why}"
             self.journal.write("step", environment=name, step="left alone", reason=sentence, evidence=[])
-            self._tell(steps, "left_alone", sentence=sentence)
+            self._report_progress(steps, "left_alone", sentence=sentence)
         elif not_torn_down:
-            self._tell(steps, "tear_down", sentence=f"the next trial in `{name}` may not start from a clean state: {not_torn_down}")
+            self._report_progress(
+                steps, "tear_down", sentence=f"the next trial in `{name}` may not start from a clean state: {not_torn_down}"
+            )
 
-    def _tell(self, steps: _Steps, step: str, outcome: str = "", sentence: str = "") -> None:
+    def _report_progress(self, steps: _Steps, step: str, outcome: str = "", sentence: str = "") -> None:
         at_most = len(self.environments) * self.lab.trials_at_most
         self.on_progress(
             Progress(

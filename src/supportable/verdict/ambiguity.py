@@ -45,9 +45,11 @@ def ambiguous_facts(
     ordered = {
         condition.field for condition in conditions if isinstance(condition, Order) and FIELDS[condition.field].kind in ("name", "version")
     }
-    asked = {condition.listing for condition in conditions if isinstance(condition, Every) and condition.if_empty is Truth.UNKNOWN}
+    listings = {condition.listing for condition in conditions if isinstance(condition, Every) and condition.if_empty is Truth.UNKNOWN}
     unordered = ((field, [value for value in values(field) if FIELDS[field].order_key(value) is None]) for field in sorted(ordered))
-    return AmbiguousFacts({field: tuple(dict.fromkeys(found)) for field, found in unordered if found}, frozenset(filter(is_empty, asked)))
+    return AmbiguousFacts(
+        {field: tuple(dict.fromkeys(found)) for field, found in unordered if found}, frozenset(filter(is_empty, listings))
+    )
 
 
 def ambiguous_facts_of(deployment: Deployment, clauses: Iterable[Clause], matrices: tuple[Matrix, ...]) -> AmbiguousFacts:

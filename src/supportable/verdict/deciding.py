@@ -260,8 +260,8 @@ def candidate_values(name: str, atoms: list[Is | Order | Present]) -> list[Value
 def _distinct(values: list[Value | _Absent], atoms: list[Is | Order | Present], by_value: bool) -> tuple[Value | _Absent, ...]:
     classes: dict[object, Value | _Absent] = {}
     for value in values:
-        told_apart = tuple(int(holds(atom, value)) for atom in atoms)
-        classes.setdefault((told_apart, value) if by_value else told_apart, value)
+        outcomes = tuple(int(holds(atom, value)) for atom in atoms)
+        classes.setdefault((outcomes, value) if by_value else outcomes, value)
     return tuple(classes.values())
 
 

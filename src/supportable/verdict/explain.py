@@ -350,9 +350,9 @@ class _ExplainWriter(Writer):
             case _:
                 found = self.local("e")
                 self.line(depth, f"{found} = ask({self.constant(condition)})")
-                return self._kept(f"int({found}.truth)", f"{found}.reads", depth, None, False)
+                return self._assigned_part(f"int({found}.truth)", f"{found}.reads", depth, None, False)
 
-    def _kept(self, truth: str, reads: str, depth: int, fields: frozenset[str] | None, plain: bool) -> _Part:
+    def _assigned_part(self, truth: str, reads: str, depth: int, fields: frozenset[str] | None, plain: bool) -> _Part:
         part = _Part(truth=self.local("t"), reads=self.local("x"), read=None, fields=fields, plain=plain)
         self.line(depth, f"{part.truth} = {truth}")
         self.line(depth, f"{part.reads} = {reads}")

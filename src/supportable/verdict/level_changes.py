@@ -207,8 +207,8 @@ def _turned(dates: Dates, sides: tuple[Moment, Moment], event: Event) -> Iterato
 
 
 def _of_rows(clause: Clause, pack: Pack, sides: tuple[Moment, Moment], deployment: Deployment, through: str) -> Iterator[Event]:
-    asked = set(matrices_read(clause))
-    matrices = {matrix.id: matrix for matrix in pack.matrices if matrix.id in asked and matrix.dated}
+    matrix_ids = set(matrices_read(clause))
+    matrices = {matrix.id: matrix for matrix in pack.matrices if matrix.id in matrix_ids and matrix.dated}
     if not matrices:
         return
     items: dict[tuple[str, str], list[str]] = {}
@@ -266,5 +266,5 @@ def _of_waivers(clause: Clause, sides: tuple[Moment, Moment]) -> Iterator[Event]
             yield Event(kind="begins" if now.counts else "ends", what="waiver", name=now.waiver.reference, document=None, citation=None)
 
 
-def _own(standings: Sequence[WaiverStatus], clause: Clause) -> list[WaiverStatus]:
-    return [status for status in standings if status.waiver.clause == clause.id]
+def _own(waiver_statuses: Sequence[WaiverStatus], clause: Clause) -> list[WaiverStatus]:
+    return [status for status in waiver_statuses if status.waiver.clause == clause.id]

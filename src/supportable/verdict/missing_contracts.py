@@ -30,7 +30,7 @@ def _parties(condition: Condition | None, finding: Finding) -> Iterator[str]:
         for part in condition.parts:
             yield from _parties(part, finding)
     elif isinstance(condition, Some):
-        asked = [str(value) for test in walk(condition) if isinstance(test, Is) and test.field == _PARTY for value in test.values]
+        parties = [str(value) for test in walk(condition) if isinstance(test, Is) and test.field == _PARTY for value in test.values]
         # Where there is a contract and something else is wrong with it, the facts of the finding say what.
         there = {contract.values.get(_PARTY) for contract in finding.explainer.deployment.listing("contracts").items}
-        yield from (party for party in asked if party not in there)
+        yield from (party for party in parties if party not in there)

@@ -149,7 +149,7 @@ class PackDays:
         dropped = set(range(len(base.pack.clauses))).difference(places)
         if not new and not dropped:
             return base._replace(pack=pack)
-        anew = cache(lambda: compile_pack(pack))
+        compile_once = cache(lambda: compile_pack(pack))
 
         def run(values: Mapping[str, Any], listings: Listings) -> Outcomes:
             old, more = base.run(values, listings), added.run(values, listings)
@@ -159,7 +159,7 @@ class PackDays:
                 # A dropped clause may have been the only requirement that surely applies.
                 decided = (code in (TRUE, FALSE) for clause, code in zip(pack.clauses, codes, strict=True) if clause.kind == "requirement")
                 if not any(decided):
-                    return anew().run(values, listings)
+                    return compile_once().run(values, listings)
             return ends_of(pack, codes, old.applies or more.applies)
 
         return Compiled(pack=pack, code=run.__code__, constants={}, run=run)

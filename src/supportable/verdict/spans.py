@@ -171,13 +171,13 @@ class _Judging:
         known = self.asked.known_on(day)
         made = [self._judged(pack.on(day)) for pack in self.packs]
         packs = [compiled.pack for compiled, _, _ in made] if self.waivers else []
-        standings = status_of(self.waivers, packs, self.deployment.name, Question(as_of=day, known=known))
-        verdict = Verdict(self.issuer, self.deployment, made, standings)
+        waiver_statuses = status_of(self.waivers, packs, self.deployment.name, Question(as_of=day, known=known))
+        verdict = Verdict(self.issuer, self.deployment, made, waiver_statuses)
         parts = (
-            Part(pack.whole, waive(compiled, standings).pack, tuple(outcomes.outcomes))
+            Part(pack.whole, waive(compiled, waiver_statuses).pack, tuple(outcomes.outcomes))
             for pack, (compiled, outcomes, _) in zip(self.packs, made, strict=True)
         )
-        return Moment(as_of=day, known=known, verdict=verdict, parts=tuple(parts), waivers=standings)
+        return Moment(as_of=day, known=known, verdict=verdict, parts=tuple(parts), waivers=waiver_statuses)
 
     def _judged(self, compiled: Compiled) -> tuple[Compiled, Outcomes, Mapping[int, str]]:
         if id(compiled) not in self.made:

@@ -61,10 +61,10 @@ def _not_counting(waiver: Waiver, found: tuple[Pack, Clause] | None, deployment:
     return ""
 
 
-def waive(compiled: Compiled, standings: Iterable[WaiverStatus]) -> Compiled:
+def waive(compiled: Compiled, waiver_statuses: Iterable[WaiverStatus]) -> Compiled:
     """Return the pack with each validly waived clause capped no lower than its waiver's tier."""
     pack = compiled.pack
-    granted = {status.waiver.clause: status.waiver.leaves or pack.tiers[0].id for status in standings if status.counts}
+    granted = {status.waiver.clause: status.waiver.leaves or pack.tiers[0].id for status in waiver_statuses if status.counts}
     if not granted or not any(clause.id in granted for clause in pack.clauses):
         return compiled
     changed = pack._replace(clauses=tuple(_leaving(clause, granted.get(clause.id), pack) for clause in pack.clauses))

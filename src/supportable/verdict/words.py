@@ -73,9 +73,9 @@ def rows_beside(finding: Finding, *, if_it_applies: bool = False) -> tuple[str, 
     """
     if (finding.outcome != "false" and not if_it_applies) or finding.error:
         return ()
-    asked = finding.clause, finding.pack.matrices, finding.explainer.deployment
-    rows = [(f"row {row.row} of the table {row.matrix} ended on {row.until}", row.item) for row in endings(*asked)]
-    rows += [] if if_it_applies else [(_near(row), row.item) for row in near_rows(*asked)]
+    arguments = finding.clause, finding.pack.matrices, finding.explainer.deployment
+    rows = [(f"row {row.row} of the table {row.matrix} ended on {row.until}", row.item) for row in endings(*arguments)]
+    rows += [] if if_it_applies else [(_near(row), row.item) for row in near_rows(*arguments)]
     items: dict[str, list[str]] = {}
     for text, item in rows:
         items.setdefault(text, []).extend([item] if item is not None else [])
@@ -84,8 +84,8 @@ def rows_beside(finding: Finding, *, if_it_applies: bool = False) -> tuple[str, 
 
 def _near(near_row: NearRow) -> str:
     """Describe the cell in which a nearly matching row differs."""
-    (asked,) = condition_lines(near_row.cell)
-    return f"closest match: row {near_row.row} of the table {near_row.matrix} requires that {asked}; it is {shown(near_row.fact)}"
+    (arguments,) = condition_lines(near_row.cell)
+    return f"closest match: row {near_row.row} of the table {near_row.matrix} requires that {arguments}; it is {shown(near_row.fact)}"
 
 
 class Duty(NamedTuple):
@@ -161,11 +161,11 @@ def without_waivers(verdict: Verdict) -> str:
     return f"without waivers {describe_status(plain)} ({plain.label})"
 
 
-def waiver_needed(standing: WaiverStatus, verdicts: Iterable[Verdict]) -> str:
+def waiver_needed(waiver_status: WaiverStatus, verdicts: Iterable[Verdict]) -> str:
     """Describe a waiver's status: valid and needed, not needed, or why it is not valid."""
-    if not standing.counts:
-        return f"does not count: {standing.why}"
-    codes = [finding.outcome for verdict in verdicts for finding in verdict.findings if finding.clause.id == standing.waiver.clause]
+    if not waiver_status.counts:
+        return f"does not count: {waiver_status.why}"
+    codes = [finding.outcome for verdict in verdicts for finding in verdict.findings if finding.clause.id == waiver_status.waiver.clause]
     needed = any(code in ("false", "unknown") for code in codes)
     return "counts" if needed else "not needed now: the rule is met or does not apply"
 

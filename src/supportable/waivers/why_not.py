@@ -37,24 +37,24 @@ class WhyNotResult(NamedTuple):
 
 def why_not(paths: Sequence[Path | str], level: Level, question: Question) -> WhyNotResult:
     """Read evidence and find the rule changes that would reach the level."""
-    ground = checking.prepared(paths, question)
-    verdicts = judge(ground.deployment, ground.compiled, ground.standings)
+    prepared = checking.prepared(paths, question)
+    verdicts = judge(prepared.deployment, prepared.compiled, prepared.waiver_statuses)
     judgement = Judgement(
-        deployment=ground.deployment,
+        deployment=prepared.deployment,
         verdicts=verdicts,
         as_of=question.as_of,
         known=question.known,
-        read=ground.read,
-        unread=ground.unread,
-        waivers=ground.standings,
+        read=prepared.read,
+        unread=prepared.unread,
+        waivers=prepared.waiver_statuses,
     )
-    return WhyNotResult(judgement, level, other_readings(ground.deployment, ground.compiled, level, ground.standings))
+    return WhyNotResult(judgement, level, other_readings(prepared.deployment, prepared.compiled, level, prepared.waiver_statuses))
 
 
-def render(asked: WhyNotResult, form: str, width: int = 80) -> str:
+def render(result: WhyNotResult, form: str, width: int = 80) -> str:
     """Return what was found in one of `FORMATS`."""
     module = import_module("supportable.waivers.report")
-    return str(module.render(asked.judgement, asked.level, asked.standpoints, width) if form == "text" else module.render_json(*asked))
+    return str(module.render(result.judgement, result.level, result.standpoints, width) if form == "text" else module.render_json(*result))
 
 
 class Letter(NamedTuple):
@@ -69,13 +69,13 @@ def request(clause: str, paths: Sequence[Path | str] | Reading, level: Level, qu
     from supportable.waivers import letter
 
     reading = paths if isinstance(paths, Reading) else read_evidence(paths)
-    ground = checking.with_packs(reading, compiled_packs(question), question)
-    verdict, finding = _finding(clause, judge(ground.deployment, ground.compiled, ground.standings), ground.compiled)
-    name = ground.deployment.name
-    _check_in_the_way(finding, level, name, ground.standings)
-    for point in other_readings(ground.deployment, ground.compiled, level, ground.standings, clause):
+    prepared = checking.with_packs(reading, compiled_packs(question), question)
+    verdict, finding = _finding(clause, judge(prepared.deployment, prepared.compiled, prepared.waiver_statuses), prepared.compiled)
+    name = prepared.deployment.name
+    _check_in_the_way(finding, level, name, prepared.waiver_statuses)
+    for point in other_readings(prepared.deployment, prepared.compiled, level, prepared.waiver_statuses, clause):
         for found in point.in_the_way:
-            return Letter(letter.render(found, ground.deployment, level, question.as_of, question.known), point.others)
+            return Letter(letter.render(found, prepared.deployment, level, question.as_of, question.known), point.others)
     raise UsageError(f"{issuer_name(verdict.issuer)} already gives {level.word} support for `{name}`", None, "no exception is needed")
 
 
@@ -94,7 +94,7 @@ def _finding(clause: str, verdicts: Sequence[Verdict], compiled: Sequence[Compil
     )
 
 
-def _check_in_the_way(finding: Finding, level: Level, name: str, standings: Sequence[WaiverStatus]) -> None:
+def _check_in_the_way(finding: Finding, level: Level, name: str, waiver_statuses: Sequence[WaiverStatus]) -> None:
     """Raise `UsageError` for a clause that a waiver would not help with."""
     clause = finding.clause
     see = "`supportable explain --why-not LEVEL PATH` lists the blocking rules"
@@ -115,7 +115,7 @@ def _check_in_the_way(finding: Finding, level: Level, name: str, standings: Sequ
             None,
             see,
         )
-    for waiver in standings:
+    for waiver in waiver_statuses:
         if waiver.counts and waiver.waiver.clause == clause.id and _waived_level(waiver, finding.pack) >= level:
             raise UsageError(
                 f"`{clause.id}` is already waived for `{name}` until {waiver.waiver.until}: {waiver.waiver.reference}", None, see

@@ -41,8 +41,8 @@ def edit_words(edit: Edit, part: str, pack: Pack) -> str:
         return f"it did not apply where {field} is {value_words(value)} (it applies where {in_words(before)})"
     if edit.kind == "test":
         return f"it did not require that {in_words(before)}" if part == "requires" else f"it did not apply where {in_words(before)}"
-    asked = "it required that" if part == "requires" else "it applied only where"
-    return f"{asked} {in_words(after)} (instead of {_bound(before)})"
+    lead_in = "it required that" if part == "requires" else "it applied only where"
+    return f"{lead_in} {in_words(after)} (instead of {_bound(before)})"
 
 
 def _of_table(edit: Edit, pack: Pack) -> str:

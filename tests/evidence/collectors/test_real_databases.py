@@ -60,7 +60,7 @@ def test_a_real_cluster_is_known_from_its_bundles(start, expected, query, comman
             assert deployment.listing("nodes").complete and len(deployment.listing("nodes").items) == len(nodes)
         for collection in (plain, *logged_in):
             assert collection.cluster and not collection.manifest.ended("failed", "timed-out")
-            assert (f"commands/{query}.txt" in [entry.name for entry in collection.manifest.kept]) == (collection is not plain)
+            assert (f"commands/{query}.txt" in [entry.name for entry in collection.manifest.collected_items]) == (collection is not plain)
             assert not [word for word in PASSWORD.split() if word in everything_in(collection)]
         answer = json.loads(command("check", *places, "--format", "json").stdout)["answer"]
         assert not [question for question in answer["questions"] if ASKED_OF_THE_NODE.intersection(question["fields"])]

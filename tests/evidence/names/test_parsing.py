@@ -140,7 +140,7 @@ def test_the_offsets_of_all_words_are_recorded():
     text = "two EX servers, Contoso Suite on RHEL 9.4"
     made = understand(text)
 
-    assert [text[mention.start : mention.end] for mention in made.said] == ["RHEL 9.4"]
+    assert [text[mention.start : mention.end] for mention in made.mentions] == ["RHEL 9.4"]
     assert "Contoso Suite" in made.not_understood
 
 

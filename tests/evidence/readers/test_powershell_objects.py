@@ -188,7 +188,7 @@ def test_every_identifying_property_contains_a_reader_keyword():
     silent = [
         entry
         for kind in KINDS
-        for entry in kind.telling
+        for entry in kind.identifying
         if not any(all(any(word in name for word in words) for name in names.split("|")) for names in entry.split())
     ]
 

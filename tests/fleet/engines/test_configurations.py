@@ -39,31 +39,31 @@ def twins(fleet: list[Deployment]) -> list[Deployment]:
 def judged(pack, fleet, level, named):
     """The configurations, requirements and rows of a fleet, read in two batches."""
     compiled = [compile_pack(pack)]
-    ground = Requirements(compiled, level, named, MODEL.rules)
-    known = Configurations(FactCodes([pack, ground.rules.pack], MODEL))
+    requirement_set = Requirements(compiled, level, named, MODEL.rules)
+    known = Configurations(FactCodes([pack, requirement_set.rules.pack], MODEL))
     standing = TargetLevelJudge({pack.issuer: compiled}, level, named)
     table = table_of(fleet, GENERATED).combine_chunks()
     rows = [row for batch in table.to_batches(max_chunksize=4) for row in standing.rows(batch, known, observed=batch).to_pylist()]
-    return known, ground, rows
+    return known, requirement_set, rows
 
 
-def cheapest(ground, deployment):
-    return Planner(SearchSpace(ground, with_placeholders(deployment), MODEL)).cheapest(nodes_max=NODES)
+def cheapest(requirement_set, deployment):
+    return Planner(SearchSpace(requirement_set, with_placeholders(deployment), MODEL)).cheapest(nodes_max=NODES)
 
 
 @for_samples(25, a_pack, a_fleet(4), in_turn([Level.FULL, Level.LIMITED]), in_turn([True, True, False, False]))
 def test_rows_of_one_configuration_have_plans_of_the_same_cost(pack, found, level, named):
     """A row is at the level exactly if no requirement is unmet; planning it alone costs the same as planning its configuration."""
     fleet = twins(found)
-    known, ground, rows = judged(pack, fleet, level, (pack.issuer,) if named else ())
-    plans = [cheapest(ground, deployment) for deployment in known.deployments]
+    known, requirement_set, rows = judged(pack, fleet, level, (pack.issuer,) if named else ())
+    plans = [cheapest(requirement_set, deployment) for deployment in known.deployments]
 
     assert sum(known.counts) == len([row for row in rows if row["configuration"] is not None])
     for deployment, row in zip(fleet, rows, strict=True):
         if row["standing"] != "silent":
-            assert (row["standing"] == "at the level") == (not Planner(SearchSpace(ground, deployment, MODEL)).unmet_after({}))
+            assert (row["standing"] == "at the level") == (not Planner(SearchSpace(requirement_set, deployment, MODEL)).unmet_after({}))
         if row["configuration"] is not None:
-            plan, own = plans[row["configuration"]], cheapest(ground, deployment)
+            plan, own = plans[row["configuration"]], cheapest(requirement_set, deployment)
             if plan.proven and own.proven:
                 assert (own.choice is None, own.cost) == (plan.choice is None, plan.cost)
 

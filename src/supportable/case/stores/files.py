@@ -53,7 +53,7 @@ def export_case(store: CaseStore, case: str) -> Iterator[str]:
     # Contents after the events: another writer may add to both meanwhile, and each event must find its contents.
     events = store.events(case)
     digests = store.contents_of(case)
-    version = VERSION if any(event.seals or event.kind == REMOVAL for event in events) else 1
+    version = VERSION if any(event.text_hashes or event.kind == REMOVAL for event in events) else 1
     header = {"format": FORMAT, "version": version, "case": case, "events": len(events), "head": events[-1].digest if events else ""}
     yield canonical(header | {"contents": digests}).decode()
     for digest in digests:
@@ -79,33 +79,33 @@ def import_case(
         raise CaseFileError(read.problems)
     events = tuple(read.events)
     case = events[0].case
-    if (kept := _stored_events(store, case)) is not None:
-        if [event.digest for event in kept] == [event.digest for event in events[: len(kept)]]:
-            if len(kept) == len(events):
+    if (stored := _stored_events(store, case)) is not None:
+        if [event.digest for event in stored] == [event.digest for event in events[: len(stored)]]:
+            if len(stored) == len(events):
                 return Imported(case, len(events), was_there=True)
-            new = events[len(kept) :]
-            store.append(new, summarise(events, read.contents) if summarise else None, read.contents, _removal(kept, events))
-            return Imported(case, len(events), was_there=False, before=len(kept))
+            new = events[len(stored) :]
+            store.append(new, summarise(events, read.contents) if summarise else None, read.contents, _removal(stored, events))
+            return Imported(case, len(events), was_there=False, before=len(stored))
         same = next(
-            (number for number, (old, other) in enumerate(zip(kept, events, strict=False)) if old.digest != other.digest),
-            min(len(kept), len(events)),
+            (number for number, (old, other) in enumerate(zip(stored, events, strict=False)) if old.digest != other.digest),
+            min(len(stored), len(events)),
         )
         differ = f"both begin with the same {same} events" if same else "no event is the same"
-        what = f"the store has a case `{case}` with other events: {len(kept)} there, {len(events)} here; {differ}"
+        what = f"the store has a case `{case}` with other events: {len(stored)} there, {len(events)} here; {differ}"
         hint = "nothing was changed; export that case, and import one of the two into another store"
         raise CaseFileError([Problem(what, read.at(1), hint)])
     store.append(events, summarise(events, read.contents) if summarise else None, read.contents)
     return Imported(case, len(events), was_there=False)
 
 
-def _removal(kept: Sequence[Event], events: Sequence[Event]) -> Removal:
+def _removal(stored: Sequence[Event], events: Sequence[Event]) -> Removal:
     """Return what the new events erased from the stored ones, so that it is erased here too."""
-    new = events[len(kept) :]
+    new = events[len(stored) :]
     named = {number for event in new if event.kind == REMOVAL for number in event.body.get("events", ())}
-    gone = [(old, other) for old, other in zip(kept, events, strict=False) if old.number in named]
+    gone = [(old, other) for old, other in zip(stored, events, strict=False) if old.number in named]
     texts = tuple(old.number for old, other in gone if old.salt and not other.salt)
     bodies = tuple(old.number for old, other in gone if old.body and not other.body)
-    return Removal(texts=texts, bodies=bodies, contents=files_only_of((*kept, *new), texts))
+    return Removal(texts=texts, bodies=bodies, contents=files_only_of((*stored, *new), texts))
 
 
 def _stored_events(store: CaseStore, case: str) -> tuple[Event, ...] | None:

@@ -102,12 +102,12 @@ class CaseStore(Protocol):
 
 def verify_case(store: CaseStore, case: str, head: str | None = None, count: int | None = None) -> list[Problem]:
     """Check a stored case: its log, its contents, and a receipt (digest and number of an event) if one is given."""
-    kept, digest = store.head(case)
+    stored_count, digest = store.head(case)
     events = store.events(case)
-    problems = check_log(events, digest, kept)
+    problems = check_log(events, digest, stored_count)
     # Another writer may have added events between the two reads.
-    if len(events) > kept and len(events) > store.head(case)[0]:
-        problems.append(Problem(f"event {kept + 1} of case `{case}` was never acknowledged: the store counts {kept}"))
+    if len(events) > stored_count and len(events) > store.head(case)[0]:
+        problems.append(Problem(f"event {stored_count + 1} of case `{case}` was never acknowledged: the store counts {stored_count}"))
     if head is not None or count is not None:
         problems.extend(found for found in check_log(events, head, count) if found not in problems)
     for content in store.contents_of(case):
@@ -200,10 +200,12 @@ def content_from(compressed: bytes | None, digest: str, where: str) -> bytes:
     return data
 
 
-def unknown_case(case: str, kept: Sequence[str], where: str) -> UnknownCase:
+def unknown_case(case: str, stored_cases: Sequence[str], where: str) -> UnknownCase:
     """Return the error for an unknown case, which suggests the nearest name."""
-    near = nearest(case, kept)
-    hint = f"did you mean `{near}`?" if near else "`supportable case list` lists the existing cases" if kept else "it has no cases yet"
+    near = nearest(case, stored_cases)
+    hint = (
+        f"did you mean `{near}`?" if near else "`supportable case list` lists the existing cases" if stored_cases else "it has no cases yet"
+    )
     return UnknownCase(f"{where}: unknown case `{case}`", hint=hint)
 
 

@@ -81,9 +81,9 @@ def collection_context(
 
 
 def fetch(
-    items: Sequence[Item], where: CollectionContext, is_given_up: Callable[[], bool], told: Callable[[str], None]
+    items: Sequence[Item], where: CollectionContext, is_given_up: Callable[[], bool], on_progress: Callable[[str], None]
 ) -> Iterator[Fetched]:
-    """Yield the results of each item in order. `told` is called with each command or file before it is tried."""
+    """Yield the results of each item in order. `on_progress` is called with each command or file before it is tried."""
     brought: dict[str, CollectedItem] = {}
     for item in items:
         if is_given_up():
@@ -96,7 +96,7 @@ def fetch(
             # If one command timed out, its alternative would too. A failed login is not retried.
             if isinstance(way, Run) and any(_ends_the_item(result.entry, item) for result in tried):
                 continue
-            told(way.how)
+            on_progress(way.how)
             if isinstance(way, Run):
                 found = list(_runs(way, item, where, is_given_up, needed.how if needed else ""))
             else:
@@ -169,9 +169,9 @@ def _run(way: Run, line: str, item: Item, where: CollectionContext, is_given_up:
         return Fetched(entry._replace(outcome=_outcome(words), reason=_failure_reason(way.how, ran.exit_code, ran.why, words)))
     if stdout.is_too_large:
         return Fetched(entry._replace(outcome="too-large", reason=f"`{way.how}` produced more than {BYTES_MAX >> 20} MiB"))
-    if not stdout.kept.strip():
+    if not stdout.data.strip():
         return Fetched(entry._replace(outcome="failed", reason=f"`{way.how}` produced no output{_error_suffix(stderr.text)}"))
-    return _redacted_result(entry, bytes(stdout.kept), item)
+    return _redacted_result(entry, bytes(stdout.data), item)
 
 
 def _outcome(words: str) -> str:
@@ -255,16 +255,16 @@ class _Output:
     """Buffers a command's output up to a size limit."""
 
     def __init__(self, most: int) -> None:
-        self.kept = bytearray()
+        self.data = bytearray()
         self.is_too_large = False
         self._most = most
 
     def add(self, piece: bytes) -> None:
-        room = self._most - len(self.kept)
-        self.kept += piece[:room]
+        room = self._most - len(self.data)
+        self.data += piece[:room]
         self.is_too_large = self.is_too_large or len(piece) > room
 
     @property
     def text(self) -> str:
         """The buffered output as redacted text."""
-        return redact(bytes(self.kept))[0].decode("utf-8", "replace")
+        return redact(bytes(self.data))[0].decode("utf-8", "replace")

@@ -131,7 +131,7 @@ class _Redactor:
         # <totem token="10000"/> of cman is corosync's time-out: cluster.conf(5).
         spared = ("token", "id", "name") if tag.startswith("<totem") else ("id", "name")
 
-        def one(attribute: re.Match[str]) -> str:
+        def redact_attribute(attribute: re.Match[str]) -> str:
             name, mark, text = attribute.groups()
             secret = (named and name == "value") or (name not in spared and _NAMES_SECRET.search(name) is not None)
             if secret:
@@ -139,4 +139,4 @@ class _Redactor:
             # Values such as mount options and command lines can contain further pairs.
             return str(attribute[0]) if name in ("id", "name") else f"{name}{mark}{text[0]}{_redact_pairs(text[1:-1], self)}{text[0]}"
 
-        return _ATTRIBUTE.sub(one, tag)
+        return _ATTRIBUTE.sub(redact_attribute, tag)

@@ -43,7 +43,7 @@ class ParsedText(NamedTuple):
     """The recognised, ambiguous and unrecognised (`left`) parts of a text. `corrections` pairs each typo with its correction."""
 
     text: str
-    said: tuple[NameMention, ...] = ()
+    mentions: tuple[NameMention, ...] = ()
     questions: tuple[Question, ...] = ()
     left: tuple[tuple[int, int], ...] = ()
     corrections: tuple[tuple[str, str], ...] = ()
@@ -52,9 +52,9 @@ class ParsedText(NamedTuple):
     def fields(self) -> dict[str, Value | _Absent]:
         """All field values in the text. Stated values take precedence over implied ones."""
         found: dict[str, Value | _Absent] = {}
-        for mention in self.said:
+        for mention in self.mentions:
             found.update(mention.fields)
-        for mention in self.said:
+        for mention in self.mentions:
             for field, value in mention.implied.items():
                 found.setdefault(field, value)
         return found
@@ -100,13 +100,13 @@ def mentions_in(text: str, *, final: bool = False) -> ParsedText:
 def _moved(result: ParsedText, base: str, field: str) -> ParsedText:
     """Transfer the result to another field with the same names. Other values are dropped, because they describe another machine."""
     mentions = tuple(
-        mention._replace(fields={field: mention.fields[base]}, implied={}) for mention in result.said if base in mention.fields
+        mention._replace(fields={field: mention.fields[base]}, implied={}) for mention in result.mentions if base in mention.fields
     )
     questions = tuple(
         question._replace(meanings=tuple({field: meaning[base]} for meaning in question.meanings if base in meaning))
         for question in result.questions
     )
-    return result._replace(said=mentions, questions=tuple(question for question in questions if question.meanings))
+    return result._replace(mentions=mentions, questions=tuple(question for question in questions if question.meanings))
 
 
 def _read(
@@ -128,7 +128,7 @@ def _read(
         elif meanings:
             questions.append(Question(start, end, tuple(meaning.fields for meaning in meanings)))
     mentions, doubts = (mentions, ()) if prose else _without_conflicts(mentions)
-    return ParsedText(text=text, said=tuple(mentions), questions=tuple(questions) + doubts, left=_runs(text, left))
+    return ParsedText(text=text, mentions=tuple(mentions), questions=tuple(questions) + doubts, left=_runs(text, left))
 
 
 def _series_of(names: Index, field: str | None, known: Mapping[str, Value | _Absent]) -> tuple[Sense, ...]:
@@ -182,24 +182,24 @@ def _group(piece: Piece) -> str:
     return fields[0].rpartition(".")[0] if fields and len(fields) and not all(name in ATTACHED for name in piece.meanings[0].fields) else ""
 
 
-def _meanings(piece: Piece, subject: str, names: Index, said: Sequence[NameMention], found: Sequence[Atom]) -> tuple[Meaning, ...]:
+def _meanings(piece: Piece, subject: str, names: Index, mentions: Sequence[NameMention], found: Sequence[Atom]) -> tuple[Meaning, ...]:
     if piece.kind == "release":
         return piece.meanings
     if piece.kind == "head":
         every = {(field, value): None for field, series in piece.about for value in names.releases[field, series].values()}
         return tuple(Meaning({field: value}) for field, value in every)
     if piece.kind == "numbered":
-        return _numbered(piece, subject, said)
+        return _numbered(piece, subject, mentions)
     if piece.kind == "linux":
-        return _cluster_of_linux(said)
+        return _cluster_of_linux(mentions)
     if piece.kind == "build":
-        return _build(found[piece.first].text, subject, said)
+        return _build(found[piece.first].text, subject, mentions)
     if piece.kind != "name":
         return ()
     if len(piece.meanings) > 1 or any(field in ATTACHED for field in piece.meanings[0].fields):
-        if subject == "nodes.os" and _is_of_product(piece, said):
+        if subject == "nodes.os" and _is_of_product(piece, mentions):
             subject = "workload"
-        elif subject == "workload" and _last(said, "workload.product") in _ROLES_OF_WINDOWS:
+        elif subject == "workload" and _last(mentions, "workload.product") in _ROLES_OF_WINDOWS:
             subject = "nodes.os"
         near = tuple(meaning for meaning in piece.meanings if next(iter(meaning.fields)).rpartition(".")[0] == subject)
         # `SQL Server (64-bit)` does not describe the operating system.
@@ -207,20 +207,20 @@ def _meanings(piece: Piece, subject: str, names: Index, said: Sequence[NameMenti
     return piece.meanings
 
 
-def _is_of_product(piece: Piece, said: Sequence[NameMention]) -> bool:
+def _is_of_product(piece: Piece, mentions: Sequence[NameMention]) -> bool:
     """`SQL Server 2019 on Windows Server 2022, Enterprise`: no Windows has had that edition since 2012, so it is the product's."""
     editions = {meaning.fields.get("nodes.os.edition") for meaning in piece.meanings}
     releases = next(family for family in FIELDS["nodes.os.release"].families if _WITHOUT_ENTERPRISE in family)
-    since = _last(said, "nodes.os.release") in releases[releases.index(_WITHOUT_ENTERPRISE) :]
-    return since and "enterprise" in editions and bool(_last(said, "workload.release") or _last(said, "workload.product"))
+    since = _last(mentions, "nodes.os.release") in releases[releases.index(_WITHOUT_ENTERPRISE) :]
+    return since and "enterprise" in editions and bool(_last(mentions, "workload.release") or _last(mentions, "workload.product"))
 
 
-def _numbered(piece: Piece, subject: str, said: Sequence[NameMention]) -> tuple[Meaning, ...]:
+def _numbered(piece: Piece, subject: str, mentions: Sequence[NameMention]) -> tuple[Meaning, ...]:
     kind = piece.about[0][0]
     if kind == "update":
         return (Meaning({"nodes.os.minor_release": piece.number}),) if subject == "nodes.os" else ()
     if kind == "rtm":
-        release = _last(said, "workload.release")
+        release = _last(mentions, "workload.release")
         if subject != "workload" or not release:
             return ()
         packs = release in _WITH_PACKS or release.startswith("sql-server")
@@ -231,22 +231,22 @@ def _numbered(piece: Piece, subject: str, said: Sequence[NameMention]) -> tuple[
     return (Meaning({f"{group}.{kind}": piece.number}),)
 
 
-def _last(said: Sequence[NameMention], field: str) -> str:
-    return next((str(mention.fields[field]) for mention in reversed(said) if field in mention.fields), "")
+def _last(mentions: Sequence[NameMention], field: str) -> str:
+    return next((str(mention.fields[field]) for mention in reversed(mentions) if field in mention.fields), "")
 
 
-def _cluster_of_linux(said: Sequence[NameMention]) -> tuple[Meaning, ...]:
+def _cluster_of_linux(mentions: Sequence[NameMention]) -> tuple[Meaning, ...]:
     """Resolve `RHEL 9 HA` to the distribution's cluster software. RHEL 6 and earlier had two candidates."""
-    release = _last(said, "nodes.os.release")
+    release = _last(mentions, "nodes.os.release")
     if not release.startswith(("rhel-", "sles-")):
         return ()
     services = ("red-hat-cluster-suite", "pacemaker") if release in ("rhel-5", "rhel-6") else ("pacemaker",)
     return tuple(Meaning({"cluster.service": service}) for service in services)
 
 
-def _build(number: str, subject: str, said: Sequence[NameMention]) -> tuple[Meaning, ...]:
+def _build(number: str, subject: str, mentions: Sequence[NameMention]) -> tuple[Meaning, ...]:
     """Assign a version number to the adjacent product or operating system. `10.0` next to Windows adds nothing."""
-    system, product = _last(said, "nodes.os.release"), _last(said, "workload.release")
+    system, product = _last(mentions, "nodes.os.release"), _last(mentions, "workload.release")
     if subject == "nodes.os" and system.startswith("windows"):
         return (Meaning({"nodes.os.build": number} if number.count(".") > 1 else {}),)
     if subject == "workload" and product and number.count(".") > 1:
@@ -254,9 +254,9 @@ def _build(number: str, subject: str, said: Sequence[NameMention]) -> tuple[Mean
     return ()
 
 
-def _without_conflicts(said: Iterable[NameMention]) -> tuple[list[NameMention], tuple[Question, ...]]:
+def _without_conflicts(mentions: Iterable[NameMention]) -> tuple[list[NameMention], tuple[Question, ...]]:
     """Remove the fields that have conflicting values, and return a question for each."""
-    kept = list(said)
+    kept = list(mentions)
     questions = []
     for field in dict.fromkeys(name for mention in kept for name in mention.fields):
         about = [mention for mention in kept if field in mention.fields]

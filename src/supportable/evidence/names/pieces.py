@@ -106,7 +106,7 @@ class Segmenter:
 
     def _piece(self, at: int) -> Piece:
         candidates = [
-            self._release(at), self._bare_release(at), self._numbered(at), self._name(at), self._word(at), self._head(at), self._build(at),
+            self._release(at), self._lone_release(at), self._numbered(at), self._name(at), self._word(at), self._head(at), self._build(at),
         ]  # fmt: skip
         there = [candidate for candidate in candidates if candidate is not None]
         if not there:
@@ -155,7 +155,7 @@ class Segmenter:
                     return found
         return None
 
-    def _bare_release(self, at: int) -> Piece | None:
+    def _lone_release(self, at: int) -> Piece | None:
         """Match a release whose product appeared earlier: `SQL Server Enterprise 2019`."""
         for sense in self.series:
             found = self._release_of(sense, at, at)

@@ -32,11 +32,11 @@ def read(evidence: Evidence) -> Iterator[Collected]:
     except (ValueError, RecursionError) as error:
         why = "it contains binary data" if isinstance(error, UnicodeDecodeError) else str(error)
         raise UnreadableEvidence(why, Place(evidence.name, 1), _HINT) from None
-    kept = tuple((entry.name, entry.sha256) for entry in manifest.kept)
+    digests = tuple((entry.name, entry.sha256) for entry in manifest.collected_items)
     yield Collected(
         machine=machine_name(manifest.node, manifest.host),
         source=Source(evidence.name, 1, "node"),
-        kept=kept,
+        kept=digests,
         lacking=lacking(evidence.name, manifest),
         host=manifest.host,
         unasked=tuple(entry.name for entry in manifest.ended("not-asked")),

@@ -26,23 +26,23 @@ _ENABLED = {"enabled": True, "enabled-runtime": True, "disabled": False, "masked
 def _word_parser(field: str, values: dict[str, Value]) -> Callable[[str, Source], Iterator[Observation]]:
     """Return a parser that maps a word to a value of `field`."""
 
-    def said(text: str, source: Source) -> Iterator[Observation]:
+    def parse(text: str, source: Source) -> Iterator[Observation]:
         if text in values:
             yield Observation(
                 field=field, value=values[text], source=source, item=THIS_MACHINE if field.startswith("nodes.") else None, written=text
             )
 
-    return said
+    return parse
 
 
 def _firmware(part: str) -> Callable[[str, Source], Iterator[Observation]]:
-    def said(text: str, source: Source) -> Iterator[Observation]:
+    def parse(text: str, source: Source) -> Iterator[Observation]:
         if "\n" in text:
             return
         value = SourcedText(text, source)
         yield from machine_kind(value if part == "manufacturer" else None, value if part == "product-name" else None, THIS_MACHINE)
 
-    return said
+    return parse
 
 
 def _package(text: str, source: Source) -> Iterator[Observation]:

@@ -48,7 +48,7 @@ def record_products(text: str, field: str, line: Line, facts: WrittenFacts) -> s
         words = text[start:end]
         stated = {name: value for name, value in found.implies.items() if name == field or name in product.fact}
         for name, value in stated.items():
-            facts.say(name, None, value, line._replace(words=words))
+            facts.record(name, None, value, line._replace(words=words))
         for observation in () if product.fact else found.observations(line.source):
             facts.add(observation)
         facts.add(Interpretation(words, describe_values(stated or found.implies), tuple(found.implies.items()), line.source))

@@ -45,7 +45,7 @@ class WrittenFacts:
         """Record an entry that cannot conflict with other lines."""
         self._found.append(entry)
 
-    def say(self, field: str, item: str | None, value: Value | _Absent, line: Line) -> None:
+    def record(self, field: str, item: str | None, value: Value | _Absent, line: Line) -> None:
         """Record a field's value. A node field without an `item` applies to all nodes."""
         if FIELDS[field].listing is None:
             item = None
@@ -91,11 +91,11 @@ class WrittenFacts:
                 hint = "add `nodes:` with one `- name: ...` per machine; values that apply to all nodes can stay where they are"
                 self.problems.append(Problem(f"`{line.words or line.key}` applies to nodes, but the file lists none", line.place, hint))
             for node in nodes:
-                self.say(field, node, value, line)
+                self.record(field, node, value, line)
         for item, field, value, line in self._implied:
             for owner in [None] if FIELDS[field].listing is None else nodes if item is None else [item]:
                 if (owner, field) not in self._first:
-                    self.say(field, owner, value, line)
+                    self.record(field, owner, value, line)
         yield from self._found
 
     def _disagree(self, field: str, before: tuple[Value | _Absent, Line], after: tuple[Value | _Absent, Line]) -> None:

@@ -79,7 +79,7 @@ class _File:
         self.problems = problems
         self.facts = WrittenFacts(problems)
 
-    def say(self, message: str, place: Place, hint: str) -> None:
+    def add_problem(self, message: str, place: Place, hint: str) -> None:
         self.problems.append(Problem(message, place, hint))
 
     def read(self, tree: Table) -> Iterator[Observation | Listed | Interpretation]:
@@ -87,7 +87,7 @@ class _File:
         for key, node in tree.pairs:
             if key.text == "deployment":
                 if not _is_null(node) and (not isinstance(node, Scalar) or not node.text):
-                    self.say("`deployment` must be a name", node.place, "write `deployment: NAME`")
+                    self.add_problem("`deployment` must be a name", node.place, "write `deployment: NAME`")
                 continue
             name = _full_name("", key.text) if key.text != "uses" else None
             if key.text == "uses":
@@ -102,7 +102,7 @@ class _File:
         """Read `uses`: a list of topics, some of them with a value, or a mapping of topics to their values."""
         for item in node.items if isinstance(node, Items) else [node]:
             if isinstance(item, Items):
-                self.say("`uses` must be a list of topics", item.place, "write `uses: [TOPIC, {TOPIC: VALUE}]`")
+                self.add_problem("`uses` must be a list of topics", item.place, "write `uses: [TOPIC, {TOPIC: VALUE}]`")
             elif isinstance(item, Table):
                 for key, value in item.pairs:
                     self._topic(key, value)
@@ -113,9 +113,9 @@ class _File:
         name = topic_called(key.text)
         if name is None:
             known = [topic.removeprefix(USES) for topic in TOPICS]
-            self.say(f"unknown topic `{key.text}`", key.place, _nearest(key.text.lower(), known, _TOPICS_HINT))
+            self.add_problem(f"unknown topic `{key.text}`", key.place, _nearest(key.text.lower(), known, _TOPICS_HINT))
         elif value is None and TOPICS[name].kind != "boolean":
-            self.say(f"the topic `{key.text}` needs a value", key.place, f"write `{{{key.text}: VALUE}}` ({TOPICS[name].meaning})")
+            self.add_problem(f"the topic `{key.text}` needs a value", key.place, f"write `{{{key.text}: VALUE}}` ({TOPICS[name].meaning})")
         else:
             self._field(TOPICS[name], value or Scalar("true", key.place), None, key)
 
@@ -130,7 +130,7 @@ class _File:
             self._unknown(key, node, prefix)
         elif field is not None and item is None and field.listing is not None and name == prefix + key.text:
             hint = f"write it under an item: `{field.listing}:` and `- {{{name.partition('.')[2]}: ...}}`"
-            self.say(f"`{name}` must be set on an item of `{field.listing}`", key.place, hint)
+            self.add_problem(f"`{name}` must be set on an item of `{field.listing}`", key.place, hint)
         elif field is not None:
             self._field(field, node, item, beside)
         elif not _is_null(node):
@@ -144,7 +144,7 @@ class _File:
         if right is None:
             near = [known[len(prefix) :].partition(".")[0] for known in FIELDS if known.startswith(prefix)]
             candidates = sorted({*near, *(() if prefix else (*LISTINGS, "deployment", "uses"))})
-            self.say(f"unknown field `{full}`", key.place, _nearest_field(key.text, candidates, prefix))
+            self.add_problem(f"unknown field `{full}`", key.place, _nearest_field(key.text, candidates, prefix))
         elif not _is_null(node):
             self.facts.add(
                 Interpretation(words=full, text=f"unknown key; did you mean {right}", fields=(), source=_source(key.place, full))
@@ -155,7 +155,7 @@ class _File:
         if _is_null(node):
             return
         if not isinstance(node, Scalar):
-            self.say(f"`{name}` takes a single value", node.place, field.meaning)
+            self.add_problem(f"`{name}` takes a single value", node.place, field.meaning)
             return
         known: dict[str, Value] = {}
         if name in ("workload.release", "workload.version") and _YEAR.match(node.text):
@@ -175,22 +175,24 @@ class _File:
             text = record_products(node.text, name, line, self.facts)
             if text is not None and (not text.strip() or not record_text(text, name, line, item=item, known=known, facts=self.facts)):
                 values = FIELDS[name].values
-                self.say(str(error), node.place, _nearest(node.text, values, f"values of `{name}`: {', '.join(values) or field.kind}"))
+                self.add_problem(
+                    str(error), node.place, _nearest(node.text, values, f"values of `{name}`: {', '.join(values) or field.kind}")
+                )
             return
-        self.facts.say(name, item, value, line)
+        self.facts.record(name, item, value, line)
 
     def _group(self, name: str, node: Node, item: str | None) -> None:
         if isinstance(node, Scalar) and node.text == "none":
             for field in FIELDS:
                 if field.startswith(name + "."):
-                    self.facts.say(field, item, ABSENT, Line(node.place, name))
+                    self.facts.record(field, item, ABSENT, Line(node.place, name))
         elif isinstance(node, Scalar) and name in _MAIN_FIELD and node.text.strip():
             self._field(FIELDS[_MAIN_FIELD[name]], node, item, node)
         elif isinstance(node, Table):
             for key, child in _joined_release(name, node):
                 self._entry(key, child, name + ".", item, beside=node)
         else:
-            self.say(f"`{name}` must be a group of fields", node.place, f"write its fields under it, or `{name}: none`")
+            self.add_problem(f"`{name}` must be a group of fields", node.place, f"write its fields under it, or `{name}: none`")
 
     def _listing(self, listing: str, node: Node) -> None:
         if _is_null(node):
@@ -202,7 +204,7 @@ class _File:
             unknown = [key for key, _ in node.pairs if key.text not in ("partial", "items")]
             if unknown or not isinstance(found, Items) or not isinstance(partial, Scalar) or partial.text not in ("true", "false"):
                 where = (unknown[0] if unknown else node).place
-                self.say(
+                self.add_problem(
                     f"`{listing}` must be a list, or `partial: true` with `items:`",
                     where,
                     f"write `{listing}:` with one `- name: ...` per item",
@@ -221,7 +223,7 @@ class _File:
             return
         if not isinstance(items, Items):
             hint = f"write `{listing}:` with one `- name: ...` per item, or `{listing}: none`"
-            self.say(f"`{listing}` must be a list", node.place, hint)
+            self.add_problem(f"`{listing}` must be a list", node.place, hint)
             return
         names: dict[str, Place] = {}
         for number, entry in enumerate(items.items, 1):
@@ -232,18 +234,20 @@ class _File:
 
     def _item(self, listing: str, number: int, entry: Node, names: dict[str, Place]) -> None:
         if not isinstance(entry, Table) and not (isinstance(entry, Scalar) and entry.text.strip() and listing == "nodes"):
-            self.say(f"an item of `{listing}` must be a group of fields", entry.place, "write `- name: ...`")
+            self.add_problem(f"an item of `{listing}` must be a group of fields", entry.place, "write `- name: ...`")
             return
         name = _name(listing, number, entry)
         if name.casefold() in names:
-            self.say(f"`{name}` appears twice in `{listing}`", entry.place, f"it first appears on line {names[name.casefold()].line}")
+            self.add_problem(
+                f"`{name}` appears twice in `{listing}`", entry.place, f"it first appears on line {names[name.casefold()].line}"
+            )
         names.setdefault(name.casefold(), entry.place)
         # Record the item even if it has no fields.
         self.facts.add(Observation(field=listing, value=name, source=_source(entry.place, listing), item=name))
         for key, child in entry.pairs if isinstance(entry, Table) else ():
             if key.text == "name":
                 if not _is_null(child) and (not isinstance(child, Scalar) or not child.text):
-                    self.say("`name` must be a non-empty string", child.place, "write `name: ...`")
+                    self.add_problem("`name` must be a non-empty string", child.place, "write `name: ...`")
             else:
                 self._entry(key, child, listing + ".", name, beside=entry)
 

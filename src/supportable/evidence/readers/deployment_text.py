@@ -35,7 +35,9 @@ def record_text(text: str, field: str, line: Line, *, item: str | None, known: M
         result = _with_release(result, known)
     # A host's operating system is not that of its guests.
     host = field.startswith(_OF_A_HOST)
-    fields = {name: value for mention in result.said for name, value in mention.fields.items() if not host or name.startswith(_OF_A_HOST)}
+    fields = {
+        name: value for mention in result.mentions for name, value in mention.fields.items() if not host or name.startswith(_OF_A_HOST)
+    }
     implied = {name: value for name, value in result.fields.items() if name not in fields and (not host or name.startswith(_OF_A_HOST))}
     if _IDENTIFIER.fullmatch(text) and (result.corrections or (not fields and nearest(text, FIELDS[field].values))):
         return False
@@ -46,7 +48,7 @@ def record_text(text: str, field: str, line: Line, *, item: str | None, known: M
     words = " ".join(text.split())
     line = line._replace(words=words)
     for name, value in fields.items():
-        facts.say(name, item, value, line)
+        facts.record(name, item, value, line)
     facts.imply(implied, item, line)
     if FIELDS[field].kind == "name" or set(fields) - {field}:
         _record_interpretations(result, {**fields, **implied}, words, line, facts)
@@ -55,18 +57,18 @@ def record_text(text: str, field: str, line: Line, *, item: str | None, known: M
 
 def _with_release(edition: ParsedText, known: Mapping[str, Value]) -> ParsedText:
     """Return an edition with its release where their names share a word, as in "Hyper-V Server 2019"."""
-    shared = edition.text.rfind(" ", 0, edition.said[-1].end) + 1
+    shared = edition.text.rfind(" ", 0, edition.mentions[-1].end) + 1
     rest = understand(edition.text[shared:], field="nodes.os.release", known=known)
     if rest.left or rest.questions or "nodes.os.release" not in rest.fields:
         return edition
-    moved = (mention._replace(start=mention.start + shared, end=mention.end + shared) for mention in rest.said)
-    return edition._replace(said=(*edition.said, *moved), left=tuple(place for place in edition.left if place[0] < shared))
+    moved = (mention._replace(start=mention.start + shared, end=mention.end + shared) for mention in rest.mentions)
+    return edition._replace(mentions=(*edition.mentions, *moved), left=tuple(place for place in edition.left if place[0] < shared))
 
 
 def _is_one_name(result: ParsedText) -> bool:
     """Return whether a text is the name of a hypervisor and nothing else: "Linux on VMware" describes a guest."""
     rest = result.text
-    for part in result.said:
+    for part in result.mentions:
         rest = rest.replace(result.text[part.start : part.end], "", 1)
     return not rest.strip() and all(name.startswith(_OF_A_HOST) for name in result.fields)
 

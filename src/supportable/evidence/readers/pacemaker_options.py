@@ -57,12 +57,12 @@ def configured(given: Given, listed: Source, *, whole: bool) -> Iterator[Observa
     given = {
         option: setting for option, setting in given.items() if option not in ignored_options(given, given.get("dc-version", ("",))[0])
     }
-    of_one = given.get("dc-version", ("", None))[0].startswith("1.")
+    is_version_1 = given.get("dc-version", ("", None))[0].startswith("1.")
     for field, options in {**OPTIONS, **_WRITTEN_BY_THE_CLUSTER}.items():
         older = OLDER_NAMES.get(field, "")
         if older in given and not any(option in given for option in options):
             # Later versions ignore the old name, so its effect is unknown without a version.
-            options = (older,) if of_one else ()
+            options = (older,) if is_version_1 else ()
         for option in options:
             found = value(field, given[option][0]) if option in given else None
             if found is not None:

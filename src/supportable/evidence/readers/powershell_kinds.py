@@ -13,12 +13,12 @@ from typing import NamedTuple
 
 
 class Kind(NamedTuple):
-    """A kind of object. Each entry in `telling` is a combination of properties unique to this kind; `|` separates alternatives."""
+    """A kind of object. Each entry in `identifying` is a combination of properties unique to this kind; `|` separates alternatives."""
 
     name: str
     type_name: str
     command: str = ""
-    telling: tuple[str, ...] = ()
+    identifying: tuple[str, ...] = ()
 
 
 _EXCHANGE = "Microsoft.Exchange.Data.Directory."
@@ -130,7 +130,7 @@ KINDS = (
 
 _BY_TYPE = {kind.type_name: kind.name for kind in KINDS}
 _BY_COMMAND = {command: kind.name for kind in KINDS for command in kind.command.split()}
-_IDENTIFYING = [(kind.name, [set(names.split("|")) for names in entry.split()]) for kind in KINDS for entry in kind.telling]
+_IDENTIFYING = [(kind.name, [set(names.split("|")) for names in entry.split()]) for kind in KINDS for entry in kind.identifying]
 _PASS_THROUGH = re.compile(r"f[lt]|(?:format|out|convertto|export)-\w+|(?:select|sort|where)(?:-object)?|\?|more|findstr|select-string")
 
 

@@ -68,8 +68,8 @@ def title_of(text: str) -> str:
     ('servername', 'wsrepon')
     """
     title = text.strip().lower()
-    if asked := _PROPERTY.fullmatch(title):
-        title = asked[1] or asked[2]
+    if match := _PROPERTY.fullmatch(title):
+        title = match[1] or match[2]
     title = title.replace(" ", "").replace("_", "")
     return _USUAL_ALIASES.get(title, title)
 
@@ -151,7 +151,7 @@ class _Scan:
     def __init__(self, columns: Columns) -> None:
         self.results: list[Result] = []
         self._columns = columns
-        self._matters = re.compile("|".join((*columns.forms, *_USUAL_ALIASES, "where", "top", "limit")))
+        self._relevant = re.compile("|".join((*columns.forms, *_USUAL_ALIASES, "where", "top", "limit")))
         self._layout: _Layout | None = None
         self._open: Result | None = None
         self._record: Row | None = None
@@ -162,7 +162,7 @@ class _Scan:
     def take(self, number: int, line: str, below: str, *, after_gap: bool) -> None:
         """Read one line that is not empty."""
         text = line.strip()
-        if self._open is None and not self._variable and not self._matters.search(text.lower().replace("_", "").replace(" ", "")):
+        if self._open is None and not self._variable and not self._relevant.search(text.lower().replace("_", "").replace(" ", "")):
             return
         if footer := _FOOTER.fullmatch(" ".join(text.split())):
             self._needs_end = False

@@ -43,13 +43,13 @@ def read(evidence: Evidence) -> list[Waiver]:
         if isinstance(tree, Table):
             known_keys(tree, ("waivers",), problems)
         if not isinstance(entries, Items):
-            problems.say("`waivers` must be a list", (entries or tree).place, "write `waivers:` with one `- clause: ...` per waiver")
+            problems.add("`waivers` must be a list", (entries or tree).place, "write `waivers:` with one `- clause: ...` per waiver")
         else:
             for entry in entries.items:
                 if isinstance(entry, Table):
                     waivers.append(_waiver(entry, problems))
                 else:
-                    problems.say("a waiver must be a mapping", entry.place, f"valid keys: {', '.join(_KEYS)}")
+                    problems.add("a waiver must be a mapping", entry.place, f"valid keys: {', '.join(_KEYS)}")
     if problems:
         raise WaiverFileError(problems)
     return waivers
@@ -66,16 +66,16 @@ def _waiver(table: Table, problems: Problems) -> Waiver:
         texts["issuer"] = issuer_called(texts["issuer"])
     granted, until = nodes["granted"], nodes["until"]
     if granted is not None and not is_date(texts["granted"]):
-        problems.say(f"`{texts['granted']}` is not a date", granted.place, _HINTS["granted"])
+        problems.add(f"`{texts['granted']}` is not a date", granted.place, _HINTS["granted"])
     end = Ending("", "")
     if until is not None:
         try:
             end = ending(texts["until"])
         except ValueError as error:
-            problems.say(str(error), until.place, _HINTS["until"])
+            problems.add(str(error), until.place, _HINTS["until"])
     leaves = table.get("leaves")
     if leaves is not None and not (isinstance(leaves, Scalar) and leaves.text):
-        problems.say(
+        problems.add(
             "`leaves` must be a support tier",
             leaves.place,
             "specify the vendor's tier that applies under the waiver, or omit it for the highest tier",
@@ -97,7 +97,7 @@ def _deployments(table: Table, problems: Problems) -> tuple[str, ...]:
     entries = node.items if isinstance(node, Items) else [node]
     names = tuple(entry.text for entry in entries if isinstance(entry, Scalar) and entry.text)
     if len(names) < len(entries) or not names:
-        problems.say(
+        problems.add(
             "`deployments` must be a list of names", node.place, "list the deployments that the waiver covers, or omit the key to cover all"
         )
     return names

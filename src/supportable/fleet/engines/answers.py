@@ -64,7 +64,7 @@ class AnswerCollector:
         self._kinds: dict[int, int] = {}
         self._alike: list[DeploymentGroup] = []
         self._examples: list[Any] = []
-        self._each: list[Any] = []
+        self._listed_rows: list[Any] = []
         self._answers: list[Answer] = []
         self._answered: list[Any] = []
         self._taken = 0
@@ -98,7 +98,7 @@ class AnswerCollector:
             if len(keys) < KEYS_MAX:
                 keys.append(key)
         self._taken += batch.num_rows
-        self._each = [*self._each, rows] if self._taken <= self._keys_max else []
+        self._listed_rows = [*self._listed_rows, rows] if self._taken <= self._keys_max else []
         return kinds[codes]
 
     def _answer(self, deployment: Deployment) -> Answer:
@@ -141,14 +141,14 @@ class AnswerCollector:
         """Yield tables with the columns of `ANSWER_ROWS` and one row per deployment, sorted by key."""
         import pyarrow
 
-        if not self._each:
+        if not self._listed_rows:
             return
         answers = pyarrow.Table.from_pylist([_row(answer) for answer in self.answers()], answer_schema())
-        for some in pyarrow.concat_tables(self._each).sort_by(KEY).to_batches(_ROWS_AT_ONCE):
+        for some in pyarrow.concat_tables(self._listed_rows).sort_by(KEY).to_batches(_ROWS_AT_ONCE):
             yield pyarrow.table([*some.columns[:2], *answers.take(some.column("kind")).columns[2:]], schema=answers.schema)
 
     def _listed(self) -> Iterator[tuple[str, str | None, Answer]]:
-        for rows in self._each:
+        for rows in self._listed_rows:
             for key, owner, kind in zip(*rows.to_pydict().values(), strict=True):
                 yield key, owner, self._answers[kind]
 
@@ -171,7 +171,7 @@ class AnswerCollector:
         )
         return made._replace(
             each=tuple(DeploymentAnswer(key, owner, answer.status, answer.headline, answer.conditions) for key, owner, answer in listed),
-            standings_of_each=tuple(displayed_status(answer) for _, _, answer in listed),
+            displayed_statuses=tuple(displayed_status(answer) for _, _, answer in listed),
             label=self._label.removesuffix(_LABEL),
         )
 

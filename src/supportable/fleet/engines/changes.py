@@ -26,9 +26,9 @@ _TEXTS = [
     (NOT_THERE,) * 2,
 ]
 KIND_OF = np.full((len(_TEXTS), len(_TEXTS)), UNCHANGED, np.uint8)
-for _before, _one in enumerate(_TEXTS):
-    for _after, _other in enumerate(_TEXTS):
-        _kind = kind_of((_one[0], _one[1]), (_other[0], _other[1]))
+for _before, _old in enumerate(_TEXTS):
+    for _after, _new in enumerate(_TEXTS):
+        _kind = kind_of((_old[0], _old[1]), (_new[0], _new[1]))
         if _kind is not None:
             KIND_OF[_before, _after] = KINDS.index(_kind)
 

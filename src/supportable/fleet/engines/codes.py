@@ -136,7 +136,7 @@ class Coder:
             if self.table is not None:
                 return self._by_name(array)
             array = array.dictionary_encode()
-        table = np.array([self._one(value) for value in array.dictionary.to_pylist()] or [UNKNOWN_CLASS], self.type)
+        table = np.array([self._code_of(value) for value in array.dictionary.to_pylist()] or [UNKNOWN_CLASS], self.type)
         indices = array.indices
         return table.take(_numbers(indices, np.dtype(str(indices.type))).astype(np.intp), mode="clip")
 
@@ -149,7 +149,7 @@ class Coder:
         named = valid_of(places)
         return found if named is None else np.where(named.view(np.bool_), found, self.type(self.classes.other))
 
-    def _one(self, value: Value) -> int:
+    def _code_of(self, value: Value) -> int:
         if not isinstance(value, str):
             raise _wrong_type(self.classes.field, type(value).__name__, self.kind)
         code = self.memo.get(value)

@@ -146,10 +146,10 @@ def _last_day_sold(selling: Judged, known: Deployment) -> str | None:
 
 def _extensions(judgement: Judgement) -> Iterator[Ending]:
     """Yield the end dates of extended support that was bought."""
-    ground = context_of(judgement)
-    strict = ground.run(ground.known)
-    for failure in failures(ground.known, [result for result in strict if result.code == FALSE and ground.counts(result)], strict):
+    context = context_of(judgement)
+    strict = context.run(context.known)
+    for failure in failures(context.known, [result for result in strict if result.code == FALSE and context.counts(result)], strict):
         for selling in (result for result in strict if failure.bought and result.clause.offer is failure.offer):
-            day, release = _last_day_sold(selling, ground.known), release_name(End("", None), failure.judged, ground.known)
+            day, release = _last_day_sold(selling, context.known), release_name(End("", None), failure.judged, context.known)
             if day is not None and release is not None and failure.offer is not None:
                 yield Ending(day, f"{release[1]} reaches end of {failure.offer.name}")

@@ -82,14 +82,14 @@ class UndecidedPatterns:
         self.items = {
             listing: {name: coder for name, coder in coders.items() if FIELDS[name].listing == listing} for listing in self.listings
         }
-        asked = [condition for clause in clauses for condition in conditions_read(clause, pack.matrices)]
-        self.same = tuple(dict.fromkeys(condition.field for condition in asked if isinstance(condition, Same)))
+        conditions = [condition for clause in clauses for condition in conditions_read(clause, pack.matrices)]
+        self.same = tuple(dict.fromkeys(condition.field for condition in conditions if isinstance(condition, Same)))
         self.domain = domains([(clause, pack.matrices) for clause in clauses], deployment_of("", {}, {}))
         self.numbers: dict[bytes, int] = {}
         self.counts: list[int] = []
         self.open: list[bytes] = []
         self.beyond = 0
-        self._kept: list[Any] = []
+        self._parts: list[Any] = []
         self._read: dict[bytes, _Read] = {}
 
     def note(self, batch: Any, masks: Masks, ends: LevelRange) -> NDArray[np.int32]:
@@ -113,7 +113,7 @@ class UndecidedPatterns:
                 self.counts[number] += 1
             found[rows[at]] = -2 if number is None else number
         if new:
-            self._kept.append(chosen.take(pa.array(new)))
+            self._parts.append(chosen.take(pa.array(new)))
         return found
 
     def _open(self, masks: Masks, ends: LevelRange, rows: NDArray[np.intp]) -> NDArray[np.uint8]:
@@ -167,11 +167,11 @@ class UndecidedPatterns:
 
     def rows(self) -> Any:
         """Return one row of each pattern, by its number, as a table."""
-        return pa.Table.from_batches(self._kept).combine_chunks()
+        return pa.Table.from_batches(self._parts).combine_chunks()
 
     def noted(self) -> Iterator[Pattern]:
         """Yield the patterns in order, for passing to `add` on another instance."""
-        rows = (row for part in self._kept for row in part.to_pylist())
+        rows = (row for part in self._parts for row in part.to_pylist())
         yield from map(Pattern, self.numbers, self.open, self.counts, rows)
 
     def add(self, noted: Sequence[Pattern], schema: Any) -> None:
@@ -183,7 +183,7 @@ class UndecidedPatterns:
             if pattern.open not in self._read:
                 self._reading(pattern.open, np.unpackbits(np.frombuffer(pattern.open, np.uint8))[: len(self.caps)])
         if noted:
-            self._kept.append(pa.RecordBatch.from_pylist([dict(pattern.example) for pattern in noted], schema))
+            self._parts.append(pa.RecordBatch.from_pylist([dict(pattern.example) for pattern in noted], schema))
 
     def alone(self) -> SingleDecidingFields:
         """Count the rows that each field would decide by itself if it were known for every item, whatever its value.
@@ -237,7 +237,7 @@ class UndecidedPatterns:
         return deployment_of_row(self._row(number))
 
     def _row(self, number: int) -> dict[str, Any]:
-        for part in self._kept:
+        for part in self._parts:
             if number < part.num_rows:
                 row: dict[str, Any] = part.slice(number, 1).to_pylist()[0]
                 return row

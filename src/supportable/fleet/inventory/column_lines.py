@@ -79,32 +79,36 @@ def _truths(columns: Sequence[str], rows: Sequence[Row]) -> dict[str, dict[str, 
 
 def with_attributes(
     others: Mapping[str, Proposal | None],
-    looks: Sequence[ColumnProfile],
+    profiles: Sequence[ColumnProfile],
     readings: Mapping[str, Reading],
     roles: Mapping[str, Sequence[str]],
 ) -> dict[str, Proposal | None]:
     """Add proposals for the service packs, updates and editions of the chosen system and application."""
-    found, order = dict(others), [look.name for look in looks]
+    found, order = dict(others), [profile.name for profile in profiles]
     chosen = {role: [readings[role].column] for role in WITH_RELEASES if role in readings}
-    for look in looks:
-        before = others[look.name]
+    for profile in profiles:
+        before = others[profile.name]
         for attribute in ("service_pack", "cumulative_update", "edition") if before is None or before.item is None else ():
-            subject = subject_of(look.name.rpartition(" - ")[2], attribute)
-            role = owner_of(look.name, subject, chosen, order) if subject is not None else None
-            if role in chosen and (field := f"{_PREFIXES[role]}.{attribute}") in FIELDS and look.name not in roles.get("system pack", ()):
-                found[look.name] = field_proposal(look, field)
+            subject = subject_of(profile.name.rpartition(" - ")[2], attribute)
+            role = owner_of(profile.name, subject, chosen, order) if subject is not None else None
+            if (
+                role in chosen
+                and (field := f"{_PREFIXES[role]}.{attribute}") in FIELDS
+                and profile.name not in roles.get("system pack", ())
+            ):
+                found[profile.name] = field_proposal(profile, field)
     return found
 
 
 def lines_of_others(
-    looks: Sequence[ColumnProfile], others: Mapping[str, Proposal | None], lines: Mapping[str, Line], kind: str
+    profiles: Sequence[ColumnProfile], others: Mapping[str, Proposal | None], lines: Mapping[str, Line], kind: str
 ) -> dict[str, Line]:
     """Return the lines for the remaining columns, based on their names and values. No field is mapped twice."""
     found: dict[str, Line] = {}
     used: set[tuple[str | None, int | None]] = {(line.table or line.gives, None) for line in lines.values()}
     used |= {(field, None) for line in lines.values() for field in re.findall(r"field: ([\w.]+)", line.gives)}
-    for look in looks:
-        proposal = others[look.name]
+    for profile in profiles:
+        proposal = others[profile.name]
         if proposal is None or not proposal.sure:
             continue
         place = (proposal.table or proposal.field, proposal.item)
@@ -115,16 +119,16 @@ def lines_of_others(
         about = f", item: {proposal.item or 'all'}" if proposal.listing is not None and kind == "deployment" else ""
         if proposal.table == "hypervisors":
             # Such columns also list hardware models, so values that are not hypervisors are ignored.
-            found[look.name] = Line(f"{{names: hypervisors, others: ignored{about}}}")
+            found[profile.name] = Line(f"{{names: hypervisors, others: ignored{about}}}")
         elif proposal.table is not None:
-            about += _empty_words(look.values) if proposal.table != TABLES["service"] else ""
-            found[look.name] = Line(f"{{names: {proposal.table}{about}}}", proposal.table, proposal.unrecognised)
+            about += _empty_words(profile.values) if proposal.table != TABLES["service"] else ""
+            found[profile.name] = Line(f"{{names: {proposal.table}{about}}}", proposal.table, proposal.unrecognised)
         else:
-            own = Column(look.name, (str(proposal.field),))
-            silent = [text for text, _ in look.values if is_placeholder(text)] if not is_name_of_item(str(proposal.field)) else []
+            own = Column(profile.name, (str(proposal.field),))
+            silent = [text for text, _ in profile.values if is_placeholder(text)] if not is_name_of_item(str(proposal.field)) else []
             nothing = [text for text in silent if own.meaning(text) is None]
             about += f", unknown: [{', '.join(map(quoted, nothing))}]" if nothing else ""
-            found[look.name] = Line(
+            found[profile.name] = Line(
                 f"{{field: {proposal.field}{about}}}" if about else str(proposal.field), unrecognised=proposal.unrecognised
             )
     return found

@@ -74,66 +74,70 @@ class Proposal(NamedTuple):
         return listing_of(self.field) if self.field is not None else None
 
 
-def proposal_of(look: ColumnProfile, tables: Mapping[str, NamesTable]) -> Proposal | None:
+def proposal_of(profile: ColumnProfile, tables: Mapping[str, NamesTable]) -> Proposal | None:
     """Return the proposal for a column, or `None` if neither its header nor its values suggest one."""
-    if look.type not in ("text", "any") and ("list" in look.type or "struct" in look.type or look.type.endswith("[]")):
+    if profile.type not in ("text", "any") and ("list" in profile.type or "struct" in profile.type or profile.type.endswith("[]")):
         return None
-    number = _NUMBER.search(look.name.replace("_", " "))
+    number = _NUMBER.search(profile.name.replace("_", " "))
     item = int(number[1]) if number is not None else None
-    words = _words(look.name)
+    words = _words(profile.name)
     if any(words == host or (item is not None and words == host | {"node"}) for host in _HOST_WORDS):
-        return Proposal(look, None, f"nodes.{NAME_OF_ITEM}", item, ())
-    field = next((_OF_ROLES[role] for role in roles_of([look.name]) if role in _OF_ROLES), None)
-    field = field or _named_field(words) or _named_field(words - _OWNERS) or _field_by_translated_header(look.name.rpartition(" - ")[2])
+        return Proposal(profile, None, f"nodes.{NAME_OF_ITEM}", item, ())
+    field = next((_OF_ROLES[role] for role in roles_of([profile.name]) if role in _OF_ROLES), None)
+    field = field or _named_field(words) or _named_field(words - _OWNERS) or _field_by_translated_header(profile.name.rpartition(" - ")[2])
     if field is not None and (
         field in (*_TRANSLATED_HEADERS, *_OF_ROLES.values()) or FIELDS[field].kind in ("text", "version", "integer", "date", "boolean")
     ):
-        share, unrecognised = _known(look, _read(field))
-        if share >= _KNOWN_SHARE or not look.filled:
-            return Proposal(look, None, field, item if listing_of(field) else None, unrecognised)
-    if field is None and not any(_WORD.search(text) and not _IDENTIFIER.fullmatch(text) for text, _ in look.values):
+        share, unrecognised = _known(profile, _read(field))
+        if share >= _KNOWN_SHARE or not profile.filled:
+            return Proposal(profile, None, field, item if listing_of(field) else None, unrecognised)
+    if field is None and not any(_WORD.search(text) and not _IDENTIFIER.fullmatch(text) for text, _ in profile.values):
         return None
-    if says_virtual(look, tables["hypervisors"]):
-        return Proposal(look, None, _VIRTUAL, item, _known(look, _read(_VIRTUAL))[1])
+    if indicates_virtual(profile, tables["hypervisors"]):
+        return Proposal(profile, None, _VIRTUAL, item, _known(profile, _read(_VIRTUAL))[1])
     best: tuple[float, bool, Proposal] | None = None
     for table in (table for table in tables.values() if table.name not in _NOT_PROPOSED):
         in_table = _in_table(table)
-        share, unrecognised = _known(look, in_table)
+        share, unrecognised = _known(profile, in_table)
         speaks = bool(words & _words(table.name.removesuffix("s"))) or any(
             words >= _words(field.rpartition(".")[2]) for field in table.fields
         )
-        if share >= _KNOWN_SHARE and (speaks or (table.name not in _BY_NAME_ONLY and _is_distinctive(look, table.fields, in_table))):
+        if share >= _KNOWN_SHARE and (speaks or (table.name not in _BY_NAME_ONLY and _is_distinctive(profile, table.fields, in_table))):
             listing = listing_of(table.fields[0])
             # The rows decide which column holds the system or the application, unless each node has its own column.
             sure = item is not None or not {"nodes.os.release", "workload.release"} & set(table.fields)
-            made = Proposal(look, table.name, table.fields[0], item if listing else None, unrecognised, sure)
+            made = Proposal(profile, table.name, table.fields[0], item if listing else None, unrecognised, sure)
             best = max([best, (share, speaks, made)] if best else [(share, speaks, made)], key=lambda candidate: candidate[:2])
     for known in FIELDS.values():
         if known.kind != "name":
             continue
         own = _own(known)
-        share, unrecognised = _known(look, own)
+        share, unrecognised = _known(profile, own)
         speaks = known.name == field
-        if share >= _KNOWN_SHARE and (speaks or _is_distinctive(look, (known.name,), own)) and (best is None or (share, speaks) > best[:2]):
+        if (
+            share >= _KNOWN_SHARE
+            and (speaks or _is_distinctive(profile, (known.name,), own))
+            and (best is None or (share, speaks) > best[:2])
+        ):
             sure = speaks or known.name in _BY_VALUES or not words.isdisjoint(_words(known.name.partition(".")[2]) - _ANY_FIELD)
-            best = (share, speaks, Proposal(look, None, known.name, item if known.listing else None, unrecognised, sure))
+            best = (share, speaks, Proposal(profile, None, known.name, item if known.listing else None, unrecognised, sure))
     return best[2] if best is not None else None
 
 
-def field_proposal(look: ColumnProfile, field: str) -> Proposal | None:
+def field_proposal(profile: ColumnProfile, field: str) -> Proposal | None:
     """Propose the field that the header names, if enough values are valid for it."""
-    share, unrecognised = _known(look, _read(field))
-    return Proposal(look, None, field, None, unrecognised) if share >= _KNOWN_SHARE else None
+    share, unrecognised = _known(profile, _read(field))
+    return Proposal(profile, None, field, None, unrecognised) if share >= _KNOWN_SHARE else None
 
 
-def says_virtual(look: ColumnProfile, hypervisors: NamesTable) -> bool:
+def indicates_virtual(profile: ColumnProfile, hypervisors: NamesTable) -> bool:
     """Whether most values mean virtual or physical, as opposed to yes/no or the names of hypervisors."""
     virtual, truth = _read(_VIRTUAL), _read("cluster.failback")
 
     def is_word(text: str) -> bool:
         return virtual(text) and not truth(text) and not isinstance((hypervisors.meaning(text) or {}).get("nodes.hypervisor"), str)
 
-    return _known(look, is_word)[0] > 0.5
+    return _known(profile, is_word)[0] > 0.5
 
 
 def _in_table(table: NamesTable) -> Callable[[str], bool]:
@@ -152,16 +156,16 @@ def _read(field: str) -> Callable[[str], bool]:
     return lambda text: own_value(FIELDS[field], text, "mdy") is not None or bool(own.meaning(text))
 
 
-def _is_distinctive(look: ColumnProfile, given: Sequence[str], known: Callable[[str], bool]) -> bool:
+def _is_distinctive(profile: ColumnProfile, given: Sequence[str], known: Callable[[str], bool]) -> bool:
     """Whether a known value belongs to no other field, so that the values suffice without the header."""
     others = [other for other in FIELDS.values() if other.kind == "name" and other.name not in given]
-    ours = [value for value, _ in look.values if known(value) and re.search(r"[^\W\d]{3}|(?i:w2k|ws\d|ex\d)", value)]
+    ours = [value for value, _ in profile.values if known(value) and re.search(r"[^\W\d]{3}|(?i:w2k|ws\d|ex\d)", value)]
     return any(not any(own_value(other, value) is not None for other in others) for value in ours)
 
 
-def _known(look: ColumnProfile, test: Callable[[str], bool]) -> tuple[float, tuple[tuple[str, int], ...]]:
+def _known(profile: ColumnProfile, test: Callable[[str], bool]) -> tuple[float, tuple[tuple[str, int], ...]]:
     """Return the share of rows with frequent values that pass the test, and the values that fail it."""
-    stated = [(value, rows) for value, rows in look.values if not is_placeholder(value) or test(value)]
+    stated = [(value, rows) for value, rows in profile.values if not is_placeholder(value) or test(value)]
     seen = sum(rows for _, rows in stated)
     unrecognised = tuple((value, rows) for value, rows in stated if not test(value))
     return (1 - sum(rows for _, rows in unrecognised) / seen if seen else 0.0), unrecognised

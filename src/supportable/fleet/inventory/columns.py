@@ -88,10 +88,10 @@ def rows_of(inventory: Inventory, names: Sequence[str], rows_at_most: int = ROWS
 def propose_mapping(inventory: Inventory) -> str:
     """Generate a starter mapping, as YAML with comments."""
     name = Path(inventory.where.rpartition("#")[2] or inventory.where).name.split(".")[0] or "inventory"
-    looks, tables = profile_columns(inventory), load_names()
-    wanted = [column for some in roles_from_profiles(looks, tables).values() for column in some]
-    wanted += version_columns([look.name for look in looks if look.values])
-    return proposed_mapping(name, looks, tables, rows_of(inventory, list(dict.fromkeys(wanted))), _hosts(inventory))
+    profiles, tables = profile_columns(inventory), load_names()
+    wanted = [column for some in roles_from_profiles(profiles, tables).values() for column in some]
+    wanted += version_columns([profile.name for profile in profiles if profile.values])
+    return proposed_mapping(name, profiles, tables, rows_of(inventory, list(dict.fromkeys(wanted))), _hosts(inventory))
 
 
 def _hosts(inventory: Inventory) -> tuple[Join, str] | None:
@@ -108,8 +108,8 @@ def _hosts(inventory: Inventory) -> tuple[Join, str] | None:
 
 def likely_release_column(inventory: Inventory) -> str | None:
     """Return the column that appears to contain releases, judging by its values or else by its header."""
-    looks, tables = profile_columns(inventory, 0), load_names()
-    roles, values = roles_from_profiles(looks, tables), {look.name: look.values for look in looks if look.values}
+    profiles, tables = profile_columns(inventory, 0), load_names()
+    roles, values = roles_from_profiles(profiles, tables), {profile.name: profile.values for profile in profiles if profile.values}
     yields = {
         name: sum(count for text, count in values[name] if field in (tables[TABLES[role]].meaning(text) or {}))
         for role, field in RELEASES.items()

@@ -89,12 +89,12 @@ class CsvFile:
             f"quote = '\"', escape = '\"', strict_mode = true, null_padding = false, buffer_size = 8388608, "
             f"store_rejects = true, rejects_limit = 0, rejects_table = 'rejected', rejects_scan = 'rejected_scans'"
         )
-        asked = ", ".join(f"c{form.names.index(name)}" for name in names)
+        select_list = ", ".join(f"c{form.names.index(name)}" for name in names)
         with explain_errors(self.place, "the file cannot be read as CSV"):
             connection = self._workspace.connect()
             try:
                 # DuckDB treats every file name as a glob, and browsers save files as `export[1].csv`.
-                text = f"SELECT {asked} FROM read_csv({literal(glob.escape(str(read.path.absolute())))}, {options})"  # noqa: S608 - names are numbers
+                text = f"SELECT {select_list} FROM read_csv({literal(glob.escape(str(read.path.absolute())))}, {options})"  # noqa: S608 - names are numbers
                 for batch in connection.sql(text).to_arrow_reader(BATCH_ROWS):
                     tally.rows += batch.num_rows
                     yield pyarrow.RecordBatch.from_arrays(batch.columns, names=list(names))

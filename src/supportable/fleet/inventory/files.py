@@ -108,7 +108,7 @@ class JsonLines:
         import numpy
         import pyarrow
 
-        asked, checks = json_query("line", names, lists)
+        select_list, checks = json_query("line", names, lists)
         with explain_errors(self.place, "the file cannot be read as JSON lines"):
             connection = self._workspace.connect()
             try:
@@ -124,7 +124,7 @@ class JsonLines:
                         left = ~numpy.isin(numbers.to_numpy(), [number for (number,) in broken])
                         connection.unregister("block")
                         connection.register("block", pyarrow.table({"line": taken.filter(left)}))
-                    for batch in connection.sql(f"SELECT {asked} FROM block").to_arrow_reader(BATCH_ROWS):  # noqa: S608
+                    for batch in connection.sql(f"SELECT {select_list} FROM block").to_arrow_reader(BATCH_ROWS):  # noqa: S608
                         yield pyarrow.RecordBatch.from_arrays(batch.columns, names=list(names))
                     connection.unregister("block")
             finally:

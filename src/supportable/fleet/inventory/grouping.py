@@ -27,24 +27,24 @@ def batches_of_deployments(fleet: MappedRows) -> Iterator[Any]:
     import pyarrow.compute as pc
 
     shared = _shared_keys(fleet)
-    kept = fleet.inventory.workspace.folder / "shared.arrow"
-    kept_rows = 0
+    shared_file = fleet.inventory.workspace.folder / "shared.arrow"
+    shared_rows = 0
     with explain_errors(Place(str(fleet.inventory.where)), "the rows cannot be read into a temporary file"):
-        with pyarrow.OSFile(str(kept), "wb") as sink, pyarrow.ipc.new_stream(sink, _with_number(fleet.schema)) as writer:
+        with pyarrow.OSFile(str(shared_file), "wb") as sink, pyarrow.ipc.new_stream(sink, _with_number(fleet.schema)) as writer:
             for raw, keys in fleet.raw():
                 cells = fleet.cells_of(top_columns(fleet.mapping), raw.columns, raw.place, keys) | fleet.labels_of(raw.columns)
                 batch = fleet.whole(keys, cells, fleet.listings_of(raw, keys))
                 if len(shared):
                     again = pc.is_in(keys, shared)
                     several = batch.filter(again)
-                    numbers = pyarrow.array(range(kept_rows, kept_rows + several.num_rows), pyarrow.int64())
+                    numbers = pyarrow.array(range(shared_rows, shared_rows + several.num_rows), pyarrow.int64())
                     writer.write_batch(pyarrow.RecordBatch.from_arrays([*several.columns, numbers], schema=_with_number(fleet.schema)))
-                    kept_rows += several.num_rows
+                    shared_rows += several.num_rows
                     batch = batch.filter(pc.invert(again))
                 yield batch
-        if kept_rows:
-            yield from _merged_deployments(fleet, kept)
-        kept.unlink()
+        if shared_rows:
+            yield from _merged_deployments(fleet, shared_file)
+        shared_file.unlink()
 
 
 def batches_of_nodes(fleet: MappedRows) -> Iterator[Any]:
@@ -214,9 +214,9 @@ def _shared_keys(fleet: MappedRows) -> Any:
 
     connection = fleet.inventory.workspace.connection
     with explain_errors(Place(str(fleet.inventory.where)), "the keys cannot be compared"):
-        asked = "SELECT k FROM keys_read WHERE k IS NOT NULL GROUP BY k HAVING count(*) > 1"
+        query = "SELECT k FROM keys_read WHERE k IS NOT NULL GROUP BY k HAVING count(*) > 1"
         with registered_batches(connection, "keys_read", pyarrow.schema([("k", pyarrow.string())]), keys()):
-            found = connection.sql(asked).to_arrow_table().column(0).combine_chunks()
+            found = connection.sql(query).to_arrow_table().column(0).combine_chunks()
     return found
 
 
@@ -227,10 +227,10 @@ def _merged_deployments(fleet: MappedRows, kept: Any) -> Iterator[Any]:
     connection = fleet.inventory.workspace.connection
     with pyarrow.memory_map(str(kept)) as source:
         connection.register("shared_rows", pyarrow.ipc.open_stream(source))
-        asked = f'SELECT * FROM shared_rows ORDER BY "{KEY}", "|number"'  # noqa: S608
+        query = f'SELECT * FROM shared_rows ORDER BY "{KEY}", "|number"'  # noqa: S608
         rows: list[dict[str, Any]] = []
         done: list[dict[str, Any]] = []
-        for batch in connection.sql(asked).to_arrow_reader(BATCH_ROWS // 8):
+        for batch in connection.sql(query).to_arrow_reader(BATCH_ROWS // 8):
             for row in batch.to_pylist():
                 del row["|number"]
                 if rows and rows[0][KEY] != row[KEY]:

@@ -17,11 +17,11 @@ _Words = Mapping[str, Mapping[str, int]]
 
 
 def left_out_lines(
-    roles: Mapping[str, Sequence[str]], looks: Sequence[ColumnProfile], rows: Sequence[Row], system: str | None
+    roles: Mapping[str, Sequence[str]], profiles: Sequence[ColumnProfile], rows: Sequence[Row], system: str | None
 ) -> list[str]:
     """Exclude templates and placeholders, which run nothing, and suggest excluding retired machines and desktops."""
     retired = set(map(joined, known_exports()["retired"]))
-    values = {look.name: look.values for look in looks}
+    values = {profile.name: profile.values for profile in profiles}
     templates = {name: {text: count for text, count in values[name] if text.lower() == "true"} for name in roles.get("template", ())}
     gone = {name: {text: count for text, count in values[name] if joined(text) in retired} for name in roles.get("status", ())}
     systems = Counter(row[system] for row in rows) if system is not None else Counter()

@@ -65,7 +65,7 @@ def read_mapping(data: bytes | str, file: str) -> InventoryMapping:
     problems.extend(found)
     made = parse_mapping(tree, load_names(), problems) if tree is not None else None
     if made is None and not problems:
-        problems.say("the mapping is empty", Place(file), "start with `mapping: NAME`; see `docs/fleet-mappings.md` for an example")
+        problems.add("the mapping is empty", Place(file), "start with `mapping: NAME`; see `docs/fleet-mappings.md` for an example")
     if problems or made is None:
         raise MappingError(problems)
     return made

@@ -58,44 +58,48 @@ _NO_NAME = re.compile(r"(?i)[\d.:/,; ]+|[\da-f:-]{17,}")
 
 def proposed_mapping(
     name: str,
-    looks: Sequence[ColumnProfile],
+    profiles: Sequence[ColumnProfile],
     tables: Mapping[str, NamesTable],
     rows: Sequence[Row] = (),
     hosts: tuple[Join, str] | None = None,
 ) -> str:
     """Return a starter mapping as YAML. `hosts` is the join to the sheet of hosts, and its version column."""
-    headers = [look.name for look in looks]
-    roles, hypervisor = roles_from_profiles(looks, tables), tool_of(headers).hypervisor
+    headers = [profile.name for profile in profiles]
+    roles, hypervisor = roles_from_profiles(profiles, tables), tool_of(headers).hypervisor
     # Most columns of a hypervisor's export describe the hosts, such as their cluster and management version.
-    roles, others, spread = _with_items(roles, {look.name: None if hypervisor else proposal_of(look, tables) for look in looks})
+    roles, others, spread = _with_items(roles, {profile.name: None if hypervisor else proposal_of(profile, tables) for profile in profiles})
     readings = _readings(roles, tables, rows, headers)
     doubted = rejected_cluster_columns(roles, rows, _releases("system", readings, tables, rows), headers)
     roles["cluster"] = [column for column in roles.get("cluster", ()) if column not in doubted]
     read = {column for reading in readings.values() for column in (reading.column, reading.more.get("with"), reading.more.get("or"))}
-    key = proposed_key(roles, rows) or _key_from_profiles([look for look in looks if look.name not in read], roles, others, spread)
+    key = proposed_key(roles, rows) or _key_from_profiles(
+        [profile for profile in profiles if profile.name not in read], roles, others, spread
+    )
     key = key._replace(rows="deployment") if spread else key
     clusters = bool(key.key) and key.machine not in key.key
     instance = _instance(key, roles, readings, rows, _releases("product", readings, tables, rows))
     labels = [column for role in _LABELS for column in roles.get(role, ())[:1] if column not in key.key[-1:] and column != key.machine]
-    count = next((column for column in roles.get("count", ()) if _numbers(column, looks)), None)
+    count = next((column for column in roles.get("count", ()) if _numbers(column, profiles)), None)
     lines = {key.machine: Line("nodes.name")} if key.machine else {}
     lines |= lines_of_readings(readings, roles, tables, key.rows)
     lines |= lines_of_flags(roles, rows, key.rows, ask_software=not clusters and "service" not in readings)
     taken = {*key.key, *labels, *instance, *read, *doubted, count}
-    others = with_attributes(others, looks, readings, roles)
-    lines |= lines_of_others([look for look in looks if look.name not in taken and look.name not in lines], others, lines, key.rows)
+    others = with_attributes(others, profiles, readings, roles)
+    lines |= lines_of_others(
+        [profile for profile in profiles if profile.name not in taken and profile.name not in lines], others, lines, key.rows
+    )
     if clusters and key.key[-1] in roles["cluster"] and not any("cluster.name" in line.gives for line in lines.values()):
         lines = _cluster_name(key.key[-1], rows) | lines
     if hosts is not None:
         lines[hosts[1]] = Line("{names: hypervisors}")
     nodes = key.rows == "node" or any("item: " in line.gives for line in lines.values())
-    free = [look for look in looks if look.name not in lines and look.name not in taken]
-    looked_at = max((look.rows for look in looks), default=0)
+    free = [profile for profile in profiles if profile.name not in lines and profile.name not in taken]
+    looked_at = max((profile.rows for profile in profiles), default=0)
     head = [
         f"# Generated from {many(looked_at, 'row')}. Commented-out lines are suggestions: remove the `#` to enable one.",
         f"mapping: {key_text(name)}",
         f"rows: {key.rows}" + ("   # or `node`: one row per node" if key.rows == "deployment" and not nodes else ""),
-        *_key_lines(key, roles, free, looks, doubted),
+        *_key_lines(key, roles, free, profiles, doubted),
         *([f"instance: {keys_text(instance)}   # each instance is checked separately"] if instance else []),
         *([_join_line(hosts[0])] if hosts is not None else []),
     ]
@@ -105,10 +109,10 @@ def proposed_mapping(
         head.append("# complete: {nodes: true}   # if the rows list every node of each cluster; or {count: COLUMN}")
     if labels:
         head.append(f"labels: [{', '.join(map(key_text, labels))}]")
-    head += left_out_lines(roles, looks, rows, readings["system"].column if "system" in readings else None)
-    head += [*_dates(looks, lines), *_everywhere(lines.values(), hypervisor if nodes else None, clusters=clusters)]
+    head += left_out_lines(roles, profiles, rows, readings["system"].column if "system" in readings else None)
+    head += [*_dates(profiles, lines), *_everywhere(lines.values(), hypervisor if nodes else None, clusters=clusters)]
     offers = [] if spread or any(reading.releases for reading in readings.values()) else _release_offers(free, tables, key.rows)
-    rest = [_comment(look, others[look.name]) for look in free]
+    rest = [_comment(profile, others[profile.name]) for profile in free]
     tail = ["# Not mapped, with their most frequent values:", *rest] if rest else []
     return "\n".join([*head, *_columns(lines, headers), *offers, *_names(lines.values()), *tail]) + "\n"
 
@@ -192,11 +196,11 @@ def _join_line(join: Join) -> str:
 def _release_offers(free: Sequence[ColumnProfile], tables: Mapping[str, NamesTable], kind: str) -> list[str]:
     """If no release was found, suggest the products to which a column's bare versions could belong."""
     found = []
-    for look in (profile for profile in free if profile.values and version_columns([profile.name])):
+    for profile in (profile for profile in free if profile.values and version_columns([profile.name])):
         for role in RELEASES:
-            if subjects := possible_subjects(role, look, tables[TABLES[role]]):
+            if subjects := possible_subjects(role, profile, tables[TABLES[role]]):
                 every = ", item: all" if kind == "deployment" and role == "system" else ""
-                found.append(f"  # {key_text(look.name)}: {{names: {TABLES[role]}, of: {key_text(subjects[0])}{every}}}")
+                found.append(f"  # {key_text(profile.name)}: {{names: {TABLES[role]}, of: {key_text(subjects[0])}{every}}}")
                 found[-1] += f"   # are these releases of {' or '.join(subjects)}?"
     return ["  # No release column was found. Which column contains the operating system or the application?", *found]
 
@@ -205,7 +209,7 @@ def _key_lines(
     key: KeyProposal,
     roles: Mapping[str, Sequence[str]],
     free: Sequence[ColumnProfile],
-    looks: Sequence[ColumnProfile],
+    profiles: Sequence[ColumnProfile],
     doubted: Mapping[str, str],
 ) -> list[str]:
     """Return the key lines. Without a cluster-like header, suggest columns whose values each occur in a few rows."""
@@ -225,7 +229,9 @@ def _key_lines(
             if profile.name not in known and profile.different > least and 1.5 <= profile.filled / profile.different <= 8
         ]
         few = [profile for profile in few if not any(_NO_NAME.fullmatch(text) for text, _ in profile.values)]
-        for profile in sorted(few, key=lambda profile: -profile.different)[: 0 if lists_guests([look.name for look in looks]) else 3]:
+        for profile in sorted(few, key=lambda profile: -profile.different)[
+            : 0 if lists_guests([profile.name for profile in profiles]) else 3
+        ]:
             found.append(f"# key: {key_text(profile.name)}   # if this is the cluster: {profile.different} values in {profile.filled} rows")
         found.append("# clusters: {file: FILE.csv, node: COLUMN, cluster: COLUMN}   # a second file that assigns machines to clusters")
     return found
@@ -240,22 +246,22 @@ def _everywhere(lines: Iterable[Line], hypervisor: str | None, *, clusters: bool
         "nodes.os.extended_support": "operating-systems" in given,
         "workload.extended_support": "products" in given,
     }
-    asked = {field: _FLEET_QUESTIONS[field] for field, lacking in wanted.items() if lacking and field not in given}
+    questions = {field: _FLEET_QUESTIONS[field] for field, lacking in wanted.items() if lacking and field not in given}
     sure = [f"nodes.hypervisor: {hypervisor}"] if hypervisor else []
     # With a hypervisor column, only virtual machines get the default, including those whose host is not listed.
     sure += ["nodes.virtual: true"] if hypervisor and "hypervisors" in given else []
-    found = [f"# {question}" for question in dict.fromkeys(question for _, question in asked.values())]
-    if asked:
-        offered = ", ".join([*sure, *(f"{field}: {value}" for field, (value, _) in asked.items())])
+    found = [f"# {question}" for question in dict.fromkeys(question for _, question in questions.values())]
+    if questions:
+        offered = ", ".join([*sure, *(f"{field}: {value}" for field, (value, _) in questions.items())])
         found.append(f"# everywhere: {{{offered}}}   # keep only the facts that apply to the whole fleet")
     if sure:
         found.append(f"everywhere: {{{', '.join(sure)}}}   # this is a {hypervisor} export; delete this line if you enable the one above")
     return found
 
 
-def _dates(looks: Sequence[ColumnProfile], lines: Mapping[str, Line]) -> list[str]:
+def _dates(profiles: Sequence[ColumnProfile], lines: Mapping[str, Line]) -> list[str]:
     """Set the date format if a day above 12 reveals it, and otherwise ask."""
-    days = [found for look in looks if look.name in lines for text, _ in look.values if (found := _DAY.match(text))]
+    days = [found for profile in profiles if profile.name in lines for text, _ in profile.values if (found := _DAY.match(text))]
     if not days or not any("_on" in line.gives or ".until" in line.gives for line in lines.values()):
         return []
     forms = {1: days[0][2].join(("DD", "MM", "YYYY")), 3: days[0][2].join(("MM", "DD", "YYYY"))}
@@ -264,25 +270,25 @@ def _dates(looks: Sequence[ColumnProfile], lines: Mapping[str, Line]) -> list[st
 
 
 def _key_from_profiles(
-    looks: Sequence[ColumnProfile], roles: Mapping[str, Sequence[str]], others: Mapping[str, Proposal | None], spread: bool
+    profiles: Sequence[ColumnProfile], roles: Mapping[str, Sequence[str]], others: Mapping[str, Proposal | None], spread: bool
 ) -> KeyProposal:
     """Choose a key from the profiles alone: a column with a cluster header, or else the first with unique values."""
-    filled = {look.name: look for look in looks if look.filled}
+    filled = {profile.name: profile for profile in profiles if profile.filled}
     hosts = [
         name
         for name, proposal in others.items()
         if proposal is not None and proposal.field == "nodes.name" and proposal.item is None and name in filled
     ]
     named = [name for name in roles.get("cluster", ()) if name in filled and name not in hosts]
-    alone = [look.name for look in looks if look.filled and look.different == look.filled and look.name not in hosts]
+    alone = [profile.name for profile in profiles if profile.filled and profile.different == profile.filled and profile.name not in hosts]
     alone.sort(key=lambda name: all(_NO_NAME.fullmatch(text) for text, _ in filled[name].values))
     key = next(iter((*named, *alone, *hosts)), None)
     if key is None:
         return KeyProposal("deployment", (), None, "")
-    look = filled[key]
+    profile = filled[key]
     if not (named or hosts or spread) and (roles.get("system") or roles.get("product")):
         return KeyProposal("node", (key,), key, "no cluster column found: each row is checked on its own")
-    why = "one row per deployment" if look.different == look.filled else f"{look.different} deployments in {look.filled} rows"
+    why = "one row per deployment" if profile.different == profile.filled else f"{profile.different} deployments in {profile.filled} rows"
     return KeyProposal("node" if hosts and not spread else "deployment", (key,), hosts[0] if hosts and not spread else None, why)
 
 
@@ -311,16 +317,16 @@ def _remark(line: Line) -> str:
     return f"   # not recognised: {_shown(line.unrecognised)}; map them with `{{field: ..., values: {{WORD: VALUE}}}}`"
 
 
-def _numbers(name: str, looks: Sequence[ColumnProfile]) -> bool:
+def _numbers(name: str, profiles: Sequence[ColumnProfile]) -> bool:
     """Whether most cells of a column are integers. An odd cell is reported later and does not disqualify the column."""
-    values = next(look.values for look in looks if look.name == name)
+    values = next(profile.values for profile in profiles if profile.name == name)
     return sum(rows if text.isdigit() or WHOLE_WITH_POINT.match(text) else -rows for text, rows in values) > 0
 
 
-def _comment(look: ColumnProfile, proposal: Proposal | None) -> str:
+def _comment(profile: ColumnProfile, proposal: Proposal | None) -> str:
     hint = f" (as {proposal.table or proposal.field})" if proposal is not None else ""
-    values = _shown(look.values) if look.values else "a list or structure" if look.filled else "empty"
-    return f"  # {key_text(look.name)}{hint}: {values}"
+    values = _shown(profile.values) if profile.values else "a list or structure" if profile.filled else "empty"
+    return f"  # {key_text(profile.name)}{hint}: {values}"
 
 
 def _shown(values: Sequence[tuple[str, int]]) -> str:

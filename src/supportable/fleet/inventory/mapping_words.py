@@ -13,7 +13,7 @@ def words_at(table: Table, key: str, problems: Problems) -> tuple[str, ...]:
         return ()
     written = node.items if isinstance(node, Items) else [node]
     if not all(isinstance(item, Scalar) for item in written):
-        problems.say(f"`{key}` must be a list of words", node.place, f'write `{key}: ["-", "n/a"]`')
+        problems.add(f"`{key}` must be a list of words", node.place, f'write `{key}: ["-", "n/a"]`')
     return tuple(item.text for item in written if isinstance(item, Scalar))
 
 
@@ -27,7 +27,7 @@ def words_by_word(table: Table, key: str, problems: Problems) -> dict[str, str]:
         if isinstance(value, Scalar) and value.text:
             found[name.text] = value.text
         else:
-            problems.say(f"the label `{name.text}` is not a column", value.place, f"write `{key}: {{{name.text}: COLUMN}}`")
+            problems.add(f"the label `{name.text}` is not a column", value.place, f"write `{key}: {{{name.text}: COLUMN}}`")
     return found
 
 
@@ -37,7 +37,7 @@ def pairs_at(table: Table, key: str, problems: Problems) -> list[tuple[Scalar, N
     if node is None or (isinstance(node, Scalar) and not node.text):
         return []
     if not isinstance(node, Table):
-        problems.say(f"`{key}` must be a mapping", node.place, f"write `{key}: {{NAME: value}}`")
+        problems.add(f"`{key}` must be a mapping", node.place, f"write `{key}: {{NAME: value}}`")
         return []
     return node.pairs
 

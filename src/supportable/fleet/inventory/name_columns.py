@@ -120,10 +120,10 @@ def _product_in(header: str, table: NamesTable) -> str | None:
     return name_of("workload.product", product) if isinstance(product, str) else None
 
 
-def possible_subjects(role: str, look: ColumnProfile, table: NamesTable) -> list[str]:
+def possible_subjects(role: str, profile: ColumnProfile, table: NamesTable) -> list[str]:
     """Return the systems or products to which a column's bare versions could belong."""
     field = FIELDS[RELEASES[role]]
     systems = (name_of(field.name, family[-1]).rsplit(" ", 1)[0] for family in field.families)
     names = dict.fromkeys(systems if role == "system" else (name_of("workload.product", product) for product in field.family_names))
-    rows = [{look.name: text} for text, _ in look.values if text[:1].isdigit()]
-    return [name for name in names if _fitting(role, Reading(look.name, {"of": name}), table, rows)]
+    rows = [{profile.name: text} for text, _ in profile.values if text[:1].isdigit()]
+    return [name for name in names if _fitting(role, Reading(profile.name, {"of": name}), table, rows)]

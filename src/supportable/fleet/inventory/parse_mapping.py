@@ -50,7 +50,7 @@ _TRUTHS = {"true": True, "false": False}
 def parse_mapping(tree: Node, shipped: Mapping[str, NamesTable], problems: Problems) -> InventoryMapping | None:
     """Parse a mapping on top of the built-in name tables."""
     if not isinstance(tree, Table):
-        problems.say(
+        problems.add(
             "a mapping file must consist of keys and values",
             tree.place,
             "start with `mapping: NAME`; see `docs/fleet-mappings.md` for an example",
@@ -95,7 +95,7 @@ def parse_mapping(tree: Node, shipped: Mapping[str, NamesTable], problems: Probl
 def parse_names(tree: Node, problems: Problems) -> NamesTable | None:
     """Parse a built-in name table, in which each entry cites a source and a location in it."""
     if not isinstance(tree, Table):
-        problems.say("a name table must consist of keys and values", tree.place, "start with `names: NAME`")
+        problems.add("a name table must consist of keys and values", tree.place, "start with `names: NAME`")
         return None
     known_keys(tree, _NAMES_FILE, problems)
     sources = tree.get("sources")
@@ -103,7 +103,7 @@ def parse_names(tree: Node, problems: Problems) -> NamesTable | None:
     for key, source in sources.pairs if isinstance(sources, Table) else []:
         known[key.text] = None
         if not isinstance(source, Table):
-            problems.say(f"the source `{key.text}` must be a mapping", source.place, "write `title:` and `confidence:`")
+            problems.add(f"the source `{key.text}` must be a mapping", source.place, "write `title:` and `confidence:`")
             continue
         known_keys(source, _SOURCE, problems)
         for required in ("title", "confidence"):
@@ -111,22 +111,22 @@ def parse_names(tree: Node, problems: Problems) -> NamesTable | None:
     entries: dict[str, Meaning] = {}
     written = tree.get("entries")
     if not isinstance(written, Items):
-        problems.say(
+        problems.add(
             "`entries` is missing or not a list", (written or tree).place, "write one `- {name: ..., source: ..., place: ...}` per name"
         )
         return None
     for entry in written.items:
         if not isinstance(entry, Table):
-            problems.say("an entry must be a mapping", entry.place, "write `{name: ..., source: ..., place: ..., FIELD: VALUE}`")
+            problems.add("an entry must be a mapping", entry.place, "write `{name: ..., source: ..., place: ..., FIELD: VALUE}`")
             continue
         name, source_name = word_at(entry, "name", problems), word_at(entry, "source", problems)
         word_at(entry, "place", problems)
         if source_name and source_name not in known:
-            problems.say(
+            problems.add(
                 f"`{source_name}` is not a source of this file", entry.place, near(source_name, known, f"sources: {', '.join(known)}")
             )
         if fold(name) in entries:
-            problems.say(f"the name `{name}` appears twice", entry.place, "case and white space are ignored; keep one of them")
+            problems.add(f"the name `{name}` appears twice", entry.place, "case and white space are ignored; keep one of them")
         gives = Table([(key, value) for key, value in entry.pairs if key.text not in _ENTRY], entry.place)
         entries[fold(name)] = _meaning(gives, problems)
     return NamesTable(word_at(tree, "names", problems), entries)
@@ -137,22 +137,22 @@ def _tables(tree: Table, shipped: Mapping[str, NamesTable], problems: Problems) 
     tables = dict(shipped)
     for key, node in pairs_at(tree, "names", problems):
         if not isinstance(node, Table):
-            problems.say(f"the name table `{key.text}` must be a mapping", node.place, "write `NAME: {FIELD: VALUE}` for each name")
+            problems.add(f"the name table `{key.text}` must be a mapping", node.place, "write `NAME: {FIELD: VALUE}` for each name")
             continue
         own: dict[str, Meaning] = {}
         before = tables.get(key.text, NamesTable(key.text, {}))
         for name, gives in node.pairs:
             if fold(name.text) in own:
-                problems.say(f"the name `{name.text}` appears twice", name.place, "case and white space are ignored; keep one of them")
+                problems.add(f"the name `{name.text}` appears twice", name.place, "case and white space are ignored; keep one of them")
             if isinstance(gives, Table):
                 own[fold(name.text)] = _meaning(gives, problems)
             elif not isinstance(gives, Scalar) or (gives.text and not before.gives):
-                problems.say(f"the name `{name.text}` sets no fields", gives.place, "write `{FIELD: VALUE}`")
+                problems.add(f"the name `{name.text}` sets no fields", gives.place, "write `{FIELD: VALUE}`")
             elif gives.text:
                 # An everyday product name. An empty entry is an unanswered question and stays unknown.
                 parsed = before.meaning(gives.text, whole=True)
                 if parsed is None:
-                    problems.say(
+                    problems.add(
                         f"`{gives.text}` was not recognised or is ambiguous", gives.place, "write the full name, or `{FIELD: VALUE}`"
                     )
                 own[fold(name.text)] = parsed or {}
@@ -164,14 +164,14 @@ def _meaning(gives: Table, problems: Problems) -> Meaning:
     """Parse the fields that one name sets; all must belong to the deployment, or all to one listing."""
     meaning: dict[str, Value | _Absent] = {}
     if not gives.pairs:
-        problems.say("this name sets no fields", gives.place, "write `{FIELD: VALUE}`")
+        problems.add("this name sets no fields", gives.place, "write `{FIELD: VALUE}`")
     for key, node in gives.pairs:
         field = _field(key, problems)
         value = _value(field, node, problems) if field is not None else None
         if field is not None and value is not None:
             meaning[field.name] = value
     if len({listing_of(name) for name in meaning}) > 1:
-        problems.say("a name cannot set fields of both the deployment and its items", gives.place, "use two columns")
+        problems.add("a name cannot set fields of both the deployment and its items", gives.place, "use two columns")
     return meaning
 
 
@@ -183,12 +183,12 @@ def _columns(
     lists: list[ListColumn] = []
     pairs = pairs_at(tree, "columns", problems)
     if not pairs:
-        problems.say("`columns` is missing or empty", tree.place, "write `columns:` and below it `COLUMN: FIELD`")
+        problems.add("`columns` is missing or empty", tree.place, "write `columns:` and below it `COLUMN: FIELD`")
     for key, node in pairs:
         if isinstance(node, Table) and node.get("each") is not None:
-            list_column = _each(key, node, tables, rows, problems) if inside is None else None
+            list_column = _list_column(key, node, tables, rows, problems) if inside is None else None
             if inside is not None:
-                problems.say("lists cannot be nested", node.place, "only one level of items can be read")
+                problems.add("lists cannot be nested", node.place, "only one level of items can be read")
             if list_column is not None:
                 lists.append(list_column)
             continue
@@ -197,29 +197,29 @@ def _columns(
             continue
         listing = column.listing
         if inside is not None and listing != inside:
-            problems.say(
+            problems.add(
                 f"`{column.fields[0]}` is not a field of the {inside}", node.place, f"columns inside `{inside}` must map to `{inside}.*`"
             )
         elif inside is not None and (column.version_column or column.fallback_column):
-            problems.say("`with` and `or` cannot be used inside `each`", node.place, "remove them")
+            problems.add("`with` and `or` cannot be used inside `each`", node.place, "remove them")
         elif inside is None and rows == "node" and (listing not in (None, "nodes") or column.item is not None):
             what = f"`{column.fields[0]}` cannot be used" if column.item is None else "`item` cannot be used"
-            problems.say(f"{what} with `rows: node`", node.place, "remove it, or write `rows: deployment`")
+            problems.add(f"{what} with `rows: node`", node.place, "remove it, or write `rows: deployment`")
         elif inside is None and rows == "deployment" and listing is not None and column.item is None:
             hint = "select the item with `item: 1` or `item: all`, read a list with `each:`, or write `rows: node`"
-            problems.say(f"`{column.fields[0]}` belongs to each of the {listing}", node.place, hint)
+            problems.add(f"`{column.fields[0]}` belongs to each of the {listing}", node.place, hint)
         elif column.item is not None and (listing is None or inside is not None):
-            problems.say("`item` applies only to a column that describes one item of a list", node.place, "remove it")
+            problems.add("`item` applies only to a column that describes one item of a list", node.place, "remove it")
         else:
             columns.append(column)
     return tuple(columns), tuple(lists)
 
 
-def _each(key: Scalar, node: Table, tables: Mapping[str, NamesTable], rows: str, problems: Problems) -> ListColumn | None:
+def _list_column(key: Scalar, node: Table, tables: Mapping[str, NamesTable], rows: str, problems: Problems) -> ListColumn | None:
     known_keys(node, ("each", "columns"), problems)
     listing = word_at(node, "each", problems, _LISTINGS)
     if rows == "node" and listing:
-        problems.say("`each` cannot be used with `rows: node`", node.place, "remove it, or write `rows: deployment`")
+        problems.add("`each` cannot be used with `rows: node`", node.place, "remove it, or write `rows: deployment`")
         return None
     columns, _ = _columns(node, tables, rows, problems, listing or None)
     return ListColumn(name=key.text, listing=listing, columns=columns, place=key.place) if listing else None
@@ -229,28 +229,28 @@ def _column(key: Scalar, node: Node, tables: Mapping[str, NamesTable], problems:
     if isinstance(node, Scalar):
         node = Table([(Scalar("field", node.place), node)], node.place)
     if not isinstance(node, Table):
-        problems.say(
+        problems.add(
             f"the column `{key.text}` must be a field or a mapping", node.place, "write `COLUMN: FIELD`, or `COLUMN: {names: TABLE}`"
         )
         return None
     known_keys(node, _COLUMN, problems)
     field, names = node.get("field"), node.get("names")
     if (field is None) == (names is None):
-        problems.say(f"the column `{key.text}` needs exactly one of `field`, `names` and `each`", node.place, "write `COLUMN: FIELD`")
+        problems.add(f"the column `{key.text}` needs exactly one of `field`, `names` and `each`", node.place, "write `COLUMN: FIELD`")
         return None
     unknown, item = frozenset(map(fold, words_at(node, "unknown", problems))), _item(node, problems)
     if names is not None:
         return _column_of_names(key, node, tables, unknown, item, problems)
     for misplaced in ("with", "or", "of", "others"):
         if node.get(misplaced) is not None:
-            problems.say(f"`{misplaced}` applies only to a column of names", node.place, "use it together with `names: TABLE`")
+            problems.add(f"`{misplaced}` applies only to a column of names", node.place, "use it together with `names: TABLE`")
     if not isinstance(field, Scalar):
-        problems.say("`field` must be a single field", node.place, _FIELDS_HINT)
+        problems.add("`field` must be a single field", node.place, _FIELDS_HINT)
         return None
     if field.text in _ITEM_NAMES:
         for misplaced in ("values", "absent"):
             if node.get(misplaced) is not None:
-                problems.say(f"`{misplaced}` cannot be used for the name of an item", node.place, "remove it")
+                problems.add(f"`{misplaced}` cannot be used for the name of an item", node.place, "remove it")
         return Column(name=key.text, fields=(field.text,), translations={}, unknown=unknown, item=item, place=key.place)
     known = _field(field, problems)
     if known is None:
@@ -259,12 +259,12 @@ def _column(key: Scalar, node: Node, tables: Mapping[str, NamesTable], problems:
     for word, written in pairs_at(node, "values", problems):
         value = _value(known, written, problems)
         if fold(word.text) in values:
-            problems.say(f"the word `{word.text}` appears twice", word.place, "case and white space are ignored; keep one of them")
+            problems.add(f"the word `{word.text}` appears twice", word.place, "case and white space are ignored; keep one of them")
         if value is not None:
             values[fold(word.text)] = {known.name: value}
     absent = frozenset(map(fold, words_at(node, "absent", problems)))
     for word_twice in sorted((absent & unknown) | (absent & values.keys()) | (unknown & values.keys())):
-        problems.say(
+        problems.add(
             f"`{word_twice}` has two meanings in the column `{key.text}`", node.place, "keep it in one of `values`, `absent`, `unknown`"
         )
     return Column(name=key.text, fields=(known.name,), translations=values, unknown=unknown, absent=absent, item=item, place=key.place)
@@ -276,15 +276,15 @@ def _column_of_names(
     """Parse a column that sets several fields through a name table."""
     for misplaced in ("values", "absent"):
         if node.get(misplaced) is not None:
-            problems.say(f"`{misplaced}` applies only to a column with `field`", node.place, "add the name to `names:`, with `FIELD: none`")
+            problems.add(f"`{misplaced}` applies only to a column with `field`", node.place, "add the name to `names:`, with `FIELD: none`")
     table = word_at(node, "names", problems)
     if table not in tables:
-        problems.say(f"`{table}` is not a name table", node.place, near(table, tables, f"tables: {', '.join(sorted(tables))}"))
+        problems.add(f"`{table}` is not a name table", node.place, near(table, tables, f"tables: {', '.join(sorted(tables))}"))
         return None
     entries, fields, gives = tables[table].entries, tables[table].fields, tables[table].gives
     version_column = word_at(node, "with", problems) if node.get("with") is not None else None
     if len({listing_of(name) for name in fields}) > 1 or not fields:
-        problems.say(f"the names in `{table}` set fields of both the deployment and its items", node.place, "make two tables")
+        problems.add(f"the names in `{table}` set fields of both the deployment and its items", node.place, "make two tables")
         return None
     ignore_others = node.get("others") is not None and word_at(node, "others", problems, ("ignored",)) == "ignored"
     return Column(
@@ -307,7 +307,7 @@ def _complete(tree: Table, rows: str, problems: Problems) -> tuple[Completeness,
     for key, node in pairs_at(tree, "complete", problems):
         if key.text not in _LISTINGS or (rows == "node" and key.text != "nodes"):
             listings = ("nodes",) if rows == "node" else _LISTINGS
-            problems.say(
+            problems.add(
                 f"`{key.text}` is not a list of this mapping", key.place, near(key.text, listings, f"lists: {', '.join(listings)}")
             )
         elif isinstance(node, Scalar) and node.text in _TRUTHS:
@@ -321,14 +321,14 @@ def _complete(tree: Table, rows: str, problems: Problems) -> tuple[Completeness,
                 if isinstance(value, Scalar) and value.text in _TRUTHS:
                     words[fold(word.text)] = _TRUTHS[value.text]
                 else:
-                    problems.say(
+                    problems.add(
                         "the `values` of `complete` must be `true` and `false`", value.place, "write `values: {Y: true, N: false}`"
                     )
             column, count = (word_at(node, part, problems) if node.get(part) is not None else None for part in ("column", "count"))
             found.append(Completeness(listing=key.text, always=False, column=column, words=words, number_column=count, place=key.place))
         else:
             hint = "write `true`, `false`, `despite-lost-rows`, `{column: NAME}`, or `{count: NAME}` for a column with the item count"
-            problems.say(f"`complete` does not specify when the list of {key.text} is complete", node.place, hint)
+            problems.add(f"`complete` does not specify when the list of {key.text} is complete", node.place, hint)
     return tuple(found)
 
 
@@ -341,28 +341,28 @@ def _check_together(made: InventoryMapping, problems: Problems) -> None:
             # Columns may overlap in part (a name and a service pack), but two single-field columns for one field are a mistake.
             if first is not column and len(first.fields) == len(column.fields) == 1:
                 hint = f"the column `{first.name}` sets it on line {first.place.line}; keep one of them"
-                problems.say(f"`{field}` is set by two columns", column.place, hint)
+                problems.add(f"`{field}` is set by two columns", column.place, hint)
     if made.without_key is not None and (made.machine is None or made.members is not None):
         hint = "write `rows: node`, map a column to `nodes.name`, and remove `clusters`"
-        problems.say("`without_key` applies only to rows with a machine and its cluster", made.place, hint)
+        problems.add("`without_key` applies only to rows with a machine and its cluster", made.place, hint)
     if made.instance and made.rows != "node":
-        problems.say(
+        problems.add(
             "`instance` applies only to rows that describe a machine", made.place, "write `rows: node`, or add the column to `key`"
         )
     for field in made.everywhere:
         if listing_of(field) not in (None, *made.listings):
-            problems.say(f"`everywhere` sets `{field}`, but no column maps to {listing_of(field)}", made.place, "map one, or remove this")
+            problems.add(f"`everywhere` sets `{field}`, but no column maps to {listing_of(field)}", made.place, "map one, or remove this")
     spread = {column.listing for column in made.columns if column.item is not None}
     lists = [list_column.listing for list_column in made.lists]
     for list_column in made.lists:
         if lists.count(list_column.listing) > 1 or list_column.listing in spread:
-            problems.say(
+            problems.add(
                 f"the {list_column.listing} are mapped in two ways", list_column.place, "keep one `each` for a list, or columns with `item`"
             )
     for complete in made.complete:
         if complete.listing not in {*spread, *lists, *(["nodes"] if made.rows == "node" else [])}:
             hint = f"map a column to `{complete.listing}.name`, or remove this"
-            problems.say(f"`complete` refers to {complete.listing}, but no column maps to them", complete.place, hint)
+            problems.add(f"`complete` refers to {complete.listing}, but no column maps to them", complete.place, hint)
 
 
 def _csv(tree: Table, problems: Problems) -> tuple[str | None, str | None]:
@@ -379,9 +379,9 @@ def _csv(tree: Table, problems: Problems) -> tuple[str | None, str | None]:
                 if key.text == "delimiter"
                 else near(text, ENCODINGS, f"such as {', '.join(ENCODINGS)}")
             )
-            problems.say(f"`{text}` is not {'a delimiter' if key.text == 'delimiter' else 'an encoding'}", node.place, hint)
+            problems.add(f"`{text}` is not {'a delimiter' if key.text == 'delimiter' else 'an encoding'}", node.place, hint)
         else:
-            problems.say(f"unknown key `{key.text}`", key.place, "valid keys: delimiter, encoding")
+            problems.add(f"unknown key `{key.text}`", key.place, "valid keys: delimiter, encoding")
     return delimiter, encoding
 
 
@@ -398,7 +398,7 @@ def _dates(tree: Table, problems: Problems) -> str | None:
     text = node.text if isinstance(node, Scalar) else ""
     order = "".join(dict.fromkeys(letter for letter in text.lower() if letter in "dmy"))
     if node is not None and order not in ("dmy", "mdy", "ymd"):
-        problems.say(f"`{text}` is not a date format", node.place, "write `dates: DD.MM.YYYY`, `MM/DD/YYYY` or `YYYY-MM-DD`")
+        problems.add(f"`{text}` is not a date format", node.place, "write `dates: DD.MM.YYYY`, `MM/DD/YYYY` or `YYYY-MM-DD`")
         return None
     return order or None
 
@@ -428,7 +428,7 @@ def _members(tree: Table, rows: str, problems: Problems) -> Members | None:
         return None
     if not isinstance(node, Table) or rows != "node":
         what = "must specify a file and two of its columns" if rows == "node" else "cannot be used with `rows: deployment`"
-        problems.say(f"`clusters` {what}", node.place, "write `rows: node` and `clusters: {file: FILE, node: COLUMN, cluster: COLUMN}`")
+        problems.add(f"`clusters` {what}", node.place, "write `rows: node` and `clusters: {file: FILE, node: COLUMN, cluster: COLUMN}`")
         return None
     known_keys(node, ("file", "node", "cluster"), problems)
     return Members(word_at(node, "file", problems), word_at(node, "node", problems), word_at(node, "cluster", problems), node.place)
@@ -438,7 +438,7 @@ def _join(tree: Table, problems: Problems) -> Join | None:
     node = tree.get("join")
     if not isinstance(node, Table):
         if node is not None:
-            problems.say("`join` needs a sheet and two columns", node.place, "write `join: {sheet: NAME, column: COLUMN, matches: COLUMN}`")
+            problems.add("`join` needs a sheet and two columns", node.place, "write `join: {sheet: NAME, column: COLUMN, matches: COLUMN}`")
         return None
     known_keys(node, ("sheet", "column", "matches"), problems)
     return Join(word_at(node, "sheet", problems), word_at(node, "column", problems), word_at(node, "matches", problems), node.place)
@@ -449,9 +449,9 @@ def _key(tree: Table, problems: Problems) -> tuple[str, ...]:
     names = [node] if isinstance(node, Scalar) else node.items if isinstance(node, Items) else []
     words = tuple(name.text for name in names if isinstance(name, Scalar) and name.text)
     if not words or len(words) != len(names):
-        problems.say("`key` is missing or is not a column name", (node or tree).place, "write `key: COLUMN`, or `key: [COLUMN, COLUMN]`")
+        problems.add("`key` is missing or is not a column name", (node or tree).place, "write `key: COLUMN`, or `key: [COLUMN, COLUMN]`")
     for twice in sorted({word for word in words if words.count(word) > 1}):
-        problems.say(f"the column `{twice}` appears twice in `key`", (node or tree).place, "keep it once")
+        problems.add(f"the column `{twice}` appears twice in `key`", (node or tree).place, "keep it once")
     return words
 
 
@@ -459,26 +459,26 @@ def _field(key: Scalar, problems: Problems) -> Field | None:
     field = FIELDS.get(key.text)
     if key.text.startswith(f"{THIRD_PARTY}."):
         hint = "map the column to a topic, such as `uses.antivirus`, or to a field, such as `nodes.third_party_storage_software`"
-        problems.say(f"an inventory cannot list `{THIRD_PARTY}` components", key.place, hint)
+        problems.add(f"an inventory cannot list `{THIRD_PARTY}` components", key.place, hint)
         return None
     if field is None and key.text.startswith(USES):
-        problems.say(f"unknown topic `{key.text}`", key.place, near(key.text, TOPICS, "All topics: `supportable facts --topics`"))
+        problems.add(f"unknown topic `{key.text}`", key.place, near(key.text, TOPICS, "All topics: `supportable facts --topics`"))
     elif field is None:
-        problems.say(f"unknown field `{key.text}`", key.place, near(key.text, [*FIELDS, *_ITEM_NAMES], _FIELDS_HINT))
+        problems.add(f"unknown field `{key.text}`", key.place, near(key.text, [*FIELDS, *_ITEM_NAMES], _FIELDS_HINT))
     return field
 
 
 def _value(field: Field, node: Node, problems: Problems) -> Value | _Absent | None:
     """Parse the value of a field. An unquoted `none` means that it is known to be absent."""
     if not isinstance(node, Scalar):
-        problems.say(f"`{field.name}` takes one value", node.place, field.meaning)
+        problems.add(f"`{field.name}` takes one value", node.place, field.meaning)
         return None
     if node.text == "none" and not node.quoted:
         return absent_value(field.name)
     try:
         value = field.parse(node.text)
     except ValueError as error:
-        problems.say(
+        problems.add(
             str(error), node.place, near(node.text, field.values, f"values of `{field.name}`: {', '.join(field.values) or field.kind}")
         )
         return None
@@ -494,7 +494,7 @@ def _item(node: Table, problems: Problems) -> int | None:
         return EVERY_ITEM
     if text.isascii() and text.isdigit() and 1 <= int(text[:9]) <= ITEMS_AT_MOST:
         return int(text)
-    problems.say(
+    problems.add(
         f"`item` is not a number from 1 to {ITEMS_AT_MOST}", written.place, "write `item: 1` for the first node, `item: all` for each"
     )
     return None

@@ -106,9 +106,9 @@ class SqliteTable:
 
     def batches(self, names: Sequence[str], lists: dict[str, tuple[str, ...]], tally: Tally) -> Iterator[Any]:  # noqa: ARG002
         """Yield the rows of these columns as texts."""
-        asked = ", ".join(f"CAST({quoted(name)} AS TEXT)" for name in names)
+        select_list = ", ".join(f"CAST({quoted(name)} AS TEXT)" for name in names)
         try:
-            cursor = self._connection.execute(f"SELECT {asked} FROM {self._name}")  # noqa: S608 - quoted
+            cursor = self._connection.execute(f"SELECT {select_list} FROM {self._name}")  # noqa: S608 - quoted
             while rows := cursor.fetchmany(BATCH_ROWS):
                 tally.rows += len(rows)
                 yield _texts(rows, names)
@@ -149,21 +149,21 @@ class PostgresqlTable:
 
     def columns(self) -> dict[str, str]:
         """Return the columns with their types."""
-        asked = (
+        query = (
             "SELECT column_name, data_type FROM information_schema.columns WHERE table_name = %s AND "
             "table_schema = coalesce(%s, (SELECT n.nspname FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace "
             "WHERE c.relname = %s AND pg_table_is_visible(c.oid) LIMIT 1)) ORDER BY ordinal_position"
         )
         name, schema = self._wanted
-        return dict(self._connection.execute(asked, (name, schema, name)).fetchall())
+        return dict(self._connection.execute(query, (name, schema, name)).fetchall())
 
     def batches(self, names: Sequence[str], lists: dict[str, tuple[str, ...]], tally: Tally) -> Iterator[Any]:  # noqa: ARG002
         """Yield the rows of these columns as texts."""
-        asked = ", ".join(f"{quoted(name)}::text" for name in names)
+        select_list = ", ".join(f"{quoted(name)}::text" for name in names)
         try:
             with self._connection.cursor(name="inventory") as cursor:
                 cursor.itersize = BATCH_ROWS
-                cursor.execute(f"SELECT {asked} FROM {self._name}".encode())  # noqa: S608 - quoted
+                cursor.execute(f"SELECT {select_list} FROM {self._name}".encode())  # noqa: S608 - quoted
                 while rows := cursor.fetchmany(BATCH_ROWS):
                     tally.rows += len(rows)
                     yield _texts(rows, names)

@@ -10,7 +10,7 @@ import re
 from collections.abc import Callable, Mapping, Sequence
 
 from supportable.evidence.names import understand
-from supportable.fleet.inventory.column_proposals import ColumnProfile, says_virtual
+from supportable.fleet.inventory.column_proposals import ColumnProfile, indicates_virtual
 from supportable.fleet.inventory.column_roles import header_words, is_listed, roles_of, spellings, subject_of
 from supportable.fleet.inventory.known_exports import expression
 from supportable.fleet.inventory.mapping import Column, NamesTable, is_placeholder
@@ -24,10 +24,10 @@ _NAMES_OF_THINGS = ("machine", "cluster", "customer", "environment", "instance")
 _LETTERS_AT_MOST = 120
 
 
-def roles_from_profiles(looks: Sequence[ColumnProfile], tables: Mapping[str, NamesTable]) -> dict[str, list[str]]:
+def roles_from_profiles(profiles: Sequence[ColumnProfile], tables: Mapping[str, NamesTable]) -> dict[str, list[str]]:
     """Return the columns for each role, most likely first."""
-    filled = {look.name: look for look in looks if look.values}
-    roles = {role: [name for name in names if name in filled] for role, names in roles_of([look.name for look in looks]).items()}
+    filled = {profile.name: profile for profile in profiles if profile.values}
+    roles = {role: [name for name in names if name in filled] for role, names in roles_of([profile.name for profile in profiles]).items()}
 
     def holds(name: str, role: str, share: float) -> bool:
         return _share(filled[name], lambda text: _names(text, tables[TABLES[role]])) > share
@@ -40,7 +40,7 @@ def roles_from_profiles(looks: Sequence[ColumnProfile], tables: Mapping[str, Nam
     roles["customer"] = [
         name for name in roles.get("customer", ()) if _share(filled[name], lambda text: text in ("0", "1") or _is_truth(text)) < 1
     ]
-    roles["hardware"] = [name for name in roles.get("hardware", ()) if not says_virtual(filled[name], tables[TABLES["platform"]])]
+    roles["hardware"] = [name for name in roles.get("hardware", ()) if not indicates_virtual(filled[name], tables[TABLES["platform"]])]
     if not roles.get("machine") and not roles["cluster"]:
         roles["machine"] = roles.get("instance", [])[-1:]
     taken = {name for role in (*_NAMES_OF_THINGS, *TABLES) for name in roles.get(role, ())}
@@ -102,7 +102,7 @@ def _is_truth(text: str) -> bool:
     return len(text) > 1 and text.isalpha() and bool(Column("", ("cluster.failback",)).meaning(text))
 
 
-def _share(look: ColumnProfile, test: Callable[[str], bool]) -> float:
+def _share(profile: ColumnProfile, test: Callable[[str], bool]) -> float:
     """Return the share of a column's distinct texts that pass the test."""
-    stated = [text for text, _ in look.values if not is_placeholder(text)]
+    stated = [text for text, _ in profile.values if not is_placeholder(text)]
     return sum(map(test, stated)) / len(stated) if stated else 0.0

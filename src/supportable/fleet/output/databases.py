@@ -193,11 +193,11 @@ class _Duckdb(_File):
                 connection.execute("CHECKPOINT")
 
     def prepare(self, connection: Any) -> None:
-        asked = (
+        query = (
             "SELECT table_type FROM information_schema.tables "
             "WHERE table_catalog = current_database() AND lower(table_schema) = lower(?) AND lower(table_name) = lower(?)"
         )
-        found = connection.execute(asked, [self.parts[0] if len(self.parts) == 2 else "main", self.parts[-1]]).fetchone()
+        found = connection.execute(query, [self.parts[0] if len(self.parts) == 2 else "main", self.parts[-1]]).fetchone()
         if found is None:
             connection.execute(_create(self.name, self.columns))
             return
@@ -301,11 +301,11 @@ class _Postgresql:
         if found is None:
             connection.execute(_create(self.name, self.columns).encode())
             return
-        asked = (
+        query = (
             "SELECT attname, format_type(atttypid, atttypmod) FROM pg_attribute "
             "WHERE attrelid = %s AND attnum > 0 AND NOT attisdropped ORDER BY attnum"
         )
-        there = dict(connection.execute(asked, (found[0],)).fetchall())
+        there = dict(connection.execute(query, (found[0],)).fetchall())
         _check_same(there, self.columns, found[1] in ("r", "p", b"r", b"p"), self.place)
         # Prevent other sessions from adding rows between the check and the copy.
         connection.execute(f"LOCK TABLE {self.name} IN SHARE ROW EXCLUSIVE MODE".encode())

@@ -102,11 +102,11 @@ def render_check(found: FleetCheck) -> str:
         tone=_tone,
         reports=(("", found.report),),
         summary=summary,
-        standings=summary.STATUS_LABELS,
+        status_labels=summary.STATUS_LABELS,
         fills=summary.STATUS_FILLS,
         all=summary.whole_row(answers) if answers is not None else None,
         owners=summary.owner_rows(answers) if answers is not None else [],
-        each=_by_standing(answers),
+        each=_by_status(answers),
         unread=unread is not None and not (answers and answers.matters),
         describe_problem=describe_problem,
         open_points=open_points,
@@ -153,10 +153,10 @@ def render_diff(found: FleetDiff) -> str:
     )
 
 
-def _by_standing(answers: FleetAnswers | None) -> dict[str, list[DeploymentAnswer]]:
+def _by_status(answers: FleetAnswers | None) -> dict[str, list[DeploymentAnswer]]:
     by_status: dict[str, list[DeploymentAnswer]] = {}
-    for answered, standing in zip(answers.each, answers.standings_of_each, strict=True) if answers is not None else ():
-        by_status.setdefault(standing, []).append(answered)
+    for answered, status in zip(answers.each, answers.displayed_statuses, strict=True) if answers is not None else ():
+        by_status.setdefault(status, []).append(answered)
     return by_status
 
 

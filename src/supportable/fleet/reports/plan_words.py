@@ -147,13 +147,14 @@ def which(job: Job) -> str:
 
 def lists(planned: FleetPlan) -> list[tuple[str, Groups]]:
     """Return the sections that follow the tasks: a heading, and texts with cluster counts."""
-    walls = tuple(
-        (f"{' '.join(blocker.walls)} For example: {printable(blocker.key)}.".strip(), blocker.deployments) for blocker in planned.blocked
+    obstacles = tuple(
+        (f"{' '.join(blocker.obstacles)} For example: {printable(blocker.key)}.".strip(), blocker.deployments)
+        for blocker in planned.blocked
     )
     waiting = tuple((f"{text} For example: {printable(key)}.", count) for text, count, key in planned.waiting)
     found = (
         ("Change needed now, but more information is needed to plan it", waiting),
-        ("Blockers that no plan can fix", walls),
+        ("Blockers that no plan can fix", obstacles),
         ("Support still ends early: the policies cover no longer-lasting option", planned.short),
         ("Extended support", planned.offers),
         ("More information needed", planned.asks),

@@ -70,7 +70,7 @@ def whole_row(answers: FleetAnswers) -> Row:
 
 def owner_rows(answers: FleetAnswers) -> list[Row]:
     """Return one row per owner, most problems first; empty if there are fewer than two."""
-    rows = [_row(name, counts) for name, counts in answers.standings_by_group.items()]
+    rows = [_row(name, counts) for name, counts in answers.displayed_by_group.items()]
     return sorted(rows, key=lambda row: (-row.failing, -row.whole, row.name or "")) if len(rows) > 1 else []
 
 

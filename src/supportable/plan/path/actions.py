@@ -83,10 +83,10 @@ def actions_back(came: Mapping[Point, tuple[Point, Action]], point: Point) -> tu
     return tuple(reversed(found))
 
 
-def after_work(records: Records, units: Iterable[Task], works: Tasks) -> Records:
+def after_work(records: Records, units: Iterable[Task], tasks: Tasks) -> Records:
     """Return the records after some work: its changes are added, and a validation run covers the earlier ones."""
     for unit in units:
-        if works.recording and unit.move.records:
+        if tasks.recording and unit.move.records:
             records = records._replace(open=records.open | {unit.move.records})
         if unit.runs:
             records = run_of(records)

@@ -73,5 +73,5 @@ def _on_the_way(path: Path) -> Iterator[str]:
 
 
 def _problem(at: EvaluatedState) -> str:
-    asked = dict.fromkeys(issuer_name(unmet.requirement.pack.issuer) for unmet in at.in_the_way)
-    return printable(f"{joined(list(asked))} require{'s' if len(asked) == 1 else ''} a change that comes only with the last step")
+    vendors = dict.fromkeys(issuer_name(unmet.requirement.pack.issuer) for unmet in at.in_the_way)
+    return printable(f"{joined(list(vendors))} require{'s' if len(vendors) == 1 else ''} a change that comes only with the last step")

@@ -42,14 +42,16 @@ class ExpiryFinder:
     With `surely`, only a definite failure counts, not a requirement that becomes unknown.
     """
 
-    def __init__(self, ground: Requirements, whole: Iterable[Pack | PackDays], as_of: str, known: str, surely: bool = False) -> None:
-        self.ground, self.as_of, self.surely = ground, as_of, surely
-        in_ground = {compiled.pack.id for compiled in ground.packs}
+    def __init__(
+        self, requirement_set: Requirements, whole: Iterable[Pack | PackDays], as_of: str, known: str, surely: bool = False
+    ) -> None:
+        self.requirement_set, self.as_of, self.surely = requirement_set, as_of, surely
+        pack_ids = {compiled.pack.id for compiled in requirement_set.packs}
         packs = (
             pack if isinstance(pack, PackDays) else PackDays(pack, compile_pack(select(pack, (), as_of, known)), None, known)
             for pack in whole
         )
-        self._packs = [pack for pack in packs if pack.whole.id in in_ground]
+        self._packs = [pack for pack in packs if pack.whole.id in pack_ids]
         self._turning = [_ChangeDates(pack, as_of) for pack in self._packs if any(as_of < day < NO_DATE for day in pack.calendar.as_of)]
         self._found: dict[Hashable, LastDay] = {}
 
@@ -80,7 +82,11 @@ class ExpiryFinder:
                 then = pack.on(day).run(deployment.values, listings)
                 found += self._worse(pack, day, today, then)
                 fell_silent = fell_silent or (today.applies and not then.applies)
-            found = [asked for asked in found if (only is None or asked.clause.id in only) and assumed.isdisjoint(asked.fields)]
+            found = [
+                requirement
+                for requirement in found
+                if (only is None or requirement.clause.id in only) and assumed.isdisjoint(requirement.fields)
+            ]
             if found or (only is None and fell_silent and self._is_silent(day, deployment, listings)):
                 return LastDay(add_days(day, -1), tuple(found))
         return LastDay(None)
@@ -93,13 +99,13 @@ class ExpiryFinder:
         was = {clause.id: code for clause, code in zip(before.clauses, today.outcomes, strict=True) if code in (FALSE, UNKNOWN)}
         for place, (clause, code) in enumerate(zip(pack.clauses, then.outcomes, strict=True)):
             worse = was.get(clause.id) != FALSE if code == FALSE else code == UNKNOWN and not self.surely and clause.id not in was
-            if worse and clause.kind == "requirement" and pack.tier(clause.caps or "").level < self.ground.level:
+            if worse and clause.kind == "requirement" and pack.tier(clause.caps or "").level < self.requirement_set.level:
                 yield Requirement(number=place, clause=clause, pack=pack, fields=tuple(fields_read(clause, pack.matrices)))
 
     def _is_silent(self, day: str, deployment: Deployment, listings: Listings) -> bool:
         """Whether on a date no requirement applies to the deployment, or none of a named issuer."""
         speaking = {pack.whole.issuer for pack in self._packs if pack.on(day).run(deployment.values, listings).applies}
-        return not speaking or not speaking.issuperset(self.ground.named)
+        return not speaking or not speaking.issuperset(self.requirement_set.named)
 
 
 class _ChangeDates:
@@ -120,7 +126,7 @@ class _ChangeDates:
         dated |= {clause.id for clause in whole.clauses} - {clause.id for clause in today.clauses}
         self._always = {name for clause in whole.clauses if self._own and clause.id in dated for name in matrices_read(clause)}
         self._always |= {part.matrix for clause in whole.clauses for part in walk(clause.applies) if isinstance(part, InMatrix)}
-        self._kept: dict[tuple[object, ...], frozenset[str]] = {}
+        self._cache: dict[tuple[object, ...], frozenset[str]] = {}
 
     def days(self, deployment: Deployment, today: Outcomes) -> set[str]:
         """Return the dates for a deployment with the outcomes `today`."""
@@ -133,16 +139,16 @@ class _ChangeDates:
 
     def _days_of_rows(self, table: Matrix, values: Sequence[Value | _Absent | None]) -> frozenset[str]:
         key = (table.id, *values)
-        if key not in self._kept:
-            if len(self._kept) > CACHED_MAX:
-                self._kept.clear()
+        if key not in self._cache:
+            if len(self._cache) > CACHED_MAX:
+                self._cache.clear()
             cells = ((row, zip(row.cells, values, strict=True)) for row in table.rows)
-            self._kept[key] = self._later(
+            self._cache[key] = self._later(
                 row.dates
                 for row, pairs in cells
                 if all(cell is None or value is None or holds(cell, value) is not Truth.FALSE for cell, value in pairs)
             )
-        return self._kept[key]
+        return self._cache[key]
 
     def _later(self, dated: Iterable[Dates]) -> frozenset[str]:
         days = (day for dates in dated for day in (dates.since, dates.until and next_date(dates.until)))

@@ -23,27 +23,29 @@ PASSING_MAX = 3
 """The most fields that are tried as an update before the work that resets them."""
 
 
-def detours_of(works: Tasks, asked: frozenset[str]) -> list[tuple[Task, ...]]:
+def detours_of(tasks: Tasks, fields: frozenset[str]) -> list[tuple[Task, ...]]:
     """Return one variant of the tasks per detour: with intermediate values for one task, or with an extra temporary task.
 
-    `asked` are the fields read by the clauses that the direct order violates. No other detour could help.
+    `fields` are the fields read by the clauses that the direct order violates. No other detour could help.
     """
     found: list[tuple[Task, ...]] = []
-    for unit in works.units:
-        if not asked.isdisjoint((unit.field, *unit.move.resets)):
-            extended = _with_stations(works, unit)
+    for unit in tasks.units:
+        if not fields.isdisjoint((unit.field, *unit.move.resets)):
+            extended = _with_stations(tasks, unit)
             if extended != unit:
-                found.append(tuple(extended if other is unit else other for other in works.units))
-    found += [(*works.units, extra) for extra in _passing(works, len(works.units)) if extra.field in asked]
+                found.append(tuple(extended if other is unit else other for other in tasks.units))
+    found += [(*tasks.units, extra) for extra in _passing(tasks, len(tasks.units)) if extra.field in fields]
     return found
 
 
-def _with_stations(works: Tasks, unit: Task) -> Task:
+def _with_stations(tasks: Tasks, unit: Task) -> Task:
     slots = [(slot, value) for effects in unit.stations[-1].values() for slot, value in effects.items() if slot[0] == unit.field]
-    values = [value for value in works.space.ground.values(unit.field) if all(_between(works, slot, value, aim) for slot, aim in slots)]
+    values = [
+        value for value in tasks.space.requirement_set.values(unit.field) if all(_between(tasks, slot, value, aim) for slot, aim in slots)
+    ]
     found = []
     for value in values:
-        station, left = _station(works, unit, [slot for slot, _ in slots], value)
+        station, left = _station(tasks, unit, [slot for slot, _ in slots], value)
         found.append((left, value, station))
     chosen = sorted(found, key=lambda candidate: candidate[0])[:STATIONS_MAX]
     order = {value: number for number, value in enumerate(values)}
@@ -56,30 +58,30 @@ def _rank(field: str, value: Value | _Absent, order: Mapping[Value | _Absent, in
     return (key,) if key is not None else (order[value],)
 
 
-def _between(works: Tasks, slot: FactRef, value: Value | _Absent, aim: Current) -> bool:
+def _between(tasks: Tasks, slot: FactRef, value: Value | _Absent, aim: Current) -> bool:
     """Whether a value lies between a slot's current and target values, so that the work could pause there."""
-    field, now = slot[0], works.base_value(slot)
+    field, now = slot[0], tasks.base_value(slot)
     if field in LISTINGS or not FIELDS[field].comparable or aim is None or now is None or value in (now, aim, ABSENT):
         return False
-    move = works.space.move(field)
-    if move is None or works.space.ground.made_up(field, value):
+    move = tasks.space.move(field)
+    if move is None or tasks.space.requirement_set.made_up(field, value):
         return False
     later = move._replace(later=True, to=None)
     return reaches(later, now, value) and reaches(later, value, aim)
 
 
-def _station(works: Tasks, unit: Task, slots: list[FactRef], value: Value | _Absent) -> tuple[dict[str | None, Effects], int]:
+def _station(tasks: Tasks, unit: Task, slots: list[FactRef], value: Value | _Absent) -> tuple[dict[str | None, Effects], int]:
     """Return the effects of pausing the work at a value, and the number of requirements then unmet."""
     held: dict[FactRef, Current] = dict.fromkeys(slots, value)
     reset: dict[str, list[FactRef]] = {}
     for slot in slots:
-        for other in works.reset_by(slot):
+        for other in tasks.reset_by(slot):
             reset.setdefault(other[0], []).append(other)
-    left = _unmet_count(works, held)
+    left = _unmet_count(tasks, held)
     for field, others in reset.items():
         best: tuple[int, dict[FactRef, Current]] | None = None
-        for option in _options(works, field, others):
-            number = _unmet_count(works, {**held, **option})
+        for option in _options(tasks, field, others):
+            number = _unmet_count(tasks, {**held, **option})
             if best is None or number < best[0]:
                 best = (number, option)
         if best is not None:
@@ -91,43 +93,43 @@ def _station(works: Tasks, unit: Task, slots: list[FactRef], value: Value | _Abs
     return by_owner, left
 
 
-def _options(works: Tasks, field: str, slots: list[FactRef]) -> Iterable[dict[FactRef, Current]]:
-    yield {slot: works.choice.get(slot) for slot in slots}
-    yield {slot: works.base_value(slot) for slot in slots}
-    move = works.space.move(field)
-    for value in works.space.ground.values(field):
-        if not works.space.ground.made_up(field, value) and (move is None or move.to is None or value in move.to):
+def _options(tasks: Tasks, field: str, slots: list[FactRef]) -> Iterable[dict[FactRef, Current]]:
+    yield {slot: tasks.choice.get(slot) for slot in slots}
+    yield {slot: tasks.base_value(slot) for slot in slots}
+    move = tasks.space.move(field)
+    for value in tasks.space.requirement_set.values(field):
+        if not tasks.space.requirement_set.made_up(field, value) and (move is None or move.to is None or value in move.to):
             yield dict.fromkeys(slots, value)
 
 
-def _unmet_count(works: Tasks, held: Mapping[FactRef, Current]) -> int:
+def _unmet_count(tasks: Tasks, held: Mapping[FactRef, Current]) -> int:
     """Count the unmet requirements with these slot values. A broken compatibility rule counts as 1000."""
     chosen = {slot: value for slot, value in held.items() if value is not None}
-    made = changed(works.base, chosen, [slot for slot, value in held.items() if value is None])
-    numbers = works.space.in_the_way(made.values, listings_of(made))
-    return sum(1000 if number in works.rules else 1 for number in numbers)
+    made = changed(tasks.base, chosen, [slot for slot, value in held.items() if value is None])
+    numbers = tasks.space.in_the_way(made.values, listings_of(made))
+    return sum(1000 if number in tasks.rules else 1 for number in numbers)
 
 
-def _passing(works: Tasks, number: int) -> Iterable[Task]:
+def _passing(tasks: Tasks, number: int) -> Iterable[Task]:
     """Yield temporary tasks for fields that could be updated before other work resets them."""
     found: dict[str, set[int]] = {}
-    for unit in works.units:
+    for unit in tasks.units:
         for field in unit.move.resets:
-            own = works.space.move(field)
-            if own is not None and FIELDS[field].comparable and works.space.ground.values(field):
+            own = tasks.space.move(field)
+            if own is not None and FIELDS[field].comparable and tasks.space.requirement_set.values(field):
                 found.setdefault(field, set()).add(unit.number)
     ranked: list[tuple[int, str, set[int], list[Mapping[str | None, Effects]]]] = []
     for field, by in found.items():
-        slots = [slot for slot in works.space.slots_of([field]) if works.base_value(slot) is not None]
-        values = list(_passed_values(works, field, slots))
+        slots = [slot for slot in tasks.space.slots_of([field]) if tasks.base_value(slot) is not None]
+        values = list(_passed_values(tasks, field, slots))
         if values:
             ranked.append((min(left for left, _ in values), field, by, [station for _, station in values]))
     for _, field, by, stations in sorted(ranked, key=lambda candidate: candidate[:2])[:PASSING_MAX]:
-        move = works.space.move(field)
+        move = tasks.space.move(field)
         assert move is not None
         on_nodes = FIELDS[field].listing == "nodes"
         names = tuple(dict.fromkeys(name for station in stations for name in station if name is not None)) if on_nodes else ()
-        takes_out = works.space.model.work[move.work].takes_node_out
+        takes_out = tasks.space.model.work[move.work].takes_node_out
         yield Task(
             number=number,
             field=field,
@@ -141,29 +143,29 @@ def _passing(works: Tasks, number: int) -> Iterable[Task]:
         )
 
 
-def _passed_values(works: Tasks, field: str, slots: list[FactRef]) -> Iterable[tuple[int, Mapping[str | None, Effects]]]:
-    move = works.space.move(field)
+def _passed_values(tasks: Tasks, field: str, slots: list[FactRef]) -> Iterable[tuple[int, Mapping[str | None, Effects]]]:
+    move = tasks.space.move(field)
     assert move is not None
     on_nodes = FIELDS[field].listing == "nodes"
     found = []
-    for value in works.space.ground.values(field):
-        fitting = [slot for slot in slots if _passable(works, slot, value)]
+    for value in tasks.space.requirement_set.values(field):
+        fitting = [slot for slot in slots if _passable(tasks, slot, value)]
         if fitting:
             held: dict[str | None, dict[FactRef, Current]] = {}
             for slot in fitting:
                 own = held.setdefault(slot[1] if on_nodes else None, {})
-                own.update(works.reset_by(slot))
+                own.update(tasks.reset_by(slot))
                 own[slot] = value
             flat = {slot: effect for effects in held.values() for slot, effect in effects.items()}
-            found.append((_unmet_count(works, flat), value, held))
+            found.append((_unmet_count(tasks, flat), value, held))
     order = {value: number for number, (_, value, _) in enumerate(found)}
     least = sorted(found, key=lambda candidate: candidate[0])[:2]
     yield from ((left, held) for left, value, held in sorted(least, key=lambda candidate: _rank(field, candidate[1], order)))
 
 
-def _passable(works: Tasks, slot: FactRef, value: Value | _Absent) -> bool:
-    field, now = slot[0], works.base_value(slot)
-    move = works.space.move(field)
-    if move is None or value is ABSENT or value == now or works.space.ground.made_up(field, value):
+def _passable(tasks: Tasks, slot: FactRef, value: Value | _Absent) -> bool:
+    field, now = slot[0], tasks.base_value(slot)
+    move = tasks.space.move(field)
+    if move is None or value is ABSENT or value == now or tasks.space.requirement_set.made_up(field, value):
         return False
     return reaches(move._replace(later=True), now, value)

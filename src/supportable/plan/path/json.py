@@ -22,7 +22,9 @@ def path_tree(path: Path) -> Json:
         "interruptions": path.cost.interruptions,
         "steps": len(path.steps),
         "detours": list(path.detours),
-        "looks": [{"field": field, "item": owner and printable(owner), "value": value(hoped)} for (field, owner), hoped in path.looks],
+        "looks": [
+            {"field": field, "item": owner and printable(owner), "value": value(hoped)} for (field, owner), hoped in path.expected_facts
+        ],
         "start": _at(path.start),
         "stages": [_stage(stage) for stage in path.stages],
         "deadlines": [
@@ -41,7 +43,7 @@ def path_tree(path: Path) -> Json:
 def _at(at: EvaluatedState) -> Json:
     return {
         "met": at.met,
-        "issuers": [{"issuer": standing.issuer, "worst": _word(standing.worst), "best": _word(standing.best)} for standing in at.standings],
+        "issuers": [{"issuer": levels.issuer, "worst": _word(levels.worst), "best": _word(levels.best)} for levels in at.levels_by_issuer],
         "in_the_way": [{**requirement(unmet.requirement), "fails": unmet.fails} for unmet in at.in_the_way],
         "last": at.last.day if at.last is not None else None,
     }

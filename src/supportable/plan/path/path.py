@@ -55,15 +55,15 @@ class EvaluatedState(NamedTuple):
     """An intermediate deployment with its evaluation. `last` is `None` if it is below the level or no dates were requested."""
 
     deployment: Deployment
-    standings: tuple[IssuerLevels, ...]
+    levels_by_issuer: tuple[IssuerLevels, ...]
     in_the_way: tuple[UnmetRequirement, ...]
-    nobody_speaks: bool
+    no_policy_applies: bool
     last: LastDay | None
 
     @property
     def met(self) -> bool:
         """Whether the deployment is at the level."""
-        return not self.in_the_way and not self.nobody_speaks
+        return not self.in_the_way and not self.no_policy_applies
 
 
 class PathStep(NamedTuple):
@@ -104,14 +104,14 @@ class Block(NamedTuple):
 class Path(NamedTuple):
     """A rollout.
 
-    `looks` are unknown facts that it relies on. `best`: no rolling order has fewer steps below the level, outages and steps. `detours`
-    are the fields that pass through an intermediate value. If `blocked` is not empty, no order is possible. `beside` is the rollout with
-    a second set of machines, if that has fewer steps below the level.
+    `expected_facts` are unknown facts that it relies on. `best`: no rolling order has fewer steps below the level, outages and steps.
+    `detours` are the fields that pass through an intermediate value. If `blocked` is not empty, no order is possible. `beside` is the
+    rollout with a second set of machines, if that has fewer steps below the level.
     """
 
     level: Level
     start: EvaluatedState
-    looks: tuple[tuple[FactRef, Value | _Absent], ...]
+    expected_facts: tuple[tuple[FactRef, Value | _Absent], ...]
     stages: tuple[Stage, ...]
     cost: Cost
     best: bool
@@ -148,19 +148,30 @@ def path_to(space: SearchSpace, choice: Choice, out_at_once: int | None = None, 
 
 
 def _path(routed: Routed, days: ExpiryFinder | None, out_at_once: int | None) -> Path:
-    works, search, route = routed.works, routed.search, routed.route
-    walk = _Walk(works, search, days, out_at_once)
-    start, level, looks = walk.here(), works.space.ground.level, tuple(works.looks.items())
+    tasks, search, route = routed.tasks, routed.search, routed.route
+    walk = _Walk(tasks, search, days, out_at_once)
+    start, level, expected_facts = walk.here(), tasks.space.requirement_set.level, tuple(tasks.expected_facts.items())
     if route.actions is None:
-        blocked = tuple(_block(works, search, number, action) for number, action in route.broken)
-        return Path(level=level, start=start, looks=looks, stages=(), cost=Cost(), best=route.best, detours=(), blocked=blocked)
+        blocked = tuple(_block(tasks, search, number, action) for number, action in route.broken)
+        return Path(
+            level=level, start=start, expected_facts=expected_facts, stages=(), cost=Cost(), best=route.best, detours=(), blocked=blocked
+        )
     stages = tuple(walk.stages(route.actions))
-    return Path(level=level, start=start, looks=looks, stages=stages, cost=walk.cost, best=route.best, detours=routed.detours, blocked=())
+    return Path(
+        level=level,
+        start=start,
+        expected_facts=expected_facts,
+        stages=stages,
+        cost=walk.cost,
+        best=route.best,
+        detours=routed.detours,
+        blocked=(),
+    )
 
 
-def _block(works: Tasks, search: Search, number: int, action: Action) -> Block:
-    units = [works.whole[at] for at, _ in action.whole] or (search.moved(action) if action.old is not None else [])
-    return Block(works.space.ground.requirements[number], tuple((unit.field, _value(unit, len(unit.stations))) for unit in units))
+def _block(tasks: Tasks, search: Search, number: int, action: Action) -> Block:
+    units = [tasks.whole[at] for at, _ in action.whole] or (search.moved(action) if action.old is not None else [])
+    return Block(tasks.space.requirement_set.requirements[number], tuple((unit.field, _value(unit, len(unit.stations))) for unit in units))
 
 
 def _value(unit: Task, at: int) -> Current:
@@ -176,13 +187,13 @@ def _rolls(action: Action) -> bool:
 class _Walk:
     """Replays a route on the named nodes, and evaluates every intermediate deployment."""
 
-    def __init__(self, works: Tasks, search: Search, days: ExpiryFinder | None, out_at_once: int | None) -> None:
-        self.works, self.search, self.days = works, search, days
-        self.whole = works.start.whole
+    def __init__(self, tasks: Tasks, search: Search, days: ExpiryFinder | None, out_at_once: int | None) -> None:
+        self.tasks, self.search, self.days = tasks, search, days
+        self.whole = tasks.start.whole
         self.records = Records()
-        none = (0,) * len(works.on_nodes)
-        self.group = {name: number for number, names in enumerate(works.groups) for name in names}
-        self.nodes = {item.name: none for item in works.base.listing("nodes").items}
+        none = (0,) * len(tasks.on_nodes)
+        self.group = {name: number for number, names in enumerate(tasks.groups) for name in names}
+        self.nodes = {item.name: none for item in tasks.base.listing("nodes").items}
         self.out: tuple[str, ...] = ()
         self.at_once = max(1, out_at_once if out_at_once is not None else len(self.nodes) // 8)
         self.cost = Cost()
@@ -210,10 +221,10 @@ class _Walk:
             del parts[:same]
 
     def _work(self, action: Action) -> tuple[tuple[str, str, Current], ...]:
-        found = [(self.works.whole[number], at) for nested in (*action.inside, action) for number, at in nested.whole]
+        found = [(self.tasks.whole[number], at) for nested in (*action.inside, action) for number, at in nested.whole]
         for part in (part for nested in (*action.inside, action) for part in nested.parts):
             if part.old is not None and part.new is not None:
-                stations = zip(self.works.on_nodes, part.old[1], part.new[1], strict=True)
+                stations = zip(self.tasks.on_nodes, part.old[1], part.new[1], strict=True)
                 found += [(unit, after) for unit, before, after in stations if before != after]
         return tuple(dict.fromkeys((unit.field, unit.move.does, _value(unit, at)) for unit, at in found))
 
@@ -250,7 +261,7 @@ class _Walk:
                 own = tuple(self._node_changes(name, self.nodes[name], action.new[1]))
                 self.nodes[name] = action.new[1]
                 self.out = tuple(other for other in self.out if other != name)
-                self.records = after_work(self.records, self.search.moved(action), self.works)
+                self.records = after_work(self.records, self.search.moved(action), self.tasks)
                 yield self._step("back" if out else "change", (name,), own)
             if action.run_each:
                 before, self.records = self.records, run_of(self.records)
@@ -284,9 +295,9 @@ class _Walk:
                     counts[old] -= 1
                 else:
                     counts[new] = counts.get(new, 0) + 1
-                    records = after_work(records, self.search.moved(action), self.works)
+                    records = after_work(records, self.search.moved(action), self.tasks)
                 present = frozenset(state for state, count in counts.items() if count)
-                seen = self.works.look(self.whole, present, all_nodes - out, records)
+                seen = self.tasks.look(self.whole, present, all_nodes - out, records)
                 found += (1 << 20) if seen.broken else int(bool(seen.in_the_way))
             left -= size
         return found
@@ -301,14 +312,14 @@ class _Walk:
     def _changes_of(self, action: Action) -> tuple[StepChange, ...]:
         found: list[StepChange] = []
         for number, at in action.whole:
-            unit = self.works.whole[number]
-            found += self._set(unit, self.works.effects(unit, at, None), at)
+            unit = self.tasks.whole[number]
+            found += self._set(unit, self.tasks.effects(unit, at, None), at)
         return tuple(found)
 
     def _node_changes(self, name: str, old: tuple[int, ...], new: tuple[int, ...]) -> Iterable[StepChange]:
-        for unit, before, after in zip(self.works.on_nodes, old, new, strict=True):
+        for unit, before, after in zip(self.tasks.on_nodes, old, new, strict=True):
             if before != after:
-                yield from self._set(unit, self.works.effects(unit, after, name), after)
+                yield from self._set(unit, self.tasks.effects(unit, after, name), after)
 
     def _set(self, unit: Task, effects: Effects, at: int) -> Iterable[StepChange]:
         for (field, item), value in sorted(effects.items(), key=lambda effect: effect[0][0] != unit.field):
@@ -329,33 +340,34 @@ class _Walk:
         return next((owner.values.get(field) for owner in self._now.listing(field.partition(".")[0]).items if owner.name == item), None)
 
     def _validated(self, before: Records) -> tuple[StepChange, ...]:
-        move = self.works.space.model.moves.get(RUN)
+        move = self.tasks.space.model.moves.get(RUN)
         does = move.does if move is not None else ""
-        return tuple(StepChange(field=RUN, item=kind, old=None, new=self.works.run, own=True, does=does) for kind in sorted(before.open))
+        return tuple(StepChange(field=RUN, item=kind, old=None, new=self.tasks.run, own=True, does=does) for kind in sorted(before.open))
 
     # The current deployment.
 
     def here(self) -> EvaluatedState:
         """Return the current deployment with its evaluation."""
-        works = self.works
-        deployment = works.deployment(self.whole, self.nodes, self.out, self.records)
+        tasks = self.tasks
+        deployment = tasks.deployment(self.whole, self.nodes, self.out, self.records)
         self._now = deployment
         self._items.update({item.name: item for item in deployment.listing("nodes").items})
         present = frozenset((self.group[name], own) for name, own in self.nodes.items() if name not in self.out)
         number = len(self.nodes) - len(self.out)
         key = (self.whole, present, number, self.records)
         if key not in self._judged:
-            standings = tuple(
-                IssuerLevels(verdict.issuer, verdict.worst, verdict.best) for verdict in judge(deployment, works.space.ground.packs)
+            levels_by_issuer = tuple(
+                IssuerLevels(verdict.issuer, verdict.worst, verdict.best)
+                for verdict in judge(deployment, tasks.space.requirement_set.packs)
             )
-            numbers = works.look(self.whole, present, number, self.records).in_the_way
-            failing = _failing(works.space, deployment)
+            numbers = tasks.look(self.whole, present, number, self.records).in_the_way
+            failing = _failing(tasks.space, deployment)
             found = tuple(
-                UnmetRequirement(works.space.ground.requirements[number], number in failing)
+                UnmetRequirement(tasks.space.requirement_set.requirements[number], number in failing)
                 for number in numbers
                 if number != NO_POLICY_APPLIES
             )
-            self._judged[key] = (standings, found, NO_POLICY_APPLIES in numbers)
+            self._judged[key] = (levels_by_issuer, found, NO_POLICY_APPLIES in numbers)
         at = EvaluatedState(deployment, *self._judged[key], None)
         return at._replace(last=self._last(deployment)) if self.days is not None and at.met else at
 
@@ -374,7 +386,7 @@ def _failing(space: SearchSpace, deployment: Deployment) -> frozenset[int]:
     """Return the numbers of the requirements that surely fail."""
     listings = listings_of(deployment)
     found: set[int] = set()
-    for compiled, places in zip(space.ground.packs, space.ground.by_pack, strict=True):
+    for compiled, places in zip(space.requirement_set.packs, space.requirement_set.by_pack, strict=True):
         codes = compiled.run(deployment.values, listings).outcomes
         found.update(number for place, number in places if codes[place] == FALSE)
     return frozenset(found)

@@ -82,7 +82,7 @@ class Picture(NamedTuple):
     levels: tuple[Row, ...]
     steps: tuple[Heading, ...]
     dues: tuple[Due, ...]
-    looks: tuple[LegendEntry, ...]
+    legend: tuple[LegendEntry, ...]
     outs: bool
 
     @property
@@ -98,9 +98,9 @@ def picture(path: Path) -> Picture | None:
         return None
     ats = (path.start, *(step.after for step in path.steps), path.end)
     edges, stage_edges = _edges(path)
-    looks: dict[object, LegendEntry] = {}
-    rows = tuple(_row(name, [_look(looks, runs(at.deployment)) for at in ats], edges) for name, runs in _shown(path))
-    issuers = [standing.issuer for standing in path.start.standings]
+    legend: dict[object, LegendEntry] = {}
+    rows = tuple(_row(name, [_legend_entry(legend, runs(at.deployment)) for at in ats], edges) for name, runs in _shown(path))
+    issuers = [levels.issuer for levels in path.start.levels_by_issuer]
     levels = [Row(issuer, _pieces([_state(at, issuer) for at in ats], edges, lambda state: (state, state, "word"))) for issuer in issuers]
     speaking = tuple(level for level in levels if {piece.shows for piece in level.pieces} != {"silent"})
     dues = tuple(
@@ -115,7 +115,7 @@ def picture(path: Path) -> Picture | None:
         levels=speaking,
         steps=tuple(_numbers(len(path.steps), edges)),
         dues=dues,
-        looks=tuple(looks.values()),
+        legend=tuple(legend.values()),
         outs=outs,
     )
 
@@ -175,31 +175,31 @@ def _of_node(name: str, fields: Sequence[str]) -> _Runs:
     return runs
 
 
-def _look(looks: dict[object, LegendEntry], runs: Sequence[tuple[str, Current]] | None) -> LegendEntry:
+def _legend_entry(legend: dict[object, LegendEntry], runs: Sequence[tuple[str, Current]] | None) -> LegendEntry:
     """Return the legend entry for some values, reusing it for equal values."""
     if runs is None:
         return LegendEntry(OUT, OUT, ())
     key = tuple(runs)
-    if key not in looks:
-        number = len(looks)
+    if key not in legend:
+        number = len(legend)
         words = tuple(f"{field} {'not known' if value is None else held_words(value)}" for field, value in runs)
-        looks[key] = LegendEntry(f"runs-{number % PATTERNS}", _letters(number), words or ("unchanged",))
-    return looks[key]
+        legend[key] = LegendEntry(f"runs-{number % PATTERNS}", _letters(number), words or ("unchanged",))
+    return legend[key]
 
 
 def _letters(number: int) -> str:
     return chr(ord("A") + number) if number < 26 else f"{chr(ord('A') + number % 26)}{number // 26}"
 
 
-def _row(name: str, looks: Sequence[LegendEntry], edges: Sequence[int]) -> Row:
-    return Row(name, _pieces(looks, edges, lambda look: (look.shows, look.letter, OUT if look.shows == OUT else "letter")))
+def _row(name: str, entries: Sequence[LegendEntry], edges: Sequence[int]) -> Row:
+    return Row(name, _pieces(entries, edges, lambda entry: (entry.shows, entry.letter, OUT if entry.shows == OUT else "letter")))
 
 
 def _state(at: EvaluatedState, issuer: str) -> str:
-    return next((state_at(standing) for standing in at.standings if standing.issuer == issuer), "silent")
+    return next((state_at(levels) for levels in at.levels_by_issuer if levels.issuer == issuer), "silent")
 
 
-def _pieces(shown: Sequence[_Shown], edges: Sequence[int], told: Callable[[_Shown], tuple[str, str, str]]) -> tuple[Piece, ...]:
+def _pieces(shown: Sequence[_Shown], edges: Sequence[int], describe: Callable[[_Shown], tuple[str, str, str]]) -> tuple[Piece, ...]:
     """Merge equal adjacent columns into segments, labelled where the label fits."""
     found: list[Piece] = []
     begin = 0
@@ -207,7 +207,7 @@ def _pieces(shown: Sequence[_Shown], edges: Sequence[int], told: Callable[[_Show
         if at < len(shown) and shown[at] == shown[begin]:
             continue
         left, right = edges[begin], edges[at]
-        shows, word, kind = told(shown[begin])
+        shows, word, kind = describe(shown[begin])
         always, roomy = _ROOM[kind]
         fits = word if right - left >= roomy else ""
         found.append(

@@ -26,16 +26,16 @@ DETOURS_MAX = 6
 class Routed(NamedTuple):
     """A route, its tasks and search, and the fields that pass through an intermediate value."""
 
-    works: Tasks
+    tasks: Tasks
     search: Search
     route: Route
     detours: tuple[str, ...] = ()
 
 
-def route_of(works: Tasks) -> Routed:
+def route_of(tasks: Tasks) -> Routed:
     """Return the best route. Its actions are `None` if the compatibility rules exclude every order."""
-    search = Search(works)
-    found = Routed(works, search, search.best())
+    search = Search(tasks)
+    found = Routed(tasks, search, search.best())
     if found.route.actions is None:
         for freedom in (RolloutOptions(joint=True), RolloutOptions(joint=True, beside=True)):
             route = search.best(freedom)
@@ -58,12 +58,12 @@ def beside_of(routed: Routed, below: int) -> Routed | None:
 
 def _as_before(found: Routed) -> Routed:
     """Restore reset fields to their old values where unmet clauses need it, in as few fields as possible."""
-    works = found.works
-    asked = _asked(found)
-    kept = {slot: value for slot, value in works.unset().items() if slot[0] in asked}
+    tasks = found.tasks
+    fields = _relevant_fields(found)
+    kept = {slot: value for slot, value in tasks.unset().items() if slot[0] in fields}
     for left_out in (None, *dict.fromkeys(field for field, _ in kept)) if kept else ():
         fewer = {slot: value for slot, value in kept.items() if slot[0] != left_out}
-        other = Tasks(works.space, {**works.choice, **fewer})
+        other = Tasks(tasks.space, {**tasks.choice, **fewer})
         search = Search(other)
         bound = found.route.cost.below + (0 if left_out is None else 1)
         route = search.best(RolloutOptions(), bound)
@@ -80,24 +80,24 @@ def _with_pilots(found: Routed) -> Routed:
 
 
 def _by_detours(found: Routed) -> Routed:
-    direct = found.works
-    for units in detours_of(direct, _asked(found))[:DETOURS_MAX]:
-        works = Tasks(direct.space, direct.choice)
-        works.take(units)
-        search = Search(works)
+    direct = found.tasks
+    for units in detours_of(direct, _relevant_fields(found))[:DETOURS_MAX]:
+        tasks = Tasks(direct.space, direct.choice)
+        tasks.take(units)
+        search = Search(tasks)
         route = search.best(RolloutOptions(), found.route.cost.below, DETOUR_MAX)
         if route.actions is not None:
-            better = _with_pilots(Routed(works, search, route))
+            better = _with_pilots(Routed(tasks, search, route))
             assert better.route.actions is not None
             found = better._replace(detours=_passed(search, better.route.actions))
     return found
 
 
-def _asked(found: Routed) -> frozenset[str]:
+def _relevant_fields(found: Routed) -> frozenset[str]:
     """Return the fields read by the clauses that are unmet along a route."""
     assert found.route.actions is not None
     numbers = found.search.unmet_along(found.route.actions)
-    requirements = found.works.space.ground.requirements
+    requirements = found.tasks.space.requirement_set.requirements
     return frozenset(field for number in numbers if number >= 0 for field in requirements[number].fields)
 
 
@@ -105,9 +105,9 @@ def _passed(search: Search, actions: Sequence[Action]) -> tuple[str, ...]:
     found: dict[str, None] = {}
     for action in actions:
         for number, at in action.whole:
-            unit = search.works.whole[number]
+            unit = search.tasks.whole[number]
             found.update({unit.field: None} if at != unit.aim else {})
         for part in action.parts if action.old is not None else ():
-            for unit, at in zip(search.works.on_nodes, part.new[1] if part.new else (), strict=True):
+            for unit, at in zip(search.tasks.on_nodes, part.new[1] if part.new else (), strict=True):
                 found.update({unit.field: None} if at not in (0, unit.aim) else {})
     return tuple(found)

@@ -43,11 +43,11 @@ NO_BOUND = 1 << 40
 class Search:
     """Searches the orders of one set of tasks."""
 
-    def __init__(self, works: Tasks) -> None:
-        self.works = works
-        self.goal_whole = tuple(unit.aim for unit in works.whole)
+    def __init__(self, tasks: Tasks) -> None:
+        self.tasks = tasks
+        self.goal_whole = tuple(unit.aim for unit in tasks.whole)
         self.goals = [
-            tuple(unit.aim if names[0] in unit.nodes and not unit.passing else 0 for unit in works.on_nodes) for names in works.groups
+            tuple(unit.aim if names[0] in unit.nodes and not unit.passing else 0 for unit in tasks.on_nodes) for names in tasks.groups
         ]
         self.broken: dict[int, Action] = {}
         self._sets: dict[NodeState, tuple[NodeState, ...]] = {}
@@ -61,7 +61,7 @@ class Search:
         return all(self._done(state) for state, _ in point.nodes) and not self._run_helps(point)
 
     def _run_helps(self, point: Point) -> bool:
-        if not point.records.open or self.works.run is None:
+        if not point.records.open or self.tasks.run is None:
             return False
         validated = self._seen(point._replace(records=run_of(point.records)))
         return not validated.broken and len(validated.in_the_way) < len(self._seen(point).in_the_way)
@@ -74,12 +74,12 @@ class Search:
 
         After `actions_max` actions the search gives up or, without a bound, continues greedily.
         """
-        start = self.works.start
+        start = self.tasks.start
         done: set[Point] = set()
         cost: dict[Point, Cost] = {start: Cost()}
         came: dict[Point, tuple[Point, Action]] = {}
         queue: list[tuple[int, int, int, bool, int, Point]] = [(*self._least(start), False, 0, start)]
-        pushed, weighed, judged = 0, 0, self.works.judged
+        pushed, weighed, judged = 0, 0, self.tasks.judged
         while queue:
             *_, point = heappop(queue)
             if point in done:
@@ -87,7 +87,7 @@ class Search:
             done.add(point)
             if self.is_goal(point):
                 return Route(actions=actions_back(came, point), cost=cost[point], best=True, broken=tuple(self.broken.items()))
-            if weighed + ACTIONS_A_LOOK * (self.works.judged - judged) > actions_max:
+            if weighed + ACTIONS_A_LOOK * (self.tasks.judged - judged) > actions_max:
                 return self._any_way(point, came, cost[point]) if below == NO_BOUND else Route(None, Cost(below), False)
             for action, after, spent in self._onward(point, freedom):
                 whole = cost[point].plus(spent)
@@ -106,8 +106,8 @@ class Search:
 
     def unmet_along(self, actions: Iterable[Action]) -> frozenset[int]:
         """Return the requirements that are unmet anywhere on a route."""
-        point = self.works.start
-        self.works.watched = set(self._seen(point).in_the_way)
+        point = self.tasks.start
+        self.tasks.watched = set(self._seen(point).in_the_way)
         for action in actions:
             if not action.inside:
                 point = self._along(point, action)
@@ -118,7 +118,7 @@ class Search:
                 away = self._along(away, nested)
             point = self.after(moved_to(away, None, action.old), action)
             self._seen(point)
-        found, self.works.watched = frozenset(self.works.watched), None
+        found, self.tasks.watched = frozenset(self.tasks.watched), None
         return found
 
     def _along(self, point: Point, action: Action) -> Point:
@@ -147,7 +147,7 @@ class Search:
         steps = sum(1 for at, aim in zip(point.whole, self.goal_whole, strict=True) if at < aim)
         interruptions = 0
         for state, count in point.nodes:
-            left = [unit for unit, at, aim in zip(self.works.on_nodes, state[1], self.goals[state[0]], strict=True) if at < aim]
+            left = [unit for unit, at, aim in zip(self.tasks.on_nodes, state[1], self.goals[state[0]], strict=True) if at < aim]
             if any(unit.takes_out for unit in left):
                 interruptions, steps = interruptions + count, steps + 2 * count
             else:
@@ -173,7 +173,7 @@ class Search:
                     yield from self._rolls(point, Action(whole=(), old=state, new=new, many=number))
                 if freedom.pilots and self.takes_out(Action(whole=(), old=state, new=new, many=1)):
                     yield from self._visits(point, Action(whole=(), old=state, new=new, many=1))
-        if point.records.open and self.works.run is not None:
+        if point.records.open and self.tasks.run is not None:
             after = point._replace(records=run_of(point.records))
             seen = self._seen(after)
             if not seen.broken:
@@ -181,7 +181,7 @@ class Search:
 
     def _changes(self, point: Point) -> Iterable[tuple[int, int]]:
         """Yield the possible next deployment-wide changes, as task number and station."""
-        for number, (unit, done) in enumerate(zip(self.works.whole, point.whole, strict=True)):
+        for number, (unit, done) in enumerate(zip(self.tasks.whole, point.whole, strict=True)):
             if done < len(unit.stations) and not self._overtaken(unit, point, None) and self._in_order(unit, point):
                 yield from ((number, at) for at in range(done + 1, len(unit.stations) + 1))
 
@@ -197,7 +197,7 @@ class Search:
             after = self.after(point, action)
             seen = self._seen(after)
             if seen.broken:
-                self._tell(seen, action)
+                self._record_violations(seen, action)
             else:
                 yield action, after, Cost(int(bool(seen.in_the_way)), 0, 1)
 
@@ -224,7 +224,7 @@ class Search:
 
     def _settings(self, point: Point) -> Iterable[Action]:
         """Yield each setting on all nodes that need it, whatever their state."""
-        for number, unit in enumerate(self.works.on_nodes):
+        for number, unit in enumerate(self.tasks.on_nodes):
             if unit.takes_out:
                 continue
             rolls = []
@@ -249,7 +249,7 @@ class Search:
         after = self.after(point, action)
         seen = self._seen(after)
         if seen.broken:
-            self._tell(seen, action)
+            self._record_violations(seen, action)
         else:
             out = sum(part.many for part in action.parts if self.takes_out(part))
             yield action, after, Cost(int(bool(seen.in_the_way)), out, 1)
@@ -258,27 +258,27 @@ class Search:
         """Whether a task's prerequisites are done, deployment-wide and on every node."""
         if not unit.after:
             return True
-        wholes = zip(self.works.whole, point.whole, strict=True)
+        wholes = zip(self.tasks.whole, point.whole, strict=True)
         if any(other.number in unit.after and at < other.aim for other, at in wholes):
             return False
-        before = [at for at, node in enumerate(self.works.on_nodes) if node.number in unit.after]
+        before = [at for at, node in enumerate(self.tasks.on_nodes) if node.number in unit.after]
         return all(state[1][at] >= self.goals[state[0]][at] for state, _ in point.nodes for at in before)
 
     def _overtaken(self, unit: Task, point: Point, state: NodeState | None) -> bool:
         """Whether a detour is obsolete, because the work that it prepares is done."""
         if not unit.overtaken_by:
             return False
-        done = [other.number for other, at in zip(self.works.whole, point.whole, strict=True) if at]
-        done += [other.number for other, at in zip(self.works.on_nodes, state[1], strict=True) if at] if state is not None else []
+        done = [other.number for other, at in zip(self.tasks.whole, point.whole, strict=True) if at]
+        done += [other.number for other, at in zip(self.tasks.on_nodes, state[1], strict=True) if at] if state is not None else []
         return not unit.overtaken_by.isdisjoint(done)
 
     def _passes(self, state: NodeState) -> bool:
-        return any(unit.passing and self.works.groups[state[0]][0] in unit.nodes for unit in self.works.on_nodes)
+        return any(unit.passing and self.tasks.groups[state[0]][0] in unit.nodes for unit in self.tasks.on_nodes)
 
     def _sets_of(self, state: NodeState) -> tuple[NodeState, ...]:
         """Return the states that a node can reach in one visit: single settings, or sets of work while it is offline."""
         if state not in self._sets:
-            name, units = self.works.groups[state[0]][0], self.works.on_nodes
+            name, units = self.tasks.groups[state[0]][0], self.tasks.on_nodes
             done = {unit.number for unit, at in zip(units, state[1], strict=True) if at}
             ways: list[tuple[int, ...]] = []
             for unit, at in zip(units, state[1], strict=True):
@@ -306,12 +306,12 @@ class Search:
             yield rolls[0]._replace(then=tuple(rolls[1:]))
 
     def _one_visit(self, old: tuple[int, ...], new: tuple[int, ...]) -> bool:
-        moved = [unit for unit, before, after in zip(self.works.on_nodes, old, new, strict=True) if before != after]
+        moved = [unit for unit, before, after in zip(self.tasks.on_nodes, old, new, strict=True) if before != after]
         numbers = {unit.number for unit in moved}
         if any(
             unit.number in other.after and after < other.aim
             for unit in moved
-            for other, after in zip(self.works.on_nodes, new, strict=True)
+            for other, after in zip(self.tasks.on_nodes, new, strict=True)
         ):
             return False
         return (len(moved) == 1 or any(unit.takes_out for unit in moved)) and all(numbers.isdisjoint(unit.overtaken_by) for unit in moved)
@@ -328,15 +328,15 @@ class Search:
         assert action.old is not None and action.new is not None
         key = (action.old[1], action.new[1])
         if key not in self._moved:
-            pairs = zip(self.works.on_nodes, *key, strict=True)
+            pairs = zip(self.tasks.on_nodes, *key, strict=True)
             moved = [unit for unit, before, after in pairs if before != after]
             self._moved[key] = (moved, any(unit.takes_out for unit in moved))
         return self._moved[key]
 
     def _rolls(self, point: Point, action: Action) -> Iterable[tuple[Action, Point, Cost]]:
-        records = after_work(point.records, self.moved(action), self.works)
+        records = after_work(point.records, self.moved(action), self.tasks)
         validating = action._replace(run_each=True, then=tuple(following._replace(run_each=True) for following in action.then))
-        for variant in (action, validating) if records.open and self.works.run is not None else (action,):
+        for variant in (action, validating) if records.open and self.tasks.run is not None else (action,):
             at, total = point, Cost()
             for part in variant.parts:
                 spent = self._roll(at, part)
@@ -353,10 +353,10 @@ class Search:
             if part.old is not None and part.new is not None:
                 counts[part.old] -= part.many
                 counts[part.new] = counts.get(part.new, 0) + part.many
-                records = after_work(records, self.moved(part), self.works)
+                records = after_work(records, self.moved(part), self.tasks)
         for number, at in action.whole:
             whole[number] = at
-            records = after_work(records, [self.works.whole[number]], self.works)
+            records = after_work(records, [self.tasks.whole[number]], self.tasks)
         if action.run_each or (action.old is None and not action.whole):
             records = run_of(records)
         return Point(tuple(whole), tuple(sorted((state, count) for state, count in counts.items() if count)), records)
@@ -368,11 +368,11 @@ class Search:
         others = frozenset(counts) - {action.old, action.new}
         left, there = counts[action.old] - action.many, action.new in counts
         key = (point.whole, point.records, action.old, action.new, action.many, action.run_each, others, left > 0, there, all_nodes)
-        if key not in self._rolled or self.works.watched is not None:
-            self._rolled[key] = self._each(point, action, others, counts, all_nodes)
+        if key not in self._rolled or self.tasks.watched is not None:
+            self._rolled[key] = self._cost_per_node(point, action, others, counts, all_nodes)
         return self._rolled[key]
 
-    def _each(
+    def _cost_per_node(
         self, point: Point, action: Action, others: frozenset[NodeState], counts: dict[NodeState, int], all_nodes: int
     ) -> Cost | None:
         assert action.old is not None and action.new is not None
@@ -389,7 +389,7 @@ class Search:
             if spent is None:
                 return None
             total = total.plus(spent)
-            records = after_work(records, moved, self.works)
+            records = after_work(records, moved, self.tasks)
             records = run_of(records) if action.run_each else records
         return total
 
@@ -408,20 +408,20 @@ class Search:
         around = others | ({old} if there[0] else frozenset())
         seen: list[Violations] = []
         if out:
-            seen.append(self.works.look(whole, around | ({new} if there[1] else frozenset()), all_nodes - 1, records))
-        records = after_work(records, self.moved(action), self.works)
-        seen.append(self.works.look(whole, around | {new}, all_nodes, records))
+            seen.append(self.tasks.look(whole, around | ({new} if there[1] else frozenset()), all_nodes - 1, records))
+        records = after_work(records, self.moved(action), self.tasks)
+        seen.append(self.tasks.look(whole, around | {new}, all_nodes, records))
         if action.run_each:
-            seen.append(self.works.look(whole, around | {new}, all_nodes, run_of(records)))
+            seen.append(self.tasks.look(whole, around | {new}, all_nodes, run_of(records)))
         for outcome in seen:
             if outcome.broken:
-                self._tell(outcome, action)
+                self._record_violations(outcome, action)
                 return None
         return Cost(sum(1 for outcome in seen if outcome.in_the_way), int(out), len(seen))
 
     def _seen(self, point: Point) -> Violations:
-        return self.works.look(point.whole, frozenset(state for state, _ in point.nodes), point.number, point.records)
+        return self.tasks.look(point.whole, frozenset(state for state, _ in point.nodes), point.number, point.records)
 
-    def _tell(self, seen: Violations, action: Action) -> None:
+    def _record_violations(self, seen: Violations, action: Action) -> None:
         for number in seen.broken:
             self.broken.setdefault(number, action)

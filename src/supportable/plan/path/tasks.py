@@ -88,12 +88,16 @@ class Tasks:
     def __init__(self, space: SearchSpace, choice: Choice) -> None:
         self.space = space
         self.choice = dict(choice)
-        self.looks = {slot: value for slot, value in choice.items() if self._first(slot) is None and not self._changes(slot)}
-        self.base = changed(space.deployment, self.looks) if self.looks else space.deployment
-        ground = space.ground
-        self.telling = ground if ground.level is Level.FULL else Requirements(ground.packs, Level.FULL, ground.named, space.model.rules)
-        self.rules = frozenset(number for _, number in ground.by_rule)
-        self.recording = CHANGE in ground.fields
+        self.expected_facts = {slot: value for slot, value in choice.items() if self._first(slot) is None and not self._changes(slot)}
+        self.base = changed(space.deployment, self.expected_facts) if self.expected_facts else space.deployment
+        requirement_set = space.requirement_set
+        self.full_requirement_set = (
+            requirement_set
+            if requirement_set.level is Level.FULL
+            else Requirements(requirement_set.packs, Level.FULL, requirement_set.named, space.model.rules)
+        )
+        self.rules = frozenset(number for _, number in requirement_set.by_rule)
+        self.recording = CHANGE in requirement_set.fields
         run = space.model.moves.get(RUN)
         self.run: Value | None = next((value for value in (run.to or ()) if value is not ABSENT), None) if run is not None else None
         self._seen: dict[object, Violations] = {}
@@ -131,7 +135,7 @@ class Tasks:
 
     def _resets(self, by: FactRef, slot: FactRef) -> bool:
         move = self.space.model.moves.get(by[0])
-        if move is None or slot[0] not in move.resets or self.space.latitude.usual.get(slot):
+        if move is None or slot[0] not in move.resets or self.space.exceptions.usual.get(slot):
             return False
         return by[1] is None or slot[1] is None or by[1] == slot[1] or FIELDS[by[0]].listing != FIELDS[slot[0]].listing
 
@@ -176,12 +180,12 @@ class Tasks:
     def unset(self) -> dict[FactRef, Value | _Absent]:
         """Return the known values that the work resets and the choice leaves open. They may be restored."""
         slots = [slot for unit in self.units for own in unit.stations[-1].values() for slot, value in own.items() if value is None]
-        found = {slot: self.base_value(slot) for slot in slots if slot[0] in self.space.ground.fields}
+        found = {slot: self.base_value(slot) for slot in slots if slot[0] in self.space.requirement_set.fields}
         return {slot: value for slot, value in found.items() if value is not None}
 
     def base_value(self, slot: FactRef) -> Current:
         """Return a slot's initial value, including the values expected from checks."""
-        return self.looks[slot] if slot in self.looks else self._first(slot)
+        return self.expected_facts[slot] if slot in self.expected_facts else self._first(slot)
 
     def reset_by(self, slot: FactRef) -> dict[FactRef, Current]:
         """Return the slots that changing a slot resets, with their chosen values or `None`."""
@@ -190,20 +194,20 @@ class Tasks:
         return {reset: self.choice.get(reset) for reset in resets if self._resets(slot, reset) and reset != slot and not self._own(reset)}
 
     @property
-    def _asked(self) -> frozenset[str]:
-        return frozenset(self.telling.fields) | {field for field, _ in self.choice}
+    def _relevant_fields(self) -> frozenset[str]:
+        return frozenset(self.full_requirement_set.fields) | {field for field, _ in self.choice}
 
     # Node groups, and the values of each deployment.
 
     def _groups(self) -> tuple[tuple[str, ...], ...]:
         """Group the names of nodes that no clause distinguishes, now or after any task."""
-        fields = [field for field in self._asked if field in FIELDS and FIELDS[field].listing == "nodes"]
+        fields = [field for field in self._relevant_fields if field in FIELDS and FIELDS[field].listing == "nodes"]
         alike: dict[object, list[str]] = {}
         for item in self.base.listing("nodes").items:
             own: dict[str, object] = {}
             for field in fields:
                 value = item.values.get(field)
-                own[field] = None if value is None else self.telling.apart(field, value)
+                own[field] = None if value is None else self.full_requirement_set.apart(field, value)
             work = [
                 (unit.number, at, field, value)
                 for unit in self.units
@@ -319,8 +323,8 @@ def changed_items(found: Iterable[tuple[str, Mapping[str, Value | _Absent]]]) ->
 def _with(values: Mapping[str, Value | _Absent], effects: Iterable[Effects], owner: str | None) -> Mapping[str, Value | _Absent]:
     merged = dict(values)
     for effect in effects:
-        for (field, whose), value in effect.items():
-            if whose != owner or field in LISTINGS:
+        for (field, item), value in effect.items():
+            if item != owner or field in LISTINGS:
                 continue
             if value is None:
                 merged.pop(field, None)

@@ -27,7 +27,7 @@ class Deadline(NamedTuple):
 
     day: str
     step: int
-    said: str
+    text: str
     then: tuple[Requirement, ...]
 
 
@@ -78,7 +78,7 @@ class PathPage(NamedTuple):
 
     answer: str
     notes: tuple[str, ...]
-    looks: str
+    unknown_facts_note: str
     start: StateLines
     stages: tuple[StageLines, ...]
     deadlines: tuple[Deadline, ...]
@@ -97,7 +97,7 @@ def path_page(path: Path) -> PathPage:
     return PathPage(
         answer=_answer(path),
         notes=tuple(_notes(path)),
-        looks=_looks(path),
+        unknown_facts_note=_unknown_facts_note(path),
         start=_at(path.start),
         stages=tuple(_stages(path)),
         deadlines=due,
@@ -161,14 +161,14 @@ def _notes(path: Path) -> Iterator[str]:
     if path.detours:
         yield f"{listed(path.detours)} {'passes' if len(path.detours) == 1 else 'pass'} through an intermediate value"
     if path.beside is not None:
-        works = "; ".join(dict.fromkeys(does for stage in path.beside.stages for does in _does(stage)))
-        yield f"with a second set of machines, {_answer(path.beside)} ({works})"
+        actions = "; ".join(dict.fromkeys(does for stage in path.beside.stages for does in _does(stage)))
+        yield f"with a second set of machines, {_answer(path.beside)} ({actions})"
 
 
-def _looks(path: Path) -> str:
-    if not path.looks:
+def _unknown_facts_note(path: Path) -> str:
+    if not path.expected_facts:
         return ""
-    fields = list(dict.fromkeys(field for (field, _), _ in path.looks))
+    fields = list(dict.fromkeys(field for (field, _), _ in path.expected_facts))
     shown = [*fields[:6], *([f"{len(fields) - 6} more"] if len(fields) > 6 else [])]
     return f"the rollout relies on facts that are not known: {listed(shown)}; check them first"
 
@@ -177,19 +177,19 @@ def _at(at: EvaluatedState) -> StateLines:
     names = tuple(clause_name(unmet.requirement) + ("" if unmet.fails else " (not known)") for unmet in at.in_the_way)
     last = day_in_words(at.last.day) if at.last is not None and at.last.day is not None else ""
     return StateLines(
-        issuers=issuer_levels(at.standings),
-        state=worst_of(state_at(standing) for standing in at.standings),
+        issuers=issuer_levels(at.levels_by_issuer),
+        state=worst_of(state_at(levels) for levels in at.levels_by_issuer),
         met=at.met,
         in_the_way=names,
         last=last,
     )
 
 
-def state_at(standing: IssuerLevels) -> str:
+def state_at(levels: IssuerLevels) -> str:
     """Return an issuer's state for diagrams: a level, `undecided` or `silent`."""
-    if standing.worst is None or standing.best is None:
+    if levels.worst is None or levels.best is None:
         return "silent"
-    return standing.worst.word if standing.worst == standing.best else "undecided"
+    return levels.worst.word if levels.worst == levels.best else "undecided"
 
 
 def until(at: StateLines) -> str:
@@ -203,13 +203,13 @@ def clause_name(requirement: Requirement) -> str:
     return clause.id if clause.citation.document else f"rule {clause.id} of the cost model"
 
 
-def issuer_levels(standings: Iterable[IssuerLevels]) -> tuple[tuple[str, str], ...]:
+def issuer_levels(levels_by_issuer: Iterable[IssuerLevels]) -> tuple[tuple[str, str], ...]:
     """Describe the levels of a deployment, grouping issuers with the same level, each with its state."""
     alike: dict[tuple[str, str], list[str]] = {}
-    for standing in standings:
-        if standing.worst is not None and standing.best is not None:
-            word = standing.worst.word if standing.worst == standing.best else f"undecided ({standing.worst.word} to {standing.best.word})"
-            alike.setdefault((word, state_at(standing)), []).append(standing.issuer)
+    for levels in levels_by_issuer:
+        if levels.worst is not None and levels.best is not None:
+            word = levels.worst.word if levels.worst == levels.best else f"undecided ({levels.worst.word} to {levels.best.word})"
+            alike.setdefault((word, state_at(levels)), []).append(levels.issuer)
     found = tuple((f"{word} for {listed(names)}", state) for (word, state), names in alike.items())
     return found or (("no document applies", "silent"),)
 
@@ -276,10 +276,10 @@ def _title(step: PathStep) -> str:
     if step.kind == "validate":
         kinds = [printable(change.item) for change in step.changes if change.field == RUN and change.item is not None]
         return f"Validate{' the changes: ' + listed(kinds) if kinds else ''}"
-    told = _work(step)
+    work = _work(step)
     if step.kind == "back":
-        return _back(step) + (f": {told}" if told else "")
-    return f"{nodes}: {told}" if nodes and not any(change.item is None for change in own) else told
+        return _back(step) + (f": {work}" if work else "")
+    return f"{nodes}: {work}" if nodes and not any(change.item is None for change in own) else work
 
 
 def _back(step: PathStep) -> str:
@@ -291,9 +291,9 @@ def _work(step: PathStep) -> str:
 
 
 def _set(change: StepChange, step: PathStep) -> str:
-    whose = f" of {printable(change.item)}" if change.item is not None and (step.nodes != (change.item,)) else ""
+    suffix = f" of {printable(change.item)}" if change.item is not None and (step.nodes != (change.item,)) else ""
     came = "" if change.old is None else f" from {value_words(change.old)}"
-    return f"{change.field}{whose}{came} to {held_words(change.new)}" + (" (intermediate)" if change.detour else "")
+    return f"{change.field}{suffix}{came} to {held_words(change.new)}" + (" (intermediate)" if change.detour else "")
 
 
 def _beside(step: PathStep) -> Iterator[str]:
@@ -308,8 +308,8 @@ def _beside(step: PathStep) -> Iterator[str]:
         else:
             alike.setdefault((change.field, change.new), []).extend([change.item] if change.item is not None else [])
     for (field, value), items in alike.items():
-        whose = f" of {_names(items)}" if items and tuple(items) != step.nodes else ""
-        yield f"set {field}{whose} to {value_words(value)}"
+        suffix = f" of {_names(items)}" if items and tuple(items) != step.nodes else ""
+        yield f"set {field}{suffix} to {value_words(value)}"
     if left:
         yield f"also reset, to any value: {listed(list(left))}"
 
@@ -329,8 +329,8 @@ def deadlines(path: Path) -> tuple[Deadline, ...]:
             past = number
             names = listed([clause_name(requirement) for requirement in then])
             why = f" ({names})" if names else ""
-            said = f"complete rollout step {number + 1} by {day_in_words(day)}, or support drops below {path.level.word}{why}"
-            found.append(Deadline(day=day, step=number + 1, said=said, then=then))
+            text = f"complete rollout step {number + 1} by {day_in_words(day)}, or support drops below {path.level.word}{why}"
+            found.append(Deadline(day=day, step=number + 1, text=text, then=then))
     return tuple(found)
 
 

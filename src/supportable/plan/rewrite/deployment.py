@@ -118,16 +118,16 @@ class LocatedFile(NamedTuple):
     def meaning(self) -> Meaning:
         """Return the facts that the file states."""
         made: Meaning = {}
-        for said in fields_of(self.root, ""):
-            made.setdefault((said.field, None), []).append(value_of(said))
+        for location in fields_of(self.root, ""):
+            made.setdefault((location.field, None), []).append(value_of(location))
         for listing in LISTINGS:
             # Plans never change third-party components, whose items may be bare names.
             if listing == THIRD_PARTY or (found := self.list_of(listing)) is None:
                 continue
             made[listing, None] = [found.complete, *(entry.name for entry in found.entries)]
             for entry in found.entries:
-                for said in fields_of(entry.spot, f"{listing}."):
-                    made.setdefault((said.field, item_key(listing, entry.name)), []).append(value_of(said))
+                for location in fields_of(entry.spot, f"{listing}."):
+                    made.setdefault((location.field, item_key(listing, entry.name)), []).append(value_of(location))
         made["deployment", None] = [value.text for key, value in self.root.pairs if key.text == "deployment"]
         return made
 
@@ -182,9 +182,9 @@ def fields_of(table: Span, prefix: str) -> Iterator[FieldLocation]:
                 yield from fields_of(value, name + ".")
 
 
-def value_of(said: FieldLocation) -> Value | _Absent:
+def value_of(location: FieldLocation) -> Value | _Absent:
     """Return a value as the deployment file reader parses it, or its text if it is invalid."""
     try:
-        return ABSENT if said.group else FIELDS[said.field].parse(said.value.text)
+        return ABSENT if location.group else FIELDS[location.field].parse(location.value.text)
     except ValueError:
-        return said.value.text
+        return location.value.text

@@ -54,7 +54,7 @@ def put(written: LocatedFile, table: Span, key: str, made: Made, after: tuple[Sp
     return [below(text, max(last_key.end, two.end), [lead + line for line in lines])]
 
 
-def into_group(written: LocatedFile, said: FieldLocation, fields: Mapping[str, str]) -> list[Edit]:
+def into_group(written: LocatedFile, location: FieldLocation, fields: Mapping[str, str]) -> list[Edit]:
     """Return the edits that write out the fields of a group that was `none`."""
     nested: dict[str, Made] = {}
     for field, value in fields.items():
@@ -63,7 +63,7 @@ def into_group(written: LocatedFile, said: FieldLocation, fields: Mapping[str, s
         for part in path:
             tree = tree.setdefault(part, {})  # type: ignore[assignment]
         tree[last] = value
-    return _instead_of_none(written, said.key, said.value, said.table, nested)
+    return _instead_of_none(written, location.key, location.value, location.table, nested)
 
 
 def into_list(written: LocatedFile, found: List, item: Mapping[str, Made]) -> list[Edit]:
@@ -88,14 +88,14 @@ def removed(written: LocatedFile, found: List, number: int) -> list[Edit]:
         # A block scalar with `|+` ends at the start of a line; everything else ends within one.
         within = not BREAK.fullmatch(text[end - 1 : end])
         end = line_end(text, end) if within else end
-        kept = [margin(text, found.value.start) + comment for comment in comments(text, start, end)]
+        comment_lines = [margin(text, found.value.start) + comment for comment in comments(text, start, end)]
         if not within:
-            return [Edit(start, end, "".join(line + turn for line in kept))]
+            return [Edit(start, end, "".join(line + turn for line in comment_lines))]
         if end == len(text):
             # If the file has no final line break, remove the preceding one.
             start -= 2 if text[:start].endswith("\r\n") else min(start, 1)
-            return [Edit(start, end, "".join(turn + line for line in kept))]
-        return [Edit(start, end + len(newline(text, end)), "".join(line + turn for line in kept))]
+            return [Edit(start, end, "".join(turn + line for line in comment_lines))]
+        return [Edit(start, end + len(newline(text, end)), "".join(line + turn for line in comment_lines))]
     lead = turn + margin(text, items[number].start)
     if number + 1 < len(items):
         start, end = items[number].start, items[number + 1].start

@@ -142,8 +142,8 @@ def _refuse_field(change: Change, value: Value | _Absent, shown: str) -> None:
     if field.listing is None and change.item is not None:
         raise UsageError(f"{shown} belongs to the whole deployment", None, "do not specify an item")
     if not writable(change.field, value):
-        told = "none" if value is ABSENT else str(value)
-        raise UsageError(f"{shown} cannot be `{told}` in a deployment file", None, f"it takes {', '.join(field.values) or field.kind}")
+        text = "none" if value is ABSENT else str(value)
+        raise UsageError(f"{shown} cannot be `{text}` in a deployment file", None, f"it takes {', '.join(field.values) or field.kind}")
 
 
 def _same(first: object, other: object) -> bool:
@@ -165,36 +165,36 @@ def _setting(written: LocatedFile, change: Change, value: Value | _Absent, wante
     listing = FIELDS[change.field].listing
     home = written.root if listing is None else written.entry(listing, change.item or "").spot
     prefix = f"{listing}." if listing else ""
-    found = [said for said in fields_of(home, prefix) if said.field == change.field]
+    found = [location for location in fields_of(home, prefix) if location.field == change.field]
     if len(found) > 1:
         first = written.place(found[0].key).line
         written.refuse(f"`{change.field}` is set twice", found[1].key, f"it first appears at line {first}; keep one of them")
     if not found:
         return _inserting(written, home, prefix, change.field, value)
-    said = found[0]
-    if said.value.kind != "scalar":
-        written.refuse(f"`{change.field}` takes one value", said.value, FIELDS[change.field].meaning)
-    was = value_of(said)
+    location = found[0]
+    if location.value.kind != "scalar":
+        written.refuse(f"`{change.field}` takes one value", location.value, FIELDS[change.field].meaning)
+    was = value_of(location)
     if _same(was, value):
         return []
-    if said.group:
-        return into_group(written, said, _group_of(written, said, change, wanted))
-    return replaced(written, said.value, value)
+    if location.group:
+        return into_group(written, location, _group_of(written, location, change, wanted))
+    return replaced(written, location.value, value)
 
 
-def _group_of(written: LocatedFile, said: FieldLocation, change: Change, wanted: _Wanted) -> Mapping[str, str]:
+def _group_of(written: LocatedFile, source: FieldLocation, change: Change, wanted: _Wanted) -> Mapping[str, str]:
     """Return every field of a group that was `none`, with the requested values."""
     made = {}
     for field in FIELDS:
-        if field.startswith(said.group + "."):
+        if field.startswith(source.group + "."):
             value = wanted.get(_key(field, change.item), ABSENT)
             if not writable(field, value):
                 written.refuse(
-                    f"`{said.group}` is `none` as a whole, but next to other fields, `none` for `{field}` means {FIELDS[field].none_is}",
-                    said.value,
-                    f"write the fields of `{said.group}` below it, or change `{field}` too",
+                    f"`{source.group}` is `none` as a whole, but next to other fields, `none` for `{field}` means {FIELDS[field].none_is}",
+                    source.value,
+                    f"write the fields of `{source.group}` below it, or change `{field}` too",
                 )
-            made[field.removeprefix(said.group + ".")] = literal(value, json=written.json)
+            made[field.removeprefix(source.group + ".")] = literal(value, json=written.json)
     return made
 
 

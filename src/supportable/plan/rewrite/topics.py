@@ -28,9 +28,9 @@ def _next_edits(written: LocatedFile, topic: str, value: Value | _Absent) -> lis
         if uses.kind == "scalar":
             return [Edit(uses.start, uses.end, "[]")] if topic_called(uses.text) == topic and value is unused(topic) else []
         for number, item in enumerate(uses.below if uses.kind == "items" else (uses,)):
-            said = [(item, item)] if item.kind == "scalar" else item.pairs
-            spot = next((spot for name, spot in said if topic_called(name.text) == topic), None)
-            if spot is not None and uses.kind == "items" and len(said) == 1 and value is unused(topic):
+            pairs = [(item, item)] if item.kind == "scalar" else item.pairs
+            spot = next((spot for name, spot in pairs if topic_called(name.text) == topic), None)
+            if spot is not None and uses.kind == "items" and len(pairs) == 1 and value is unused(topic):
                 items = List(key=key, value=uses, table=written.root, complete=True, entries=())
                 return [*removed(written, items, number), *(emptied(written, items) if len(uses.below) == 1 else ())]
             if spot is not None and spot is not item and (edits := _replaced(written, spot, value)):

@@ -36,8 +36,8 @@ def _brief(call: Call, system: System) -> Reply:
 
 def find_systems(call: Call, limit: int = 0, **filters: str) -> Reply:
     """Return the count by status of the systems that match, and the worst of them."""
-    asked = check_inputs({**filters, "name": filters.get("name") and f"*{filters['name']}"}, systems.FILTER, strict=False)
-    chosen = systems.selected(call, asked)
+    inputs = check_inputs({**filters, "name": filters.get("name") and f"*{filters['name']}"}, systems.FILTER, strict=False)
+    chosen = systems.selected(call, inputs)
     statuses = selection.statuses(call.database, chosen)
     found = [_brief(call, system) for system in selection.systems(call.database, chosen, limit=limit or SYSTEMS_SHOWN)]
     note = "Answers are being updated; these may be out of date." if systems.pending(call, wait=False) else ""

@@ -9,7 +9,7 @@ from starlette.responses import Response
 from supportable.case import letter_forms
 from supportable.case.casework import CaseFile
 from supportable.case.evidence import case_headline
-from supportable.case.json import case_of, event_of, objection_of, standing_of
+from supportable.case.json import case_of, duty_status_of, event_of, objection_of
 from supportable.case.rules import DutyStatus
 from supportable.case.words import duty_sentence, duty_words, provider_name
 from supportable.serve import cases, clock, entries, letters
@@ -63,7 +63,7 @@ def get_case(call: Call) -> Response:
 
 def _duty(duty: DutyStatus, issuer: str) -> dict[str, Any]:
     return {
-        **standing_of(duty),
+        **duty_status_of(duty),
         "text": duty_words(duty.clause, duty.component),
         "sentence": duty_sentence(duty.clause, issuer, duty.component),
     }
@@ -117,7 +117,7 @@ def import_case(call: Call) -> Response:
     return reply({"id": case}, 201, headers=location(call, "cases", case))
 
 
-_ONE, _BYTES = AT + "/cases/{case}", "application/octet-stream"
+_CASE_PATH, _BYTES = AT + "/cases/{case}", "application/octet-stream"
 ROUTES = (
     Route(f"GET {AT}/cases", list_cases, (*_FILTERS, *PAGING), gives="CaseRow[]"),
     Route(f"POST {AT}/cases", open_case, cases.OPENING, gives="Recorded", status=201),
@@ -130,13 +130,17 @@ ROUTES = (
         status=201,
         all_owners=True,
     ),
-    Route(f"GET {_ONE}", get_case, (entries.COMPONENT,), gives="Case"),
-    Route(f"GET {_ONE}/next", get_next, (entries.COMPONENT,), gives="Next"),
+    Route(f"GET {_CASE_PATH}", get_case, (entries.COMPONENT,), gives="Case"),
+    Route(f"GET {_CASE_PATH}/next", get_next, (entries.COMPONENT,), gives="Next"),
     Route(
-        f"GET {_ONE}/letter", get_letter, letters.TAKES, gives="Letters", files=tuple(form.media for form in letter_forms.FORMS.values())
+        f"GET {_CASE_PATH}/letter",
+        get_letter,
+        letters.TAKES,
+        gives="Letters",
+        files=tuple(form.media for form in letter_forms.FORMS.values()),
     ),
     Route(
-        f"POST {_ONE}/events",
+        f"POST {_CASE_PATH}/events",
         add_event,
         (entries.KIND, entries.COMPONENT, *entries.COMMON_INPUTS),
         kinds=entries.KINDS,
@@ -144,7 +148,7 @@ ROUTES = (
         gives="Recorded",
         status=201,
     ),
-    Route(f"POST {_ONE}/packets", cases.packet, cases.PACKET, needs="read", gives=MEDIA["zip"]),
-    Route(f"GET {_ONE}/export", cases.export, gives=_BYTES),
-    Route(f"GET {_ONE}/files/{{digest}}", cases.attached, gives=_BYTES),
+    Route(f"POST {_CASE_PATH}/packets", cases.packet, cases.PACKET, needs="read", gives=MEDIA["zip"]),
+    Route(f"GET {_CASE_PATH}/export", cases.export, gives=_BYTES),
+    Route(f"GET {_CASE_PATH}/files/{{digest}}", cases.attached, gives=_BYTES),
 )

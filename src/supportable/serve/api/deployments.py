@@ -184,7 +184,7 @@ def get_calendar(call: Call) -> Response:
     return Response(support_calendar.calendar(call), media_type=MEDIA["ics"])
 
 
-_ONE, _FACT_INPUTS = AT + "/deployments/{deployment}", (NAME, FILES, PASTED, FACTS, ANSWERS)
+_DEPLOYMENT_PATH, _FACT_INPUTS = AT + "/deployments/{deployment}", (NAME, FILES, PASTED, FACTS, ANSWERS)
 _EARLIER = Input("reading", "The number of an earlier reading", "number", default=None)
 _CALENDAR = (Input("token", "A token with the right `calendar`"), systems.OWNER, systems.FLEET)
 ROUTES = (
@@ -195,23 +195,23 @@ ROUTES = (
     Route(
         f"POST {AT}/deployments", create_deployment, (*_FACT_INPUTS, WORDS, OWNER), body_max=EVIDENCE_MAX, gives="Deployment", status=201
     ),
-    Route(f"GET {_ONE}", get_deployment, (AS_OF, _FULL, _EARLIER), gives="Deployment"),
-    Route(f"PATCH {_ONE}", update_deployment, (OWNER,), gives="Deployment"),
-    Route(f"DELETE {_ONE}", delete_deployment, status=204),
-    Route(f"GET {_ONE}/readings", list_readings, PAGING, gives="Reading[]"),
+    Route(f"GET {_DEPLOYMENT_PATH}", get_deployment, (AS_OF, _FULL, _EARLIER), gives="Deployment"),
+    Route(f"PATCH {_DEPLOYMENT_PATH}", update_deployment, (OWNER,), gives="Deployment"),
+    Route(f"DELETE {_DEPLOYMENT_PATH}", delete_deployment, status=204),
+    Route(f"GET {_DEPLOYMENT_PATH}/readings", list_readings, PAGING, gives="Reading[]"),
     Route(
-        f"POST {_ONE}/readings",
+        f"POST {_DEPLOYMENT_PATH}/readings",
         add_reading,
         (*_FACT_INPUTS, FIELD, VALUE, ITEM, *ADDING),
         body_max=EVIDENCE_MAX,
         gives="Deployment",
         status=201,
     ),
-    Route(f"POST {_ONE}/undo", undo_reading, (steps.STEP,), gives="Deployment", status=201),
-    Route(f"POST {_ONE}/waivers", add_waiver, (waivers.CLAUSE, *waivers.FORM), gives="Deployment", status=201),
-    Route(f"POST {_ONE}/merge", merge_deployment, (steps.OTHER, MACHINE, FEWER), gives="Deployment", status=201),
-    Route(f"GET {_ONE}/facts", list_facts, (_EARLIER,), gives="FactList"),
-    Route(f"GET {_ONE}/plan", get_plan, (UNTIL, ORDER), gives="Plan", may_wait=True),
-    Route(f"GET {_ONE}/timeline", get_timeline, gives="Timeline", may_wait=True),
+    Route(f"POST {_DEPLOYMENT_PATH}/undo", undo_reading, (steps.STEP,), gives="Deployment", status=201),
+    Route(f"POST {_DEPLOYMENT_PATH}/waivers", add_waiver, (waivers.CLAUSE, *waivers.FORM), gives="Deployment", status=201),
+    Route(f"POST {_DEPLOYMENT_PATH}/merge", merge_deployment, (steps.OTHER, MACHINE, FEWER), gives="Deployment", status=201),
+    Route(f"GET {_DEPLOYMENT_PATH}/facts", list_facts, (_EARLIER,), gives="FactList"),
+    Route(f"GET {_DEPLOYMENT_PATH}/plan", get_plan, (UNTIL, ORDER), gives="Plan", may_wait=True),
+    Route(f"GET {_DEPLOYMENT_PATH}/timeline", get_timeline, gives="Timeline", may_wait=True),
     Route(f"GET {AT}/calendar.ics", get_calendar, _CALENDAR, needs="calendar", gives=MEDIA["ics"]),
 )

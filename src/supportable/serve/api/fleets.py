@@ -65,7 +65,7 @@ def plan_fleet(call: Call) -> Response:
     return when_ready(fleets.report(call, fleets.load(call), kind="plan"))
 
 
-_ONE = AT + "/fleets/{fleet}"
+_FLEET_PATH = AT + "/fleets/{fleet}"
 ROUTES = (
     Route(f"GET {AT}/fleets", list_fleets, PAGING, gives="FleetRow[]", all_owners=True),
     Route(
@@ -77,11 +77,11 @@ ROUTES = (
         status=201,
         all_owners=True,
     ),
-    Route(f"GET {_ONE}", get_fleet, gives="Fleet"),
-    Route(f"PATCH {_ONE}", update_fleet, (EXPORT, CLUSTERS, MAPPING), body_max=EXPORT_MAX, gives="Fleet"),
-    Route(f"DELETE {_ONE}", delete_fleet, status=204),
-    Route(f"GET {_ONE}/check", check_fleet, gives="FleetReport", may_wait=True),
-    Route(f"GET {_ONE}/answers.csv", fleet_answers, gives=MEDIA["csv"], may_wait=True),
-    Route(f"GET {_ONE}/forecast", forecast_fleet, (UNTIL,), gives="FleetReport", may_wait=True),
-    Route(f"GET {_ONE}/plan", plan_fleet, gives="FleetPlan", may_wait=True),
+    Route(f"GET {_FLEET_PATH}", get_fleet, gives="Fleet"),
+    Route(f"PATCH {_FLEET_PATH}", update_fleet, (EXPORT, CLUSTERS, MAPPING), body_max=EXPORT_MAX, gives="Fleet"),
+    Route(f"DELETE {_FLEET_PATH}", delete_fleet, status=204),
+    Route(f"GET {_FLEET_PATH}/check", check_fleet, gives="FleetReport", may_wait=True),
+    Route(f"GET {_FLEET_PATH}/answers.csv", fleet_answers, gives=MEDIA["csv"], may_wait=True),
+    Route(f"GET {_FLEET_PATH}/forecast", forecast_fleet, (UNTIL,), gives="FleetReport", may_wait=True),
+    Route(f"GET {_FLEET_PATH}/plan", plan_fleet, gives="FleetPlan", may_wait=True),
 )

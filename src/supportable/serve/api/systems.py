@@ -89,7 +89,7 @@ def get_system(call: Call) -> Response:
     system = systems.load(call)
     known = systems.knowledge_of(call, system)
     more = {"answer": deployments.advice_for(call, known).plain(), "facts": values_from(known.reading.deployment)}
-    return reply({**_plain(system), **more, "kept_as": systems.kept_as(call, system) or None})
+    return reply({**_plain(system), **more, "kept_as": systems.saved_as(call, system) or None})
 
 
 def plan_system(call: Call) -> Response:
@@ -118,13 +118,13 @@ def list_changes(call: Call) -> Response:
     return _page(call, items, systems.cursor(rows[limit - 1].id) if rows[limit:] else "", pending)
 
 
-_ONE, _PAGING = AT + "/systems/{system}", (PAGING[0], AFTER)
+_SYSTEM_PATH, _PAGING = AT + "/systems/{system}", (PAGING[0], AFTER)
 ROUTES = (
     Route(f"GET {AT}/systems", list_systems, (*FILTER, *_PAGING), gives="Systems"),
     Route(f"GET {AT}/system-counts", count_systems, FILTER, gives="SystemCounts"),
     Route(f"GET {AT}/systems.csv", systems_csv, FILTER, gives=MEDIA["csv"], may_wait=True),
-    Route(f"GET {_ONE}", get_system, gives="WholeSystem"),
-    Route(f"GET {_ONE}/plan", plan_system, (UNTIL, ORDER), gives="Plan", may_wait=True),
-    Route(f"POST {_ONE}/deployment", keep_system, gives="Imported", status=201),
+    Route(f"GET {_SYSTEM_PATH}", get_system, gives="WholeSystem"),
+    Route(f"GET {_SYSTEM_PATH}/plan", plan_system, (UNTIL, ORDER), gives="Plan", may_wait=True),
+    Route(f"POST {_SYSTEM_PATH}/deployment", keep_system, gives="Imported", status=201),
     Route(f"GET {AT}/changes", list_changes, (OWNER, FLEET, CHANGE, RUN, *_PAGING), gives="Changes"),
 )

@@ -93,11 +93,11 @@ def read_notifications(node: Node, problems: Problems) -> Notifications:
     recipients = tuple(_recipient(entry, problems) for entry in values.items(section.get("recipients")))
     mail, domains = section.get("mail"), tuple(domain.lower() for domain in values.texts(section, "personal_domains", problems) or ())
     if not recipients and not domains:
-        problems.say("`notifications` has no recipients", section.place, "add `recipients: [{mail: ADDRESS}]`, or remove the section")
+        problems.add("`notifications` has no recipients", section.place, "add `recipients: [{mail: ADDRESS}]`, or remove the section")
     if mail is None and (domains or any(recipient.channel == MAIL for recipient in recipients)):
-        problems.say("mail cannot be sent without a mail server", section.place, "add `mail: {host: NAME, from: ADDRESS}`")
+        problems.add("mail cannot be sent without a mail server", section.place, "add `mail: {host: NAME, from: ADDRESS}`")
     if not all(re.fullmatch(_DOMAIN, domain) for domain in domains):
-        problems.say("`personal_domains` has an item that is not a domain", place_of(section, "personal_domains"), "write `[example.com]`")
+        problems.add("`personal_domains` has an item that is not a domain", place_of(section, "personal_domains"), "write `[example.com]`")
     day = _choice(section, "digest_day", WEEKDAYS, problems)
     return Notifications(
         recipients=recipients,
@@ -119,14 +119,14 @@ def _number(parent: Table, key: str, problems: Problems, *, default: int, most: 
     if re.fullmatch(r"[0-9]{1,9}", text) and 1 <= int(text) <= most:
         return int(text)
     if text:
-        problems.say(f"`{key}` must be a whole number from 1 to {most}", place_of(parent, key), f"the default is {default}")
+        problems.add(f"`{key}` must be a whole number from 1 to {most}", place_of(parent, key), f"the default is {default}")
     return default
 
 
 def _address(parent: Table, key: str, problems: Problems) -> str:
     address = values.text(parent, key, problems)
     if address and not is_address(address):
-        problems.say(f"`{key}` is not a mail address", place_of(parent, key), "write one address without a name: team@example.com")
+        problems.add(f"`{key}` is not a mail address", place_of(parent, key), "write one address without a name: team@example.com")
     return address
 
 
@@ -138,7 +138,7 @@ def _ca_file(section: Table, problems: Problems) -> str | None:
         path = str((Path(place.file).parent / name).absolute())
         ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT).load_verify_locations(path)
     except (OSError, ValueError):
-        problems.say("the file of `ca_file` cannot be read, or holds no certificate", place, "give the path of a PEM file")
+        problems.add("the file of `ca_file` cannot be read, or holds no certificate", place, "give the path of a PEM file")
         return None
     return path
 
@@ -147,14 +147,14 @@ def _mail_server(node: Node, problems: Problems) -> MailServer:
     section = values.table(node, ("host", "port", "security", "from", "user", "password_file"), problems)
     host, security = values.text(section, "host", problems), _choice(section, "security", tuple(PORTS), problems)
     if host and not re.fullmatch(rf"{_DOMAIN}|[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:.]+", host):
-        problems.say("`host` is not a host name", place_of(section, "host"), "write only the name; the port goes into `port`")
+        problems.add("`host` is not a host name", place_of(section, "host"), "write only the name; the port goes into `port`")
     user = password = ""
     if section.get("user") or section.get("password_file"):
         user, password = values.text(section, "user", problems), values.secret(section, "password_file", problems)
         if security == "none":
-            problems.say("a password is not sent without encryption", place_of(section, "security"), "use `starttls` or `tls`")
+            problems.add("a password is not sent without encryption", place_of(section, "security"), "use `starttls` or `tls`")
         if not (user + password).isascii():
-            problems.say("the user name and the password of the mail server must be ASCII", place_of(section, "user"))
+            problems.add("the user name and the password of the mail server must be ASCII", place_of(section, "user"))
     port = _number(section, "port", problems, default=PORTS[security], most=65535)
     return MailServer(host, port, security, _address(section, "from", problems), user, password)
 
@@ -164,11 +164,11 @@ def _recipient(node: Node, problems: Problems) -> Recipient:
     kinds = tuple(one_of(kind, KINDS, entry, "events", problems) for kind in values.texts(entry, "events", problems) or KINDS)
     owners, weekly = values.texts(entry, "owners", problems), _choice(entry, "schedule", ("immediate", "weekly"), problems) == "weekly"
     if (entry.get(MAIL) is None) == (entry.get(WEBHOOK) is None):
-        problems.say("a recipient needs exactly one of `mail` and `webhook`", entry.place)
+        problems.add("a recipient needs exactly one of `mail` and `webhook`", entry.place)
         return Recipient(WEBHOOK, "")
     if entry.get(MAIL) is not None:
         if entry.get("secret_file") is not None:
-            problems.say("`secret_file` is only for a webhook", place_of(entry, "secret_file"), "remove it")
+            problems.add("`secret_file` is only for a webhook", place_of(entry, "secret_file"), "remove it")
         return Recipient(MAIL, _address(entry, MAIL, problems), owners, kinds, weekly)
     before = len(problems)
     url = values.url(entry, WEBHOOK, problems)
@@ -185,5 +185,5 @@ def _signing_key(entry: Table, problems: Problems) -> bytes:
         key = b""
     if secret and len(key) not in _KEY_BYTES:
         hint = 'make one with: echo "whsec_$(openssl rand -base64 32)" > FILE'
-        problems.say("the secret of a webhook must be `whsec_` and 24 to 64 bytes in Base64", place_of(entry, "secret_file"), hint)
+        problems.add("the secret of a webhook must be `whsec_` and 24 to 64 bytes in Base64", place_of(entry, "secret_file"), hint)
     return key

@@ -26,7 +26,7 @@ class Knowledge(NamedTuple):
     """A reading, the fields answered with "nobody knows", and the number of unread files beyond those that the reading lists."""
 
     reading: Reading
-    nobody_knows: tuple[str, ...] = ()
+    marked_unknown: tuple[str, ...] = ()
     more_unread: int = 0
 
 
@@ -46,7 +46,7 @@ def knowledge_to_json(known: Knowledge) -> str:
         "silent": reading.silent,
         "unrecognised": reading.unrecognised[:FILES_LISTED],
         "waivers": [waiver._asdict() for waiver in reading.waivers],
-        "nobody_knows": known.nobody_knows,
+        "nobody_knows": known.marked_unknown,
     }
     text = json.dumps(plain, separators=(",", ":"))
     check_size((len(listing.items) for listing in reading.deployment.listings.values()), len(text))

@@ -27,7 +27,7 @@ class IdempotencyKey(NamedTuple):
 
     tenant: str
     key: str
-    asked: str
+    request_digest: str
 
     @property
     def stored_key(self) -> str:
@@ -41,7 +41,7 @@ def first_reply(database: Database, once: IdempotencyKey) -> Response | None:
     row = database.row("SELECT * FROM replies WHERE tenant = ? AND key = ? AND at > ?", once.tenant, once.stored_key, now(-RETENTION))
     if row is None:
         return None
-    if row["asked"] != once.asked:
+    if row["asked"] != once.request_digest:
         raise Refusal(422, "this Idempotency-Key was used for another request", "use a new key for each new request")
     if row["status"] is None:
         hint = "check the case: the entry was saved completely or not at all. If it is missing, send it with a new key"
@@ -54,7 +54,7 @@ def save_reply(database: Database, once: IdempotencyKey, *, reply: Response | No
     values = (None, None, None) if reply is None else (reply.status_code, json.dumps(dict(reply.headers)), reply.body)
     database.write("DELETE FROM replies WHERE at <= ?", now(-RETENTION))
     database.write("DELETE FROM replies WHERE tenant = ? AND key = ?", once.tenant, once.stored_key)
-    database.write("INSERT INTO replies VALUES (?, ?, ?, ?, ?, ?, ?)", once.tenant, once.stored_key, once.asked, now(), *values)
+    database.write("INSERT INTO replies VALUES (?, ?, ?, ?, ?, ?, ?)", once.tenant, once.stored_key, once.request_digest, now(), *values)
 
 
 def save_notice(database: Database, tenant: str, case: str, *, receipt: str, lines: Sequence[str]) -> None:

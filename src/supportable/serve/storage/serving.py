@@ -25,7 +25,7 @@ _CASE_POOLS: dict[str, Pool] = {}
 
 
 @contextmanager
-def serving(folder: Folder, say: Callable[[str], None]) -> Iterator[None]:
+def serving(folder: Folder, print_note: Callable[[str], None]) -> Iterator[None]:
     """Migrate the data, empty the scratch folder, and pool connections until the block ends. The caller holds the folder's lock."""
     if folder.url and not schema_of(folder.url) and schema_of(folder.path / DATABASE):
         hint = "copy it into the database with `supportable serve move`, or specify another folder with `--data` to start empty"
@@ -33,7 +33,7 @@ def serving(folder: Folder, say: Callable[[str], None]) -> Iterator[None]:
     # An unusable case store stops the start, not the first case.
     open_store(folder.cases_of(LOCAL)).close()
     if (before := upgrade(folder.database)) is not None:
-        say(f"The data was upgraded. A copy of the previous version is in {before}.")
+        print_note(f"The data was upgraded. A copy of the previous version is in {before}.")
     with open_database(folder.database) as database:
         database.set_setting("store", STORE_IN_POSTGRESQL if "://" in folder.store else folder.store)
         database.commit()

@@ -35,7 +35,7 @@ def with_forms(assumed: Sequence[Assumption], deployment: Deployment) -> list[tu
 def answer_values(call: Call, advice: Advice, target: Target | None = None) -> dict[str, Any]:
     """Return the template's values, read-only without a `target`. Each choice carries the full set of resulting answers."""
     question, *later = advice.questions or (None,)
-    said = [(choice.text, choice.text) for choice in question.choices] if question else []
+    options = [(choice.text, choice.text) for choice in question.choices] if question else []
     others = {waiting.text: Form(waiting) for waiting in reversed(later) if waiting and question and waiting.text != question.text}
     return {
         "advice": advice,
@@ -43,10 +43,10 @@ def answer_values(call: Call, advice: Advice, target: Target | None = None) -> d
         "servers": servers_of(advice.judgement.deployment),
         "question": question,
         "later": list(reversed(others.values())),
-        "choices": [(text, {**advice.answers, **question.read(reply)}) for text, reply in (*said, ("Don't know", None))]
+        "choices": [(text, {**advice.answers, **question.read(reply)}) for text, reply in (*options, ("Don't know", None))]
         if question
         else [],
-        "said": FREE_TEXT_ANSWER._replace(label="Or type an answer" if said else FREE_TEXT_ANSWER.label),
+        "said": FREE_TEXT_ANSWER._replace(label="Or type an answer" if options else FREE_TEXT_ANSWER.label),
         "assumptions": with_forms(advice.answer.assumed, advice.judgement.deployment),
         "facts": fact_groups(advice.judgement.deployment, is_saved=bool(target and target.is_saved))
         if advice.answer.kind == VERDICT

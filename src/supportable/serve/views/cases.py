@@ -119,12 +119,12 @@ def _shown(case: CaseFile) -> str:
 def _component_summary(view: CaseFile) -> str:
     """Return a one-line summary of what is recorded about a component."""
     state = view.ledger.state
-    said = [_CAUSE[state.attribution], _REMOVAL.get(state.removal), _WITHOUT.get(state.without)]
-    said += [f"referred to {view.component.vendor}"] if (actions.PROVIDER, view.component.referral) in state.done else []
-    return "; ".join(filter(None, said))
+    parts = [_CAUSE[state.attribution], _REMOVAL.get(state.removal), _WITHOUT.get(state.without)]
+    parts += [f"referred to {view.component.vendor}"] if (actions.PROVIDER, view.component.referral) in state.done else []
+    return "; ".join(filter(None, parts))
 
 
-def _one(call: Call) -> Response:
+def _case_page(call: Call) -> Response:
     case = cases.load(call)
     return show(
         call,
@@ -217,7 +217,7 @@ def _report(call: Call, *, kind: str) -> Response:
     return show_report(call, report, template="case_frame", name=f"{case.id}-{kind}", case=case, shown=_shown(case))
 
 
-_ONE, _RECEIPT = "/cases/{case}", Input("receipt", "Receipt", required=True)
+_CASE_PATH, _RECEIPT = "/cases/{case}", Input("receipt", "Receipt", required=True)
 ROUTES = (
     Route("GET /cases", _list, (_SHOW, PAGE, Input("find", "Find"))),
     Route("POST /cases", _import, (cases.EXPORTED,), body_max=cases.EXPORTED_MAX, back=_list, all_owners=True),
@@ -225,13 +225,20 @@ ROUTES = (
     Route("POST /new-case", _describe, (_WORDS, deployments.NAME, deployments.OWNER), back=_list),
     Route("GET /deployments/{deployment}/new-case", _new),
     Route("POST /deployments/{deployment}/new-case", _open, cases.OPENING, back=_new),
-    Route(f"GET {_ONE}", _one, (Input("recorded", "Entry", "number"),)),
-    Route(f"POST {_ONE}", _add, (entries.KIND, *entries.COMMON_INPUTS, _RECEIPT), kinds=entries.KINDS, body_max=EVIDENCE_MAX, back=_one),
-    Route(f"GET {_ONE}/letter", _letter, letters.TAKES, back=_letter),
-    Route(f"GET {_ONE}/hand-over", _hand_over),
-    Route(f"POST {_ONE}/hand-over", cases.packet, cases.PACKET, needs="read", back=_hand_over),
-    Route(f"POST {_ONE}/export", cases.export, needs="read"),
-    Route(f"GET {_ONE}/ticket", _ticket, (_SYSTEM, *_OWN), back=_hand_over),
-    Route(f"GET {_ONE}/files/{{digest}}", cases.attached),
-    *(Route(f"GET {_ONE}/{kind}", partial(_report, kind=kind), (SAVE,)) for kind in ("conduct", "trials", "courses")),
+    Route(f"GET {_CASE_PATH}", _case_page, (Input("recorded", "Entry", "number"),)),
+    Route(
+        f"POST {_CASE_PATH}",
+        _add,
+        (entries.KIND, *entries.COMMON_INPUTS, _RECEIPT),
+        kinds=entries.KINDS,
+        body_max=EVIDENCE_MAX,
+        back=_case_page,
+    ),
+    Route(f"GET {_CASE_PATH}/letter", _letter, letters.TAKES, back=_letter),
+    Route(f"GET {_CASE_PATH}/hand-over", _hand_over),
+    Route(f"POST {_CASE_PATH}/hand-over", cases.packet, cases.PACKET, needs="read", back=_hand_over),
+    Route(f"POST {_CASE_PATH}/export", cases.export, needs="read"),
+    Route(f"GET {_CASE_PATH}/ticket", _ticket, (_SYSTEM, *_OWN), back=_hand_over),
+    Route(f"GET {_CASE_PATH}/files/{{digest}}", cases.attached),
+    *(Route(f"GET {_CASE_PATH}/{kind}", partial(_report, kind=kind), (SAVE,)) for kind in ("conduct", "trials", "courses")),
 )

@@ -67,7 +67,7 @@ def _folder(stored: SavedDeployment) -> str | None:
     return common_folder(files) if files else None
 
 
-def _one(call: Call, deployment: str = "") -> Response:
+def _deployment_page(call: Call, deployment: str = "") -> Response:
     stored = deployments.load(call, deployment)
     history = deployments.history(call, stored.id)
     called = {row["name"] for row in history}
@@ -105,11 +105,11 @@ def _saving(write: Callable[[Call], SavedDeployment], tab: str = "") -> Handler:
 def _again(call: Call) -> Response:
     """Show the tab of a form again after an error."""
     back = call.sent.get("back")
-    return _TABS[back](call) if isinstance(back, str) and back in _TABS else _one(call)
+    return _TABS[back](call) if isinstance(back, str) and back in _TABS else _deployment_page(call)
 
 
 def _merge_refused(call: Call) -> Response:
-    return _one(call, str(call.sent.get("other", "")))
+    return _deployment_page(call, str(call.sent.get("other", "")))
 
 
 def _evidence(call: Call) -> Response:
@@ -187,7 +187,7 @@ def _plan(call: Call) -> Response:
     report = dict(deployments.plan(call, stored) or {}) if call.given else {}
     left, deployment = json.loads(report.pop(tasks.OPEN_QUESTIONS, "[[], []]")), stored.known.reading.deployment
     values = {
-        "questions": question_forms([OpenQuestion(*asked) for asked in left[0]], deployment, stored.known.nobody_knows),
+        "questions": question_forms([OpenQuestion(*asked) for asked in left[0]], deployment, stored.known.marked_unknown),
         "assumptions": with_forms([Assumption(*entry) for entry in left[1]], deployment),
         "target": _target(stored, "plan"),
         "options": (UNTIL, ORDER),
@@ -216,27 +216,27 @@ def _report(call: Call) -> Response:
 _TABS: dict[str, Handler] = {"evidence": _evidence, "plan": _plan, "history": _history, "waivers": _waivers}
 _BACK = Input("back", "Tab", choices=labelled(list(_TABS)))
 _update = _saving(deployments.update)
-_ONE, _MORE = "/deployments/{deployment}", (FILES, PASTED, *ADDING)
+_DEPLOYMENT_PATH, _MORE = "/deployments/{deployment}", (FILES, PASTED, *ADDING)
 ROUTES = (
     Route("GET /evidence", _new),
     Route("POST /evidence", _create, (FILES, PASTED, NAME, OWNER), body_max=EVIDENCE_MAX, back=_new),
-    Route(f"GET {_ONE}", _one),
-    Route(f"POST {_ONE}", _update, (ANSWERS, FREE_TEXT_ANSWER, FIELD, VALUE, ITEM, _READING, _BACK), back=_again),
-    Route(f"POST {_ONE}/undo", _saving(steps.undo), (steps.STEP, _BACK), back=_again),
-    Route(f"POST {_ONE}/merge", _saving(steps.merge), (steps.OTHER, *_MERGING), back=_merge_refused),
-    Route(f"GET {_ONE}/evidence", _evidence, (_READING,)),
-    Route(f"POST {_ONE}/evidence", _update, _MORE, body_max=EVIDENCE_MAX, back=_evidence),
-    Route(f"GET {_ONE}/history", _history, (PAGE,)),
-    Route(f"GET {_ONE}/waivers", _waivers),
-    Route(f"POST {_ONE}/waivers", _update, _MORE, back=_waivers),
-    Route(f"POST {_ONE}/waivers/new", _saving(steps.add_waiver, "waivers"), (waivers.CLAUSE, *waivers.FORM), back=_waivers),
-    Route(f"GET {_ONE}/waiver-request", _letter, (Input("clause", "Rule", required=True),), back=_waivers),
-    Route(f"GET {_ONE}/edit", _edit),
-    Route(f"POST {_ONE}/edit", _saving(_save_edit), (_WRITTEN, _READING), back=_edit),
-    Route(f"POST {_ONE}/name", _update, (NAME,), back=_edit),
-    Route(f"POST {_ONE}/owner", _set_owner, (OWNER,), back=_edit),
-    Route(f"POST {_ONE}/delete", _delete, (SURE,), back=_edit),
-    Route(f"GET {_ONE}/plan", _plan, (UNTIL, ORDER, SAVE), back=_plan),
-    Route(f"GET {_ONE}/timeline", _timeline, (SAVE,), back=_timeline),
-    Route(f"GET {_ONE}/report", _report, (SAVE,)),
+    Route(f"GET {_DEPLOYMENT_PATH}", _deployment_page),
+    Route(f"POST {_DEPLOYMENT_PATH}", _update, (ANSWERS, FREE_TEXT_ANSWER, FIELD, VALUE, ITEM, _READING, _BACK), back=_again),
+    Route(f"POST {_DEPLOYMENT_PATH}/undo", _saving(steps.undo), (steps.STEP, _BACK), back=_again),
+    Route(f"POST {_DEPLOYMENT_PATH}/merge", _saving(steps.merge), (steps.OTHER, *_MERGING), back=_merge_refused),
+    Route(f"GET {_DEPLOYMENT_PATH}/evidence", _evidence, (_READING,)),
+    Route(f"POST {_DEPLOYMENT_PATH}/evidence", _update, _MORE, body_max=EVIDENCE_MAX, back=_evidence),
+    Route(f"GET {_DEPLOYMENT_PATH}/history", _history, (PAGE,)),
+    Route(f"GET {_DEPLOYMENT_PATH}/waivers", _waivers),
+    Route(f"POST {_DEPLOYMENT_PATH}/waivers", _update, _MORE, back=_waivers),
+    Route(f"POST {_DEPLOYMENT_PATH}/waivers/new", _saving(steps.add_waiver, "waivers"), (waivers.CLAUSE, *waivers.FORM), back=_waivers),
+    Route(f"GET {_DEPLOYMENT_PATH}/waiver-request", _letter, (Input("clause", "Rule", required=True),), back=_waivers),
+    Route(f"GET {_DEPLOYMENT_PATH}/edit", _edit),
+    Route(f"POST {_DEPLOYMENT_PATH}/edit", _saving(_save_edit), (_WRITTEN, _READING), back=_edit),
+    Route(f"POST {_DEPLOYMENT_PATH}/name", _update, (NAME,), back=_edit),
+    Route(f"POST {_DEPLOYMENT_PATH}/owner", _set_owner, (OWNER,), back=_edit),
+    Route(f"POST {_DEPLOYMENT_PATH}/delete", _delete, (SURE,), back=_edit),
+    Route(f"GET {_DEPLOYMENT_PATH}/plan", _plan, (UNTIL, ORDER, SAVE), back=_plan),
+    Route(f"GET {_DEPLOYMENT_PATH}/timeline", _timeline, (SAVE,), back=_timeline),
+    Route(f"GET {_DEPLOYMENT_PATH}/report", _report, (SAVE,)),
 )

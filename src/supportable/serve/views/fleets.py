@@ -139,7 +139,7 @@ def _report(call: Call, *, kind: str) -> Response:
     )
 
 
-_ONE = "/fleets/{fleet}"
+_FLEET_PATH = "/fleets/{fleet}"
 _REPORTS: dict[str, Handler] = {
     "": _answer,
     "/forecast": _forecast,
@@ -149,10 +149,10 @@ _REPORTS: dict[str, Handler] = {
 ROUTES = (
     Route("GET /fleets", _list, all_owners=True),
     Route("POST /fleets", _create, _NEW, body_max=EXPORT_MAX, back=_list, all_owners=True),
-    Route(f"GET {_ONE}/mapping", _mapping),
-    Route(f"POST {_ONE}/mapping", _save_mapping, (MAPPING, Input("state", "State")), back=_mapping),
-    Route(f"GET {_ONE}/files", _files),
-    Route(f"POST {_ONE}/files", _replace, (EXPORT, CLUSTERS), body_max=EXPORT_MAX, back=_files),
-    Route(f"POST {_ONE}/delete", _delete, (SURE,), back=_files),
-    *(Route(f"GET {_ONE}{path}", page, (SAVE, UNTIL), back=page) for path, page in _REPORTS.items()),
+    Route(f"GET {_FLEET_PATH}/mapping", _mapping),
+    Route(f"POST {_FLEET_PATH}/mapping", _save_mapping, (MAPPING, Input("state", "State")), back=_mapping),
+    Route(f"GET {_FLEET_PATH}/files", _files),
+    Route(f"POST {_FLEET_PATH}/files", _replace, (EXPORT, CLUSTERS), body_max=EXPORT_MAX, back=_files),
+    Route(f"POST {_FLEET_PATH}/delete", _delete, (SURE,), back=_files),
+    *(Route(f"GET {_FLEET_PATH}{path}", page, (SAVE, UNTIL), back=page) for path, page in _REPORTS.items()),
 )

@@ -89,12 +89,12 @@ def _read(text: str) -> dict[str, Any]:
 
 def settings_of(fleet: Fleet) -> list[Setting]:
     """Return all fields of the form, each with its current value in the mapping."""
-    mapping, columns = _read(fleet.mapping), fleet.looks["columns"]
+    mapping, columns = _read(fleet.mapping), fleet.profile["columns"]
     found = [
         *_rows(mapping, columns),
         *_clusters(mapping, fleet),
-        *_offers(mapping, fleet.looks["proposed"]),
-        *list(_names(mapping, fleet.looks["proposed"]))[:NAMES_SHOWN],
+        *_offers(mapping, fleet.profile["proposed"]),
+        *list(_names(mapping, fleet.profile["proposed"]))[:NAMES_SHOWN],
         *_columns(mapping, columns),
         *_another(columns),
     ]
@@ -104,7 +104,7 @@ def settings_of(fleet: Fleet) -> list[Setting]:
 def preview_of(fleet: Fleet) -> Mapping[str, Any] | None:
     """Return the clusters that the mapping's key forms from the first rows, or `None` if it groups no rows."""
     key = _read(fleet.mapping).get("key")
-    return next((preview for preview in fleet.looks.get("previews", ()) if preview["key"] in (key, [key])), None)
+    return next((preview for preview in fleet.profile.get("previews", ()) if preview["key"] in (key, [key])), None)
 
 
 def _chosen(title: str, now: Any, *, options: Mapping[str, tuple[str, Any]], about: str = "") -> tuple[Input, dict[str, Any]]:
@@ -128,7 +128,7 @@ def _rows(mapping: Mapping[str, Any], columns: Mapping[str, Any]) -> Iterator[Se
 
 
 def _clusters(mapping: Mapping[str, Any], fleet: Fleet) -> Iterator[Setting]:
-    named = {f"c{number}": (name, _Quoted(name)) for number, name in enumerate(fleet.looks.get("clusters", ()))}
+    named = {f"c{number}": (name, _Quoted(name)) for number, name in enumerate(fleet.profile.get("clusters", ()))}
     for key, what in (("node", "machine"), ("cluster", "cluster")) if named else ():
         title = f"The column of {fleet.files['clusters'][0]} that names the {what}"
         field, puts = _chosen(title, (mapping.get("clusters") or {}).get(key), options={"-": ("not used", None), **named})

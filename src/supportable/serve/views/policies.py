@@ -42,7 +42,7 @@ def _all(call: Call) -> Response:
     return show(call, "policies", policies=policies, words=words, answer=listed, link=_in_console, **found)
 
 
-def _one(call: Call) -> Response:
+def _policy_page(call: Call) -> Response:
     policies = call.console.policies
     if call.part("pack") not in policies.packs:
         raise not_found("policy")
@@ -61,4 +61,4 @@ def site_files(policies: Policies, today: str = "") -> dict[str, bytes]:
     }
 
 
-ROUTES = (Route("GET /policies", _all, (SEARCH,)), Route("GET /policies/{pack}", _one))
+ROUTES = (Route("GET /policies", _all, (SEARCH,)), Route("GET /policies/{pack}", _policy_page))

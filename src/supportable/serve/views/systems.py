@@ -96,7 +96,7 @@ def _deployments(call: Call) -> Response:
     return show(call, "deployments", rows=rows, found=found, counts=counts, chosen=chosen, narrow=_NARROW, given=call.given, **values)
 
 
-def _one(call: Call) -> Response:
+def _system_page(call: Call) -> Response:
     system = systems.load(call)
     if system.deployment:
         return go_to("deployments", system.deployment)
@@ -105,7 +105,7 @@ def _one(call: Call) -> Response:
     own = systems.selected(call, {"fleet": system.fleet})._replace(ids=(system.id,))
     history = changes.changes(call.database, own, limit=overview.SHOWN)
     about = {"export": known.reading.read[0][0], "history": history}
-    return show(call, "system", **values, **about, row=system, saved_as=systems.kept_as(call, system))
+    return show(call, "system", **values, **about, row=system, saved_as=systems.saved_as(call, system))
 
 
 def _plan(call: Call) -> Response:
@@ -146,12 +146,12 @@ def _calendar(call: Call) -> Response:
 
 
 _NARROW = (Input("name", "Name", most=200), STATUS._replace(choices={"": "any", **STATUSES}, help=""))
-_ONE = "/systems/{system}"
+_SYSTEM_PATH = "/systems/{system}"
 ROUTES = (
     Route("GET /systems", _table, (*FILTER, AFTER, _SAVE)),
-    Route(f"GET {_ONE}", _one),
-    Route(f"POST {_ONE}", _save_as_deployment, (_THEN,), back=_one),
-    Route(f"GET {_ONE}/plan", _plan, (UNTIL, ORDER, SAVE), back=_plan),
+    Route(f"GET {_SYSTEM_PATH}", _system_page),
+    Route(f"POST {_SYSTEM_PATH}", _save_as_deployment, (_THEN,), back=_system_page),
+    Route(f"GET {_SYSTEM_PATH}/plan", _plan, (UNTIL, ORDER, SAVE), back=_plan),
     Route("GET /changes", _changes, (OWNER, FLEET, CHANGE, RUN, AFTER)),
     Route("GET /deployments", _deployments, (*_NARROW, PAGE)),
     Route("GET /calendar", _calendar, (SAVE, OWNER, FLEET)),

@@ -142,8 +142,8 @@ def address(*parts: object, **query: object) -> str:
     >>> address("cases", "a/b 1", after="", late=True)
     '/cases/a%2Fb%201?late=True'
     """
-    asked = urlencode({name: value for name, value in query.items() if value})
-    return "/" + "/".join(quote(str(part), safe="") for part in parts) + (f"?{asked}" if asked else "")
+    query_string = urlencode({name: value for name, value in query.items() if value})
+    return "/" + "/".join(quote(str(part), safe="") for part in parts) + (f"?{query_string}" if query_string else "")
 
 
 def download(content: str | bytes, name: str) -> Response:

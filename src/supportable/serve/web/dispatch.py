@@ -158,7 +158,7 @@ def _once(request: Request, sent: Mapping[str, Any], *, who: Who) -> replies.Ide
         name: [(item.name, item.digest) if isinstance(item, Upload) else item for item in value] if isinstance(value, list) else value
         for name, value in sent.items()
     }
-    asked = sha256(json.dumps([request.method, request.scope["path"], plain], sort_keys=True).encode()).hexdigest()
+    request_digest = sha256(json.dumps([request.method, request.scope["path"], plain], sort_keys=True).encode()).hexdigest()
     # Nobody gets a reply that was made for another person, or for other owners. No header can contain the line break.
     space = f"{json.dumps([who.account, who.owners])}\n" if who.account or who.owners is not None else ""
-    return replies.IdempotencyKey(who.tenant, space + (key or asked), asked)
+    return replies.IdempotencyKey(who.tenant, space + (key or request_digest), request_digest)

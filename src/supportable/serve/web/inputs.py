@@ -103,7 +103,7 @@ def _number(sent: Any, field: Input) -> int:
     return int(sent)
 
 
-def _flag(sent: Any, _one: Input) -> bool:
+def _flag(sent: Any, _input: Input) -> bool:
     if str(sent).lower() not in ("true", "false"):
         raise UsageError("the value must be true or false")
     return str(sent).lower() == "true"

@@ -30,7 +30,7 @@ def renew_fleet(fleet: sources.StoredFleet, question: Question, policy: str, how
     from supportable.fleet.engines.derived import with_derived
 
     asked, packs = write_fleet_files(fleet, question), compiled_packs(question)
-    answering, endings = judging.answering_for(asked, packs, each=True), EndOfSupportCounter(packs, question.as_of, question.known)
+    answering, endings = judging.answering_for(asked, packs, list_each=True), EndOfSupportCounter(packs, question.as_of, question.known)
     assert answering is not None
     systems: list[JudgedSystem] = []
     examples: dict[int, tuple[Deployment, list[Ending]]] = {}

@@ -63,7 +63,7 @@ def _lines_of(plan: ConfigurationPlan) -> Iterator[tuple[str, ...]]:
         yield "due", task.by or ""
         yield "job", task.by or "", *dict.fromkeys(step.title for step in task.steps)
     if plan.outcome == "no way":
-        yield "walls", " ".join(plan.walls) or "Rules that cannot be met together."
+        yield "walls", " ".join(plan.obstacles) or "Rules that cannot be met together."
     for name in ("short", "offers", "asks"):
         yield from ((name, text) for text in getattr(plan, name))
 

@@ -44,8 +44,8 @@ def plan(reading: Reading, question: Question, *, until: str, path: bool) -> Rep
         raise SupportableError(f"{error.headline}\n{error.message}", None, error.hint) from None
     report = {form: make.render(planned, form) for form in ("html", "json")}
     if planned.advice is not None:
-        asked = [[entry["text"], entry["fields"], entry["how"]] for entry in json.loads(report["json"])["advice"]["questions"]]
-        report[OPEN_QUESTIONS] = json.dumps([asked, [entry._replace(value=None) for entry in planned.advice.last.assumed]])
+        questions = [[entry["text"], entry["fields"], entry["how"]] for entry in json.loads(report["json"])["advice"]["questions"]]
+        report[OPEN_QUESTIONS] = json.dumps([questions, [entry._replace(value=None) for entry in planned.advice.last.assumed]])
     return report
 
 
