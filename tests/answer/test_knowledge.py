@@ -140,7 +140,7 @@ def test_a_fact_that_a_vendor_rules_out_is_never_supported(system, workload, fac
 
 def test_a_count_is_asked_for_in_a_sentence_of_its_own():
     """Putting "How many" before a field's description would be ungrammatical."""
-    assert [field for field in FIELDS if not FIELDS[field].question and question_of(field).startswith(("How many", "Please say"))] == []
+    assert [field for field in FIELDS if not FIELDS[field].question and question_of(field).startswith(("How many", "Please specify"))] == []
 
 
 @pytest.mark.parametrize("host", [2016, 2019, 2022, 2025])

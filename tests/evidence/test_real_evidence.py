@@ -32,7 +32,7 @@ def test_every_file_is_read_or_listed_with_a_reason(file):
     reading = read_evidence([file])
 
     assert len(reading.read) + len(reading.unread) == 1
-    assert all(skipped.reason and "defect" not in skipped.reason for skipped in reading.unread)
+    assert all(skipped.reason and "report this as a bug" not in skipped.reason for skipped in reading.unread)
     assert time.monotonic() - started < 30
 
 

@@ -226,7 +226,7 @@ def test_text_and_page_begin_today_and_the_past_is_optional(tmp_path, capsys):
     shown, _, folded = make.render(found, "html").partition("<details")
     for text in (make.render(found, "text", 400), shown.partition("<main>")[2]):
         assert text.index(headline) < text.index("18 December 2026 to 31 May 2032") and "2022" not in text
-        assert "not known yet" not in text
+        assert "undecided: " not in text
     assert "Until 17 May 2022" in folded
     assert "Until 17 May 2022" in make.render(found, "html", past=True).partition("<details")[0]
     assert json.loads(make.render(found, "json"))["answers"][0]["until"] == "2022-05-17"

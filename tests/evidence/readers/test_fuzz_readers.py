@@ -116,7 +116,7 @@ def test_a_truncated_sample_is_read_or_has_a_reason(module: str, name: str, data
         file.write_bytes(data[: len(data) * part // 8])
         found = gather([tmp_path])
         assert len(found.read) + len(found.unread) == 1
-        assert all(skipped.reason and "defect" not in skipped.reason for skipped in found.unread)
+        assert all(skipped.reason and "report this as a bug" not in skipped.reason for skipped in found.unread)
 
 
 FILLERS = [b" ", b"\n", b"(", b"{", b'"', b"a", b"a: b\n", b"<a>", b"\\", b"a ", b"Stack: a\n", b"include ", b"node:a|name=a\n"]
