@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from enum import IntEnum
 
 from supportable.answer.consistent_defaults import WithDefaults, assumed_fields
 from supportable.answer.context import Context, are_hosts
+from supportable.answer.defaults import derived_defaults
 from supportable.answer.evaluator import Evaluator
 from supportable.answer.parts import Assumption
 from supportable.answer.required_questions import Judged, is_life_cycle
@@ -40,12 +41,14 @@ class Weight(IntEnum):
     LIMITS_SUPPORT = 2
     DECIDES_WHICH_RULES_APPLY = 3
     READ_BY_NO_RULE = 4
+    DERIVED = 5
 
 
 def assumptions(context: Context, settled: WithDefaults, strict: Sequence[Judged], *, answered: set[str]) -> tuple[Assumption, ...]:
     """Return one assumption per wording and value. `answered` are the fields that a passing clause reads."""
-    entries = settled.supposed.entries
-    weights = _weights(context, settled, strict)
+    derived = derived_defaults(context.known)
+    entries = {**settled.supposed.entries, **derived}
+    weights = _weights(context, settled, strict) | dict.fromkeys(derived, Weight.DERIVED)
     for name in ALWAYS_NAMED:
         if name in entries:
             weights.setdefault(name, Weight.DECIDES_WHICH_RULES_APPLY)
@@ -55,15 +58,15 @@ def assumptions(context: Context, settled: WithDefaults, strict: Sequence[Judged
         weights |= {name: Weight.READ_BY_NO_RULE for name in unnamed - answered if entries[name].values[name] is not AS_REQUIRED}
     # Assumptions about supplied evidence come first, because the user expects it to have been read.
     ordered = sorted((name for name in entries if name in weights), key=lambda name: ("{" not in entries[name].says, weights[name]))
-    listed = _listed(ordered, settled, context.known)
+    listed = _listed(ordered, entries, context.known)
     nodes = [_ALL_NODES] if settled.supposed.nodes and "nodes" in weights else []
     return (*listed, *nodes, *assume_released(strict, unnamed))
 
 
-def _listed(fields: Sequence[str], settled: WithDefaults, known: Deployment) -> Iterator[Assumption]:
+def _listed(fields: Sequence[str], entries: Mapping[str, Default], known: Deployment) -> Iterator[Assumption]:
     together: dict[tuple[str, object], tuple[Default, list[str]]] = {}
     for field in fields:
-        entry = settled.supposed.entries[field]
+        entry = entries[field]
         together.setdefault((entry.says, next(iter(entry.usual(field)), None)), (entry, []))[1].append(field)
     for (says, value), (entry, names) in together.items():
         text = _with_values(says, known) + " (except as stated)" * _is_contradicted(entry, known)

@@ -10,6 +10,7 @@ from collections.abc import Collection, Mapping, Sequence
 
 from supportable.answer.identical_nodes import CollapsedNodes, keeping_count, with_derived
 from supportable.facts.deployment import Deployment, Item, Listing, Values, deployment_of, values_of
+from supportable.facts.derived import is_derived
 from supportable.facts.fact import ABSENT, Absent, Fact, Known, Source, Unknown, Value, _Absent
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.facts.scopes import fits
@@ -59,6 +60,23 @@ def doubted(known: Deployment) -> dict[str, Default]:
         for values in around:
             if (not entry.builds or has_build(entry.builds, values)) and fits(entry.when, values):
                 found |= {name: entry for name in entry.ask_for if not (entry.builds and is_shown_current(name, values))}
+    return found
+
+
+@per_catalogue
+def _listed_if_derived() -> list[Default]:
+    return [entry for entry in defaults() if entry.list_if_derived]
+
+
+def derived_defaults(known: Deployment) -> dict[str, Default]:
+    """Return the derived fields that count as assumptions, each with the entry that says so."""
+    nodes = known.listing("nodes").items
+    around = [{**known.values, **node.values} for node in nodes] or [known.values]
+    found: dict[str, Default] = {}
+    for entry in _listed_if_derived():
+        if any(fits(entry.when, values) for values in around):
+            facts = ((name, owner.facts[name]) for owner in (known, *nodes) for name in entry.values if name in owner.facts)
+            found = {name: entry for name, fact in facts if is_derived(name, fact)} | found
     return found
 
 

@@ -27,7 +27,9 @@ _VERSIONS: dict[str, Any] = {"when": _CONDITION, "fields": _TEXTS, "ranges": _en
 
 TABLE_SCHEMAS: dict[str, Any] = {
     "involved": _CONDITION,
-    "defaults": _entries("says why source", "question if_so", "ask_for builds", "admits_exceptions", assume=_FACTS, **_RANKED),
+    "defaults": _entries(
+        "says why source", "question if_so", "ask_for builds", "admits_exceptions list_if_derived", assume=_FACTS, **_RANKED
+    ),
     "fewest_nodes": _entries("nodes", "one_for_each", nodes=_NUMBER, when=_CONDITION),
     "current_builds": _entries("fields ranges shows source", shows=_TEXTS, **_VERSIONS),
     "known_releases": _entries("fields ranges name newest source", **_VERSIONS),

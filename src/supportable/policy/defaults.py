@@ -32,7 +32,8 @@ class Default(NamedTuple):
     With a `question`, the assumption is often wrong and affects support: it is asked, and the headline says `if_so`.
     `admits_exceptions`: `says` remains true if one of the fields has another stated value. `ask_for`: fields that no default may assume
     where `when` holds, because other facts contradict the usual value. With `builds`, that applies only if one of those fields has a
-    build that `current_builds` does not list as current.
+    build that `current_builds` does not list as current. `list_if_derived`: the assumption is also listed where a value was derived,
+    because a deployment can depart from the design that the value follows from.
     """
 
     says: str
@@ -47,6 +48,7 @@ class Default(NamedTuple):
     place: Place
     ask_for: tuple[str, ...] = ()
     builds: tuple[str, ...] = ()
+    list_if_derived: bool = False
 
     def usual(self, field: str) -> tuple[Value | _Absent, ...]:
         """Return the usual values of a field; none where any value will do that the clauses accept."""

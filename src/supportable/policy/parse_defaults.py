@@ -15,7 +15,20 @@ from supportable.policy.parse_values import flag_of, optional_text, text_of, tex
 from supportable.policy.parse_versions import version_fields
 
 RANGE_MAX = 10_000
-_KEYS = ("says", "when", "assume", "ask_for", "builds", "admits_exceptions", "question", "if_so", "why", "source", "rank")
+_KEYS = (
+    "says",
+    "when",
+    "assume",
+    "ask_for",
+    "builds",
+    "admits_exceptions",
+    "list_if_derived",
+    "question",
+    "if_so",
+    "why",
+    "source",
+    "rank",
+)
 
 
 def parse_defaults(file: Table, problems: Problems) -> list[Default]:
@@ -41,6 +54,7 @@ def _default(entry: Table, problems: Problems) -> Default:
         question=question,
         if_so=if_so,
         admits_exceptions=flag_of(entry, "admits_exceptions", problems),
+        list_if_derived=flag_of(entry, "list_if_derived", problems),
         rank=number_of(entry, "rank", problems),
         place=entry.place,
         ask_for=tuple(name for name in doubted if is_field(name, place_of(entry, "ask_for"), problems)),

@@ -204,9 +204,10 @@ defaults:
     source: product behaviour; latency by our estimate
     rank: 200
 
-  - says: no Cluster Shared Volumes in the database availability group
+  - says: no shared or pooled disks in the database availability group
     when: {workload.product: exchange-server, workload.release: {at_least: "2010"}, cluster.service: mscs}
-    assume: {cluster.shared_volumes: false, cluster.shared_storage: none}
+    assume: {cluster.shared_volumes: false, cluster.shared_storage: none, cluster.storage_spaces_direct: false, cluster.san_in_pool: false}
+    list_if_derived: true
     why: Its cluster has no disks, unless third-party replication adds them.
     source: Microsoft, Plan for high availability and site resilience, Storage requirements
     rank: 200

@@ -94,6 +94,14 @@ defaults:
     source: Failover cluster instances with SQL Server on Azure Virtual Machines, Storage
     rank: 210
 
+  - says: the replicas share no disks
+    when: {workload.topology: availability-group, nodes.virtual: true}
+    assume: {cluster.shared_storage: none}
+    list_if_derived: true
+    why: Each replica has its own disks, but some clusters add a shared one as a witness or for fencing.
+    source: our estimate
+    rank: 210
+
   - says: the virtual machines share disks
     when: {workload.topology: failover-cluster-instance, cluster.service: mscs, nodes.virtual: true}
     assume: {cluster.shared_storage: as-required, replication.mechanism: [none, third-party]}
