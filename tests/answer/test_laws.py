@@ -47,6 +47,36 @@ def test_what_left_out_makes_the_answer_better_is_named(answer, facts):
             assert named & {field, *followed}, (field, whole.status, less.status)
 
 
+@pytest.mark.parametrize(
+    ("system", "field", "value"),
+    [
+        (SYSTEMS["exchange-se"], "cluster.shared_storage", "vmdk-multi-writer"),
+        (SYSTEMS["exchange-se"], "cluster.storage_spaces_direct", True),
+        (SYSTEMS["exchange-se"], "cluster.san_in_pool", True),
+        (SYSTEMS["sql-2022"] | {"workload.topology": "availability-group", "nodes.cloud": "azure"}, "cluster.shared_storage", "nfs"),
+    ],
+)
+def test_a_derived_fact_that_a_deployment_can_depart_from_is_listed(answer, system, field, value):
+    """The topology implies that no disks are shared. That is listed as an assumption until it is stated."""
+
+    def assumed(facts):
+        return {name for entry in answer(facts)[0].assumed for name in entry.fields}
+
+    assert answer(system)[0].status == "supported" != answer(system | {field: value})[0].status
+    assert field in assumed(system) - assumed(system | {field: deployment(system).values[field]})
+
+
+@pytest.mark.parametrize(
+    ("system", "vendor", "question"),
+    [("sles", "red-hat", "Does Red Hat support this on SLES 15?"), ("rhel", "suse", "Does SUSE support this on RHEL 9?")],
+)
+def test_a_selected_vendor_that_is_not_involved_supports_nothing(answer, system, vendor, question):
+    """None of its rules applies, and silence is not support."""
+    found, _ = answer(SYSTEMS[system], (vendor,))
+
+    assert (found.status, found.not_covered) == ("not-covered", (question,))
+
+
 @settings(max_examples=80)
 @given(facts=systems())
 def test_an_answer_agrees_with_itself(answer, facts):

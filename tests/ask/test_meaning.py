@@ -225,3 +225,24 @@ PARTS = (
 def test_any_order_of_such_words_is_read(text):
     """No error, and a day is one that the calendar has."""
     assert len(parse(text, DAY).day) in (0, len(DAY))
+
+
+@pytest.mark.parametrize(
+    ("words", "status", "in_headline"),
+    [
+        ("Does Red Hat support SQL 2022 AG on SLES", "not-covered", "Does Red Hat support this on SLES?"),
+        ("Is Pacemaker on Debian supported by Red Hat?", "not-covered", "Does Red Hat support this on Debian?"),
+        ("Does SUSE support SQL 2022 AG on RHEL 9", "not-covered", "Does SUSE support this on RHEL 9?"),
+        ("Does Microsoft support Pacemaker on RHEL 9?", "not-covered", "Does Microsoft support this on RHEL 9?"),
+        ("Does Microsoft support SQL 2022 AG on Ubuntu", "supported", "Ubuntu 22.04"),
+        ("Does Red Hat support SQL 2022 AG?", "supported", "RHEL 8 or 9"),
+        ("SQL 2022 AG on RHEL or SLES", "open", "supported with RHEL; undecided with SLES"),
+        ("SQL 2022 AG on RHEL or Ubuntu", "supported", "RHEL or Ubuntu"),
+        ("Red Hat cluster, RHEL 9 or SLES", "open", "not a verdict"),
+    ],
+)
+def test_an_operating_system_that_is_named_is_never_dropped(words, status, in_headline):
+    """A vendor's name stands for its system only if no other is named, and one vendor's yes is not that of another."""
+    found = answer(words)
+
+    assert found.status == status and in_headline in found.headline

@@ -31,6 +31,7 @@ class Context(NamedTuple):
     A waived clause lowers the level only to what its waiver grants. `system_elsewhere` is true if the operating system's vendor was not
     selected or the nodes have none. `read_by` are the readers that read a file completely, `looked_for` the documents that any pack knows
     to be missing, `read_on` the latest retrieval date of a document, and `unsigned` the packs installed by an unsigned update.
+    `uninvolved` are the selected vendors, if none of them is involved and the operating system is another vendor's.
     """
 
     known: Deployment
@@ -43,6 +44,7 @@ class Context(NamedTuple):
     looked_for: tuple[LookedFor, ...] = ()
     read_on: str = ""
     unsigned: tuple[str, ...] = ()
+    uninvolved: tuple[str, ...] = ()
 
     def run(self, deployment: Deployment) -> list[Judged]:
         """Return the outcome of every clause that may apply to a deployment."""
@@ -158,12 +160,14 @@ def _context(
     involved = tuple(issuer for issuer in issuers if issuer in (running if issuer in involved_issuers() else applying))
     topic_packs = list(_on_topics([pack for pack in packs if pack.pack.issuer not in involved], known)) if topics_of(known) else []
     opened = [pack for issuer in involved for pack in packs if pack.pack.issuer == issuer and pack.skipped is None]
+    system_elsewhere = bool(makers) and makers.isdisjoint(issuers)
     return Context(
         known=known,
         involved=tuple(dict.fromkeys((*involved, *(compiled.pack.issuer for compiled in topic_packs)))),
         packs=tuple(waive(compiled, waivers) for compiled in (*opened, *topic_packs)),
         waived={waiver.waiver.clause: waiver.waiver for waiver in waivers if waiver.counts},
-        system_elsewhere=bool(makers) and makers.isdisjoint(issuers),
+        system_elsewhere=system_elsewhere,
+        uninvolved=tuple(issuers) if system_elsewhere and not (involved or topic_packs) else (),
         looked_for=tuple(sought for pack in packs for sought in pack.pack.looked_for),
         read_on=max([document.retrieved for compiled in (*opened, *topic_packs) for document in compiled.pack.documents], default=""),
         unsigned=tuple(dict.fromkeys(compiled.pack.id for compiled in (*opened, *topic_packs) if compiled.pack.unsigned)),

@@ -43,7 +43,7 @@ from supportable.answer.questions import IDENTITY, is_known
 from supportable.answer.ranking import QUESTIONS_MAX, ranked_questions
 from supportable.answer.recommendations import advice_of
 from supportable.answer.required_questions import Judged, is_life_cycle
-from supportable.answer.sentences import day_in_words
+from supportable.answer.sentences import day_in_words, vendor_question
 from supportable.answer.third_party import component_notes
 from supportable.answer.unattributed import with_unattributed
 from supportable.answer.unreleased import only_announced
@@ -174,6 +174,8 @@ def _answer(context: Context, whole: Deployment, *, brief: bool) -> Answer:
         return made._replace(status=LIMITED)
     if perhaps:
         return made._replace(status=OPEN, until=None, ends=None)
+    if context.uninvolved:
+        return made._replace(status=NOT_COVERED, not_covered=(vendor_question(context.uninvolved, context.known),))
     if found.not_covered:
         made = made._replace(status=NOT_COVERED, not_covered=found.not_covered)
         return (

@@ -149,6 +149,13 @@ def support_question(field: str, value: Value | _Absent) -> str:
     return f"Is it supported with {name}{' as' if what.startswith('the ') else ''} {what.partition(', in ')[0]}?"
 
 
+def vendor_question(issuers: Iterable[str], deployment: Deployment) -> str:
+    """Return the question to put to vendors that have no product in a deployment."""
+    releases = dict.fromkeys(node.values.get("nodes.os.release", ABSENT) for node in deployment.listing("nodes").items)
+    systems = [name_of("nodes.os.release", release) for release in releases if release is not ABSENT]
+    return f"Does {joined([issuer_name(issuer) for issuer in issuers], 'or')} support this{f' on {joined(systems)}' if systems else ''}?"
+
+
 def question_of(field: str) -> str:
     """Return a question for a fact by its meaning.
 

@@ -44,6 +44,14 @@ def of_alternatives(by_name: Mapping[str, Answer]) -> Answer:
     return whole._replace(status=OPEN, headline=f"It depends: {statuses}", until=None, ends=None)
 
 
+def on_families(answer: Answer, releases: Sequence[str]) -> Answer:
+    """Make a "supported" answer for several operating systems, each given by one of its releases, name all of them first."""
+    if answer.status != SUPPORTED or len(releases) < 2:
+        return answer
+    names = joined([family_name(_SYSTEM, family_of(release, _SYSTEM)) for release in releases], "or")
+    return answer._replace(assumed=(_only(_SYSTEM, names), *answer.assumed))
+
+
 def of_candidates(field: str, by_name: Mapping[str, Answer], unanswered: Answer) -> Answer:
     """Combine the answers for the usual values of an unstated field. A "supported" answer names the values it holds for."""
     if any(answer.status in REFUSED for answer in by_name.values()):

@@ -11,6 +11,7 @@ from supportable.answer.topics import condition
 from supportable.ask.conflicts import Resolved, Resolver
 from supportable.ask.implied import Candidates, implied_by
 from supportable.ask.matching import Fields
+from supportable.ask.normalising import family_name
 from supportable.ask.phrase_index import phrases_for
 from supportable.ask.posts import asks, clean_post, sentence_places
 from supportable.ask.spelling import correct_typos, typos_in
@@ -30,6 +31,8 @@ from supportable.search.query import TEXT_MAX
 
 NODES_MAX = 200
 """Three times any vendor's limit. A larger number is not read as a node count, because every release tried would copy the nodes."""
+
+_SYSTEM = "nodes.os.release"
 
 _Seen = Observation | Listed | Words
 
@@ -95,7 +98,7 @@ def parse(words: str, today: str = "") -> Parsed:
     )
     cut = (f"everything after {TEXT_MAX:,} characters",) if words[TEXT_MAX:].strip() else ()
     resolved = resolver.systems()
-    made = [_system(read, system, cut) for system in resolved]
+    made = [_system(own, labelled, cut) for system in resolved for own, labelled in _by_family(read, system)]
     left_out = tuple(read.written(*span) for span in (*read.skipped, *resolved[0].left_out))
     passed_over = made[0][1].passed_over
     remarks += [Interpretation(part, "about another system and was not checked", {}) for part in left_out]
@@ -107,6 +110,17 @@ def parse(words: str, today: str = "") -> Parsed:
 def deployment_of_words(words: str) -> Deployment:
     """Return the deployment that a question describes."""
     return parse(words).deployment
+
+
+def _by_family(read: Statements, system: Resolved) -> Iterator[tuple[Statements, Resolved]]:
+    """Yield a system for each of several operating systems that are named without a release, so that each gets its answer."""
+    families = read.families.get(_SYSTEM, ())
+    if len(families) < 2 or any(_SYSTEM in facts for own in system.found for facts in (own.fields, own.implied, *own.differ)):
+        yield read, system
+        return
+    for family in families:
+        label = (*system.label, family_name(_SYSTEM, family_of(family[-1], _SYSTEM)))
+        yield read._replace(families={**read.families, _SYSTEM: (family,)}), system._replace(label=label)
 
 
 def _system(read: Statements, system: Resolved, cut: tuple[str, ...]) -> tuple[System, Unrecognised]:
@@ -145,7 +159,7 @@ def _system(read: Statements, system: Resolved, cut: tuple[str, ...]) -> tuple[S
         if entry.provided
     )
     alone = [entry.alone for entry, _ in implied.entries if entry.alone is not None]
-    label = "{} ({})".format(*system.label) if len(system.label) > 1 else "".join(system.label)
+    label = f"{system.label[0]} ({', '.join(system.label[1:])})" if len(system.label) > 1 else "".join(system.label)
     made = System(assemble(QUESTION, seen), label, implied.candidates, conditions)
     return made._replace(alone=tuple(clause for clauses in alone for clause in clauses) if alone else None), left
 
@@ -164,7 +178,7 @@ def _are_of_one_family(read: Statements, named: Sequence[Fields]) -> bool:
     """Return whether each family named without a release agrees with the releases that are named."""
     for field, families in read.families.items():
         stated = {family_of(facts[field], field) for facts in named if field in facts}
-        if stated and not stated & {family_of(family[-1], field) for family in families}:
+        if stated and not stated >= {family_of(family[-1], field) for family in families}:
             return False
     return True
 

@@ -10,6 +10,7 @@ from supportable.ask.implied import Candidates, implied_by
 from supportable.ask.matching import Fields, Match, Name, Text
 from supportable.ask.normalising import blanked, named_in, text_of, with_family_names, with_plain_words
 from supportable.ask.phrase_index import phrases_for
+from supportable.ask.vendors import vendors_addressed
 from supportable.evidence.names.parsing import ParsedText, mentions_in
 from supportable.facts.component_tables import products_in
 from supportable.facts.fact import ABSENT, Value, _Absent
@@ -25,7 +26,7 @@ RELEASES = ("workload.release", "nodes.os.release")
 ROUNDS_MAX = 3
 """The number of matching rounds: a phrase may name a product that enables further phrases."""
 
-_TOPOLOGY = "workload.topology"
+_TOPOLOGY, _SYSTEM = "workload.topology", "nodes.os.release"
 
 Span = tuple[int, int]
 
@@ -89,7 +90,7 @@ def statements_in(typed: str) -> Statements:
     found = [*products, *(_stated(phrase, match) for phrase, match in chosen if not phrase.unknown)]
     found += [Statement(name.first, name.last, name.meanings[0], name.implied) for name in named if len(name.meanings) == 1]
     found, undone = _with_denials(sorted(found, key=lambda statement: statement.first), cues, text)
-    families = _families([name for name in named if len(name.meanings) > 1])
+    families = _families([name for name in _without_vendors(named, words, text) if len(name.meanings) > 1])
     doubtful = [(match.taken[0], match.taken[-1] + 1) for phrase, match in chosen if phrase.unknown]
     doubtful += [(name.first, name.last) for name in named if len(name.meanings) > 1 and not _families([name])]
     # A negation that applies to nothing recognised is itself unrecognised.
@@ -200,6 +201,17 @@ def _names_beside(words: str, hidden: Sequence[Span]) -> ParsedText:
     return names._replace(
         mentions=tuple(mention for mention in names.mentions if mention.end not in rests or not rest[mention.start : mention.end].isalpha())
     )
+
+
+def _without_vendors(names: Sequence[Name], words: str, text: Text) -> Sequence[Name]:
+    """Drop the vendors that a question addresses if it also names an operating system. Otherwise a vendor's name stands for its system."""
+    addressed = vendors_addressed(words)
+    others = [
+        name
+        for name in names
+        if _SYSTEM not in name.meanings[0] or (text.tokens[name.first].start, text.tokens[name.last - 1].end) not in addressed
+    ]
+    return others if any(_SYSTEM in name.meanings[0] for name in others) else names
 
 
 def _families(names: Sequence[Name]) -> Candidates:

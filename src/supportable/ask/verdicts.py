@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from itertools import chain
 from textwrap import shorten
 
@@ -10,16 +10,16 @@ from supportable.answer.fails_for_all import with_fact
 from supportable.answer.parts import NOT_COVERED, OPEN, POINT, SUPPORTED, Answer
 from supportable.answer.questions import IDENTITY
 from supportable.answer.sentences import day_in_words, joined
-from supportable.ask.combining import REFUSED, of_alternatives
+from supportable.ask.combining import REFUSED, of_alternatives, on_families
 from supportable.ask.compatible_releases import compatible_releases
 from supportable.ask.life_cycle import life_cycle, longest_support
 from supportable.ask.lookups import most_nodes, product_alone
 from supportable.ask.next_question import rule_waiting_for
 from supportable.ask.reading import Parsed, System
 from supportable.ask.systems import NO_APPLICATION, RELEASE, SYSTEM, TRIED, Engine, without_special_application
-from supportable.evidence.names import issuer_called
+from supportable.ask.vendors import vendors_addressed
+from supportable.evidence.names import issuer_name
 from supportable.evidence.plain_values import Answers, with_answers
-from supportable.facts.patterns import lazy_pattern
 from supportable.policy.compile import Compiled
 from supportable.policy.phrases import END_OF_SUPPORT, MOST_NODES, WHICH
 from supportable.policy.question import Question
@@ -30,10 +30,6 @@ ASIDE_MAX = 50
 """The maximum length at which an ignored part of the question is quoted."""
 
 _IDENTITY = tuple(question.field for question in IDENTITY)
-_ADDRESSED = lazy_pattern(
-    r"(?i)\b(?:does|will|would|did) (\w+(?: \w+)?)(?: \w+)? (?:support|allow)\b"
-    r"|\b(?:supported by|(?:OK|okay|fine) (?:with|for|by)|per|according to) (\w+(?: \w+)?)"
-)
 
 
 def judge_question(parsed: Parsed, packs: Sequence[Compiled], *, question: Question, given: Answers) -> Judgement:
@@ -46,6 +42,15 @@ def judge_question(parsed: Parsed, packs: Sequence[Compiled], *, question: Quest
         own = _of_systems(systems, parsed, Engine(of_issuers(packs, (vendor,)), question))
         if own.status in (SUPPORTED, *REFUSED):
             answer = _with_note(own, f"Not covered by the other vendors' documents: {answer.not_covered[0]}")._replace(about=POINT)
+    elif not answer.findings and answer.involved and (vendor := _uninvolved_vendor(parsed.text, answer, packs)):
+        # The answer of the vendors involved is not that of the vendor who is asked.
+        own = _of_systems(systems, parsed, Engine(of_issuers(packs, (vendor,)), question))
+        if own.status == NOT_COVERED:
+            others = joined([issuer_name(issuer) for issuer in answer.involved])
+            note = f"No product of {issuer_name(vendor)} is known to run there. Ask without naming a vendor to get the answer of {others}."
+            answer = Answer(NOT_COVERED, own.headline, not_covered=own.not_covered, notes=(note,), about=POINT)._replace(
+                understood=answer.understood, not_understood=answer.not_understood
+            )
     if (parsed.passed_over or parsed.left_out) and answer.status == SUPPORTED:
         others = joined(
             [f"`{shorten(words, ASIDE_MAX, placeholder=' ...')}`" for words in parsed.left_out[:3]] or ["some words around the question"]
@@ -59,16 +64,24 @@ def judge_question(parsed: Parsed, packs: Sequence[Compiled], *, question: Quest
     return engine.judged(deployment)._replace(answer=answer._replace(understood=(*answer.understood, *parsed.remarks)))
 
 
-def _addressed(text: str, involved: Sequence[str]) -> str | None:
-    """Return the one vendor whom a question asks."""
-    names = [found[1] or found[2] for found in _ADDRESSED.finditer(text)]
-    asked = {issuer_called(words) for name in names for words in (name, name.split()[0])} & set(involved)
+def _addressed(text: str, vendors: Iterable[str]) -> str | None:
+    """Return the vendor that a question addresses, if it is exactly one of these."""
+    asked = set(vendors_addressed(text).values()).intersection(vendors)
     return asked.pop() if len(asked) == 1 else None
+
+
+def _uninvolved_vendor(text: str, answer: Answer, packs: Sequence[Compiled]) -> str | None:
+    """Return the vendor that a question addresses, if it has no part in the answer."""
+    vendor = _addressed(text, (compiled.pack.issuer for compiled in packs))
+    return None if vendor in answer.involved else vendor
 
 
 def _of_systems(systems: Sequence[System], parsed: Parsed, engine: Engine) -> Answer:
     by_label = {system.label: _of_system(system, parsed, engine) for system in systems}
-    return engine.headed(of_alternatives(by_label)) if len(by_label) > 1 else by_label[systems[0].label]
+    if len(by_label) == 1:
+        return by_label[systems[0].label]
+    families = dict.fromkeys(family for system in systems if len(own := system.candidates.get(SYSTEM, ())) == 1 for family in own)
+    return engine.headed(on_families(of_alternatives(by_label), [family[-1] for family in families]))
 
 
 def _of_system(system: System, parsed: Parsed, engine: Engine) -> Answer:
