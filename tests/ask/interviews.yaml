@@ -47,7 +47,7 @@ rhel-9-in-aws:
   answers: {workload.product: another application, nodes.os.release: RHEL 9.4, cluster.service: Pacemaker, cluster.fencing_enabled: "on, and every node can be fenced", nodes.virtual: AWS, cluster.shared_storage: no shared disks}
 sles-15-sap-hana:
   status: supported
-  answers: {workload.product: SAP HANA, workload.release: "2.0", workload.topology: "HANA system replication, scale-up", nodes.os.release: SLES 15 SP7, cluster.service: Pacemaker, cluster.fencing_enabled: "on, and every node can be fenced", nodes.virtual: physical, workload.hana_scenario: "no, it serves the takeover alone"}
+  answers: {workload.product: SAP HANA, workload.release: "2.0", workload.topology: "HANA system replication, scale-up", nodes.os.release: SLES 15 SP7, cluster.service: Pacemaker, cluster.fencing_enabled: "on, and every node can be fenced", nodes.virtual: physical, workload.hana_scenario: "no, it is used only for takeover"}
 sles-15-watchdog-only:
   status: not-supported
   answers: {workload.product: another application, nodes.os.release: SLES 15 SP6, cluster.service: Pacemaker, cluster.sbd: true, cluster.sbd_devices: watchdog only, nodes.os.edition: SLES, nodes.os.extended_support: "no, none", nodes.virtual: physical}
