@@ -231,7 +231,7 @@ def test_any_order_of_such_words_is_read(text):
     ("words", "status", "in_headline"),
     [
         ("Does Red Hat support SQL 2022 AG on SLES", "not-covered", "Does Red Hat support this on SLES?"),
-        ("Is Pacemaker on Debian supported by Red Hat?", "not-covered", "Does Red Hat support this on Debian?"),
+        ("Is Pacemaker on SLES supported by Red Hat?", "not-covered", "Does Red Hat support this on SLES?"),
         ("Does SUSE support SQL 2022 AG on RHEL 9", "not-covered", "Does SUSE support this on RHEL 9?"),
         ("Does Microsoft support Pacemaker on RHEL 9?", "not-covered", "Does Microsoft support this on RHEL 9?"),
         ("Does Microsoft support SQL 2022 AG on Ubuntu", "supported", "Ubuntu 22.04"),

@@ -42,12 +42,17 @@ def judge_question(parsed: Parsed, packs: Sequence[Compiled], *, question: Quest
         own = _of_systems(systems, parsed, Engine(of_issuers(packs, (vendor,)), question))
         if own.status in (SUPPORTED, *REFUSED):
             answer = _with_note(own, f"Not covered by the other vendors' documents: {answer.not_covered[0]}")._replace(about=POINT)
-    elif not answer.findings and answer.involved and (vendor := _uninvolved_vendor(parsed.text, answer, packs)):
+    elif (
+        answer.status in (SUPPORTED, OPEN)
+        and not answer.findings
+        and answer.involved
+        and (vendor := _uninvolved_vendor(parsed.text, answer, packs))
+    ):
         # The answer of the vendors involved is not that of the vendor who is asked.
         own = _of_systems(systems, parsed, Engine(of_issuers(packs, (vendor,)), question))
         if own.status == NOT_COVERED:
             others = joined([issuer_name(issuer) for issuer in answer.involved])
-            note = f"No product of {issuer_name(vendor)} is known to run there. Ask without naming a vendor to get the answer of {others}."
+            note = f"No rule of {issuer_name(vendor)} is known to apply. Ask without naming a vendor to get the answer of {others}."
             answer = Answer(NOT_COVERED, own.headline, not_covered=own.not_covered, notes=(note,), about=POINT)._replace(
                 understood=answer.understood, not_understood=answer.not_understood
             )
