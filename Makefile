@@ -10,9 +10,9 @@ unexport PYTHONDONTWRITEBYTECODE
 
 demo: $(VENV)/.core
 	@# The date is fixed, because later publications change answers.
-	@$(BIN)/supportable check examples/file-server/today.yaml --as-of 2026-12-18 --exit-zero
+	@$(BIN)/supportable check examples/file-server/today.yaml --as-of 2026-12-26 --exit-zero
 	@echo; echo "The same cluster with fencing on:"; echo
-	@$(BIN)/supportable check examples/file-server/fixed.yaml --as-of 2026-12-18 --exit-zero
+	@$(BIN)/supportable check examples/file-server/fixed.yaml --as-of 2026-12-26 --exit-zero
 	@echo; echo 'Check your own: $(BIN)/supportable ask (interactive), or $(BIN)/supportable ask "2 nodes, RHEL 9, Pacemaker, on VMware"'
 
 quick: style prebuilt

@@ -23,7 +23,7 @@ def test_the_readme_shows_the_real_output_of_its_example(command):
     file = ROOT / "examples" / "file-server" / "today.yaml"
 
     assert typed == file.read_text()
-    assert shown == command("check", file, "--as-of", "2026-12-18", "--known", "2026-12-18", COLUMNS="96").stdout
+    assert shown == command("check", file, "--as-of", "2026-12-26", "--known", "2026-12-26", COLUMNS="96").stdout
 
 
 def test_the_readme_names_the_two_commands_and_the_makefile_has_them():

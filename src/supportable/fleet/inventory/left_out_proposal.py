@@ -27,7 +27,7 @@ def left_out_lines(
     systems = Counter(row[system] for row in rows) if system is not None else Counter()
     desktops = {system or "": {text: count for text, count in systems.most_common() if text and desktop_named(text)}}
     offered = [
-        f"{_rows(words)} of {what}" for words, what in ((gone, "machines that are not in use"), (desktops, "desktops")) if _any(words)
+        f"{_rows(words)} of {what}" for words, what in ((gone, "retired machines"), (desktops, "desktops")) if _any(words)
     ]
     found = [f"# leave_out: {_written({**templates, **gone, **desktops})}   # {'; '.join(offered)}"] if offered else []
     if _any(templates):

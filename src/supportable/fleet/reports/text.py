@@ -78,7 +78,7 @@ def _answers(fleet: FleetCheck, width: int) -> Iterator[str]:
             )
         yield from _more(problems, "problem")
         if problems[0].fix:
-            yield "First action"
+            yield "Most urgent action"
             yield from counted_line(problems[0].deployments, printable(problems[0].fix), width)
     for title, points in open_points(answers) if answers is not None else ():
         yield title

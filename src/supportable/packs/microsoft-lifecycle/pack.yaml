@@ -43,7 +43,7 @@ documents:
     retrieved: "2026-11-25"
     confidence: excerpt
   - id: microsoft-lifecycle-data
-    title: "The data of Microsoft's life-cycle pages: Exchange Server 2003 to 2019, Windows Server 2003 to 2022"
+    title: "Microsoft Lifecycle data: Exchange Server 2003 to 2019, Windows Server 2003 to 2022"
     address: https://github.com/MicrosoftDocs/lifecycle-data-pr.zh-tw/tree/53d8122567385de712198d2aa25da517e26f1fc9
     revision: files dated 2020-07-28 to 2021-11-03
     published: "2020-08-13"

@@ -37,7 +37,7 @@ _SYSTEM = Input("system", "Ticket system", required=True, choices={key: system.n
 _OWN = tuple(Input(name, f"For {system.name}: {what}") for system in ticket_fields.SYSTEMS.values() for name, what in system.needs.items())
 
 _CAUSE = {
-    "unknown": "not recorded as a cause",
+    "unknown": "not known whether it is the cause",
     "suspected": "may be the cause",
     "shown": "believed to be the cause",
     "unrelated": "ruled out",

@@ -141,7 +141,7 @@ defaults:
     when: {nodes.hypervisor: vmware}
     assume: {nodes.hypervisor_version: as-required}
     question: Which version of vSphere is it?
-    if_so: the vendors support this version of vSphere
+    if_so: vSphere is a current version
     why: Old releases of vSphere are common enough to ask.
     source: our estimate
     rank: 120

@@ -12,7 +12,7 @@ clauses:
     requires: {in_matrix: microsoft-lifecycle-data.exchange}
     caps: support-ended
     failed: "Support for {workload.release}[ ({workload.service_pack})] ended[ on {end}]."
-    fix: Move to a supported release of Exchange; if only the service pack is out of support, install the last one.
+    fix: Move to a supported release of Exchange. If the release itself is still supported, install its latest service pack.
     asked:
       - Exchange end of life dates
       - Is Exchange 2010 SP3 still supported?
@@ -100,7 +100,7 @@ clauses:
     requires: {every: {nodes: {any: [{not: {nodes.os.release: [windows-server-2003, windows-server-2003-r2, windows-server-2008, windows-server-2008-r2, windows-server-2012, windows-server-2012-r2, windows-server-2016, windows-server-2019, windows-server-2022]}}, {in_matrix: microsoft-lifecycle-data.windows}]}}}
     caps: product-alone
     failed: "Support for {nodes.os.release}[ on {nodes}] ended[ on {end}]."
-    fix: Upgrade to a supported release of Windows Server; if only the service pack is out of support, install the last one. Until then Microsoft helps only with problems that are specific to the application.
+    fix: Upgrade to a supported release of Windows Server. If the release itself is still supported, install its latest service pack. Until then Microsoft helps only with problems that are specific to the application.
     asked:
       - Microsoft Windows Server EOL dates
       - Is Windows Server 2012 R2 still supported?
