@@ -116,7 +116,7 @@ def test_without_a_terminal_nothing_is_asked(command):
     """A script gets an error with an example, not a question that nobody answers."""
     done = command("ask")
 
-    assert done.returncode == 2 and "nothing was asked" in done.stderr
+    assert done.returncode == 2 and "no question given" in done.stderr
 
 
 @pytest.mark.skipif(sys.platform == "win32", reason="there are no pseudo-terminals on Windows")
@@ -134,7 +134,7 @@ def test_the_command_asks_at_a_terminal(tmp_path):
     os.close(terminal)
 
     assert running.wait(60) == 10
-    assert b"Support for Exchange Server 2019 ended" in said and b"Kept in cluster.yaml" in said
+    assert b"Support for Exchange Server 2019 ended" in said and b"Saved to cluster.yaml" in said
     assert "Exchange Server 2019" in Path(tmp_path / "cluster.yaml").read_text()
 
 

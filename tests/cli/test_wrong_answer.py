@@ -23,7 +23,7 @@ def test_the_file_gives_the_same_answer_and_contains_no_names(command, tmp_path)
     after = command("check", "wrong.yaml", "--quiet", *DAYS, cwd=tmp_path)
 
     assert [name for name in NAMES if name in text.casefold()] == []
-    assert "wrong.yaml: facts and answer without names" in before.stderr
+    assert "without names, to wrong.yaml" in before.stderr
     assert (after.returncode, after.stdout.partition(": ")[2]) == (before.returncode, before.stdout.partition(": ")[2])
     assert after.stdout.partition(": ")[2].strip() in text
 

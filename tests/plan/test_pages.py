@@ -363,7 +363,7 @@ def test_ranges_name_exactly_the_numbers(numbers):
         (["--path", "--out-at-once", "0"], "`0` is not a number of nodes"),
         (["--path", "--out-at-once", "two"], "`two` is not a number of nodes"),
         (["--format", "mermaids"], "`mermaids` is not a format"),
-        (["-o", "out.svg"], "is not clear from its ending"),
+        (["-o", "out.svg"], "cannot tell the format of"),
     ],
 )
 def test_a_usage_error_is_one_sentence_and_a_hint(arguments, message, capsys, monkeypatch, tmp_path):

@@ -161,7 +161,7 @@ def test_what_came_from_evidence_is_never_markup(tmp_path):
         (["--known", "each"], 2, ["`each` is not a date", "each-day"]),
         (["--from", "2012-01-01", "--until", "2011-01-01"], 2, ["is before"]),
         (["--format", "htm"], 2, ["did you mean `html`?"]),
-        (["-o", "out.sarif"], 2, ["is not clear from its ending", ".ics"]),
+        (["-o", "out.sarif"], 2, ["cannot tell the format of", ".ics"]),
         (["--document", "KB81O986"], 2, ["did you mean `KB810986`?"]),
         (["-o", "nowhere/out.html"], 1, ["cannot be written"]),
     ],
