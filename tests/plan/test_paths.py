@@ -6,7 +6,7 @@ import sys
 from pathlib import Path as Folder
 
 import pytest
-from hypothesis import assume, given, settings
+from hypothesis import HealthCheck, assume, given, settings
 from hypothesis import strategies as st
 
 from strategies import DAYS, DOCUMENT, SOURCE, TIERS, VALUES, clause, dates, deployments, packs
@@ -253,7 +253,8 @@ def dated_tables(draw):
     return Pack("p", "issuer", "", "1", TIERS, (document,), found, (table,))
 
 
-@settings(max_examples=40, deadline=None)
+# Most drawn tables do not list the deployment on the first day; Hypothesis keeps drawing to reach the number of examples.
+@settings(max_examples=40, deadline=None, suppress_health_check=[HealthCheck.filter_too_much, HealthCheck.too_slow])
 @given(
     dated_tables(), st.sampled_from(["2007", "2019"]), st.sampled_from(["2019-01-01", *DAYS]), st.sampled_from(["2020-06-01", "2026-01-01"])
 )
