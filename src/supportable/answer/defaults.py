@@ -75,7 +75,8 @@ def derived_defaults(known: Deployment) -> dict[str, Default]:
     found: dict[str, Default] = {}
     for entry in _listed_if_derived():
         if any(fits(entry.when, values) for values in around):
-            facts = ((name, owner.facts[name]) for owner in (known, *nodes) for name in entry.values if name in owner.facts)
+            owned = (known.facts, *(node.facts for node in nodes))
+            facts = ((name, own[name]) for own in owned for name in entry.values if name in own)
             found = {name: entry for name, fact in facts if is_derived(name, fact)} | found
     return found
 
