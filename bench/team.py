@@ -2,7 +2,7 @@
 
     python bench/team.py [NODES [SECONDS [postgresql://...]]]      default: 1000 nodes, due within 540 seconds, on SQLite
 
-A real server runs without a proxy. The nodes form clusters of four, and every report is a node's first, so each adds a reading. Each person
+A real server runs without a proxy. The nodes form clusters of two, and every report is a node's first, so each adds a reading. Each person
 opens a page every five seconds on average. A page's time counts from when it was due, so that a slow server does not reduce its own load.
 It is divided by the median for the same page on the idle server afterwards. The bundles come from the tests' mock SAP HANA node.
 """
@@ -21,18 +21,17 @@ from threading import Event
 sys.path.insert(0, str(Path(__file__).parents[1] / "tests"))
 
 import conftest  # noqa: F401 - sets the environment that the tests' helpers expect
-from stand_in_nodes import CLUSTERS, stand_ins
+from stand_in_nodes import stand_ins
 from supportable.evidence.collectors import sending
 from team_server import Server, token_of
 
-PEOPLE, PAUSE_S, CLUSTER = 10, 5, 4
+PEOPLE, PAUSE_S, CLUSTER = 10, 5, 2
 PAGES = ("/", "/systems", "/systems?status=supported-if", "/deployments/c0", "/deployments/c0/evidence", "/calendar", "/changes", "/cases")
 
 
 def bundles(folder: Path) -> list[bytes]:
     """One real run of the collector for each node of a cluster."""
-    CLUSTERS["bench"] = (CLUSTERS["sap-hana"][0], tuple(f"n{number + 1}" for number in range(CLUSTER)))
-    return [Path(node.collect().place).read_bytes() for node in stand_ins("bench", folder)]
+    return [Path(node.collect().place).read_bytes() for node in stand_ins("sap-hana", folder)]
 
 
 def timed(client, page: str, due: float) -> float:

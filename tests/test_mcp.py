@@ -356,9 +356,8 @@ def test_only_this_command_needs_the_sdk(command, monkeypatch):
 
     assert (done.returncode, done.stdout, done.stderr.count("\n")) == (1, "", 1) and install_command("mcp") in done.stderr
     assert [name for name, text in sources.items() if re.search(r"(?m)^ *(from|import) mcp", text)] == ["mcp/server.py"]
-    assert [(name, found) for name, text in sources.items() for found in re.findall(r"(?m)^( *)from supportable.mcp.server", text)] == [
-        ("cli/mcp.py", "    ")
-    ]
+    importing = {name: re.findall(r"(?m)^( *)from supportable.mcp.server", text) for name, text in sources.items()}
+    assert {name: all(indents) for name, indents in importing.items() if indents} == {"cli/mcp.py": True, "serve/console.py": True}
 
 
 def test_what_only_follows_from_a_name_is_never_listed_as_not_judged(call):

@@ -28,7 +28,7 @@ _WEIGHTS = (Fraction(1, 3), Fraction(1, 6), Fraction(1, 3))
 def shares(states: Mapping[Combination, State]) -> Shares:
     """Split the change from state (0, 0, 0) to state (1, 1, 1) between the three factors; all shares are 0 if nothing changed.
 
-    >>> only_policy = {mix: "limited" if mix[1] else "full" for mix in MIXES}
+    >>> only_policy = {mix: "limited" if mix[1] else "full" for mix in COMBINATIONS}
     >>> shares(only_policy)
     Shares(evidence=Fraction(0, 1), policy=Fraction(1, 1), calendar=Fraction(0, 1))
     """

@@ -26,9 +26,7 @@ def left_out_lines(
     gone = {name: {text: count for text, count in values[name] if joined(text) in retired} for name in roles.get("status", ())}
     systems = Counter(row[system] for row in rows) if system is not None else Counter()
     desktops = {system or "": {text: count for text, count in systems.most_common() if text and desktop_named(text)}}
-    offered = [
-        f"{_rows(words)} of {what}" for words, what in ((gone, "retired machines"), (desktops, "desktops")) if _any(words)
-    ]
+    offered = [f"{_rows(words)} of {what}" for words, what in ((gone, "retired machines"), (desktops, "desktops")) if _any(words)]
     found = [f"# leave_out: {_written({**templates, **gone, **desktops})}   # {'; '.join(offered)}"] if offered else []
     if _any(templates):
         also = "; delete this line if you enable the one above" if offered else ""
