@@ -154,7 +154,7 @@ def top_commands() -> dict[str, Command]:
         "case": Command("track a support case under the vendor's policy", no_arguments, _group),
         "reproduce": Command("plan, run and evaluate trials to reproduce an issue", no_arguments, _group),
         "fleet": Command("check an inventory of many deployments", no_arguments, _group),
-        "serve": Command("run the web console and its API on this machine", no_arguments, _group),
+        "serve": Command("run the web console and its API, for yourself or a team", no_arguments, _group),
         "mcp": _in_module("mcp", "serve tools to an AI assistant (Model Context Protocol)", machine=True),
         "collect": _in_module("collect", "collect evidence from this machine, without secrets"),
         "doctor": Command("check the installation", no_arguments, _doctor),
