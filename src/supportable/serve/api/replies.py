@@ -52,11 +52,14 @@ def page(call: Call, keys: Iterable[str], *, items: Callable[[list[str]], Iterab
     except ValueError:
         raise Refusal(422, "`after` is not a valid cursor", "use `next` from the previous page") from None
     left = sorted(key for key in keys if key > after)
-    shown, following = left[: call["limit"]], None
-    if len(left) > len(shown):
-        query = urlencode({**call.sent, "after": urlsafe_b64encode(shown[-1].encode())})
-        following = f"{call.request.scope['raw_path'].decode('latin-1')}?{query}"
-    return reply({"items": list(items(shown)), "next": following}, headers={"link": f'<{following}>; rel="next"'} if following else {})
+    shown = left[: call["limit"]]
+    return page_reply(call, items(shown), urlsafe_b64encode(shown[-1].encode()).decode() if len(left) > len(shown) else "")
+
+
+def page_reply(call: Call, items: Iterable[object], cursor: str, **more: object) -> Response:
+    """Return a page of items. With a `cursor`, the body and the `Link` header have the address of the next page."""
+    following = f"{call.request.scope['raw_path'].decode('latin-1')}?{urlencode({**call.sent, 'after': cursor})}" if cursor else None
+    return reply({"items": list(items), "next": following, **more}, headers={"link": f'<{following}>; rel="next"'} if following else {})
 
 
 def when_ready(report: Report | None, form: str = "json") -> Response:

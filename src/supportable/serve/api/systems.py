@@ -4,13 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from typing import Any
-from urllib.parse import urlencode
 
 from starlette.responses import Response
 
 from supportable.evidence.plain_values import values_from
 from supportable.serve import deployments, system_files, systems
-from supportable.serve.api.replies import AT, PAGING, location, reply, when_ready
+from supportable.serve.api.replies import AT, PAGING, location, page_reply, reply, when_ready
 from supportable.serve.deployments import ORDER, UNTIL
 from supportable.serve.storage import changes, selection
 from supportable.serve.storage.answers import NO_OWNER
@@ -46,17 +45,11 @@ def _pending(call: Call) -> list[dict[str, Any]]:
     ]
 
 
-def _page(call: Call, items: Iterable[object], cursor: str, pending: object) -> Response:
-    following = f"{call.request.url.path}?{urlencode({**call.sent, 'after': cursor})}" if cursor else None
-    headers = {"link": f'<{following}>; rel="next"'} if following else {}
-    return reply({"items": list(items), "next": following, "pending": pending}, headers=headers)
-
-
 def list_systems(call: Call) -> Response:
     """List saved deployments and fleet rows with their answers: worst status first, then by the next end of support."""
     chosen, pending = systems.selected(call), _pending(call)
     rows, cursor = systems.page_of(call, selection.with_name_resolved(call.database, chosen), call["limit"])
-    return _page(call, map(_plain, rows), cursor, pending)
+    return page_reply(call, map(_plain, rows), cursor, pending=pending)
 
 
 def count_systems(call: Call) -> Response:
@@ -115,7 +108,7 @@ def list_changes(call: Call) -> Response:
         | ({"owner": None} if row.owner == NO_OWNER else {})
         for row in rows[:limit]
     )
-    return _page(call, items, systems.cursor(rows[limit - 1].id) if rows[limit:] else "", pending)
+    return page_reply(call, items, systems.cursor(rows[limit - 1].id) if rows[limit:] else "", pending=pending)
 
 
 _SYSTEM_PATH, _PAGING = AT + "/systems/{system}", (PAGING[0], AFTER)
