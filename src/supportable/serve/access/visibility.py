@@ -10,9 +10,8 @@ from collections.abc import Callable, Mapping
 
 from supportable.serve.access.roles import Who
 from supportable.serve.refusals import Refusal, not_found
-from supportable.serve.storage.answers import NO_OWNER
+from supportable.serve.storage.answers import listed_owner
 from supportable.serve.storage.database import Database
-from supportable.serve.storage.summaries import term
 
 _UNOWNED = ("tenant", "pack", "clause", "name", "digest")
 """The parts of addresses that name nothing of an owner. A digest is looked up within its case."""
@@ -28,7 +27,7 @@ class Hidden(Refusal):
 
 def sees_owner(who: Who, owner: str) -> bool:
     """Whether a sender may see the systems of an owner; an empty owner stands for none."""
-    return who.owners is None or (term(owner) or NO_OWNER) in who.owners
+    return who.owners is None or listed_owner(owner) in who.owners
 
 
 def _sees(query: str) -> Callable[[Database, Who, str], bool]:

@@ -16,9 +16,9 @@ from supportable.serve import clock, fleets, systems
 from supportable.serve.notify import outbox
 from supportable.serve.refusals import missing_package
 from supportable.serve.storage import selection
-from supportable.serve.storage.answers import NO_OWNER
+from supportable.serve.storage.answers import NO_OWNER, listed_owner
 from supportable.serve.storage.selection import Where
-from supportable.serve.storage.summaries import END, STATUSES, term
+from supportable.serve.storage.summaries import END, STATUSES
 from supportable.serve.web.calls import METRICS, Call, Route
 
 if TYPE_CHECKING:
@@ -53,7 +53,7 @@ def _ages(call: Call) -> Iterator[Metric]:
         WHERE {where} ORDER BY 2, 3""",
         *where.values,
     )
-    samples = ((term(owner) or NO_OWNER, name, node, _age(at)) for owner, name, node, at in nodes)
+    samples = ((listed_owner(owner), name, node, _age(at)) for owner, name, node, at in nodes)
     yield _gauge("node_report_age_seconds", "Time since a node was last heard from.", ("owner", "deployment", "node"), samples)
     readings = call.database.rows(
         f"""SELECT d.owner, d.id, max(r.at) FROM deployments d JOIN readings r ON r.tenant = d.tenant AND r.deployment = d.id
@@ -63,7 +63,7 @@ def _ages(call: Call) -> Iterator[Metric]:
     newest = {(owner, name): at for owner, name, at in readings}
     for owner, name, _, at in nodes:
         newest[owner, name] = max(at, newest.get((owner, name), ""))
-    oldest = {term(owner) or NO_OWNER: at for (owner, _), at in sorted(newest.items(), key=lambda entry: entry[1], reverse=True)}
+    oldest = {listed_owner(owner): at for (owner, _), at in sorted(newest.items(), key=lambda entry: entry[1], reverse=True)}
     about = "Time since the last evidence arrived, for the deployment of an owner that has waited longest."
     yield _gauge("evidence_age_seconds", about, ("owner",), ((owner, _age(at)) for owner, at in sorted(oldest.items())))
 

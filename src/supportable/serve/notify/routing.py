@@ -17,9 +17,8 @@ from supportable.serve.notify import content, events, outbox
 from supportable.serve.notify.events import FOR_DIGEST, HELD, READY, StoredEvent
 from supportable.serve.notify.outbox import Audience, Message, Undelivered
 from supportable.serve.notify.settings import MAIL, Notifications, Recipient
-from supportable.serve.storage.answers import NO_OWNER
+from supportable.serve.storage.answers import listed_owner
 from supportable.serve.storage.database import Database
-from supportable.serve.storage.summaries import term
 
 DIGEST_HOUR = 7
 HELD_MAX = timedelta(hours=1)
@@ -66,7 +65,7 @@ _Share = tuple[str, str, Audience, list[StoredEvent]]
 
 def _owners(stored: StoredEvent) -> set[str]:
     """Return the owners that a recipient must cover."""
-    return {stored.event.owner} if stored.current_owner is None else {stored.event.owner, term(stored.current_owner) or NO_OWNER}
+    return {stored.event.owner} if stored.current_owner is None else {stored.event.owner, listed_owner(stored.current_owner)}
 
 
 def _shares(recipients: Iterable[Recipient], waiting: Sequence[StoredEvent]) -> list[_Share]:

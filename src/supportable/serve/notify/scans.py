@@ -16,11 +16,10 @@ from supportable.case.casework import CaseRow, CaseStore
 from supportable.serve import clock
 from supportable.serve.notify import events
 from supportable.serve.notify.events import CASE_ASSIGNED, CASE_LATE, NODE_SILENT, TOKEN_EXPIRING, Event
-from supportable.serve.storage.answers import NO_OWNER, system_id
+from supportable.serve.storage.answers import listed_owner, system_id
 from supportable.serve.storage.database import Database
 from supportable.serve.storage.folder import LOCAL
 from supportable.serve.storage.sources import Source
-from supportable.serve.storage.summaries import term
 
 TOKEN_NOTICE = timedelta(days=14)
 _ENABLED = "enabled at"
@@ -56,7 +55,7 @@ def scan_nodes(database: Database, silent_after: timedelta) -> None:
         (deployment, node, heard_at): Event(
             kind=NODE_SILENT,
             name=name,
-            owner=term(owner) or NO_OWNER,
+            owner=listed_owner(owner),
             summary=f"node {node} stopped reporting",
             lines=(f"Its last report arrived on {_date(heard_at)}, so the answer may be out of date.", "Check its timer and its token."),
             path=events.system_path("", deployment),
@@ -79,7 +78,7 @@ def scan_tokens(database: Database) -> None:
         (digest,): Event(
             kind=TOKEN_EXPIRING,
             name=name or token,
-            owner=term(owner) or NO_OWNER,
+            owner=listed_owner(owner),
             summary=f"a token for sending evidence {'expires' if ends_at > clock.now() else 'expired'} on {_date(ends_at)}",
             lines=(f"Token: {token}", "Create a new token and install it on the nodes that use this one."),
             path=events.system_path("", deployment) if deployment else "/access",
@@ -103,7 +102,7 @@ def scan_cases(database: Database, store: CaseStore) -> None:
     if events.marks(database, CASE_ASSIGNED) != cursors:
         return
     owned = database.rows("SELECT case_id, owner FROM case_systems WHERE tenant = ?", LOCAL)
-    owners = {case: term(owner) or NO_OWNER for case, owner in owned}
+    owners = {case: listed_owner(owner) for case, owner in owned}
     events.record(database, (event._replace(owner=owners.get(event.case, "")) for event in handovers))
     events.set_marks(database, CASE_ASSIGNED, cursors | {row.case: str(row.number) for row in changed})
     late = (row for row in rows if brief.matches_filters(row.summary, clock.today(), owner=None, is_open=True, late=True))

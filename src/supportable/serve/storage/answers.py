@@ -74,6 +74,11 @@ def new_run() -> str:
     return f"{10**19 - time.time_ns():019}"
 
 
+def listed_owner(owner: str) -> str:
+    """Return a deployment's or a row's owner as lists, roles and recipients name it."""
+    return term(owner) or NO_OWNER
+
+
 def system_id(source: Source, key: str) -> str:
     """Return the id of a system, which is stable for as long as its key is."""
     return sha256(ascii((source.id, key)).encode()).hexdigest()[:20]
@@ -98,8 +103,7 @@ def store_answers(
     """Replace the systems of a source, in the caller's transaction. Only rows that differ are written."""
     tenant, ids = source.tenant, [_answer_id(source, summary) for summary in summaries]
     new = {
-        system_id(source, system.key): _Row(ids[system.answer], system.name, term(system.owner) or NO_OWNER, system.facts)
-        for system in systems
+        system_id(source, system.key): _Row(ids[system.answer], system.name, listed_owner(system.owner), system.facts) for system in systems
     }
     used = {row.answer for row in new.values()}
     answers = {name: summary for name, summary in zip(ids, summaries, strict=True) if name in used}
@@ -149,7 +153,7 @@ def confirm_answer(database: Database, source: Source, basis: Basis, summary: Su
             WHERE d.tenant = sources.tenant AND d.id = sources.deployment
             AND r.tenant = d.tenant AND r.deployment = d.id AND r.number = d.number AND r.digest = sources.facts
             AND s.tenant = d.tenant AND s.id = ? AND s.answer = ? AND s.name = d.name AND s.owner = ? AND d.owner = ?)"""
-    row = (system_id(source, ""), _answer_id(source, summary), term(owner) or NO_OWNER, owner)
+    row = (system_id(source, ""), _answer_id(source, summary), listed_owner(owner), owner)
     return bool(database.write(statement, basis.day, basis.policy, due, source.tenant, source.id, basis.facts, *row))
 
 
