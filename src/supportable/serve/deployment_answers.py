@@ -163,10 +163,10 @@ class DeploymentAnswers:
         packs.sort(key=lambda pack: issuers[pack.pack.issuer])  # as in verdicts
         applying = own_issuers_applying(with_active_contracts(deployment, question.as_of), packs, waivers)
         make_context = partial(context_for_packs, packs=packs, applying=applying, waivers=waivers, memory=memory)
-        ground = make_context(deployment)
+        context = make_context(deployment)
 
         def context_for(other: Deployment) -> Context:
-            return ground if other is deployment else make_context(other)
+            return context if other is deployment else make_context(other)
 
         answer = answer_in_context(deployment, context_for, as_of=question.as_of, brief=True)
         return self._result(summary_of(answer, deployment, _endings(deployment, context_for)), deployment, waivers, question.as_of)

@@ -9,13 +9,13 @@ from typing import Any
 from supportable.pages.numbers import many, number
 from supportable.pages.words import printable
 from supportable.serve import clock, systems
+from supportable.serve.notify.reminders import REMINDER_DAYS
 from supportable.serve.storage import selection
 from supportable.serve.storage.selection import Selection, Tally
 from supportable.serve.storage.summaries import END, STATUSES
 from supportable.serve.web.calls import Call, address
 from supportable.serve.web.origins import own_origin
 
-REMINDERS_DAYS = (180, 90, 30)
 NAMED = 20
 
 
@@ -55,7 +55,7 @@ def _describe(call: Call, event: Any, end: Tally, chosen: Selection) -> None:
     lines = [printable(f"{system.name}: {STATUSES[system.summary.status]}") for system in named]
     event.add("url", link)
     event.add("description", "\n".join([*lines, *([f"and {number(end.total - NAMED)} more"] if end.total > NAMED else []), link]))
-    for days in REMINDERS_DAYS:
+    for days in REMINDER_DAYS:
         alarm = Alarm()
         alarm.add("action", "DISPLAY")
         alarm.add("description", f"In {days} days: {printable(end.text)}")

@@ -89,7 +89,7 @@ def require_empty(target: PostgresqlSession, *, with_cases: bool) -> None:
 def load_snapshot(snapshot: Path, url: str, *, with_cases: bool = True) -> None:
     """Migrate a snapshot and copy it into an empty PostgreSQL database. One transaction writes all rows and reads them back."""
     with open_url(url) as target:
-        target.lock("writing", wait=True)
+        target.lock_writers()
         require_empty(target, with_cases=with_cases)
         target.begin()
         target.migrate(0, len(STEPS))

@@ -180,7 +180,7 @@ def upgrade(address: Path | str) -> Path | None:
     if isinstance(address, str):
         with open_url(address) as session:
             # Taken before the transaction begins: inside one, PostgreSQL may not yet see the tables that another server just created.
-            session.lock("writing", wait=True)
+            session.lock_writers()
             session.begin()
             session.migrate(known_schema(session), len(STEPS))
             session.commit()

@@ -211,6 +211,10 @@ class PostgresqlSession:
             self._has_locks = had_locks or granted
         return granted
 
+    def lock_writers(self) -> None:
+        """Keep other writers out until the session ends."""
+        self.lock(WRITING, wait=True)
+
     def has_table(self, name: str) -> bool:
         """Whether a table exists; the name may include a schema."""
         return bool(self.rows("SELECT to_regclass(?) IS NOT NULL", (name,))[0][0])
