@@ -111,10 +111,10 @@ def _check_sending(options: argparse.Namespace) -> None:
             raise UsageError(
                 "`--schedule`, `--bundle` and `--token-file` need `--send`", None, "add `--send URL` with your server's address"
             )
-    elif options.list or options.script is not None or (options.schedule and options.bundle):
-        raise UsageError(
-            "`--list`, `--script`, `--schedule` and `--bundle` cannot be combined here", None, "use `--send` with one of the last two"
-        )
+    elif options.list or options.script is not None:
+        raise UsageError("`--list` and `--script` only print, so there is nothing to send", None, "leave out `--send`")
+    elif options.schedule and options.bundle:
+        raise UsageError("`--schedule` and `--bundle` cannot be used together", None, "a scheduled report collects a new bundle each time")
     elif options.output and (options.schedule or options.bundle or not options.output.endswith((".tar.gz", ".zip"))):
         raise UsageError("with `--send`, `-o` saves the new bundle as a .tar.gz or .zip", None, "leave out `-o`, or give such a file")
     elif (options.windows or sys.platform == "win32") and not (options.schedule or options.bundle):
