@@ -18,7 +18,7 @@ from random import Random
 import pytest
 
 from case_logs import AT, execute, log_of
-from prerequisites import program
+from prerequisites import program, require
 from supportable.case.events import append
 from supportable.case.stores.places import open_store
 from supportable.case.stores.store import verify_case
@@ -240,8 +240,9 @@ def test_a_full_disk_loses_nothing(tmp_path, opened):
     disk = tmp_path / "disk"
     disk.mkdir()
     mount = program("mount")
-    if os.geteuid() != 0 or subprocess.run([mount, "-t", "tmpfs", "-o", "size=1m", "none", str(disk)], capture_output=True).returncode:
-        pytest.skip("only root may mount a small disk, and not in every container")
+    require(os.geteuid() == 0, "only root may mount a small disk: run the tests as root")
+    if subprocess.run([mount, "-t", "tmpfs", "-o", "size=1m", "none", str(disk)], capture_output=True).returncode:
+        pytest.skip("this container does not allow mounting a small disk")
     try:
         message = fill(disk / "cases.sqlite", 0)
         assert "cases.sqlite: cannot grow: the disk is full\nhint: nothing was saved, and the existing data is intact" in message

@@ -11,6 +11,7 @@ from pathlib import Path
 import pytest
 
 from collecting import Node, everything_in
+from prerequisites import require
 from stand_in_nodes import CLUSTERS, PASSWORD, SAP_SERVICE, program, stand_ins
 from supportable.checking import read_evidence
 from supportable.evidence.collect import report
@@ -122,8 +123,7 @@ def test_credentials_reach_only_their_own_client(tmp_path):
 
 def test_root_runs_a_program_of_another_account_as_that_account():
     """A user who can replace a database's program must not gain root access through it."""
-    if os.geteuid() != 0:
-        pytest.skip("only root can run a program as another account")
+    require(os.geteuid() == 0, "only root can run a program as another account: run the tests as root")
     # Not below pytest's folder, which no other account may enter.
     with tempfile.TemporaryDirectory() as folder:
         Path(folder).chmod(0o755)
