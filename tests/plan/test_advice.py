@@ -209,6 +209,13 @@ def test_no_plan_migrates_to_a_system_that_ends_within_a_year(advised):
         assert f"for {product}" in offer and "security updates" in offer and " until " in offer
 
 
+def test_an_offer_shows_only_what_the_pack_says_it_covers(advised):
+    (offer,) = advised("other", "RHEL 7.9", cluster="pacemaker").offers
+    assert offer.endswith("31 May 2029. It provides selected urgent fixes and troubleshooting, for the last minor release only.")
+    (offer,) = advised("other", "SLES 15 SP5", cluster="pacemaker").offers
+    assert offer.endswith("No known document says what it covers; ask SUSE.")
+
+
 def test_a_setting_for_the_new_release_is_not_made_on_the_old_cluster(advised):
     """RHEL 7 keeps udpu; knet comes with the new cluster."""
     ((system, setting),) = titles(advised("other", "RHEL 7.9", cluster="pacemaker, transport: udpu"))

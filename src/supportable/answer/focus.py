@@ -9,7 +9,7 @@ from typing import NamedTuple
 from supportable.answer.consistent_defaults import WithDefaults, apply_defaults, assumed_fields
 from supportable.answer.context import context_of
 from supportable.answer.findings import failures, problem_of
-from supportable.answer.hints import how_to_find
+from supportable.answer.hints import open_question
 from supportable.answer.parts import LIMITED, NOT_COVERED, NOT_SUPPORTED, OPEN, SUPPORTED, Answer, OpenQuestion
 from supportable.answer.questions import IDENTITY, is_known
 from supportable.answer.required_questions import IDENTIFYING_FIELDS, Judged
@@ -178,9 +178,7 @@ class Inspection:
 
     def _question(self, field: str) -> OpenQuestion:
         question = next((question for question in self._answer.questions if field in question.fields), None)
-        return question or OpenQuestion(
-            question_of(field), (field,), how_to_find(field, self._context.known, read_by=self._context.read_by)
-        )
+        return question or open_question(question_of(field), (field,), self._context.known, read_by=self._context.read_by)
 
 
 def _judged_fields(judged: Judged) -> set[str]:

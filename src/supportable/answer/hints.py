@@ -4,13 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Collection
 
+from supportable.answer.parts import OpenQuestion
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Unknown
 from supportable.facts.fields import collect_hint
 from supportable.facts.scopes import truth_for
 from supportable.facts.truth import FALSE
 from supportable.facts.vocabulary import table
-from supportable.facts.ways import CollectionMethod, describe_methods
+from supportable.facts.ways import ASK, CollectionMethod, describe_methods
 
 _NOT_IN_IT = CollectionMethod("the output you provided does not show it: add it to a deployment file")
 
@@ -20,13 +21,23 @@ def how_to_find(field: str, known: Deployment, *, read_by: Collection[str] = ())
 
     If sources disagree, no command helps, so the hint lists what each source says.
     """
+    text = describe_methods(_methods(field, known, read_by))
+    return text[:1].upper() + text[1:]
+
+
+def open_question(text: str, fields: tuple[str, ...], known: Deployment, *, read_by: Collection[str] = ()) -> OpenQuestion:
+    """Return a question with the hint for its first field."""
+    has_method = any(method.how != ASK for method in _methods(fields[0], known, read_by))
+    return OpenQuestion(text, fields, how_to_find(fields[0], known, read_by=read_by), has_method)
+
+
+def _methods(field: str, known: Deployment, read_by: Collection[str]) -> list[CollectionMethod]:
     fact = known.fact(field)
     if isinstance(fact, Unknown) and fact.disputed:
-        return f"{fact.reason[:1].upper()}{fact.reason[1:]}. If these are separate systems, check them separately"
+        return [CollectionMethod(f"{fact.reason}. If these are separate systems, check them separately")]
     ways = next((ways for name, ways in table("collect") if name == field), None) or (CollectionMethod(collect_hint(field)),)
     # A node whose system is unknown would keep the commands of every system.
     nodes = [{**known.values, **node.values} for node in known.listing("nodes").items if "nodes.os.release" in node.values]
     possible = [way for way in ways if any(truth_for(way.when, values) is not FALSE for values in nodes or [known.values])]
     untried = [way for way in possible if way.read_by not in read_by]
-    text = describe_methods([_NOT_IN_IT] if possible and not untried else untried)
-    return text[:1].upper() + text[1:]
+    return [_NOT_IN_IT] if possible and not untried else untried

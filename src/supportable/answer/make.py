@@ -20,7 +20,7 @@ from supportable.answer.evaluator import Evaluator, SharedCache
 from supportable.answer.fails_for_all import application_in_doubt, surely_failing
 from supportable.answer.findings import Failure, describe_failure, matrices_of, problem_and_wording, problem_of
 from supportable.answer.headline import with_headline
-from supportable.answer.hints import how_to_find
+from supportable.answer.hints import open_question
 from supportable.answer.machines import with_life_cycle
 from supportable.answer.minor_fixes import with_minor_release
 from supportable.answer.missing_documents import with_missing_documents
@@ -33,7 +33,6 @@ from supportable.answer.parts import (
     SUPPORTED,
     Answer,
     Interpretation,
-    OpenQuestion,
     PassedCheck,
     Problem,
     end_of_support,
@@ -144,10 +143,7 @@ def _answer(context: Context, whole: Deployment, *, brief: bool) -> Answer:
     if not certain and (
         unknown := [identity for identity in IDENTITY if not is_known(identity.field, context.known)] + application_in_doubt(context)
     ):
-        asked = tuple(
-            OpenQuestion(identity.question, (identity.field,), how_to_find(identity.field, context.known, read_by=context.read_by))
-            for identity in unknown
-        )
+        asked = tuple(open_question(identity.question, (identity.field,), context.known, read_by=context.read_by) for identity in unknown)
         notes = () if brief else component_notes(context.known, strict)
         return Answer(OPEN, "", findings=problems, fine=bought, questions=asked, third_party=notes)
     unsupported = bool(certain) and certain[0].level is Level.UNSUPPORTED

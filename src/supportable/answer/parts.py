@@ -122,11 +122,15 @@ class Interpretation(NamedTuple):
 
 
 class OpenQuestion(NamedTuple):
-    """A question that could change the status, the fields that answer it, and how to find out."""
+    """A question that could change the status, the fields that answer it, and how to find out.
+
+    `has_method` is false if the only way to find out is to ask the administrator; short reports then omit `how`.
+    """
 
     text: str
     fields: tuple[str, ...]
     how: str
+    has_method: bool = True
 
 
 class Assumption(NamedTuple):

@@ -9,7 +9,7 @@ from supportable.answer.consistent_defaults import WithDefaults
 from supportable.answer.context import Context
 from supportable.answer.defaults import doubted
 from supportable.answer.findings import Failure, purchase_fields
-from supportable.answer.hints import how_to_find
+from supportable.answer.hints import open_question
 from supportable.answer.parts import Assumption, OpenQuestion
 from supportable.answer.questions import is_known
 from supportable.answer.required_questions import Judged
@@ -49,7 +49,7 @@ def ranked_questions(
     for text, names in questions:
         once.setdefault(text or question_of(names[0]), names)
     shown = list(once.items())[:QUESTIONS_MAX]
-    return tuple(OpenQuestion(text, names, how_to_find(names[0], known, read_by=context.read_by)) for text, names in shown)
+    return tuple(open_question(text, names, known, read_by=context.read_by) for text, names in shown)
 
 
 def _awaited(judged: Judged, missing: Sequence[Read]) -> list[str]:

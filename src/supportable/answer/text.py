@@ -233,7 +233,7 @@ def _questions(answer: Answer, width: int, _paint: Paint) -> Iterator[str]:
     yield "  Questions that could change the result, most important first:" if several else "  Question that could change the result:"
     for question in answer.questions:
         yield from wrap_lines(printable(f"- {question.text}"), width, 4, 6)
-        if question.how and question.how != "Ask the administrator":
+        if question.how and question.has_method:
             yield from wrap_lines(printable(question.how), width, 6, 6)
 
 

@@ -11,7 +11,7 @@ from supportable.answer.context import Context, context_of
 from supportable.answer.evaluator import Evaluator
 from supportable.answer.findings import failures, problem_of
 from supportable.answer.headline import with_headline
-from supportable.answer.hints import how_to_find
+from supportable.answer.hints import open_question
 from supportable.answer.parts import NOT_COVERED, OPEN, SUPPORTED, VERDICT, Answer, Assumption, OpenQuestion, PassedCheck
 from supportable.answer.questions import IDENTITY
 from supportable.answer.ranking import QUESTIONS_MAX
@@ -149,7 +149,4 @@ def _questions(outcome: Judged, deployment: Deployment) -> tuple[OpenQuestion, .
     matrices = {matrix.id: matrix for matrix in outcome.pack.matrices}
     conditions = (part for part in (outcome.clause.applies, outcome.clause.requires) if part is not None)
     fields = list(dict.fromkeys(read.field for part in conditions for read in evaluate(part, deployment, matrices).missing))
-    return tuple(
-        OpenQuestion(_QUESTIONS.get(field) or question_of(field), (field,), how_to_find(field, deployment))
-        for field in fields[:QUESTIONS_MAX]
-    )
+    return tuple(open_question(_QUESTIONS.get(field) or question_of(field), (field,), deployment) for field in fields[:QUESTIONS_MAX])

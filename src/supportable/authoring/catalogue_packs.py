@@ -50,7 +50,7 @@ def _head(name: str, mapping: CatalogueMapping, retrieved: str) -> str:
         *([f'    published: "{source.published}"'] if source.published else []),
         f'    retrieved: "{retrieved}"',
         "    confidence: full",
-        "    note: Imported row by row from a file that the user named; what the file leaves out is not known.",
+        "    note: Imported row by row from a file supplied by the user, which may be incomplete.",
     ]
     return "\n".join(lines) + "\n"
 

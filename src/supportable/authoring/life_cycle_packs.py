@@ -33,10 +33,10 @@ _WITHOUT_END = "sustaining-support"
 _TIERS = {
     **TIERS,
     _SECURITY_ENDED: """\
-label: supported in some way, with no commitment to security fixes
+label: partly supported, with no commitment to security fixes
 level: limited
 why: >-
-  OpenEoX calls the first day the last one of a commitment to security remediations, the second the last one of support in any way.
+  In OpenEoX, the first date ends the commitment to security remediations, and the second ends all support.
 """,
 }
 _ENDED = """\
@@ -46,7 +46,7 @@ _ENDED = """\
     why: >-
       {why}
 """
-_SOLD = "is sold for this release during this period. It counts only if it was bought."
+_SOLD = "can be bought for this release during this period, and applies only if it was bought."
 _ENDED_WHY = "The data gives this date as the end of all support except paid extensions."
 _ENDED_AFTER_WHY = "This is the last date that the data gives for the release; it mentions no later support."
 
@@ -139,7 +139,7 @@ documents:
 """
     for life in lives:
         day = life.published or published
-        made = "documents of Core 1.0" if life.origin == OPENEOX else "answer of the API"
+        made = "Core 1.0 documents" if life.origin == OPENEOX else "API response"
         called = revision or life.revision or (f"{made}, {life.published}" if life.published else "a file without a date")
         first = min(row.known or "" for row in life.rows)
         text += f"""\
@@ -161,14 +161,12 @@ def _publisher(life: LifeCycle) -> str:
 
 
 def _address(life: LifeCycle) -> str:
-    return "files given to the import" if life.origin == OPENEOX else f"https://endoflife.date/{life.product.name}"
+    return "imported files" if life.origin == OPENEOX else f"https://endoflife.date/{life.product.name}"
 
 
 def _note(life: LifeCycle) -> str:
     if life.origin == OPENEOX:
-        return (
-            "The documents name neither product nor issuer. Product and release are those of the file names; who made them was not checked."
-        )
+        return "The documents name no product or vendor. The product and release come from the file names; the author was not verified."
     note = "Community-maintained from the vendor's pages; dates can be wrong and can change. Paid extensions do not count."
     note += _and(life.product.note)
     if any(row.known for row in life.rows):
@@ -342,7 +340,8 @@ def _offer(life: LifeCycle) -> str:
         within_days = f"{{in_matrix: {_document(life)}.releases}}, {{all: [{{in_matrix: {_document(life)}.additions}}, {bought}]}}"
         bought = f"{{every: {{nodes: {{any: [{within_days}]}}}}}}"
     included = f" included: {life.product.included}," if life.product.included else ""
-    return f"{{name: {life.product.addition},{included} lifts: [{lifted}], bought: {bought}}}"
+    covers = _written(life.product.limits) if life.product.limits else "unknown"
+    return f"{{name: {life.product.addition},{included} covers: {covers}, lifts: [{lifted}], bought: {bought}}}"
 
 
 def _failed(life: LifeCycle, ending: _Ending) -> str:

@@ -213,7 +213,9 @@ def _clause() -> Schema:
         "yields_to": list_of(closed_object(prevails, tuple(prevails))), "effective": _PERIOD, "examples": closed_object(examples),
         "failed": {**WORD, "description": "the problem if the requirement fails, with placeholders for values"},
         "fix": {**WORD, "description": "how to fix it, with commands where the platform's documents give them"}, "answers": _TEXTS,
-        "offer": closed_object({"name": WORD, "lifts": _TEXTS, "bought": condition, "included": WORD}, ("name", "lifts", "bought")),
+        "offer": closed_object(
+            {"name": WORD, "lifts": _TEXTS, "bought": condition, "included": WORD, "covers": WORD}, ("name", "lifts", "bought")
+        ),
         "stance": {"enum": list(STANCES), "description": "the label beside the rule in search results"},
         "asked": {**_TEXTS, "description": "example questions that this clause answers, as users would ask them"},
         "component": {**_TEXTS, "description": "the kinds of third-party component that it is about"}, "act_aliases": _TEXTS,

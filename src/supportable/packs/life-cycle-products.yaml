@@ -142,25 +142,25 @@ tiers:
       label: issues specific to the product are supported, issues involving this operating system are not
       level: limited
       why: >-
-        Microsoft's questions and answers on the Fixed Policy (learn.microsoft.com/lifecycle/faq/fixed-policy) say so of a product within its
-        life cycle on an operating system past its own.
+        Microsoft's FAQ on the Fixed Policy (learn.microsoft.com/lifecycle/faq/fixed-policy) states this for a supported product that
+        runs on an operating system past its end of support.
   - id: sustaining-support
     text: |
       label: Sustaining Support
       level: limited
       why: >-
-        It offers help but no new fixes. The file on MySQL names it for any time after Premier Support, that on Oracle Database as a stage
-        without days, that on Oracle Linux for the time after Extended Support. That these two have it as early as MySQL is our reading.
+        It offers help but no new fixes. In the data it follows Premier Support for MySQL, has no dates for Oracle Database, and follows
+        Extended Support for Oracle Linux. We assume that it begins as early for the last two as for MySQL.
   - id: extended-life-phase
     text: |
       label: Extended Life Phase
       level: limited
       why: >-
-        After Maintenance Support the file names the Extended Life Phase, which gives access to documentation and support; fixes come only
-        with Extended Life Cycle Support, which has to be bought in addition and is not counted.
+        In the data, Maintenance Support is followed by the Extended Life Phase, which gives access to documentation and support. Fixes
+        require Extended Life Cycle Support, which is sold separately and is not counted.
   - id: long-term-support
     text: |
       label: Debian LTS
       level: limited
       why: >-
-        The file says that after the security team a separate group maintains the release, on fewer architectures and not for all packages.
+        In the data, a separate group takes over from the security team, for fewer architectures and not for all packages.

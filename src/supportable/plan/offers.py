@@ -5,7 +5,6 @@ An offer applies to one product only; other problems remain.
 
 from __future__ import annotations
 
-import re
 from collections.abc import Collection, Iterator
 from typing import NamedTuple
 
@@ -13,7 +12,7 @@ from supportable.answer.sentences import joined, names_of
 from supportable.facts.deployment import Deployment
 from supportable.plan.after import ResultEvaluator
 from supportable.plan.procedures import RELEASE, SYSTEM
-from supportable.policy.clauses import Clause, fields_read
+from supportable.policy.clauses import fields_read
 from supportable.policy.compile import NOT_APPLICABLE, listings_of
 from supportable.verdict.level_changes import rows_asked
 
@@ -57,7 +56,7 @@ def offers_of(answers: ResultEvaluator, *, ends: str | None = None) -> Iterator[
             yield Offer(
                 name=having[0] if having else offer.name,
                 issuer=compiled.pack.issuer,
-                covers=_covers(clause),
+                covers=clause.says if offer.covers is None else offer.covers,
                 until=max((row.dates.until for _, row, _ in rows if row.dates.until), default=None),
                 ends=ends,
                 product=_product(known, SYSTEM if SYSTEM in fields_read(clause, compiled.pack.matrices) else RELEASE, served),
@@ -77,10 +76,3 @@ def _product(known: Deployment, field: str, nodes: Collection[str | None]) -> st
         else []
     )
     return f"{name} {packs[0]}" if len(packs) == 1 else name
-
-
-def _covers(clause: Clause) -> str:
-    """Return a clause's text without the sentences about being on sale or about verdicts."""
-    return " ".join(
-        sentence for sentence in re.split(r"(?<=\.) ", clause.says) if not re.search("verdict|(is|are) sold|can be had", sentence)
-    )

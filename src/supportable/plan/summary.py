@@ -9,7 +9,7 @@ from collections.abc import Collection, Iterator
 from itertools import count
 from typing import NamedTuple
 
-from supportable.answer.hints import how_to_find
+from supportable.answer.hints import open_question
 from supportable.answer.parts import NOT_COVERED, OPEN, Answer, OpenQuestion
 from supportable.answer.required_questions import fields_required
 from supportable.answer.sentences import day_in_words, days_in_words, joined, question_of
@@ -101,7 +101,7 @@ def _questions(planned: Planned, advice: Advice) -> tuple[OpenQuestion, ...]:
     """Return the questions to check. Known and reset fields are skipped unless the status depends on them."""
     last, plan = advice.last, planned.plan
     if plan.first and not last.questions:
-        return tuple(OpenQuestion(question_of(step.field), (step.field,), how_to_find(step.field, plan.deployment)) for step in plan.first)
+        return tuple(open_question(question_of(step.field), (step.field,), plan.deployment) for step in plan.first)
     if not advice.phases or last.status == OPEN:
         return last.questions
     return tuple(question for question in last.questions if not question.fields or not advice.settled.issuperset(question.fields))

@@ -7,7 +7,6 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 
-from supportable.facts.ways import ASK
 from supportable.pages.html import sentence
 from supportable.pages.words import printable, wrap_lines
 from supportable.plan.planned import Planned
@@ -98,7 +97,7 @@ def _before(summary: PlanSummary, width: int) -> Iterator[str]:
         yield "Check before you start" if summary.phases else "To find out"
         for number, question in enumerate(summary.questions):
             yield from wrap_lines(printable(f"- {question.text}"), width, 2, 4)
-            if number < HOW_MAX and question.how and question.how.casefold() != ASK:
+            if number < HOW_MAX and question.how and question.has_method:
                 yield from wrap_lines(printable(question.how), width, 4, 4)
 
 

@@ -138,13 +138,15 @@ class YieldsTo(NamedTuple):
 class Offer(NamedTuple):
     """Extended support: its name, the requirements that it lifts, and the condition under which it counts as bought.
 
-    `included` is its name for deployments that get it with their edition or platform.
+    `included` is its name for deployments that get it with their edition or platform. `covers` describes what it provides: empty if
+    no document says so, `None` if the pack omits the key.
     """
 
     name: str
     lifts: tuple[str, ...]
     bought: Condition
     included: str = ""
+    covers: str | None = None
 
 
 class Clause(NamedTuple):

@@ -17,8 +17,9 @@ def condition_lines(condition: Condition, indent: str = "") -> list[str]:
         case Is(field, values):
             words = ["none" if value is ABSENT else str(value).lower() if isinstance(value, bool) else str(value) for value in values]
             return [f"{indent}{field} is {' or '.join(words)}"]
-        case Order(field, operator, bound):
-            return [f"{indent}{field} is {_OPERATORS[operator]} {bound}"]
+        case Order() | Count() | Same():
+            subject, predicate = comparison_words(condition)
+            return [f"{indent}{subject} is {predicate}"]
         case Present(field):
             return [f"{indent}{field} is present"]
         case Not(Present(field)):
@@ -34,12 +35,23 @@ def condition_lines(condition: Condition, indent: str = "") -> list[str]:
             return [f"{indent}for every one of the {listing}{empty}:", *condition_lines(part, indent + "  ")]
         case Some(listing, part):
             return [f"{indent}for at least one of the {listing}:", *condition_lines(part, indent + "  ")]
-        case Same(field):
-            return [f"{indent}{field} is the same everywhere"]
-        case Count(listing, operator, bound):
-            return [f"{indent}the number of {listing} is {f'{_OPERATORS[operator]} {bound}' if operator in _OPERATORS else operator}"]
         case InMatrix(name):
             return [f"{indent}the combination is listed in the table {name}"]
+
+
+def comparison_words(comparison: Order | Count | Same) -> tuple[str, str]:
+    """Return the subject and the predicate of a comparison.
+
+    >>> comparison_words(Count("nodes", "at_most", 16))
+    ('the number of nodes', 'at most 16')
+    """
+    match comparison:
+        case Order(field, operator, bound):
+            return field, f"{_OPERATORS[operator]} {bound}"
+        case Count(listing, operator, bound):
+            return f"the number of {listing}", f"{_OPERATORS[operator]} {bound}" if operator in _OPERATORS else operator
+        case Same(field):
+            return field, "the same everywhere"
 
 
 def _alternative(part: Condition, indent: str) -> list[str]:

@@ -258,13 +258,14 @@ def _offer(entry: Table, problems: Problems) -> Offer | None:
     if not isinstance(written, Table):
         problems.add("`offer` must be a mapping", written.place, "write `offer: {name: ..., lifts: [CLAUSE], bought: {FIELD: VALUE}}`")
         return None
-    known_keys(written, ("name", "lifts", "bought", "included"), problems)
+    known_keys(written, ("name", "lifts", "bought", "included", "covers"), problems)
     bought = written.get("bought")
     if bought is None:
         problems.add("`bought` is missing", written.place, "write the condition: `bought: {FIELD: VALUE}`")
     condition = parse_condition(bought, problems) if bought is not None else Always(UNKNOWN)
     name, lifts = text_of(written, "name", problems), tuple(texts_of(written, "lifts", problems))
-    return Offer(name, lifts, condition, included=optional_text(written, "included") or "")
+    covers = optional_text(written, "covers")
+    return Offer(name, lifts, condition, included=optional_text(written, "included") or "", covers="" if covers == "unknown" else covers)
 
 
 def template_of(entry: Table, key: str, problems: Problems) -> str:

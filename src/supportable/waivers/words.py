@@ -8,7 +8,7 @@ from supportable.facts.conditions import All, Always, Any, Condition, Count, Is,
 from supportable.facts.fact import ABSENT, Value, _Absent
 from supportable.pages.words import printable
 from supportable.policy.clauses import Pack
-from supportable.policy.condition_words import condition_lines
+from supportable.policy.condition_words import comparison_words, condition_lines
 from supportable.waivers.readings import RuleChange
 from supportable.waivers.rewording import Edit, changed_value
 
@@ -81,7 +81,7 @@ def in_words(condition: Condition) -> str:
         case Not(Present(field)):
             return f"{field} is none"
         case Not(Order() | Count() | Same() as part):
-            return in_words(part).replace(" is ", " is not ", 1)
+            return "{} is not {}".format(*comparison_words(part))
         case All(parts):
             return ", ".join(map(in_words, parts))
         case Any(parts):
@@ -95,7 +95,14 @@ def in_words(condition: Condition) -> str:
 
 def _bound(condition: Condition) -> str:
     """Return what follows "instead of" for a bound: without the name of the field."""
-    return in_words(condition).partition(" is ")[2]
+    match condition:
+        case Order() | Count() | Same():
+            return comparison_words(condition)[1]
+        case Not(Order() | Count() | Same() as part):
+            return f"not {comparison_words(part)[1]}"
+        case Is(_, values):
+            return _values(values)
+    return in_words(condition)
 
 
 def _values(values: Iterable[Value | _Absent], joint: str = "or") -> str:

@@ -15,7 +15,7 @@ tiers:
     label: Debian LTS
     level: limited
     why: >-
-      The file says that after the security team a separate group maintains the release, on fewer architectures and not for all packages.
+      In the data, a separate group takes over from the security team, for fewer architectures and not for all packages.
   - id: ended
     label: past the end of its life cycle
     level: unsupported

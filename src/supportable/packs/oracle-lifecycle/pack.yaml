@@ -15,8 +15,8 @@ tiers:
     label: Sustaining Support
     level: limited
     why: >-
-      It offers help but no new fixes. The file on MySQL names it for any time after Premier Support, that on Oracle Database as a stage
-      without days, that on Oracle Linux for the time after Extended Support. That these two have it as early as MySQL is our reading.
+      It offers help but no new fixes. In the data it follows Premier Support for MySQL, has no dates for Oracle Database, and follows
+      Extended Support for Oracle Linux. We assume that it begins as early for the last two as for MySQL.
 
 documents:
   - id: endoflife-oracle-linux

@@ -15,8 +15,8 @@ tiers:
     label: Extended Life Phase
     level: limited
     why: >-
-      After Maintenance Support the file names the Extended Life Phase, which gives access to documentation and support; fixes come only
-      with Extended Life Cycle Support, which has to be bought in addition and is not counted.
+      In the data, Maintenance Support is followed by the Extended Life Phase, which gives access to documentation and support. Fixes
+      require Extended Life Cycle Support, which is sold separately and is not counted.
   - id: ended
     label: past the end of its life cycle
     level: unsupported

@@ -52,11 +52,11 @@ clauses:
         - {known: "2026-05-04", nodes: [{name: A, os: {release: none}}], as_of: "2031-04-30"}
   - id: endoflife-ubuntu.additions
     kind: statement
-    says: "Expanded Security Maintenance is sold for this release during this period. It counts only if it was bought."
+    says: "Expanded Security Maintenance can be bought for this release during this period, and applies only if it was bought."
     section: releases, eoes
     words: "[the day on which what is sold in addition ends]"
     applies: {some: {nodes: {in_matrix: endoflife-ubuntu.additions}}}
-    offer: {name: Expanded Security Maintenance, lifts: [endoflife-ubuntu.within-life-cycle], bought: {every: {nodes: {any: [{in_matrix: endoflife-ubuntu.releases}, {all: [{in_matrix: endoflife-ubuntu.additions}, {nodes.os.extended_support: ubuntu-pro}]}]}}}}
+    offer: {name: Expanded Security Maintenance, covers: unknown, lifts: [endoflife-ubuntu.within-life-cycle], bought: {every: {nodes: {any: [{in_matrix: endoflife-ubuntu.releases}, {all: [{in_matrix: endoflife-ubuntu.additions}, {nodes.os.extended_support: ubuntu-pro}]}]}}}}
     stance: limited
     asked:
       - "Can we buy extended support for Ubuntu after its end of life?"

@@ -24,6 +24,9 @@ clauses:
     offer:
       name: Extended Security Updates
       included: the Extended Security Updates that Azure and Azure Local include
+      covers: >-
+        They provide critical and important security updates, and no other fixes. Technical support with them is only for these updates.
+        Virtual machines in Azure and on Azure Local have them at no charge.
       lifts: [fixed-lifecycle-policy.windows, microsoft-lifecycle-data.windows]
       bought:
         every:

@@ -207,11 +207,11 @@ clauses:
         - {known: "2025-11-22", workload: {product: other}, as_of: "2036-01-06"}
   - id: endoflife-mssqlserver.additions
     kind: statement
-    says: "Extended Security Updates is sold for this release during this period. It counts only if it was bought. It provides critical security updates, and Microsoft accepts support cases only about these updates."
+    says: "Extended Security Updates can be bought for this release during this period, and applies only if it was bought. It provides critical security updates, and Microsoft accepts support cases only about these updates."
     section: releases, eoes
     words: "[the day on which what is sold in addition ends]"
     applies: {in_matrix: endoflife-mssqlserver.additions}
-    offer: {name: Extended Security Updates, lifts: [endoflife-mssqlserver.within-life-cycle], bought: {workload.extended_support: extended-security-updates}}
+    offer: {name: Extended Security Updates, covers: "It provides critical security updates, and Microsoft accepts support cases only about these updates.", lifts: [endoflife-mssqlserver.within-life-cycle], bought: {workload.extended_support: extended-security-updates}}
     stance: limited
     asked:
       - "Can we buy extended support for Microsoft SQL Server after its end of life?"

@@ -62,11 +62,11 @@ clauses:
         - {known: "2024-12-04", workload: {product: other}, as_of: "2031-12-31"}
   - id: endoflife-oracle-database.additions
     kind: statement
-    says: "Extended Support is sold for this release during this period. It counts only if it was bought."
+    says: "Extended Support can be bought for this release during this period, and applies only if it was bought."
     section: releases, eoes
     words: "[the day on which what is sold in addition ends]"
     applies: {in_matrix: endoflife-oracle-database.additions}
-    offer: {name: Extended Support, lifts: [endoflife-oracle-database.within-life-cycle], bought: {workload.extended_support: extended-support}}
+    offer: {name: Extended Support, covers: unknown, lifts: [endoflife-oracle-database.within-life-cycle], bought: {workload.extended_support: extended-support}}
     stance: limited
     asked:
       - "Can we buy extended support for Oracle Database after its end of life?"

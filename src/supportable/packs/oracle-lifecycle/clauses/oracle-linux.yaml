@@ -47,11 +47,11 @@ clauses:
         - {known: "2025-06-27", nodes: [{name: A, os: {release: none}}], as_of: "2026-12-25"}
   - id: endoflife-oracle-linux.additions
     kind: statement
-    says: "Extended Support is sold for this release during this period. It counts only if it was bought."
+    says: "Extended Support can be bought for this release during this period, and applies only if it was bought."
     section: releases, eoes
     words: "[the day on which what is sold in addition ends]"
     applies: {some: {nodes: {in_matrix: endoflife-oracle-linux.additions}}}
-    offer: {name: Extended Support, lifts: [endoflife-oracle-linux.within-life-cycle], bought: {every: {nodes: {any: [{in_matrix: endoflife-oracle-linux.releases}, {all: [{in_matrix: endoflife-oracle-linux.additions}, {nodes.os.extended_support: extended-support}]}]}}}}
+    offer: {name: Extended Support, covers: unknown, lifts: [endoflife-oracle-linux.within-life-cycle], bought: {every: {nodes: {any: [{in_matrix: endoflife-oracle-linux.releases}, {all: [{in_matrix: endoflife-oracle-linux.additions}, {nodes.os.extended_support: extended-support}]}]}}}}
     stance: limited
     asked:
       - "Can we buy extended support for Oracle Linux after its end of life?"

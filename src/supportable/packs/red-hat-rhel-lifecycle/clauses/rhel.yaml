@@ -112,11 +112,11 @@ clauses:
         - {known: "2026-07-08", nodes: [{name: A, os: {release: none}}], as_of: "2039-05-31"}
   - id: endoflife-rhel.additions
     kind: statement
-    says: "Extended Life Cycle Support is sold for this release during this period. It counts only if it was bought. It provides selected urgent fixes and troubleshooting, for the last minor release only."
+    says: "Extended Life Cycle Support can be bought for this release during this period, and applies only if it was bought. It provides selected urgent fixes and troubleshooting, for the last minor release only."
     section: releases, eoes
     words: "[the day on which what is sold in addition ends]"
     applies: {all: [{some: {nodes: {in_matrix: endoflife-rhel.additions}}}, {not: {some: {nodes: {any: [{nodes.os.release: rhel-5, nodes.os.minor_release: {below: 11}}, {nodes.os.release: rhel-6, nodes.os.minor_release: {below: 10}}, {nodes.os.release: rhel-7, nodes.os.minor_release: {below: 9}}, {nodes.os.release: rhel-8, nodes.os.minor_release: {below: 10}}]}}}}]}
-    offer: {name: Extended Life Cycle Support, lifts: [endoflife-rhel.within-life-cycle], bought: {every: {nodes: {any: [{in_matrix: endoflife-rhel.releases}, {all: [{in_matrix: endoflife-rhel.additions}, {nodes.os.extended_support: [els, extended-life-cycle-premium]}]}]}}}}
+    offer: {name: Extended Life Cycle Support, covers: "It provides selected urgent fixes and troubleshooting, for the last minor release only.", lifts: [endoflife-rhel.within-life-cycle], bought: {every: {nodes: {any: [{in_matrix: endoflife-rhel.releases}, {all: [{in_matrix: endoflife-rhel.additions}, {nodes.os.extended_support: [els, extended-life-cycle-premium]}]}]}}}}
     stance: limited
     asked:
       - "Can we buy extended support for Red Hat Enterprise Linux after its end of life?"

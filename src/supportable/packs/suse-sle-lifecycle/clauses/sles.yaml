@@ -140,11 +140,11 @@ clauses:
         - {known: "2026-02-27", nodes: [{name: A, os: {release: none}}], as_of: "2031-07-31"}
   - id: endoflife-sles.additions
     kind: statement
-    says: "Long Term Service Pack Support is sold for this release during this period. It counts only if it was bought."
+    says: "Long Term Service Pack Support can be bought for this release during this period, and applies only if it was bought."
     section: releases, eoes
     words: "[the day on which what is sold in addition ends]"
     applies: {some: {nodes: {in_matrix: endoflife-sles.additions}}}
-    offer: {name: Long Term Service Pack Support, included: the extended support that SLES for SAP includes (ESPOS or LTS), lifts: [endoflife-sles.within-life-cycle], bought: {every: {nodes: {any: [{in_matrix: endoflife-sles.releases}, {all: [{in_matrix: endoflife-sles.additions}, {any: [{nodes.os.extended_support: [ltss, lts, espos]}, {all: [{nodes.os.edition: for-sap}, {any: [{nodes.os.release: sles-12, nodes.os.service_pack: {below: 5}}, {nodes.os.release: sles-15, nodes.os.service_pack: {below: 7}}, {nodes.os.release: sles-16}]}]}]}]}]}}}}
+    offer: {name: Long Term Service Pack Support, included: the extended support that SLES for SAP includes (ESPOS or LTS), covers: unknown, lifts: [endoflife-sles.within-life-cycle], bought: {every: {nodes: {any: [{in_matrix: endoflife-sles.releases}, {all: [{in_matrix: endoflife-sles.additions}, {any: [{nodes.os.extended_support: [ltss, lts, espos]}, {all: [{nodes.os.edition: for-sap}, {any: [{nodes.os.release: sles-12, nodes.os.service_pack: {below: 5}}, {nodes.os.release: sles-15, nodes.os.service_pack: {below: 7}}, {nodes.os.release: sles-16}]}]}]}]}]}}}}
     stance: limited
     asked:
       - "Can we buy extended support for SUSE Linux Enterprise Server after its end of life?"
