@@ -20,7 +20,11 @@ EXPORTS = {
         "a2,A,Windows Failover Cluster,a2,Windows 2016 Standard,10.0.14393,Contoso,SQL Server 2019,Retired\n"
         "b1,B,Red Hat Cluster,b1,Linux Red Hat,8.10,Contoso,Intranet,Installed\n",
         {"A": {"a1": "windows-server-2016", "a2": "windows-server-2016"}, "B": {"b1": "rhel-8"}},
-        ("key: cluster   # 2 clusters of 1 or 2 rows", '# leave_out: {install_status: ["Retired"]}   # 1 row', '    "Intranet":   # 1 row'),
+        (
+            "key: cluster   # 2 clusters, 1 or 2 rows each",
+            '# leave_out: {install_status: ["Retired"]}   # 1 row',
+            '    "Intranet":   # 1 row',
+        ),
     ),
     "RVTools": (
         "VM,Powerstate,Template,DNS Name,Datacenter,Cluster,Host,OS according to the configuration file,OS according to the VMware Tools\n"
@@ -94,7 +98,7 @@ EXPORTS = {
     "a total below the machines": (
         "Client;Grappes;Serveur;OS;Validation\nX;A;a;RHEL 9;OK\nX;A;b;RHEL 9;voir Jean\nTotal;;2;;\n",
         {"A": {"a": "rhel-9", "b": "rhel-9"}},
-        ("1 cluster of 2 rows\n", '# not recognised: "voir Jean" 1'),
+        ("1 cluster, 2 rows\n", '# not recognised: "voir Jean" 1'),
     ),
     "a column a node": ("Cluster,Node 1,Node 2,Node 3,OS\nA,a,b,,RHEL 9\n", {"A": {"a": "rhel-9", "b": "rhel-9"}}, ()),
     "a language that is not known": (
@@ -106,7 +110,7 @@ EXPORTS = {
         "Kunde;Clusternummer;Cluster-ID;Knoten;Betriebssystem;Virtuell;Anzahl Knoten\n"
         "Contoso;x;0001;a1;W2K16;Ja;2\nContoso;x;0001;a2;W2K16;Ja;2\nFabrikam;x;0001;b1;RHEL 9.4;Nein;1\n",
         {"Contoso/0001": {"a1": "windows-server-2016", "a2": "windows-server-2016"}, "Fabrikam/0001": {"b1": "rhel-9"}},
-        ("key: [Kunde, Cluster-ID]   # 2 clusters of 1 or 2 rows", 'count: "Anzahl Knoten"', "nodes.hypervisor: VMware"),
+        ("key: [Kunde, Cluster-ID]   # 2 clusters, 1 or 2 rows each", 'count: "Anzahl Knoten"', "nodes.hypervisor: VMware"),
     ),
 }
 

@@ -264,8 +264,8 @@ def test_lint_and_mutate_see_topic_rules(run, changed):
     rules = "topics/power-care.yaml"
     for file, old, new, said in (
         (rules, "provided:", "applies: {cluster.service: mscs}, provided:", "concurrent-volume-groups` applies to no deployment"),
-        (rules, "at_most: 64", "at_most: 63", f"example `holds` of `power-care.size.{GROUPS}` comes out false"),
-        (rules, "service: powerha", "service: mscs", "example `holds` of `power-care.features` comes out not applicable"),
+        (rules, "at_most: 64", "at_most: 63", f"example `holds` of `power-care.size.{GROUPS}` evaluates to false"),
+        (rules, "service: powerha", "service: mscs", "example `holds` of `power-care.features` evaluates to not applicable"),
         (rules, "    example: {cluster: {service: powerha}}\n", "", "the topic rules of `power-care.features` have no example"),
         ("vocabulary.yaml", "topics:\n", "topics:\n  contoso-tape: {name: tape}\n", "no rule reads the topic `contoso-tape`"),
     ):

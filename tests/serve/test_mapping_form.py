@@ -70,5 +70,5 @@ def test_the_page_previews_the_clusters_and_lists_all_fields_once(console):
     page = console.pages.get("/fleets/pairs/mapping").text
 
     assert sorted(row.split(",")[0].strip('"') for row in rows) == ["P", "c"] and "not-supported" in rows[0]
-    assert "1 cluster of 2 rows; 1 row without a cluster" in page and "a, b" in page
+    assert "1 cluster, 2 rows; 1 row without a cluster" in page and "a, b" in page
     assert page.count('value="cluster.scsi_bus_sharing"') == 1

@@ -138,6 +138,6 @@ def _answer(asked_field: str, beside: str, found: Mapping[str, Judged], *, over:
     ]
     if ruled_out:
         first = next(judged for judged in found.values() if judged.code == FALSE)
-        passed.append(PassedCheck(first.pack.issuer, first.clause.id, f"Not supported there: {joined(ruled_out)}."))
+        passed.append(PassedCheck(first.pack.issuer, first.clause.id, f"Not supported: {joined(ruled_out)}."))
     issuers = tuple(dict.fromkeys(judged.pack.issuer for judged in found.values()))
     return Answer(SUPPORTED, f"{beside}: {names}", issuers, fine=tuple(passed))

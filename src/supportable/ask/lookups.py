@@ -21,7 +21,7 @@ from supportable.policy.clauses import fields_read
 from supportable.policy.compile import FALSE, TRUE, UNKNOWN
 from supportable.policy.topics import topics_of
 
-_REST = Assumption("the operating system and the rest are supported; they were not checked", (), None, ask=False, why="None was named.")
+_REST = Assumption("the operating system and the rest are supported; they were not checked", (), None, ask=False, why="None was specified.")
 _OF_RELEASES = ("workload.version", "cluster.version", "nodes.hypervisor_version", "workload.edition")
 
 

@@ -18,7 +18,7 @@ _AROUND = lazy_pattern(
     r"|[*`\"“”]"
 )
 _LABEL = r"(?:node|server|host|member|replica) ?"
-_TWO_NODES = lazy_pattern(rf"(?i)\b{_LABEL}(?:1|(?-i:A))\b:?(?P<told>[^?]{{3,70}}?),?(?: and)? {_LABEL}(?:2|(?-i:B))\b:?")
+_TWO_NODES = lazy_pattern(rf"(?i)\b{_LABEL}(?:1|(?-i:A))\b:?(?P<description>[^?]{{3,70}}?),?(?: and)? {_LABEL}(?:2|(?-i:B))\b:?")
 _ONE_NODE = lazy_pattern(r"(?i)(?<![\w.-])(?<!and )node[1-9a-d](?= (?:runs|is|has|hosts|holds|also)\b)")
 _NEGATIVE_QUESTION = lazy_pattern(r"(?i)(?:^|(?<=[.?!] ))(is|are)n't(?=(?:[^,;.?]|\.\d){1,200}\?)")
 _WRITTEN_OUT = {"w/o": "without", "w/": "with ", "b/c": "because", "b/w": "between", "y/n": ""}
@@ -48,7 +48,8 @@ def clean_post(text: str) -> str:
 def _with_numbered_nodes(text: str) -> str:
     """Replace numbered nodes that the text describes with "one node" and "the other node"."""
     text = _TWO_NODES.sub(
-        lambda nodes: f"one node{nodes['told']} and the other node" if re.search(r"\d|\w\.\w", nodes["told"]) else nodes[0], text
+        lambda nodes: f"one node{nodes['description']} and the other node" if re.search(r"\d|\w\.\w", nodes["description"]) else nodes[0],
+        text,
     )
     return _ONE_NODE.sub("one node", text) if len(_ONE_NODE.findall(text)) == 1 else text
 

@@ -115,7 +115,7 @@ def _without_what_follows(deployment: Deployment) -> Deployment:
 
 def asked_in_a_file(judgement: Judgement) -> list[OpenQuestion]:
     """Return the questions for the file, one per field, starting with those that identify the system."""
-    assert judgement.answer is not None, "questions come from an answer"
+    assert judgement.answer is not None, "the judgement must have an answer"
     deployment = judgement.deployment
     known = {*deployment.values, *(field for node in deployment.listing("nodes").items for field in node.values)}
     first = [OpenQuestion(identity.question, (identity.field,), "") for identity in IDENTITY if identity.field not in known]

@@ -35,7 +35,11 @@ RELEASES_MAX = 5
 SIZES = (2, 3)
 """Two nodes have rules of their own, and odd and even numbers differ in their votes."""
 NO_APPLICATION = Assumption(
-    text="no application with its own support rules", fields=(PRODUCT,), value=ANY_APPLICATION, ask=False, why="The question names none."
+    text="no application with its own support rules",
+    fields=(PRODUCT,),
+    value=ANY_APPLICATION,
+    ask=False,
+    why="The question does not name one.",
 )
 
 

@@ -22,7 +22,7 @@ DAY = lazy_pattern(rf"(?i)\b(in|after|since|until|through|as of) (?:(?:{_MONTH})
 
 _LEADING = r"(?P<back>back )?(?P<how>in|during|after|beyond|past|until|till|through(?:out)?|by|as of|on|at)(?P<end> (?:the )?end of)?"
 _PERIOD = (
-    rf"(?:(?P<iso>20\d\d-\d\d-\d\d)|(?P<bare>20\d\d)|Q(?P<quarter>[1-4]) (?P<of>20\d\d)"
+    rf"(?:(?P<iso>20\d\d-\d\d-\d\d)|(?P<year_only>20\d\d)|Q(?P<quarter>[1-4]) (?P<of>20\d\d)"
     rf"|(?:(?P<day>\d\d?)(?:st|nd|rd|th)? )?(?P<month>{_MONTH})(?: (?P<later>\d\d?)(?:st|nd|rd|th)?,?)?(?: (?P<year>20\d\d|next year))?)"
     r"(?![\w-])"
 )
@@ -87,15 +87,15 @@ def _mentioned_time(sentences: Sequence[str], today: str) -> Time | None:
 
 def _named(found: re.Match[str], today: date, *, before: str) -> date | None:
     how, (first, last) = (found["how"] or "in").casefold(), _period(found, today)
-    if found["bare"] and (how in ("on", "at") and not found["end"]):
+    if found["year_only"] and (how in ("on", "at") and not found["end"]):
         return None
     if found["month"] and not found["year"] and not re.search(r"(?i)\bwill\b", before):
         return None
     if last < today:
-        last_words = not found["bare"] and not found.string[found.end() :].strip("?. ") and not _OF_TODAY.search(before)
+        last_words = not found["year_only"] and not found.string[found.end() :].strip("?. ") and not _OF_TODAY.search(before)
         of_the_past = how == "as of" or found["back"] or last_words or _OF_THE_PAST.search(before)
         # A year alone is a time only where a release was named before it.
-        if not of_the_past or how in ("after", "beyond", "past") or (found["bare"] and not re.search(r"\d", before)):
+        if not of_the_past or how in ("after", "beyond", "past") or (found["year_only"] and not re.search(r"\d", before)):
             return None
         return last
     if how in ("after", "beyond", "past"):
@@ -106,8 +106,8 @@ def _named(found: re.Match[str], today: date, *, before: str) -> date | None:
 def _period(found: re.Match[str], today: date) -> tuple[date, date]:
     if found["iso"]:
         return date.fromisoformat(found["iso"]), date.fromisoformat(found["iso"])
-    if found["bare"]:
-        return date(int(found["bare"]), 1, 1), date(int(found["bare"]), 12, 31)
+    if found["year_only"]:
+        return date(int(found["year_only"]), 1, 1), date(int(found["year_only"]), 12, 31)
     if found["quarter"]:
         year, month = int(found["of"]), 3 * int(found["quarter"])
         return date(year, month - 2, 1), _last(year, month)

@@ -57,9 +57,7 @@ def judge_question(parsed: Parsed, packs: Sequence[Compiled], *, question: Quest
                 understood=answer.understood, not_understood=answer.not_understood
             )
     if (parsed.passed_over or parsed.left_out) and answer.status == SUPPORTED:
-        others = joined(
-            [f"`{shorten(words, ASIDE_MAX, placeholder=' ...')}`" for words in parsed.left_out[:3]] or ["some words around the question"]
-        )
+        others = joined([f"`{shorten(words, ASIDE_MAX, placeholder=' ...')}`" for words in parsed.left_out[:3]] or ["some background text"])
         answer = _with_note(answer, f"Not checked: {others}.")
     if parsed.day:
         answer = answer._replace(headline=f"As of {day_in_words(parsed.day)}: {answer.headline}")

@@ -96,7 +96,7 @@ def _clause(mapping: CatalogueMapping, entries: Sequence[Entry], retrieved: str)
     if mapping.of:
         others = [f"{{not: {{{field}: {_value(value)}}}}}" for field, value in mapping.only]
         part = f"{{any: [{', '.join([*others, table])}]}}" if others else table
-        requires, what = f"{{every: {{{mapping.of}: {part}}}}}", f"Every one of the {mapping.of} it is about is"
+        requires, what = f"{{every: {{{mapping.of}: {part}}}}}", f"Each of the {mapping.of} in scope is"
     applies = ", ".join(f"{{{field}: {_value(value)}}}" for field, value in mapping.applies)
     lines = [
         MADE_BY,

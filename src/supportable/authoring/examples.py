@@ -74,7 +74,7 @@ class ExampleRun:
         for judged in ready:
             example = judged.example
             if (kind := judged.kind(clause, tables)) != example.kind:
-                message = f"example `{example.kind}` of `{clause.id}` comes out {_WORDS[kind]}"
+                message = f"example `{example.kind}` of `{clause.id}` evaluates to {_WORDS[kind]}"
                 self.problems.append(Problem(message, example.place, STALE_EXAMPLE))
         return ready
 

@@ -24,6 +24,7 @@ from supportable.policy.clauses import Pack
 from supportable.verdict.words import cited
 
 SCHEMA = "supportable/gaps/1"
+_TITLES = {**GAP_TITLES, "nobody speaks": "no applicable policy"}
 
 
 def name_of(number: int) -> str:
@@ -78,7 +79,7 @@ def _looked_at(found: FoundGaps) -> str:
 def _gap(number: int, support_gap: SupportGap, sources: Mapping[str, Pack], width: int) -> Iterator[str]:
     system = " with ".join(name_of_value(field, str(value)) for field, value in support_gap.witness if field in NEEDED)
     about = "" if support_gap.component == CLUSTER_SERVICE else f", in a case about {support_gap.component.name}"
-    title = GAP_TITLES.get(support_gap.gap.kind, support_gap.gap.kind)
+    title = _TITLES.get(support_gap.gap.kind, support_gap.gap.kind)
     yield from wrap_lines(f"{number}. {title}: {system}{about}", width, 0, 3)
     yield from wrap_lines(support_gap.gap.why, width, 3, 3)
     if support_gap.issue:

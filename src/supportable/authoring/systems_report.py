@@ -43,7 +43,7 @@ def render(found: Sequence[Outcome], width: int) -> str:
             *wrap_lines(outcome.because, width, _LABEL + 2, _LABEL + 2),
         ]
         for text in outcome.answer.looked_for:
-            lines += wrap_lines(f"Looked for and not found: {text}.", width, _LABEL + 2, _LABEL + 2)
+            lines += wrap_lines(f"Searched for but not found: {text}.", width, _LABEL + 2, _LABEL + 2)
     return "\n".join(lines) + "\n"
 
 
@@ -73,4 +73,4 @@ def table(found: Sequence[Outcome]) -> Iterator[str]:
 def _reason(outcome: Outcome) -> str:
     if outcome.decided:
         return outcome.answer.findings[0].text if outcome.answer.findings else ""
-    return f"Looked for and not found: {'; '.join(outcome.answer.looked_for)}." if outcome.answer.looked_for else outcome.because
+    return f"Searched for but not found: {'; '.join(outcome.answer.looked_for)}." if outcome.answer.looked_for else outcome.because

@@ -26,7 +26,7 @@ _PROMPT = (
 # A lone `#` can also start a comment, so it counts as a prompt only before a known command.
 _SIGN = (
     rb"(?:(?:root ?|-?(?:ba)?sh-[0-9.]{1,6}|~\]?|(?:[\w.-]{1,60}@)?(?P<e>[\w.-]{1,60}))?[#$]) {1,2}"
-    rb"(?P<bare>(?:sudo )?(?:cat|cibadmin|clustat|cmviewcl|corosync-\w+|crm|crm_mon|dmidecode|dpkg|hastatus|hostnamectl"
+    rb"(?P<unprompted>(?:sudo )?(?:cat|cibadmin|clustat|cmviewcl|corosync-\w+|crm|crm_mon|dmidecode|dpkg|hastatus|hostnamectl"
     rb"|pveversion|pvecm|patronictl|patroni|postgres|psql|mariadb|mariadbd|mysql|sqlcmd|crsctl|olsnodes|opatch|HDB|SAPHanaSR-showAttr"
     rb"|clpstat|lcdstatus|pcs|rpm|systemd-detect-virt|uname|virt-what)\b[^\n]{0,400})"
 )
@@ -97,7 +97,7 @@ def outputs(evidence: Evidence, within: int = 8192) -> tuple[Output, ...] | None
         counted = start
         fenced = fenced != bool(mark["fence"] or mark["tag"])
         margin = b"" if fenced else mark["margin"] or b""
-        typed = (mark["command"] or mark["bare"] or mark["cmdlet"] or b"").decode("utf-8", "replace").strip().removeprefix("sudo ")
+        typed = (mark["command"] or mark["unprompted"] or mark["cmdlet"] or b"").decode("utf-8", "replace").strip().removeprefix("sudo ")
         host = (mark["a"] or mark["b"] or mark["c"] or mark["d"] or mark["e"] or b"").decode("utf-8", "replace")
         elsewhere = _ELSEWHERE.fullmatch(typed)
         command, machine = (elsewhere[2], machine_name(elsewhere[1])) if elsewhere is not None else (typed, machine_name(host))

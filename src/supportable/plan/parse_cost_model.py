@@ -49,7 +49,9 @@ def parse_changing(tree: Node, under: Model, problems: Problems) -> Model:
             given[key.text] = node.text if isinstance(node, Scalar) else ""
             moves.pop(key.text, None)
             if not isinstance(node, Scalar) or not node.text.strip():
-                problems.add(f"`{key.text}` is listed under `given` without a reason", node.place, "say why it cannot be changed")
+                problems.add(
+                    f"`{key.text}` is listed under `given` without a reason", node.place, "give the reason why it cannot be changed"
+                )
     _no_circles(tree, moves, problems)
     weights = tree.get("weights")
     own = _rules(tree, problems)

@@ -74,7 +74,7 @@ class PlanSummary(NamedTuple):
 def summary_of(planned: Planned) -> PlanSummary:
     """Return the summary of a plan."""
     advice, plan = planned.advice, planned.plan
-    assert advice is not None, "a plan of `make` has its advice"
+    assert advice is not None, "`make` always sets the advice"
     last, nodes = advice.last, len(plan.deployment.listing("nodes").items)
     leading = advice.leading if planned.path is not None else None
     path = planned.path

@@ -27,5 +27,5 @@ def _move(topic: str, *, compared: bool) -> Move:
     kind, name = FIELDS[topic].kind, FIELDS[topic].meaning
     if kind == "integer" and compared:
         return Move(topic, WORK, does=f"Change the {name} to {{value}}")
-    does = f"Stop using {name}" if kind == "boolean" else f'Meet the rule on "{name}"'
+    does = f"Stop using {name}" if kind == "boolean" else f'Meet the requirement for "{name}"'
     return Move(topic, WORK, to=(unused(topic),), does=does)

@@ -32,7 +32,7 @@ def condition_lines(condition: Condition, indent: str = "") -> list[str]:
             return [f"{indent}at least one of:", *(line for part in parts for line in _alternative(part, indent + "  "))]
         case Every(listing, part, if_empty):
             empty = f" (an empty list {'holds' if if_empty is TRUE else 'fails'})" if if_empty.name != "UNKNOWN" else ""
-            return [f"{indent}for every one of the {listing}{empty}:", *condition_lines(part, indent + "  ")]
+            return [f"{indent}for each of the {listing}{empty}:", *condition_lines(part, indent + "  ")]
         case Some(listing, part):
             return [f"{indent}for at least one of the {listing}:", *condition_lines(part, indent + "  ")]
         case InMatrix(name):

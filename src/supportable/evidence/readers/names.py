@@ -76,5 +76,5 @@ def _word(node: object, key: str) -> str:
 
 def _value(field: str, text: str) -> Value:
     value = FIELDS[field].parse(text)
-    assert isinstance(value, (str, int, bool)), f"a table of names gives values; `{text}` of `{field}` is none"
+    assert isinstance(value, (str, int, bool)), f"`{text}` in a name table is not a value of `{field}`"
     return value

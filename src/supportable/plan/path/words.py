@@ -338,7 +338,7 @@ def _until(end: EvaluatedState, level: str) -> str:
     if end.last is None:
         return ""
     if end.last.day is None:
-        return f"after the last step, no end date is known for {level} support; that is no guarantee that it will last"
+        return f"after the last step, no end date is known for {level} support; the vendor may still announce one"
     names = listed([clause_name(requirement) for requirement in end.last.then])
     return f"after the last step, the support level is {level} until {day_in_words(end.last.day)}" + (f" ({names})" if names else "")
 

@@ -83,7 +83,7 @@ def spots(text: str) -> Span:
 
 
 def _between(first: yaml.Event, last: yaml.Event, shift: int) -> tuple[int, int]:
-    assert first.start_mark is not None and last.end_mark is not None, "a parser of a text marks all that it finds"
+    assert first.start_mark is not None and last.end_mark is not None, "events parsed from text always have positions"
     return first.start_mark.index + shift, last.end_mark.index + shift
 
 

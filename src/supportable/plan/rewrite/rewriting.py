@@ -135,7 +135,7 @@ def _refuse_field(change: Change, value: Value | _Absent, shown: str) -> None:
         raise (
             unknown_word(change.field, FIELDS, "field")
             if change.field not in LISTINGS
-            else UsageError(f"{shown} is a list, not a field", None, "say which item is added or removed")
+            else UsageError(f"{shown} is a list, not a field", None, "specify the item to add or remove")
         )
     if field.listing is not None and change.item is None:
         raise UsageError(f"{shown} belongs to each of the {field.listing}", None, f"specify one of the {field.listing}")
