@@ -11,7 +11,7 @@ from headline_rule import headline_faults
 from supportable.advisor import Advisor
 from supportable.answer.headline import with_headline
 from supportable.answer.json import plain_of
-from supportable.answer.parts import Answer, Problem
+from supportable.answer.parts import Answer, Assumption, Problem
 from supportable.answer.topics import condition
 
 DAY = "2026-12-18"
@@ -48,7 +48,21 @@ def test_every_format_shows_the_details():
     nodes = [{"name": name, "os": "RHEL 9.2"} for name in "ab"]
     advice = Advisor().check({"cluster": {"service": "pacemaker"}, "nodes": nodes}, as_of=DAY, known=DAY)
 
-    assert len(advice.answer.details) == 2
+    assert len(advice.answer.details) >= 3
     for form in ("text", "json", "markdown", "html", "junit"):
         report = html.unescape(advice.render(form, width=1000))
         assert [detail for detail in advice.answer.details if detail not in report] == [], form
+
+
+def test_an_assumed_situation_reads_differently_from_a_requirement():
+    """Only a requirement follows "if", and it comes first. Both kinds remain conditions."""
+    physical, instance = (Assumption(text, (), None, True, "") for text in ("physical machines", "a failover cluster instance"))
+    assumed = with_headline(Answer("supported", "", ("suse",), assumed=(physical, instance)), DAY)
+    mixed = with_headline(Answer("supported", "", ("suse",), assumed=(physical, condition("fencing is enabled", why=""))), DAY)
+
+    assert assumed.headline == "Supported by SUSE, assuming physical machines (and 1 more assumption; other rules apply otherwise)"
+    assert assumed.details == ("Also assuming: a failover cluster instance.",)
+    assert mixed.headline == "Supported by SUSE, if fencing is enabled"
+    assert mixed.details == ("Assuming (other rules apply otherwise): physical machines.",)
+    assert mixed.conditions == ("fencing is enabled", "physical machines")
+    assert mixed.conditions_in_words == ", if fencing is enabled, assuming physical machines"

@@ -10,10 +10,11 @@ from collections.abc import Iterable
 from functools import cache
 from typing import NamedTuple
 
-from supportable.answer.parts import LIMITED, NOT_COVERED, NOT_SUPPORTED, OPEN, Answer
+from supportable.answer.parts import LIMITED, NOT_COVERED, NOT_SUPPORTED, OPEN, OTHER_RULES, Answer
 from supportable.answer.sentences import day_in_words, joined
 from supportable.evidence.names import issuer_name
 from supportable.facts.dates import add_days
+from supportable.pages.words import counted
 
 STALE_AFTER_DAYS = 183
 """The headline warns about policy data older than this."""
@@ -41,7 +42,8 @@ def with_headline(answer: Answer, as_of: str) -> Answer:
     warnings = [UNSIGNED] if answer.unsigned else []
     if answer.read_on and _stale_after(answer.read_on) < as_of:
         warnings.append(f"policy data over six months old, as of {day_in_words(answer.read_on)}")
-    return answer._replace(headline=f"{text} ({'; '.join(warnings)})" if warnings else text, more_conditions=more_conditions, notes=notes)
+    headline = f"{text} ({'; '.join(warnings)})" if warnings else text
+    return answer._replace(headline=headline, more_conditions=more_conditions, notes=(*notes, *answer.remedies))
 
 
 def count_conditionals(text: str) -> int:
@@ -120,10 +122,12 @@ def _supported(answer: Answer) -> _Draft:
     # An unrecognised word may be what the question is about, so it comes first.
     caveats = [*([_unrecognised(answer)] if answer.not_understood else []), *answer.caveats]
     notes = tuple(map(as_sentence, caveats))
-    if answer.conditions:
-        more = len(answer.conditions) - 1
-        count = f" (and {more} more {'condition' if more == 1 else 'conditions'})" if more else ""
-        return _Draft(f"{status}, if {answer.conditions[0]}{count}", f"{status}, with conditions", notes)
+    if requirements := answer.requirements:
+        count = f" (and {counted(len(requirements) - 1, 'more condition')})" if requirements[1:] else ""
+        return _Draft(f"{status}, if {requirements[0]}{count}", f"{status}, with conditions", notes)
+    if situations := answer.situations:
+        count = f"and {counted(len(situations) - 1, 'more assumption')}; " if situations[1:] else ""
+        return _Draft(f"{status}, assuming {situations[0]} ({count}{OTHER_RULES})", f"{status}, with conditions", notes)
     if caveats and not answer.bought:
         return _Draft(f"{status}, but {caveats[0]}", status, notes[1:])
     return _Draft(status, status, notes)

@@ -11,6 +11,7 @@ VERDICT, RULES, PROCESS = "verdict", "rules", "process"
 """The kinds of reply: a judgement of facts, the closest rules without one, or what a vendor's support does."""
 ONE_SYSTEM, SEVERAL, POINT = "system", "systems", "point"
 """What a verdict is about: one system, all the systems that a question may mean, or one point whatever the system."""
+OTHER_RULES = "other rules apply otherwise"
 
 
 def end_of_support(release: str) -> str:
@@ -40,6 +41,8 @@ class Problem(NamedTuple):
     address: str
     where: tuple[Location, ...]
     part_of: str = ""
+    last_day: str = ""
+    """The last date of support, if the problem is an end of support whose date is known."""
 
     @property
     def rule(self) -> str:
@@ -134,7 +137,10 @@ class OpenQuestion(NamedTuple):
 
 
 class Assumption(NamedTuple):
-    """An assumption. `value` is `None` for "whatever the documents require"."""
+    """An assumption. `value` is `None` for "whatever the documents require".
+
+    With `ask` it is often wrong. It is then a requirement, worded by `if_so`, or else a situation that only decides which rules apply.
+    """
 
     text: str
     fields: tuple[str, ...]
@@ -195,12 +201,20 @@ class Answer(NamedTuple):
     """Sentences that qualify the headline."""
     ending_release: str = ""
     """The release whose support ends on `until`; empty if something else ends then."""
+    remedies: tuple[str, ...] = ()
+    """Sentences that say what to do about a caveat; they are the last of the `notes`."""
 
     @property
     def details(self) -> tuple[str, ...]:
         """The sentences to show directly below the headline: further conditions, then notes."""
-        label = "Conditions" if self.more_conditions == self.conditions else "Further conditions"
-        return (f"{label}: {'; '.join(self.more_conditions)}.", *self.notes) if self.more_conditions else self.notes
+        situations = self.situations
+        required = [text for text in self.more_conditions if text not in situations]
+        assumed = [text for text in self.more_conditions if text in situations]
+        lists = (
+            ("Conditions" if tuple(required) == self.requirements else "Further conditions", required),
+            (f"Assuming ({OTHER_RULES})" if tuple(assumed) == situations else "Also assuming", assumed),
+        )
+        return (*(f"{label}: {'; '.join(texts)}." for label, texts in lists if texts), *self.notes)
 
     def with_end(self, day: str | None, release: str) -> Answer:
         """Return the answer as valid until a release reaches end of support."""
@@ -208,10 +222,26 @@ class Answer(NamedTuple):
 
     @property
     def conditions(self) -> tuple[str, ...]:
-        """The conditions of "supported, if ...": assumptions that are often wrong. Empty for any other answer."""
+        """The assumptions of a "supported" answer that are often wrong: the `requirements`, then the `situations`."""
+        return (*self.requirements, *self.situations)
+
+    @property
+    def requirements(self) -> tuple[str, ...]:
+        """The conditions of "supported, if ...", without which support is lost."""
+        return tuple(dict.fromkeys(entry.if_so for entry in self.assumed if entry.ask and entry.if_so)) if self.status == SUPPORTED else ()
+
+    @property
+    def situations(self) -> tuple[str, ...]:
+        """The conditions of "supported, assuming ...". In another situation other rules apply, which may be met as well."""
         if self.status != SUPPORTED:
             return ()
-        return tuple(dict.fromkeys(entry.if_so for entry in self.assumed if entry.ask and entry.if_so))
+        return tuple(dict.fromkeys(entry.text for entry in self.assumed if entry.ask and not entry.if_so))
+
+    @property
+    def conditions_in_words(self) -> str:
+        """All conditions as the end of a sentence that says "supported"; empty if there are none."""
+        lists = (("if", self.requirements), ("assuming", self.situations))
+        return "".join(f", {word} {' and '.join(texts)}" for word, texts in lists if texts)
 
     @property
     def matters(self) -> tuple[tuple[Problem, ...], ...]:

@@ -1,6 +1,6 @@
-"""The status of an answer -> its label and colour, the same in every list, badge, chart and report.
+"""The label and colour of each status, the same in every list, badge, chart and report.
 
-"Supported, if ..." is shown as a status of its own, although programs get `supported` for it.
+An answer with conditions is shown as a status of its own, although programs get `supported` for it.
 """
 
 from __future__ import annotations
