@@ -211,3 +211,12 @@ def test_a_community_system_is_judged_by_its_own_life_cycle(checked):
 
         assert answer.status == status, system
         assert "Red Hat" not in answer.headline
+
+
+def test_the_note_on_ended_fixes_says_how_to_get_them_again(checked):
+    """It names the current minor release, and only the offers that still run, with their dates."""
+    assert checked("RHEL 9.6").details[-1] == (
+        "To get fixes, update to RHEL 9.9, or stay on 9.6 with EUS (until 30 May 2027) or Update Services for SAP Solutions "
+        "(until 30 May 2029)."
+    )
+    assert checked("RHEL 9.3").details[-1] == "To get fixes, update to RHEL 9.9."

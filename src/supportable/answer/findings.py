@@ -7,7 +7,7 @@ from functools import partial
 
 from supportable.answer.evaluator import Evaluator
 from supportable.answer.parts import LIMITED, NOT_SUPPORTED, Location, Problem
-from supportable.answer.required_questions import Judged, can_answer
+from supportable.answer.required_questions import Judged, can_answer, is_life_cycle
 from supportable.answer.sentences import Placeholders, reads_that_fail
 from supportable.facts.conditions import Matrix, Row
 from supportable.facts.dates import add_days
@@ -20,6 +20,7 @@ from supportable.policy.clauses import Clause, Level, Offer, Pack, matrices_read
 from supportable.policy.compile import FALSE as FAILED
 from supportable.policy.evaluate import Read, evaluate
 from supportable.policy.required_questions import required_questions
+from supportable.policy.templates import placeholders_of
 from supportable.verdict.expired_rows import endings, rows_about
 from supportable.verdict.explain import Explainer
 
@@ -138,6 +139,7 @@ def _in_words(failure: Failure, evaluator: Evaluator, unless: str | None) -> tup
         address=document.address,
         where=tuple(_where(reads)),
         part_of=clause.part_of,
+        last_day=ended if ended and (is_life_cycle(judged.pack) or "end" in placeholders_of(clause.failed or "")) else "",
     )
     return problem, bool(own)
 

@@ -53,10 +53,11 @@ def with_life_cycle(answer: Answer, context: Context, *, as_of: str) -> Answer:
         return answer
     first, *others = releases
     text = f"{first.name} is in support until {_until(first)}" + "".join(f", {release.name} until {_until(release)}" for release in others)
-    text += "".join(f", but {ended}" for node in known.listing("nodes").items if (ended := fixes_ended(node.values, context, as_of=as_of)))
+    ended = [found for node in known.listing("nodes").items if (found := fixes_ended(node.values, context, as_of=as_of))]
+    text += "".join(f", but {found.caveat}" for found in ended)
     unknown = [*_unknown(known), *([] if alone else ["whether it is in a cluster"])]
     text += f"; {joined(unknown)} {'is' if len(unknown) == 1 else 'are'} not known" if unknown else ""
-    return answer._replace(life_cycle=text).with_end(first.day, first.name)
+    return answer._replace(life_cycle=text, remedies=tuple(found.remedy for found in ended)).with_end(first.day, first.name)
 
 
 def is_machine(known: Deployment) -> bool:

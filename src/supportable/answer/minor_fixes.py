@@ -5,12 +5,15 @@ This is not a finding: the major release is still supported, and no document wit
 
 from __future__ import annotations
 
+from itertools import count
+
 from supportable.answer.context import Context
 from supportable.answer.parts import SUPPORTED, Answer
 from supportable.answer.sentences import day_in_words, joined
 from supportable.evidence.names import name_of
 from supportable.facts.deployment import Values
 from supportable.facts.fields import family_of
+from supportable.facts.tuples import NamedTuple
 from supportable.policy.clauses import Pack
 from supportable.policy.products import MinorReleases, minor_releases
 
@@ -33,24 +36,48 @@ def last_days(pack: Pack, number: str, minors: MinorReleases) -> dict[str, str]:
     return {name: day for name, day in days.items() if name in (minors.table, *minors.offers)}
 
 
+class EndedFixes(NamedTuple):
+    """The part of a sentence that says when fixes ended, and a sentence that says how to get them again."""
+
+    caveat: str
+    remedy: str
+
+
 def with_minor_release(answer: Answer, context: Context, *, as_of: str) -> Answer:
-    """Add a caveat if a node is past the end of fixes for its minor release."""
+    """Add a caveat and its remedy if a node is past the end of fixes for its minor release."""
     nodes = [node.values for node in context.known.listing("nodes").items if MINOR in node.values]
-    caveat = next((words for node in nodes if answer.status == SUPPORTED and (words := fixes_ended(node, context, as_of=as_of))), None)
-    return answer._replace(caveats=(*answer.caveats, caveat)) if caveat else answer
+    ended = next((found for node in nodes if answer.status == SUPPORTED and (found := fixes_ended(node, context, as_of=as_of))), None)
+    return answer._replace(caveats=(*answer.caveats, ended.caveat), remedies=(ended.remedy,)) if ended else answer
 
 
-def fixes_ended(node: Values, context: Context, *, as_of: str) -> str:
-    """Describe when fixes for a node's minor release ended; empty if they continue."""
+def fixes_ended(node: Values, context: Context, *, as_of: str) -> EndedFixes | None:
+    """Describe when fixes for a node's minor release ended; `None` if they continue."""
     minors = minor_releases(family_of(node.get(RELEASE)))
     if minors is None or (pack := roadmap_of(context, minors)) is None:
-        return ""
+        return None
     number = minor_of(node, minors)
     days = last_days(pack, number, minors)
     bought = node.get(BOUGHT, minors.editions.get(str(node.get(EDITION))))
     last = days.get(str(bought), days.get(minors.table))
     # The data has no dates for other offers.
     if last is None or as_of <= last or (isinstance(bought, str) and bought not in minors.offers):
-        return ""
-    sold = joined([name_of(BOUGHT, offer) for offer, day in days.items() if as_of <= day], "or")
-    return f"fixes for {minors.name} {number} ended on {day_in_words(last)}" + (f" (later with {sold})" if sold else "")
+        return None
+    kind = name_of(BOUGHT, str(bought)) if bought in days else "standard"
+    current = _current_minor(node, pack, minors, as_of)
+    offers = joined([f"{name_of(BOUGHT, offer)} (until {day_in_words(day)})" for offer, day in days.items() if as_of <= day], "or")
+    update = f"update to {minors.name} {current}" if current else "move to a release that still receives them"
+    return EndedFixes(
+        caveat=f"{kind} fixes for {minors.name} {number} ended on {day_in_words(last)}",
+        remedy=f"To get fixes, {update}{f', or stay on {number} with {offers}' if offers else ''}.",
+    )
+
+
+def _current_minor(node: Values, pack: Pack, minors: MinorReleases, as_of: str) -> str:
+    """Return the first later minor release that receives fixes without an offer, or "" if the pack has none."""
+    for minor in count(int(str(node[MINOR])) + 1):
+        number = minor_of({**node, MINOR: minor}, minors)
+        if (last := last_days(pack, number, minors).get(minors.table)) is None:
+            break
+        if as_of <= last:
+            return number
+    return ""
