@@ -265,5 +265,21 @@ def test_a_period_names_the_product_that_causes_its_status(tmp_path):
     assert failing
     for answer, words in failing:
         assert any(
-            finding.text in words.news[0][0] for finding in answer.findings if finding.status == answer.status and not finding.unless
+            finding.text in words.news[0][0].replace(" will end ", " ended ")
+            for finding in answer.findings
+            if finding.status == answer.status and not finding.unless
         )
+
+
+def test_a_future_end_of_support_is_in_the_future_tense_and_listed_once():
+    """The end of all support replaces the note that extended support is over."""
+    periods = make.timeline_of([ROOT / "examples" / "file-server" / "fixed.yaml"], TODAY).coming
+
+    def news(today):
+        return [text for period in describe_periods(periods, today) for text, _ in period.news]
+
+    assert news(TODAY.as_of) == [
+        "Support for RHEL 9 will end on 31 May 2032, unless you bought Extended Life Cycle Support.",
+        "All support for RHEL 9 will end on 31 May 2036.",
+    ]
+    assert [" ended on " in text for text in news("2032-06-01")] == [True, False]

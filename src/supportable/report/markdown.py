@@ -240,5 +240,3 @@ def _judged(page: Report) -> Iterator[str]:
     yield from (f"- {prose(attested)}" for attested in page.attested)
     for file, reader in page.read:
         yield f"- read: {code(file)} ({prose(reader)})"
-    if not page.read:
-        yield "- read: nothing"

@@ -233,7 +233,8 @@ def _judged(page: Report, width: int) -> Iterator[str]:
         )
     for attested in page.attested:
         yield from wrap_lines(attested, width, 0, 2)
-    yield from wrap_lines(f"read: {summarise_files_read(page.read, page.silent)}", width, 0, 2)
+    if page.read:
+        yield from wrap_lines(f"read: {summarise_files_read(page.read, page.silent)}", width, 0, 2)
 
 
 # With several vendors, these sections are shown only for those whose rules certainly apply.

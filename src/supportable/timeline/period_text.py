@@ -11,6 +11,7 @@ from typing import NamedTuple
 from supportable.answer.parts import LIMITED, NOT_COVERED, NOT_SUPPORTED, OPEN, SUPPORTED, Answer, Problem
 from supportable.answer.sentences import day_in_words, days_in_words, joined
 from supportable.evidence.names import issuer_name
+from supportable.facts.dates import add_days
 from supportable.pages.status import FILLS, shown_status
 from supportable.pages.words import printable
 from supportable.timeline.answers import OverTime, Period
@@ -59,7 +60,7 @@ def describe_periods(periods: Sequence[Period], today: str) -> list[PeriodText]:
             days=_days(period),
             status=printable(_status(period.answer)),
             state=FILLS[shown_status(period.answer)],
-            news=tuple((printable(text), printable(source)) for text, source in _news(period.answer, before.answer if before else None)),
+            news=tuple((printable(text), printable(source)) for text, source in _news(period, before.answer if before else None, today)),
             now=period.has(today),
         )
         for before, period in zip((None, *periods), periods, strict=False)
@@ -93,25 +94,41 @@ def _deciding(answer: Answer) -> list[Problem]:
     return [finding for finding in answer.findings if finding.unless is None and finding.status == answer.status]
 
 
-def _news(answer: Answer, before: Answer | None) -> Iterator[tuple[str, str]]:
+def _in_tense(problem: Problem, period: Period, today: str) -> str:
+    """Return a problem's text as seen from today. Packs word an end of support in the past, because `check` reports it only afterwards."""
+    if period.first is None or period.first <= today:
+        return problem.text
+    text = problem.text.replace(" has ended", " will have ended")
+    for day in (problem.last_day, add_days(period.first, -1)):
+        if day >= today:
+            text = text.replace(f" ended on {day_in_words(day)}", f" will end on {day_in_words(day)}")
+    return text
+
+
+def _news(period: Period, before: Answer | None, today: str) -> Iterator[tuple[str, str]]:
     """Yield the reason for the status, even if it is not new, then other new problems, then those that ended."""
+    answer = period.answer
     old = {finding.text: finding for finding in before.findings} if before is not None else {}
     deciding = _deciding(answer)
     # Each vendor that the status names gets a reason.
     explained = {finding.issuer for finding in deciding if finding.text not in old or old[finding.text].unless}
-    unchanged = {finding.issuer: finding.text for finding in reversed(deciding) if finding.issuer not in explained}
+    unchanged = {finding.issuer: _in_tense(finding, period, today) for finding in reversed(deciding) if finding.issuer not in explained}
     as_before = [(f"Still applies: {text}", "") for text in dict.fromkeys(reversed(unchanged.values()))]
     yield from () if explained else as_before
+    # A new problem with the same facts, such as the end of all support, already says that extended support is over.
+    reported = {(finding.issuer, finding.where) for finding in deciding if finding.text not in old and finding.last_day}
     for text, finding in {finding.text: finding for finding in (*deciding, *answer.findings)}.items():
+        shown = _in_tense(finding, period, today)
         if text not in old or (finding.unless and not old[text].unless):
-            yield (f"{text.rstrip('.')}, unless {finding.unless}." if finding.unless else text), finding.document
-        elif old[text].unless and not finding.unless:
-            yield f"{text} Extended support has also ended.", finding.document
+            yield (f"{shown.rstrip('.')}, unless {finding.unless}." if finding.unless else shown), finding.document
+        elif old[text].unless and not finding.unless and (finding.issuer, finding.where) not in reported:
+            yield f"Extended support no longer covers this: {shown}", finding.document
     yield from as_before if explained else ()
     waived = [entry for entry in answer.fine if entry.by_waiver]
     yield from ((entry.text, "") for entry in waived if before is None or entry not in before.fine)
     staying = {entry.clause for entry in answer.findings} | {entry.clause for entry in waived}
     texts = {finding.text for finding in answer.findings}
-    yield from ((f"No longer applies: {text}", "") for text, finding in old.items() if finding.clause not in staying and text not in texts)
+    gone = (finding for text, finding in old.items() if finding.clause not in staying and text not in texts)
+    yield from ((f"No longer applies: {_in_tense(finding, period, today)}", "") for finding in gone)
     if not answer.findings and answer.status in (OPEN, NOT_COVERED):
         yield from ((text, "") for text in answer.not_covered[:REASONS_SHOWN] or [question.text for question in answer.questions[:1]])

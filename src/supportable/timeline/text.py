@@ -24,6 +24,7 @@ def render(found: OverTime, width: int = 80, *, full: bool = False, past: bool =
         return _strict(found.strict, width)
     lines = wrap_lines(f"{printable(found.reading.deployment.name)}, {describe_dates(found)}", width, 0, 2)
     lines += wrap_lines(printable(answer.headline), width, 0, 2)
+    lines += [line for detail in answer.details for line in wrap_lines(printable(detail), width, 2, 4)]
     for period in describe_periods(periods, found.asked.as_of):
         lines += ["", *wrap_lines(f"{period.days}{' (now)' if period.now else ''}: {period.status}", width, 0, 4)]
         lines += [line for text, _ in period.news for line in wrap_lines(f"- {text}", width, 2, 4)]
@@ -52,7 +53,7 @@ def _strict(found: Timeline, width: int) -> str:
     lines += [*_unread(found.unread, width), ""]
     for course in speaking:
         lines += wrap_lines(describe_basis(course), width, 0, 2)
-    lines += wrap_lines(f"read: {summarise_files_read(found.read)}", width, 0, 2)
+    lines += wrap_lines(f"read: {summarise_files_read(found.read)}", width, 0, 2) if found.read else []
     return "\n".join(lines) + "\n"
 
 

@@ -125,18 +125,18 @@ def _cited(citation: Citation, document: Document) -> Cited:
 
 
 def happened(event: Event, day: str) -> str:
-    """Describe an event. `day` is the first date on which it has an effect."""
+    """Describe an event. `day` is the first date on which it has an effect, and may be in the future."""
     since, before = day_in_words(day), day_in_words(add_days(day, -1))
     name = printable(event.name)
     through = f"; {event.through} takes precedence where it applies" if event.through else ""
     if event.what == "document" and event.document is not None:
         known = f"was published on {since}" if event.document.published == day else f"is used from {since} (exact publication date unknown)"
-        kind = {"published": known, "begins": f"took effect on {since}", "ends": f"ended on {before}"}[event.kind]
+        kind = {"published": known, "begins": f"is in effect from {since}", "ends": f"is in effect until {before}"}[event.kind]
         confidence = CONFIDENCE_WORDS[event.document.confidence]
         date = f"{dated(event.document)}{'; ' + confidence if confidence else ''}"
         return f"document {event.document.id} {kind}: {event.document.title} ({date}){through}"
-    kind = {"published": f"was published on {since}", "withdrawn": f"was withdrawn on {since}", "begins": f"took effect on {since}"}.get(
-        event.kind, f"ended on {before}"
+    kind = {"published": f"was published on {since}", "withdrawn": f"was withdrawn on {since}", "begins": f"is in effect from {since}"}.get(
+        event.kind, f"is in effect until {before}"
     )
     if event.what == "row":
         items = f" ({', '.join(map(printable, event.items))})" if event.items else ""
