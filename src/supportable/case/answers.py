@@ -44,6 +44,11 @@ class Overall(NamedTuple):
         """Its key in `pages.status`."""
         return shown_status(self)
 
+    @property
+    def label(self) -> str:
+        """Its status in words."""
+        return LABELS[self.shown]
+
 
 def vendor_answer(
     verdict: Verdict,
@@ -163,5 +168,5 @@ def vendor_line(answer: Mapping[str, Any], issuer: str) -> str:
 def for_another_party(answer: Mapping[str, Any]) -> dict[str, Any]:
     """Prepare an answer for a packet. Another vendor's findings depend on omitted facts, so only its status is included."""
     overall = overall_of(answer)
-    headline = answer["headline"] if overall.status == answer["status"] else f"{LABELS[overall.shown]}, considering all vendors involved"
+    headline = answer["headline"] if overall.status == answer["status"] else f"{overall.label}, considering all vendors involved"
     return {**answer, "overall": overall._replace(headline=headline)._asdict()}

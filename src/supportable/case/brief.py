@@ -84,13 +84,13 @@ def step_lines(case: CaseFile, width: int, indent: int = 0) -> Iterator[str]:
     """Yield the next step and the command that records it."""
     step = case.next_step()
     if step is not None:
-        yield from wrap_lines(f"next: {_describe_step(step, case)}", width, indent, indent + 2)
+        yield from wrap_lines(_describe_step(step, case), width, indent, indent + 2)
         yield f"{' ' * (indent + 2)}{printable(step.command)}"
 
 
 def _describe_step(step: Step, case: CaseFile) -> str:
     until = f", by {step.until}" if step.until else ""
-    return printable(f"{provider_name(step.party, case.opening['issuer'], case.component)}: {step.words}{until}")
+    return printable(f"next step for {the_party(step.party, case.opening['issuer'], case.component)}: {step.words}{until}")
 
 
 def now_lines(case: CaseFile, nexts: Sequence[PartyDuties], party: str, width: int) -> Iterator[str]:

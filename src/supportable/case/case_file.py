@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, NamedTuple
 
+from supportable.answer.fails_for_all import ANY_APPLICATION, PRODUCT
 from supportable.case.actions import refers_to_vendor
 from supportable.case.case_policy import Policy
 from supportable.case.compliance import ComplianceProblem, PartyDuties, conduct, merge_problems, next_acts
@@ -14,6 +15,7 @@ from supportable.case.next_step import Step, next_step
 from supportable.case.rules import Duty
 from supportable.case.state import Ledger, entries_of, ledger_of
 from supportable.errors import UsageError
+from supportable.evidence.names import name_of
 from supportable.facts.component import Component
 from supportable.facts.deployment import Deployment
 from supportable.policy.clauses import Pack
@@ -93,7 +95,9 @@ class CaseFile(NamedTuple):
 
     def next_step(self) -> Step | None:
         others = [ledger_of(self.log, component) for component in self.components if component.id != self.component.id]
-        return next_step(self.id, self.ledger, self.duties, self.answer, self.causes, others=others)
+        product = self.verdict.deployment.values.get(PRODUCT)
+        application = name_of(PRODUCT, product) if isinstance(product, str) and product != ANY_APPLICATION else ""
+        return next_step(self.id, self.ledger, self.duties, self.answer, self.causes, others=others, application=application)
 
     def conduct(self, today: str) -> tuple[ComplianceProblem, ...]:
         """Return the compliance problems for all components. If any was referred, closing is checked only for those that were."""

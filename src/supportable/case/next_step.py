@@ -49,8 +49,12 @@ def next_step(
     causes: Sequence[str] = (),
     *,
     others: Sequence[Ledger] = (),
+    application: str = "",
 ) -> Step | None:
-    """Return the next step, or `None` if the case is closed. `causes` come from its trials, `others` are other components' ledgers."""
+    """Return the next step, or `None` if the case is closed.
+
+    `causes` come from its trials, `others` are other components' ledgers, and `application` is the name of the deployment's application.
+    """
     if not ledger.state.is_open:
         return None
     now = [duty for duty in duty_statuses(duties, ledger.state) if duty.truth is TRUE and (duty.clause.when or duty.clause.until)]
@@ -59,7 +63,7 @@ def next_step(
         or _ending(ledger, duties, now)
         or _reproduction(ledger)
         or _with_vendor(ledger, now)
-        or _about_support(ledger.state, answer, now)
+        or _about_support(ledger.state, answer, now, application)
         or _by_trials(ledger, causes)
         or _under_way(ledger, duties)
         or _allowed(ledger, now)
@@ -171,10 +175,12 @@ def _with_vendor(ledger: Ledger, now: Sequence[DutyStatus]) -> Step | None:
     return _referral(state, now) or Step(replied.party, "investigate the cause", command, until=replied.until)
 
 
-def _about_support(state: State, answer: Mapping[str, Any] | None, now: Sequence[DutyStatus]) -> Step | None:
+def _about_support(state: State, answer: Mapping[str, Any] | None, now: Sequence[DutyStatus], application: str) -> Step | None:
     """Return the step that determines whether help is owed. Questions are skipped if help is owed anyway or has started."""
     if state.related == "unknown":
-        return Step(CUSTOMER, "is the issue related to the application?", "record CASE related yes")
+        named = f" ({application})" if application else ""
+        words = f"does the issue involve the application that runs on the cluster{named}? The duty to help depends on it"
+        return Step(CUSTOMER, words, "record CASE related yes")
     if answer is None or state.removal != "none":
         return None
     if answer["status"] == NOT_SUPPORTED:

@@ -35,7 +35,7 @@ def _title(case: CaseFile, most: int) -> str:
 def _description(case: CaseFile) -> str:
     """Return the status of a case and as many of its latest entries as fit."""
     step = case.next_step()
-    lines = [case_headline(case), known_so_far(case), f"Next, {party_name(step.party)}: {step.words}" if step is not None else ""]
+    lines = [case_headline(case), known_so_far(case), f"Next step ({party_name(step.party)}): {step.words}" if step is not None else ""]
     gone = retracted_events(case.log) | {event.number for event in case.log if event.kind == "corrected"}
     happened = [f"- {event.body['when'][:10]}: {event_words(event)}" for event in in_order(case.log) if event.number not in gone]
     head = within("\n".join(line for line in lines if line), 4 * _ENTRY_MOST)

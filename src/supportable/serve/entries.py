@@ -31,7 +31,9 @@ def _text(label: str, *, required: bool = True, name: str = "text") -> Input:
     return Input(name, label, "text", required=required, most=20_000)
 
 
-RELATED = _one_of("related", "Is the issue related to the application?", {"yes": "yes", "no": "no", "unknown": "not known"})
+RELATED = _one_of(
+    "related", "Does the issue involve the application that runs on the cluster?", {"yes": "yes", "no": "no", "unknown": "not known"}
+)
 PRIORITY = _one_of("priority", "Priority", labelled(PRIORITIES))
 _MORE, _WHY = _text("Details", required=False), _text("Reason")
 _PARTY, _ACT = _one_of("party", "Party", labelled(PARTIES)), Input("act", "Action", required=True)
