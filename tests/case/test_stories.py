@@ -12,10 +12,12 @@ import os
 import re
 import shlex
 import shutil
+from datetime import UTC, datetime
 from itertools import pairwise
 from pathlib import Path
 
 import pytest
+import time_machine
 
 from shipped import shipped_packs
 from supportable.case.casework import load_case, store_at
@@ -26,6 +28,13 @@ STORIES = sorted(FOLDER.glob("*.txt"))
 
 STEPS = ("open", "component", "record", "act", "refer", "reply", "evidence", "correct", "reopen", "trial", "close")
 PLACES = ("now", "unclear", "not_yet", "done", "ended", "always")
+
+
+@pytest.fixture(autouse=True)
+def fixed_date():
+    """A transcript shows today's date wherever a command has no option for another."""
+    with time_machine.travel(datetime(2026, 12, 26, 12, tzinfo=UTC).timestamp()):
+        yield
 
 
 def standing_now(case: str) -> list[str]:
