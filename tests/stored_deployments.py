@@ -33,13 +33,13 @@ def add_reading(database: Database, name: str, reading: Reading, *, owner: str =
 @contextmanager
 def counted_judgements() -> Iterator[list[str]]:
     """Yield a list that gets the date of every answer that a pass works out."""
-    days, original = list[str](), deployment_answers.answer_in_context
+    days, original = list[str](), deployment_answers.answer_briefly
 
-    def counting(*arguments: Any, **options: Any) -> Any:
-        days.append(options["as_of"])
-        return original(*arguments, **options)
+    def counting(made: Any, question: Any, memory: Any) -> Any:
+        days.append(question.as_of)
+        return original(made, question, memory)
 
-    with patch.object(deployment_answers, "answer_in_context", counting):
+    with patch.object(deployment_answers, "answer_briefly", counting):
         yield days
 
 

@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from functools import partial
 from importlib import import_module
 from pathlib import Path
 
-from supportable.answer.make import answer_of
-from supportable.answer.parts import LIMITED, NOT_SUPPORTED, SUPPORTED
+from supportable.answer.context import Context, context_for_packs, own_issuers_applying
+from supportable.answer.evaluator import SharedCache
+from supportable.answer.make import answer_in_context, answer_of
+from supportable.answer.parts import LIMITED, NOT_SUPPORTED, SUPPORTED, Answer
 from supportable.errors import DeploymentFileError, Problem
 from supportable.evidence.names import issuer_name
 from supportable.evidence.read import Reading, read_evidence
@@ -82,6 +85,23 @@ def judge_prepared(made: Prepared, question: Question, *, issuers: Sequence[str]
         silent=made.silent,
     )
     return judgement if question.documents or judgement.empty else judgement._replace(answer=answer_of(judgement))
+
+
+def answer_briefly(made: Prepared, question: Question, memory: SharedCache) -> tuple[Answer, Callable[[Deployment], Context]]:
+    """Return the answer of `judge_prepared` without passed checks and notes, and a function that gives a deployment's context.
+
+    It is faster, because strict verdicts are computed only for the user's own packs, and similar deployments share work in `memory`.
+    """
+    issuers = {issuer: place for place, issuer in enumerate(dict.fromkeys(pack.pack.issuer for pack in made.compiled))}
+    packs, waivers = sorted(made.compiled, key=lambda pack: issuers[pack.pack.issuer]), made.waiver_statuses  # as in verdicts
+    applying = own_issuers_applying(with_active_contracts(made.deployment, question.as_of), packs, waivers)
+    make_context = partial(context_for_packs, packs=packs, applying=applying, waivers=waivers, memory=memory)
+    context = make_context(made.deployment)
+
+    def context_for(deployment: Deployment) -> Context:
+        return context if deployment is made.deployment else make_context(deployment)
+
+    return answer_in_context(made.deployment, context_for, as_of=question.as_of, brief=True), context_for
 
 
 class Prepared(NamedTuple):

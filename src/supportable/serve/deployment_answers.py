@@ -9,14 +9,12 @@ from functools import cached_property, partial
 from typing import NamedTuple
 
 from supportable.advisor import Advice, Advisor
-from supportable.answer.context import Context, context_for_packs, context_of, own_issuers_applying
+from supportable.answer.context import Context, context_of
 from supportable.answer.evaluator import SharedCache
 from supportable.answer.life_cycles import Ending, life_cycles_in
-from supportable.answer.make import answer_in_context
-from supportable.checking import with_packs
+from supportable.checking import answer_briefly, with_packs
 from supportable.errors import Problem, SupportableError
 from supportable.evidence.read import Reading
-from supportable.facts.contracts import with_active_contracts
 from supportable.facts.deployment import Deployment
 from supportable.policy.clauses import Pack
 from supportable.policy.load import whole_packs
@@ -157,19 +155,11 @@ class DeploymentAnswers:
         return None if summary is None else result._replace(summary=summary)
 
     def _judge(self, known: str, *, question: Question, memory: SharedCache) -> Result:
-        """Return the result of `Advisor.check`, without the strict verdicts and the parts of the answer that are not stored."""
-        deployment, packs, waivers, *_ = with_packs(knowledge_from_json(known).reading, self._advisor.packs(question), question)
-        issuers = {issuer: place for place, issuer in enumerate(dict.fromkeys(pack.pack.issuer for pack in packs))}
-        packs.sort(key=lambda pack: issuers[pack.pack.issuer])  # as in verdicts
-        applying = own_issuers_applying(with_active_contracts(deployment, question.as_of), packs, waivers)
-        make_context = partial(context_for_packs, packs=packs, applying=applying, waivers=waivers, memory=memory)
-        context = make_context(deployment)
-
-        def context_for(other: Deployment) -> Context:
-            return context if other is deployment else make_context(other)
-
-        answer = answer_in_context(deployment, context_for, as_of=question.as_of, brief=True)
-        return self._result(summary_of(answer, deployment, _endings(deployment, context_for)), deployment, waivers, question.as_of)
+        """Return the result for a deployment's stored facts."""
+        made = with_packs(knowledge_from_json(known).reading, self._advisor.packs(question), question)
+        answer, context_for = answer_briefly(made, question, memory)
+        summary = summary_of(answer, made.deployment, _endings(made.deployment, context_for))
+        return self._result(summary, made.deployment, made.waiver_statuses, question.as_of)
 
     def _problem(self, source: Source, error: Exception) -> Problem:
         if isinstance(error, SupportableError):
