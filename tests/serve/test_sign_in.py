@@ -80,10 +80,12 @@ def test_a_token_that_is_not_for_this_sign_in_is_refused(team, provider, monkeyp
     replies = [sign_in(team, provider, **fault)[1] for fault in faults]
     asked, _ = sign_in(team, provider)
     replies.append(team.client().get("/sign-in/callback", params={"code": "c", "state": asked["state"]}))
+    damaged = team.client(cookie=f"__Host-supportable-{asked['state']}=damaged")
+    replies.append(damaged.get("/sign-in/callback", params={"code": "c", "state": asked["state"]}))
     monkeypatch.setattr(provider, "signing_key", ECKey.generate_key("P-256"))
     replies.append(sign_in(team, provider)[1])
 
-    assert [(reply.status_code, cookies_of(reply)) for reply in replies] == [(401, "")] * 8
+    assert [(reply.status_code, cookies_of(reply)) for reply in replies] == [(401, "")] * 9
 
 
 def test_a_provider_that_is_down_is_named(team, provider, monkeypatch):

@@ -2,9 +2,7 @@
 
 from __future__ import annotations
 
-import json
 import re
-from base64 import b64decode, urlsafe_b64encode
 from collections.abc import Mapping
 from functools import partial
 from typing import Any
@@ -25,6 +23,7 @@ from supportable.serve.storage.knowledge import Knowledge, check_size
 from supportable.serve.storage.selection import Selection, System
 from supportable.serve.storage.summaries import OPEN_STATUSES, STATUSES
 from supportable.serve.web.calls import Call, address
+from supportable.serve.web.encoded_texts import decode_texts, encode_texts
 from supportable.serve.web.inputs import Input
 from supportable.serve.work import tasks
 
@@ -105,25 +104,14 @@ def pending(call: Call, fleet: str = "", *, wait: bool = True) -> list[Pending]:
 def page_of(call: Call, chosen: Selection, limit: int) -> tuple[list[System], str]:
     """Return the systems after the request's cursor, and the cursor of the next page, if any."""
     found = list(selection.systems(call.database, chosen, after=from_cursor(call["after"], 3), limit=limit + 1))
-    return found[:limit], cursor(*found[limit - 1].place) if found[limit:] else ""
-
-
-def cursor(*place: str) -> str:
-    """Encode a position in a list for use in a URL."""
-    return urlsafe_b64encode(json.dumps(place).encode()).decode()
+    return found[:limit], encode_texts(*found[limit - 1].place) if found[limit:] else ""
 
 
 def from_cursor(text: str, length: int) -> list[str]:
-    """Decode a cursor; an empty string gives an empty list."""
-    if not text:
-        return []
-    try:
-        place = json.loads(b64decode(text, b"-_", validate=True))
-        if isinstance(place, list) and len(place) == length and "".join(place).encode():
-            return place
-    except (ValueError, TypeError, RecursionError):
-        pass
-    raise Refusal(422, "`after` is not a valid cursor", "use `next` from the previous page")
+    """Decode a position in a list; an empty string gives an empty list."""
+    if (place := decode_texts(text, length) if text else []) is None:
+        raise Refusal(422, "`after` is not a valid cursor", "use `next` from the previous page")
+    return place
 
 
 def path_of(system: System) -> str:

@@ -17,6 +17,7 @@ from supportable.serve.storage.selection import System, Tally
 from supportable.serve.storage.summaries import END, PROBLEM, PRODUCT, QUESTION
 from supportable.serve.systems import AFTER, CHANGE, FILTER, FLEET, OWNER, RUN
 from supportable.serve.web.calls import MEDIA, Call, Route
+from supportable.serve.web.encoded_texts import encode_texts
 
 
 def _plain(system: System) -> dict[str, Any]:
@@ -108,7 +109,7 @@ def list_changes(call: Call) -> Response:
         | ({"owner": None} if row.owner == NO_OWNER else {})
         for row in rows[:limit]
     )
-    return page_reply(call, items, systems.cursor(rows[limit - 1].id) if rows[limit:] else "", pending=pending)
+    return page_reply(call, items, encode_texts(rows[limit - 1].id) if rows[limit:] else "", pending=pending)
 
 
 _SYSTEM_PATH, _PAGING = AT + "/systems/{system}", (PAGING[0], AFTER)

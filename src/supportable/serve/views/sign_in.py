@@ -9,13 +9,13 @@ from datetime import timedelta
 from starlette.requests import Request
 from starlette.responses import HTMLResponse, RedirectResponse, Response
 
-from supportable.serve import systems
 from supportable.serve.access import audit, people
 from supportable.serve.config import OpenId, Settings
 from supportable.serve.refusals import Refusal, not_found
 from supportable.serve.storage import keys
 from supportable.serve.views.frame import go_to, render
 from supportable.serve.web.calls import Call, Route, address
+from supportable.serve.web.encoded_texts import decode_texts, encode_texts
 from supportable.serve.web.guard import NotSignedIn
 from supportable.serve.web.inputs import Input
 from supportable.serve.web.origins import cookie_name, set_cookie
@@ -48,7 +48,7 @@ def _sign_in(call: Call) -> Response:
         return go_to()
     attempt = call.console.provider.begin()
     target = call["next"] if re.fullmatch(r"/[!-~]*", call["next"]) and len(json.dumps(call["next"])) <= _NEXT_MAX else "/"
-    reply, stored = RedirectResponse(attempt.url, 303), systems.cursor(attempt.nonce, attempt.verifier, target).rstrip("=")
+    reply, stored = RedirectResponse(attempt.url, 303), encode_texts(attempt.nonce, attempt.verifier, target).rstrip("=")
     set_cookie(reply, settings, cookie_name(call.request, settings, f"-{attempt.state}"), stored, ATTEMPT_LASTS)
     return reply
 
@@ -73,9 +73,10 @@ def _callback(call: Call) -> Response:
     name = cookie_name(call.request, settings, f"-{call['state']}")
     if call["error"]:
         raise Refusal(401, "the sign-in was cancelled, or the provider refused it", "sign in again")
-    if not (call["state"] and call["code"] and (stored := call.request.cookies.get(name))):
+    cookie = call.request.cookies.get(name, "")
+    if not (call["state"] and call["code"] and (stored := decode_texts(cookie + "=" * (-len(cookie) % 4), 3))):
         raise Refusal(401, "this sign-in has expired, or began in another browser", "sign in again")
-    nonce, verifier, target = systems.from_cursor(stored + "=" * (-len(stored) % 4), 3)
+    nonce, verifier, target = stored
     person = call.console.provider.finish(call["code"], nonce=nonce, verifier=verifier)
     if person.who(settings).grants or people.by_account(call.database, person.account):
         # Also for somebody who has lost every role, so that their tokens stop working.

@@ -20,6 +20,7 @@ from supportable.serve.views import overview
 from supportable.serve.views.answer import answer_values
 from supportable.serve.views.frame import PAGE, ROWS, SAVE, go_to, render_pieces, show, show_report, static_file
 from supportable.serve.web.calls import Call, Route, download
+from supportable.serve.web.encoded_texts import encode_texts
 from supportable.serve.web.inputs import Input
 
 CHOICES_MAX = 500
@@ -123,7 +124,7 @@ def _save_as_deployment(call: Call) -> Response:
 def _changes(call: Call) -> Response:
     values, filters = overview.progress(call, call["fleet"]), systems.filter_of(call)
     rows = changes.changes(call.database, systems.selected(call), after="".join(systems.from_cursor(call["after"], 1)), limit=ROWS + 1)
-    following = systems.cursor(rows[ROWS - 1].id) if rows[ROWS:] else ""
+    following = encode_texts(rows[ROWS - 1].id) if rows[ROWS:] else ""
     filter_labels = _in_words(filters, values["fleet_names"])
     return show(
         call,
