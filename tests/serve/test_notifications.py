@@ -125,6 +125,23 @@ def test_there_are_no_events_without_notifications_or_for_other_tenants(database
     assert not database.rows("SELECT 1 FROM outbox_events")
 
 
+@pytest.mark.parametrize(
+    ("facts", "clause", "count"),
+    [("same", "fencing", 0), ("same", "another", 1), ("other", "fencing", 1)],
+    ids=["wording", "rule", "facts"],
+)
+def test_a_policy_update_that_only_rewords_a_problem_is_no_change(database, facts, clause, count):
+    """Another text is a change if another rule fails, or if the facts changed too."""
+    old = BAD.problems[0]._replace(clause="fencing")
+    new = old._replace(text="Fencing is disabled.", clause=clause)
+    store(database, {"a": ("Red", BAD._replace(problems=(old,)))}, facts="same")
+    store(database, {"a": ("Red", BAD._replace(problems=(new,)))}, facts=facts, policy="new")
+    finish_pass(database, clock.today())
+
+    assert len(messages(database, RED)) == len(database.rows("SELECT 1 FROM changes")) == count
+    assert "Fencing is disabled." in database.rows("SELECT summary FROM answers")[0][0]
+
+
 def test_the_changes_of_a_pass_wait_for_its_end_and_name_their_cause(database, time):
     """But not for ever."""
     store(database, {"a": ("Red", GOOD)}, facts="same")

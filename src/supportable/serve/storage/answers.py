@@ -29,7 +29,7 @@ from supportable.serve.notify.reminders import record_reminders
 from supportable.serve.storage.database import Database
 from supportable.serve.storage.folder import LOCAL
 from supportable.serve.storage.sources import Basis, Notes, Source, basis_of
-from supportable.serve.storage.summaries import STATUSES, Summary, change_of, summary_from_json, summary_to_json, term
+from supportable.serve.storage.summaries import STATUSES, Summary, change_of, reworded, summary_from_json, summary_to_json, term
 
 FOLDED_MAX = 150
 """Systems are searched and sorted by this many characters of their name: PostgreSQL limits an index entry to 2,704 bytes."""
@@ -217,6 +217,8 @@ def _record_changes(
     @cache
     def change_between(before: str, after: str) -> dict[str, str] | None:
         was, now = summaries.get(before), summaries.get(after)
+        if was and now and cause == "policy":
+            was = reworded(was, now)
         if before == after or (found := change_of(was, now)) is None:
             return None
         return {"kind": found[0], "why": found[1], "old_status": was.status if was else "", "new_status": now.status if now else ""}

@@ -32,12 +32,13 @@ _UNNAMED = ("other", "none")
 
 
 class Finding(NamedTuple):
-    """A problem, its fix, and the purchase that would remove it."""
+    """A problem, its fix, the purchase that would remove it, and the id of its rule."""
 
     status: str
     text: str
     fix: str | None
     unless: str | None
+    clause: str = ""
 
     @property
     def words(self) -> str:
@@ -67,7 +68,9 @@ class Summary(NamedTuple):
 
     def as_answer(self) -> Answer:
         """Return an answer with the parts that the summary has."""
-        findings = tuple(Problem("", "", *problem, "", "", "", ()) for problem in self.problems)
+        findings = tuple(
+            Problem("", clause, status, text, fix, unless, "", "", "", ()) for status, text, fix, unless, clause in self.problems
+        )
         questions = tuple(OpenQuestion(text, (), "") for text in self.questions)
         assumed = tuple(Assumption(text, (), None, True, "", if_so=text) for text in self.conditions)
         return Answer(
@@ -99,7 +102,10 @@ def summary_of(answer: Answer, deployment: Deployment, endings: Iterable[Ending]
     others = [f"{release.name} {name}" for release in release_fields() for name in _names(deployment, release.field)]
     product, release, systems = (_names(deployment, field) for field in ("workload.product", "workload.release", "nodes.os.release"))
     platform = (*_names(deployment, "cluster.service"), *_names(deployment, "nodes.hypervisor"))
-    problems = {finding.text: Finding(finding.status, finding.text, finding.fix, finding.unless) for finding in reversed(answer.findings)}
+    problems = {
+        finding.text: Finding(finding.status, finding.text, finding.fix, finding.unless, finding.clause)
+        for finding in reversed(answer.findings)
+    }
     return Summary(
         status=listed_status(answer),
         headline=answer.headline,
@@ -140,6 +146,16 @@ def summary_from_json(text: str) -> Summary:
     plain: dict[str, Any] = {name: tuple(value) if isinstance(value, list) else value for name, value in json.loads(text).items()}
     problems, endings = tuple(Finding(*fields) for fields in plain["problems"]), tuple(Ending(*fields) for fields in plain["endings"])
     return Summary(**plain)._replace(problems=problems, endings=endings)
+
+
+def reworded(before: Summary, after: Summary) -> Summary:
+    """Return the earlier summary with the later wording of the problems whose rule fails in both."""
+    earlier, later = ({problem.text for problem in summary.problems} for summary in (before, after))
+    new = {problem.clause: problem.text for problem in after.problems if problem.clause and problem.text not in earlier}
+    problems = (
+        problem if problem.text in later else problem._replace(text=new.get(problem.clause, problem.text)) for problem in before.problems
+    )
+    return before._replace(problems=tuple(problems))
 
 
 def change_of(before: Summary | None, after: Summary | None) -> tuple[str, str] | None:
