@@ -59,7 +59,7 @@ def fill(database: Database, systems: int) -> None:
 def page(database: Database, chosen: Selection) -> object:
     choices = [selection.choices(database, Selection("local"), kind, 200) for kind in ("owner", END, PROBLEM, PRODUCT)]
     chosen = selection.with_name_resolved(database, chosen)
-    counts = selection.statuses(database, chosen, most=10_000)
+    counts = selection.statuses(database, chosen, maximum=10_000)
     return list(selection.systems(database, chosen, limit=50)), sum(counts.values()), choices
 
 

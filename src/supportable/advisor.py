@@ -96,7 +96,7 @@ class Advisor:
         self._index = index_for(self._question, os.environ)
         self._lock = Lock()
         self._packs_by_date: OrderedDict[tuple[str, str], list[Compiled]] = OrderedDict()
-        self._shelved: RuleCatalogue | None = None
+        self._rule_catalogue: RuleCatalogue | None = None
 
     def ask(
         self,
@@ -159,12 +159,12 @@ class Advisor:
 
     def rule(self, rule_id: str, *, product: str = "", as_of: str | None = None, known: str | None = None) -> RuleDetails:
         """Return a rule with its source and conditions; with a `product`, only the rows of its tables about that."""
-        return rule_details(rule_id, self._shelf(), self.question(as_of, known), self._product(product))
+        return rule_details(rule_id, self._catalogue(), self.question(as_of, known), self._product(product))
 
     def fields(self, words: str, *, product: str = "", limit: int = 10) -> tuple[FoundField, ...]:
         """Return the fields and topics that can express something, best first; those that the rules for a `product` read rank higher."""
         closest = self.search(words, product=product, limit=3)
-        return tuple(fields_for(words, self._shelf(), closest, self._product(product), limit=limit))
+        return tuple(fields_for(words, self._catalogue(), closest, self._product(product), limit=limit))
 
     def facts_schema(self) -> dict[str, Any]:
         """Return the JSON Schema of the plain values that `check` takes. It lists identifiers; names are understood in their place."""
@@ -174,13 +174,13 @@ class Advisor:
         self, product: str, release: str = "", *, together_with: str = "", as_of: str | None = None, known: str | None = None
     ) -> Versions:
         """Return the rules and rows on a release's life cycle and compatibility, optionally with one other product."""
-        question, shelf = self.question(as_of, known), self._shelf()
+        question, catalogue = self.question(as_of, known), self._catalogue()
         texts = (f"{product} {release}".strip(), *([together_with] if together_with else []))
-        return versions_of([product_called(text, shelf) for text in texts], shelf, self.packs(question), question)
+        return versions_of([product_called(text, catalogue) for text in texts], catalogue, self.packs(question), question)
 
     def coverage(self, product: str = "") -> Coverage:
         """Return which subjects and years are covered for a product or vendor, or for all, and the documents known to be missing."""
-        return coverage_of(self._shelf(), self._product(product))
+        return coverage_of(self._catalogue(), self._product(product))
 
     def question(self, as_of: str | None = None, known: str | None = None) -> Question:
         """Return this advisor's packs and dates in the form that plans and cases take."""
@@ -201,12 +201,12 @@ class Advisor:
 
     def _shelf(self) -> RuleCatalogue:
         with self._lock:
-            if self._shelved is None:
-                self._shelved = catalogue_of(whole_packs(self._question.packs, (), self._question.cache), self._index)
-            return self._shelved
+            if self._rule_catalogue is None:
+                self._rule_catalogue = catalogue_of(whole_packs(self._question.packs, (), self._question.cache), self._index)
+            return self._rule_catalogue
 
     def _product(self, text: str) -> Product | None:
-        return product_called(text, self._shelf()) if text.strip() else None
+        return product_called(text, self._catalogue()) if text.strip() else None
 
 
 def _advice(judgement: Judgement, answers: Answers) -> Advice:

@@ -193,11 +193,11 @@ def test_no_input_causes_a_server_error(console):
     seen = {"if-match": console.api.get(f"/cases/{case}").headers["etag"]}
     for route in ROUTES:
         slow = route.may_wait or route.path.endswith(("/plan", "/timeline", "/report", "/courses", "/delete"))
-        for _ in range(0 if slow or not route.takes else 40 if route.kinds else 6):
+        for _ in range(0 if slow or not route.inputs else 40 if route.kinds else 6):
             kind = draw.choice(list(route.kinds) or [""])
-            takes = (*route.takes, *route.kinds.get(kind, ()))
-            sent = {field.name: next(iter(field.choices), "RHEL 9") for field in takes if field.required or field.name == "words"}
-            sent |= {**({"kind": kind} if kind else {}), draw.choice(takes).name: draw.choice(odd)}
+            inputs = (*route.inputs, *route.kinds.get(kind, ()))
+            sent = {field.name: next(iter(field.choices), "RHEL 9") for field in inputs if field.required or field.name == "words"}
+            sent |= {**({"kind": kind} if kind else {}), draw.choice(inputs).name: draw.choice(odd)}
             client, path = console.api if route.path.startswith("/api") else console.pages, path_of(route, deployment="odd", case=case)
             reply = client.request(
                 route.method, console.origin + path, headers=seen, **{"params" if route.method == "GET" else "json": sent}

@@ -77,9 +77,9 @@ def everything_seen(sender, parts):
     more = ({"save": "csv"}, {"save": "html"}, {"save": "ics"}, {"product": "Windows Server 2012 R2"}, {"show": "all"}, {"kind": "owner"})
     seen = {"mcp": call_tool(sender.api, "find_systems"), "mcp by owner": call_tool(sender.api, "find_systems", owner="Zeta")}
     for route in GUARDED:
-        takes = {field.name for field in route.takes} | ({"kind"} if route.path == "/cases/{case}" else set())
+        inputs = {field.name for field in route.inputs} | ({"kind"} if route.path == "/cases/{case}" else set())
         if route.method == "GET" and not route.path.endswith((*SLOW, "/export")) and "polic" not in route.path:
-            for query in ({}, *(query for query in (*filters, *more) if set(query) <= takes)):
+            for query in ({}, *(query for query in (*filters, *more) if set(query) <= inputs)):
                 reply = sender.send(route, parts, query)
                 seen[f"{route.path} {query}"] = (
                     reply.status_code,

@@ -64,14 +64,14 @@ def truncated_to_fit(reply: Reply, *, first: Collection[str] = (), room: int | N
     if room is None or _size(whole) <= room:
         return whole
     lists = {key: value for key, value in whole.items() if isinstance(value, list)}
-    kept = dict.fromkeys(lists, 0)
+    shown = dict.fromkeys(lists, 0)
     room -= _size({**whole, **{key: [] for key in lists}, "more": {**dict.fromkeys(lists, 99), "how": how}})
     turns = [(place > 0, key not in first, place, key) for key, items in lists.items() for place in range(min(len(items), 99))]
     for *_, place, key in sorted(turns, key=lambda turn: turn[:3]):
-        if kept[key] == place and (size := _size(lists[key][place])) <= room:
-            kept[key], room = place + 1, room - size
-    cut = {key: items[: kept[key]] for key, items in lists.items()}
-    more = {key: len(items) - kept[key] for key, items in lists.items() if len(items) > kept[key]}
+        if shown[key] == place and (size := _size(lists[key][place])) <= room:
+            shown[key], room = place + 1, room - size
+    cut = {key: items[: shown[key]] for key, items in lists.items()}
+    more = {key: len(items) - shown[key] for key, items in lists.items() if len(items) > shown[key]}
     return {**{key: value for key, value in (whole | cut).items() if value != []}, **({"more": {**more, "how": how}} if more else {})}
 
 

@@ -35,10 +35,10 @@ from supportable.serve.web.calls import Call
 from supportable.serve.web.inputs import Input
 from supportable.serve.work import tasks
 
-NAME = Input("name", "Name of the deployment", most=120)
-OWNER = Input("owner", "Owner", most=200, help="A customer or a team. Lists can be filtered by owner.")
+NAME = Input("name", "Name of the deployment", maximum=120)
+OWNER = Input("owner", "Owner", maximum=200, help="A customer or a team. Lists can be filtered by owner.")
 REPLACE = Input("replace", "Replace all existing facts", "flag")
-MACHINE = Input("machine", "Name of the machine", most=120, help="Only needed if the output does not identify its machine.")
+MACHINE = Input("machine", "Name of the machine", maximum=120, help="Only needed if the output does not identify its machine.")
 FEWER = Input("fewer_nodes", "Remove nodes that are not in the new list", "flag")
 ADDING = (MACHINE, FEWER, REPLACE)
 UNTIL = Input("until", "Supported until", "day", help="Leave it empty for three years from today.")
@@ -139,9 +139,9 @@ def save_new(call: Call, known: Knowledge, *, name: str, how: str, owner: str = 
     call.database.begin()
     if call.database.rows("SELECT count(*) FROM deployments WHERE tenant = ?", call.who.tenant)[0][0] >= DEPLOYMENTS_MAX:
         raise Refusal(409, f"the console stores up to {DEPLOYMENTS_MAX:,} deployments", "delete some, or upload the inventory as a fleet")
-    name = name or known.reading.deployment.name[: NAME.most]
+    name = name or known.reading.deployment.name[: NAME.maximum]
     if name == tasks.UNNAMED:
-        stem = _own_name(call, str(call.given.get("words") or name_for(known.reading.deployment)), owner)[: NAME.most - 5]
+        stem = _own_name(call, str(call.given.get("words") or name_for(known.reading.deployment)), owner)[: NAME.maximum - 5]
         name = next(free for free in chain([stem], (f"{stem} {number}" for number in count(2))) if not is_name_taken(call, free))
     name = _own_name(call, name, owner)
     new = SavedDeployment(id=call.database.free_id("deployments", call.who.tenant, name=name), name=name, number=0, digest="", known=known)
@@ -202,7 +202,7 @@ def _check_name(call: Call, stored: SavedDeployment) -> None:
 
 
 def save(call: Call, stored: SavedDeployment, *, how: str, by: str = "") -> SavedDeployment:
-    """Write the reading after `kept.number`, in the name of the sender or of the node `by`."""
+    """Write the reading after the last one, in the name of the sender or of the node `by`."""
     reading, tenant, number = stored.known.reading, call.who.tenant, stored.number + 1
     known = stored.known._replace(reading=reading._replace(deployment=reading.deployment._replace(name=stored.name)))
     text = knowledge_to_json(known)

@@ -20,7 +20,7 @@ class Entry(NamedTuple):
     """The title and inputs of one kind of entry. Pages replace `{component}` with the name of the component."""
 
     title: str
-    takes: tuple[Input, ...]
+    inputs: tuple[Input, ...]
 
 
 def _one_of(name: str, label: str, choices: Mapping[str, str]) -> Input:
@@ -28,7 +28,7 @@ def _one_of(name: str, label: str, choices: Mapping[str, str]) -> Input:
 
 
 def _text(label: str, *, required: bool = True, name: str = "text") -> Input:
-    return Input(name, label, "text", required=required, most=20_000)
+    return Input(name, label, "text", required=required, maximum=20_000)
 
 
 RELATED = _one_of(
@@ -116,7 +116,7 @@ ENTRIES = {
         (_text("Reason or retention rule"), Input("sure", "Remove them from all entries; this cannot be undone", "flag", required=True)),
     ),
 }
-KINDS = {kind: tuple(field._replace(label=field.label.format(component="it")) for field in entry.takes) for kind, entry in ENTRIES.items()}
+KINDS = {kind: tuple(field._replace(label=field.label.format(component="it")) for field in entry.inputs) for kind, entry in ENTRIES.items()}
 KIND = _one_of("kind", "Kind of entry", {kind: entry.title for kind, entry in ENTRIES.items()})
 COMMON_INPUTS = (
     Input("at", "When it happened", "moment", help="Such as `2026-01-31T14:30:00Z`, `14:30` or `yesterday`. Leave it empty for now."),

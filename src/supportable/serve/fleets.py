@@ -25,7 +25,7 @@ from supportable.serve.work.workers import Progress
 
 EXPORT_MAX = 64 * MB
 FORECAST_DAYS = 3 * 365
-NAME = Input("name", "Name of the fleet", most=120)
+NAME = Input("name", "Name of the fleet", maximum=120)
 EXPORT = Input(
     "export",
     "Export",
@@ -38,8 +38,8 @@ CLUSTERS = Input(
     "file",
     help="Only needed if the export does not show each machine's cluster. Choose its columns in the mapping afterwards.",
 )
-SHEET = Input("sheet", "Sheet", most=120, help="For a workbook. Default: the sheet with the most columns.")
-MAPPING = Input("mapping", "Mapping (YAML)", "text", most=200_000)
+SHEET = Input("sheet", "Sheet", maximum=120, help="For a workbook. Default: the sheet with the most columns.")
+MAPPING = Input("mapping", "Mapping (YAML)", "text", maximum=200_000)
 UNTIL = Input("until", "Forecast until", "day", help="Leave it empty for three years from today.")
 
 

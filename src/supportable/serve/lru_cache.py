@@ -13,8 +13,8 @@ _Value = TypeVar("_Value")
 class LruCache(Generic[_Value]):
     """A cache that evicts the least recently used value."""
 
-    def __init__(self, most: int) -> None:
-        self._most, self._lock = most, Lock()
+    def __init__(self, maximum: int) -> None:
+        self._most, self._lock = maximum, Lock()
         self._values: OrderedDict[Hashable, _Value] = OrderedDict()
 
     def get(self, key: Hashable, make: Callable[[], _Value]) -> _Value:

@@ -23,10 +23,10 @@ from supportable.serve.web.inputs import LINE_MAX, Input
 
 ANSWERS_MAX = 200
 WORDS = Input(
-    "words", "Your question", help="Product, release, operating system, cluster software, hypervisor, in your own words.", most=TEXT_MAX
+    "words", "Your question", help="Product, release, operating system, cluster software, hypervisor, in your own words.", maximum=TEXT_MAX
 )
 RULE = Input("rule", "Rule", help="Check only this rule: its id, or its number in `passages` of the response to the same question.")
-SEARCH = Input("words", "Search", help="Keywords, a question, a forum post, or a document number.", most=TEXT_MAX)
+SEARCH = Input("words", "Search", help="Keywords, a question, a forum post, or a document number.", maximum=TEXT_MAX)
 ANSWERS = Input("answers", "Answers", "object", help="Facts by field name, as in the choices of a question; null means unknown.")
 FREE_TEXT_ANSWER = Input("said", "Your answer")
 FIELD = Input("field", "Fact", help="The field to set or correct, such as `nodes.os.release`.")

@@ -50,12 +50,12 @@ FILTER = (
     OWNER,
     FLEET,
     Input("kept", "Saved deployments only", "flag"),
-    Input("name", "Name", most=200, help="The start of the name, ignoring case; `*` matches any text."),
+    Input("name", "Name", maximum=200, help="The start of the name, ignoring case; `*` matches any text."),
     CHANGE,
     RUN,
     Input("plan", "Line of a plan", help="With `fleet`: the value in the links of the fleet's Plan page."),
 )
-AFTER = Input("after", "The cursor from `next`", most=8_000)
+AFTER = Input("after", "The cursor from `next`", maximum=8_000)
 
 
 def selected(call: Call, filters: Mapping[str, Any] | None = None) -> Selection:
@@ -160,7 +160,7 @@ def save_as_deployment(call: Call, system: System) -> str:
         return found
     if sources.deployment_of_system(call.database, call.who.tenant, system.id):
         raise Refusal(409, "this system was already saved as a deployment, which now has another owner", "ask an administrator")
-    name = " ".join(system.name.split())[: deployments.NAME.most]
+    name = " ".join(system.name.split())[: deployments.NAME.maximum]
     if deployments.is_name_taken(call, name):
         name = f"{name[:70]} ({system.fleet_name[:40]})"
     owner = "" if system.owner == NO_OWNER else system.owner

@@ -9,7 +9,7 @@ from supportable.serve.api.replies import AT, PAGING, page_reply
 from supportable.serve.web.calls import Call, Route
 from supportable.serve.web.inputs import Input
 
-FILTER = (Input("kind", "Kind", choices={kind: kind for kind in audit.KINDS}), Input("person", "Person", most=200))
+FILTER = (Input("kind", "Kind", choices={kind: kind for kind in audit.KINDS}), Input("person", "Person", maximum=200))
 
 
 def list_audit_entries(call: Call) -> Response:
@@ -19,4 +19,4 @@ def list_audit_entries(call: Call) -> Response:
     return page_reply(call, (entry._asdict() for entry in entries[:limit]), entries[limit - 1].id if entries[limit:] else "")
 
 
-ROUTES = (Route(f"GET {AT}/audit-log", list_audit_entries, (*FILTER, *PAGING), needs="audit", gives="AuditEntry[]"),)
+ROUTES = (Route(f"GET {AT}/audit-log", list_audit_entries, (*FILTER, *PAGING), needs="audit", response="AuditEntry[]"),)

@@ -119,24 +119,24 @@ def import_case(call: Call) -> Response:
 
 _CASE_PATH, _BYTES = AT + "/cases/{case}", "application/octet-stream"
 ROUTES = (
-    Route(f"GET {AT}/cases", list_cases, (*_FILTERS, *PAGING), gives="CaseRow[]"),
-    Route(f"POST {AT}/cases", open_case, cases.OPENING, gives="Recorded", status=201),
+    Route(f"GET {AT}/cases", list_cases, (*_FILTERS, *PAGING), response="CaseRow[]"),
+    Route(f"POST {AT}/cases", open_case, cases.OPENING, response="Recorded", status=201),
     Route(
         f"POST {AT}/case-imports",
         import_case,
         (cases.EXPORTED,),
         body_max=cases.EXPORTED_MAX,
-        gives="Imported",
+        response="Imported",
         status=201,
         all_owners=True,
     ),
-    Route(f"GET {_CASE_PATH}", get_case, (entries.COMPONENT,), gives="Case"),
-    Route(f"GET {_CASE_PATH}/next", get_next, (entries.COMPONENT,), gives="Next"),
+    Route(f"GET {_CASE_PATH}", get_case, (entries.COMPONENT,), response="Case"),
+    Route(f"GET {_CASE_PATH}/next", get_next, (entries.COMPONENT,), response="Next"),
     Route(
         f"GET {_CASE_PATH}/letter",
         get_letter,
         letters.TAKES,
-        gives="Letters",
+        response="Letters",
         files=tuple(form.media for form in letter_forms.FORMS.values()),
     ),
     Route(
@@ -145,10 +145,10 @@ ROUTES = (
         (entries.KIND, entries.COMPONENT, *entries.COMMON_INPUTS),
         kinds=entries.KINDS,
         body_max=EVIDENCE_MAX,
-        gives="Recorded",
+        response="Recorded",
         status=201,
     ),
-    Route(f"POST {_CASE_PATH}/packets", cases.packet, cases.PACKET, needs="read", gives=MEDIA["zip"]),
-    Route(f"GET {_CASE_PATH}/export", cases.export, gives=_BYTES),
-    Route(f"GET {_CASE_PATH}/files/{{digest}}", cases.attached, gives=_BYTES),
+    Route(f"POST {_CASE_PATH}/packets", cases.packet, cases.PACKET, needs="read", response=MEDIA["zip"]),
+    Route(f"GET {_CASE_PATH}/export", cases.export, response=_BYTES),
+    Route(f"GET {_CASE_PATH}/files/{{digest}}", cases.attached, response=_BYTES),
 )

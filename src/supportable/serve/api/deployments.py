@@ -31,8 +31,8 @@ _FULL = Input("full", "Include the strict verdicts, rule by rule", "flag")
 def _advice(call: Call, advice: Advice) -> dict[str, Any]:
     questions = [question.plain() for question in advice.questions]
     verdicts = {"verdicts": json.loads(advice.render("json"))["verdicts"]} if call.given.get("full") else {}
-    asked = {"question": next(iter(questions), None), "questions": questions}
-    return {"as_of": advice.judgement.as_of, "answer": advice.plain(), **asked, **verdicts}
+    remaining = {"question": next(iter(questions), None), "questions": questions}
+    return {"as_of": advice.judgement.as_of, "answer": advice.plain(), **remaining, **verdicts}
 
 
 def judge(call: Call) -> Response:
@@ -189,29 +189,34 @@ _EARLIER = Input("reading", "The number of an earlier reading", "number", defaul
 _CALENDAR = (Input("token", "A token with the right `calendar`"), systems.OWNER, systems.FLEET)
 ROUTES = (
     Route(
-        f"POST {AT}/judgements", judge, (WORDS, FACTS, ANSWERS, AS_OF, RULE, _FULL), needs="judge", body_max=QUESTION_MAX, gives="Judgement"
+        f"POST {AT}/judgements",
+        judge,
+        (WORDS, FACTS, ANSWERS, AS_OF, RULE, _FULL),
+        needs="judge",
+        body_max=QUESTION_MAX,
+        response="Judgement",
     ),
-    Route(f"GET {AT}/deployments", list_deployments, (systems.STATUS, *PAGING), gives="Standing[]"),
+    Route(f"GET {AT}/deployments", list_deployments, (systems.STATUS, *PAGING), response="Standing[]"),
     Route(
-        f"POST {AT}/deployments", create_deployment, (*_FACT_INPUTS, WORDS, OWNER), body_max=EVIDENCE_MAX, gives="Deployment", status=201
+        f"POST {AT}/deployments", create_deployment, (*_FACT_INPUTS, WORDS, OWNER), body_max=EVIDENCE_MAX, response="Deployment", status=201
     ),
-    Route(f"GET {_DEPLOYMENT_PATH}", get_deployment, (AS_OF, _FULL, _EARLIER), gives="Deployment"),
-    Route(f"PATCH {_DEPLOYMENT_PATH}", update_deployment, (OWNER,), gives="Deployment"),
+    Route(f"GET {_DEPLOYMENT_PATH}", get_deployment, (AS_OF, _FULL, _EARLIER), response="Deployment"),
+    Route(f"PATCH {_DEPLOYMENT_PATH}", update_deployment, (OWNER,), response="Deployment"),
     Route(f"DELETE {_DEPLOYMENT_PATH}", delete_deployment, status=204),
-    Route(f"GET {_DEPLOYMENT_PATH}/readings", list_readings, PAGING, gives="Reading[]"),
+    Route(f"GET {_DEPLOYMENT_PATH}/readings", list_readings, PAGING, response="Reading[]"),
     Route(
         f"POST {_DEPLOYMENT_PATH}/readings",
         add_reading,
         (*_FACT_INPUTS, FIELD, VALUE, ITEM, *ADDING),
         body_max=EVIDENCE_MAX,
-        gives="Deployment",
+        response="Deployment",
         status=201,
     ),
-    Route(f"POST {_DEPLOYMENT_PATH}/undo", undo_reading, (steps.STEP,), gives="Deployment", status=201),
-    Route(f"POST {_DEPLOYMENT_PATH}/waivers", add_waiver, (waivers.CLAUSE, *waivers.FORM), gives="Deployment", status=201),
-    Route(f"POST {_DEPLOYMENT_PATH}/merge", merge_deployment, (steps.OTHER, MACHINE, FEWER), gives="Deployment", status=201),
-    Route(f"GET {_DEPLOYMENT_PATH}/facts", list_facts, (_EARLIER,), gives="FactList"),
-    Route(f"GET {_DEPLOYMENT_PATH}/plan", get_plan, (UNTIL, ORDER), gives="Plan", may_wait=True),
-    Route(f"GET {_DEPLOYMENT_PATH}/timeline", get_timeline, gives="Timeline", may_wait=True),
-    Route(f"GET {AT}/calendar.ics", get_calendar, _CALENDAR, needs="calendar", gives=MEDIA["ics"]),
+    Route(f"POST {_DEPLOYMENT_PATH}/undo", undo_reading, (steps.STEP,), response="Deployment", status=201),
+    Route(f"POST {_DEPLOYMENT_PATH}/waivers", add_waiver, (waivers.CLAUSE, *waivers.FORM), response="Deployment", status=201),
+    Route(f"POST {_DEPLOYMENT_PATH}/merge", merge_deployment, (steps.OTHER, MACHINE, FEWER), response="Deployment", status=201),
+    Route(f"GET {_DEPLOYMENT_PATH}/facts", list_facts, (_EARLIER,), response="FactList"),
+    Route(f"GET {_DEPLOYMENT_PATH}/plan", get_plan, (UNTIL, ORDER), response="Plan", may_wait=True),
+    Route(f"GET {_DEPLOYMENT_PATH}/timeline", get_timeline, response="Timeline", may_wait=True),
+    Route(f"GET {AT}/calendar.ics", get_calendar, _CALENDAR, needs="calendar", response=MEDIA["ics"]),
 )

@@ -11,14 +11,14 @@ _REPEATED = "The console stopped while processing a request with this `Idempoten
 
 def refusals_of(route: Route, own: Mapping[int, str]) -> dict[int, str]:
     """Return the reasons that follow from the route's rights and inputs, merged with its `own`."""
-    has_body = route.method != "GET" and bool(route.takes)
+    has_body = route.method != "GET" and bool(route.inputs)
     limit = f"{route.body_max // MB} MB" if route.body_max >= MB else f"{route.body_max // 1000} KB"
     general = {
         400: "The request is malformed, incomplete, or for an unknown host.",
         401: "The token is missing, unknown, revoked or expired.",
         403: f"The token or the role of its person lacks the right `{route.right}`, or the request comes from another site.",
         404: "The tenant or the resource does not exist, or belongs to an owner that the token may not see.",
-        409: route.keeps and _REPEATED,
+        409: route.is_write and _REPEATED,
         413: has_body and f"The body is larger than {limit}, or its content exceeds a limit.",
         415: has_body and not route.raw_body and "The body is neither JSON nor a form.",
         422: "A value is missing, unknown or invalid. `errors` lists each with a JSON pointer, or with file and line.",

@@ -67,21 +67,21 @@ def plan_fleet(call: Call) -> Response:
 
 _FLEET_PATH = AT + "/fleets/{fleet}"
 ROUTES = (
-    Route(f"GET {AT}/fleets", list_fleets, PAGING, gives="FleetRow[]", all_owners=True),
+    Route(f"GET {AT}/fleets", list_fleets, PAGING, response="FleetRow[]", all_owners=True),
     Route(
         f"POST {AT}/fleets",
         create_fleet,
         (EXPORT._replace(required=True), NAME, SHEET, CLUSTERS, MAPPING),
         body_max=EXPORT_MAX,
-        gives="Fleet",
+        response="Fleet",
         status=201,
         all_owners=True,
     ),
-    Route(f"GET {_FLEET_PATH}", get_fleet, gives="Fleet"),
-    Route(f"PATCH {_FLEET_PATH}", update_fleet, (EXPORT, CLUSTERS, MAPPING), body_max=EXPORT_MAX, gives="Fleet"),
+    Route(f"GET {_FLEET_PATH}", get_fleet, response="Fleet"),
+    Route(f"PATCH {_FLEET_PATH}", update_fleet, (EXPORT, CLUSTERS, MAPPING), body_max=EXPORT_MAX, response="Fleet"),
     Route(f"DELETE {_FLEET_PATH}", delete_fleet, status=204),
-    Route(f"GET {_FLEET_PATH}/check", check_fleet, gives="FleetReport", may_wait=True),
-    Route(f"GET {_FLEET_PATH}/answers.csv", fleet_answers, gives=MEDIA["csv"], may_wait=True),
-    Route(f"GET {_FLEET_PATH}/forecast", forecast_fleet, (UNTIL,), gives="FleetReport", may_wait=True),
-    Route(f"GET {_FLEET_PATH}/plan", plan_fleet, gives="FleetPlan", may_wait=True),
+    Route(f"GET {_FLEET_PATH}/check", check_fleet, response="FleetReport", may_wait=True),
+    Route(f"GET {_FLEET_PATH}/answers.csv", fleet_answers, response=MEDIA["csv"], may_wait=True),
+    Route(f"GET {_FLEET_PATH}/forecast", forecast_fleet, (UNTIL,), response="FleetReport", may_wait=True),
+    Route(f"GET {_FLEET_PATH}/plan", plan_fleet, response="FleetPlan", may_wait=True),
 )

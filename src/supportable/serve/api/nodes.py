@@ -28,7 +28,7 @@ ROUTES = (
         needs="send",
         raw_body=node_reports.BUNDLE.name,
         body_max=node_reports.BUNDLE_MAX,
-        gives="Receipt",
+        response="Receipt",
     ),
-    Route(f"GET {AT}/deployments/{{deployment}}/nodes", list_nodes, gives="NodeList"),
+    Route(f"GET {AT}/deployments/{{deployment}}/nodes", list_nodes, response="NodeList"),
 )

@@ -107,8 +107,8 @@ def _operation(route: Route) -> dict[str, Any]:
         for name in re.findall(r"{(\w+)}", route.path)
     ]
     if route.method == "GET":
-        parameters += [{"name": field.name, "in": "query", "required": field.required, "schema": _input(field)} for field in route.takes]
-    if route.keeps:
+        parameters += [{"name": field.name, "in": "query", "required": field.required, "schema": _input(field)} for field in route.inputs]
+    if route.is_write:
         about = "For 24 hours, repeating a request with the same key returns the first response."
         parameters.append({"name": "Idempotency-Key", "in": "header", "schema": text, "description": about})
     if route.handler is cases.add_event:
@@ -116,7 +116,7 @@ def _operation(route: Route) -> dict[str, Any]:
         parameters.append({"name": "If-Match", "in": "header", "required": True, "schema": text, "description": about})
     refused = _content("Problem", "application/problem+json")
     responses: dict[str, dict[str, Any]] = {
-        str(route.status): {"description": HTTPStatus(route.status).phrase, **_content(route.gives)},
+        str(route.status): {"description": HTTPStatus(route.status).phrase, **_content(route.response)},
         **({"202": {"description": "Still being computed; repeat the request", **_content("Working")}} if route.may_wait else {}),
         **{str(status): {"description": why, **refused} for status, why in refusals_of(route, notes.get("refuses", {})).items()},
         "default": {"description": "The request failed; nothing was saved", **refused},
@@ -130,16 +130,16 @@ def _operation(route: Route) -> dict[str, Any]:
         "summary": route.handler.__doc__,
         "description": f"Needs a token with the right `{route.right}`{', for all owners' * route.all_owners}.{needs}",
         "parameters": parameters,
-        **({"requestBody": {"required": True, "content": _bodies(route, notes)}} if route.method != "GET" and route.takes else {}),
+        **({"requestBody": {"required": True, "content": _bodies(route, notes)}} if route.method != "GET" and route.inputs else {}),
         "responses": responses,
     }
 
 
-def _content(gives: str, media: str = MEDIA["json"]) -> dict[str, Any]:
-    if not gives or "/" in gives:
-        return {"content": {gives: {}}} if gives else {}
-    schema: dict[str, Any] = {"$ref": _SCHEMAS + gives.removesuffix("[]")}
-    if gives.endswith("[]"):
+def _content(response: str, media: str = MEDIA["json"]) -> dict[str, Any]:
+    if not response or "/" in response:
+        return {"content": {response: {}}} if response else {}
+    schema: dict[str, Any] = {"$ref": _SCHEMAS + response.removesuffix("[]")}
+    if response.endswith("[]"):
         following = {"type": ["string", "null"], "description": "The address of the next page."}
         schema = {
             "type": "object",
@@ -153,9 +153,9 @@ def _bodies(route: Route, notes: Mapping[str, Any]) -> dict[str, Any]:
     if route.raw_body:
         return {"application/octet-stream": {"schema": _FILE}}
     forms = [
-        [*(field._replace(choices={kind: ""}) if field.name == "kind" else field for field in route.takes), *more]
+        [*(field._replace(choices={kind: ""}) if field.name == "kind" else field for field in route.inputs), *more]
         for kind, more in route.kinds.items()
-    ] or [list(route.takes)]
+    ] or [list(route.inputs)]
     files = [field for form in forms for field in form if field.kind in ("file", "files")]
     found = (
         {}
@@ -169,20 +169,20 @@ def _bodies(route: Route, notes: Mapping[str, Any]) -> dict[str, Any]:
     return bodies
 
 
-def _object(takes: Sequence[Input], notes: Mapping[str, Any]) -> dict[str, Any]:
-    required = [field.name for field in takes if field.required]
+def _object(inputs: Sequence[Input], notes: Mapping[str, Any]) -> dict[str, Any]:
+    required = [field.name for field in inputs if field.required]
     made = {
         "type": "object",
-        "properties": {field.name: _input(field) for field in takes},
+        "properties": {field.name: _input(field) for field in inputs},
         "required": required,
         "additionalProperties": False,
     }
     needed = [
         {"required": [field.name], **({} if notes.get("may_be_empty") else {"properties": {field.name: _filled(field)}})}
-        for field in takes
+        for field in inputs
         if field.name in notes.get("any_of", ())
     ]
-    pairs = {"dependentRequired": {FIELD.name: [VALUE.name], VALUE.name: [FIELD.name]}} if FIELD in takes else {}
+    pairs = {"dependentRequired": {FIELD.name: [VALUE.name], VALUE.name: [FIELD.name]}} if FIELD in inputs else {}
     return {**made, **pairs, **({"oneOf" if notes.get("only_one") else "anyOf": needed} if needed else {})}
 
 
@@ -194,11 +194,11 @@ def _filled(field: Input) -> dict[str, Any]:
 
 def _input(field: Input) -> dict[str, Any]:
     kinds: dict[str, dict[str, Any]] = {
-        "line": {"type": "string", "maxLength": field.most or LINE_MAX},
-        "text": {"type": "string", "maxLength": field.most or TEXT_MAX},
+        "line": {"type": "string", "maxLength": field.maximum or LINE_MAX},
+        "text": {"type": "string", "maxLength": field.maximum or TEXT_MAX},
         "day": {"type": "string", "format": "date"},
         "moment": {"type": "string", "anyOf": [{"format": "date-time"}, {"pattern": "^(([01]?[0-9]|2[0-3]):[0-5][0-9]|today|yesterday)$"}]},
-        "number": {"type": "integer", "minimum": 1, **({"maximum": field.most} if field.most else {})},
+        "number": {"type": "integer", "minimum": 1, **({"maximum": field.maximum} if field.maximum else {})},
         "flag": {"type": "boolean"},
         "object": {"type": "object"},
         "file": _FILE,

@@ -74,12 +74,12 @@ def list_life_cycles(call: Call) -> Response:
 
 
 _NAMES = SEARCH._replace(help="Products and releases, such as `SQL Server 2019`.")
-_SEARCH = (SEARCH, Input("limit", "Maximum number of rules", "number", default=10, most=100), AS_OF)
+_SEARCH = (SEARCH, Input("limit", "Maximum number of rules", "number", default=10, maximum=100), AS_OF)
 ROUTES = (
-    Route(f"GET {AT}/rules", search_rules, _SEARCH, needs="judge", gives="Rules"),
-    Route(f"GET {AT}/tables", search_tables, (_NAMES,), needs="judge", gives="Tables"),
-    Route(f"GET {AT}/life-cycles", list_life_cycles, (_NAMES, AS_OF), needs="judge", gives="LifeCycles"),
-    Route(f"GET {AT}/policies", list_policies, PAGING, needs="judge", gives="PolicyRow[]"),
-    Route(f"GET {AT}/policies/{{pack}}", get_policy, needs="judge", gives="Policy"),
-    Route(f"GET {AT}/clauses/{{clause}}", get_clause, needs="judge", gives="Clause"),
+    Route(f"GET {AT}/rules", search_rules, _SEARCH, needs="judge", response="Rules"),
+    Route(f"GET {AT}/tables", search_tables, (_NAMES,), needs="judge", response="Tables"),
+    Route(f"GET {AT}/life-cycles", list_life_cycles, (_NAMES, AS_OF), needs="judge", response="LifeCycles"),
+    Route(f"GET {AT}/policies", list_policies, PAGING, needs="judge", response="PolicyRow[]"),
+    Route(f"GET {AT}/policies/{{pack}}", get_policy, needs="judge", response="Policy"),
+    Route(f"GET {AT}/clauses/{{clause}}", get_clause, needs="judge", response="Clause"),
 )

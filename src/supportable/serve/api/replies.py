@@ -18,7 +18,7 @@ from supportable.serve.web.inputs import Input
 from supportable.serve.work.tasks import Report
 
 AT = API + "/{tenant}"
-PAGING = (Input("limit", "Items per page", "number", default=50, most=200), Input("after", "The cursor from `next`", most=2_000))
+PAGING = (Input("limit", "Items per page", "number", default=50, maximum=200), Input("after", "The cursor from `next`", maximum=2_000))
 
 
 def reply(value: object, status: int = 200, *, headers: Mapping[str, str] | None = None) -> Response:

@@ -114,11 +114,11 @@ def list_changes(call: Call) -> Response:
 
 _SYSTEM_PATH, _PAGING = AT + "/systems/{system}", (PAGING[0], AFTER)
 ROUTES = (
-    Route(f"GET {AT}/systems", list_systems, (*FILTER, *_PAGING), gives="Systems"),
-    Route(f"GET {AT}/system-counts", count_systems, FILTER, gives="SystemCounts"),
-    Route(f"GET {AT}/systems.csv", systems_csv, FILTER, gives=MEDIA["csv"], may_wait=True),
-    Route(f"GET {_SYSTEM_PATH}", get_system, gives="WholeSystem"),
-    Route(f"GET {_SYSTEM_PATH}/plan", plan_system, (UNTIL, ORDER), gives="Plan", may_wait=True),
-    Route(f"POST {_SYSTEM_PATH}/deployment", keep_system, gives="Imported", status=201),
-    Route(f"GET {AT}/changes", list_changes, (OWNER, FLEET, CHANGE, RUN, *_PAGING), gives="Changes"),
+    Route(f"GET {AT}/systems", list_systems, (*FILTER, *_PAGING), response="Systems"),
+    Route(f"GET {AT}/system-counts", count_systems, FILTER, response="SystemCounts"),
+    Route(f"GET {AT}/systems.csv", systems_csv, FILTER, response=MEDIA["csv"], may_wait=True),
+    Route(f"GET {_SYSTEM_PATH}", get_system, response="WholeSystem"),
+    Route(f"GET {_SYSTEM_PATH}/plan", plan_system, (UNTIL, ORDER), response="Plan", may_wait=True),
+    Route(f"POST {_SYSTEM_PATH}/deployment", keep_system, response="Imported", status=201),
+    Route(f"GET {AT}/changes", list_changes, (OWNER, FLEET, CHANGE, RUN, *_PAGING), response="Changes"),
 )

@@ -33,14 +33,14 @@ _TITLES = {
 _LISTS = {events.NODE_SILENT: "/deployments", events.TOKEN_EXPIRING: "/access"}
 
 
-def one_line(text: str, most: int = LINE_MAX) -> str:
+def one_line(text: str, maximum: int = LINE_MAX) -> str:
     """Return text as one line of limited length.
 
     >>> print(one_line("a\\r\\nBcc: b", 8))
     a\\r\\nBc…
     """
-    line = printable(text[: most + 1])
-    return line if len(line) <= most else f"{line[: most - 1]}…"
+    line = printable(text[: maximum + 1])
+    return line if len(line) <= maximum else f"{line[: maximum - 1]}…"
 
 
 def _item(stored: StoredEvent, origin: str) -> dict[str, Any]:

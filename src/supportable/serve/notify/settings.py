@@ -104,7 +104,7 @@ def read_notifications(node: Node, problems: Problems) -> Notifications:
         mail=None if mail is None else _mail_server(mail, problems),
         personal_domains=domains,
         digest_day=WEEKDAYS.index(day),
-        silent_after_hours=_number(section, "silent_after_hours", problems, default=SILENT_AFTER_HOURS, most=366 * 24),
+        silent_after_hours=_number(section, "silent_after_hours", problems, default=SILENT_AFTER_HOURS, maximum=366 * 24),
         ca_file=_ca_file(section, problems),
     )
 
@@ -114,12 +114,12 @@ def _choice(parent: Table, key: str, choices: tuple[str, ...], problems: Problem
     return one_of(values.text(parent, key, problems, choices[0]), choices, parent, key, problems) or choices[0]
 
 
-def _number(parent: Table, key: str, problems: Problems, *, default: int, most: int) -> int:
+def _number(parent: Table, key: str, problems: Problems, *, default: int, maximum: int) -> int:
     text = values.text(parent, key, problems, str(default))
-    if re.fullmatch(r"[0-9]{1,9}", text) and 1 <= int(text) <= most:
+    if re.fullmatch(r"[0-9]{1,9}", text) and 1 <= int(text) <= maximum:
         return int(text)
     if text:
-        problems.add(f"`{key}` must be a whole number from 1 to {most}", place_of(parent, key), f"the default is {default}")
+        problems.add(f"`{key}` must be a whole number from 1 to {maximum}", place_of(parent, key), f"the default is {default}")
     return default
 
 
@@ -155,7 +155,7 @@ def _mail_server(node: Node, problems: Problems) -> MailServer:
             problems.add("a password is not sent without encryption", place_of(section, "security"), "use `starttls` or `tls`")
         if not (user + password).isascii():
             problems.add("the user name and the password of the mail server must be ASCII", place_of(section, "user"))
-    port = _number(section, "port", problems, default=PORTS[security], most=65535)
+    port = _number(section, "port", problems, default=PORTS[security], maximum=65535)
     return MailServer(host, port, security, _address(section, "from", problems), user, password)
 
 

@@ -167,11 +167,11 @@ def count_saved_rows(database: Database, tenant: str) -> None:
     query = (
         "SELECT s.owner, s.answer FROM deployments d CROSS JOIN systems s WHERE d.tenant = ? AND s.tenant = d.tenant AND s.id = d.origin"
     )
-    kept = [(tenant, owner, answer) for owner, answer in database.rows(query, tenant)]
+    saved = [(tenant, owner, answer) for owner, answer in database.rows(query, tenant)]
     database.write("UPDATE answers SET kept = 0 WHERE tenant = ? AND kept > 0", tenant)
     database.write("UPDATE answer_owners SET kept = 0 WHERE tenant = ? AND kept > 0", tenant)
-    database.write_each("UPDATE answers SET kept = kept + 1 WHERE tenant = ? AND id = ?", ((tenant, answer) for *_, answer in kept))
-    database.write_each("UPDATE answer_owners SET kept = kept + 1 WHERE tenant = ? AND owner = ? AND answer = ?", kept)
+    database.write_each("UPDATE answers SET kept = kept + 1 WHERE tenant = ? AND id = ?", ((tenant, answer) for *_, answer in saved))
+    database.write_each("UPDATE answer_owners SET kept = kept + 1 WHERE tenant = ? AND owner = ? AND answer = ?", saved)
 
 
 def store_plan(database: Database, source: Source, pairs: Iterable[tuple[str, str]]) -> None:

@@ -218,10 +218,12 @@ def _tallies(rows: Iterable[Sequence[Any]]) -> list[Tally]:
     return sorted(tallies, key=lambda tally: (tally.day, -tally.total, tally.text))
 
 
-def statuses(database: Database, chosen: Selection, *, most: int = 0) -> dict[str, int]:
-    """Count the systems by status, worst first. Systems with a common name are counted individually, up to `most`."""
+def statuses(database: Database, chosen: Selection, *, maximum: int = 0) -> dict[str, int]:
+    """Count the systems by status, worst first. Systems with a common name are counted individually, up to `maximum`."""
     tables, where, weight = _counted(chosen)
-    rows = f"SELECT a.status, {weight} AS systems FROM {tables} WHERE {where}" + (f" LIMIT {most:d}" if most and chosen.common_name else "")
+    rows = f"SELECT a.status, {weight} AS systems FROM {tables} WHERE {where}" + (
+        f" LIMIT {maximum:d}" if maximum and chosen.common_name else ""
+    )
     found = _tallies(database.rows(f"SELECT '', '', status, sum(systems) FROM ({rows}) counted GROUP BY status", *where.values))
     return found[0].statuses if found else {}
 
@@ -248,8 +250,8 @@ def by_fleet(database: Database, chosen: Selection) -> dict[str, dict[str, int]]
     return {tally.text: tally.statuses for tally in _tallies(rows)}
 
 
-def choices(database: Database, chosen: Selection, kind: str, most: int) -> list[str]:
-    """Return, sorted, up to `most` owners (kind `owner`), end-of-support dates, problems or products that the systems have.
+def choices(database: Database, chosen: Selection, kind: str, maximum: int) -> list[str]:
+    """Return, sorted, up to `maximum` owners (kind `owner`), end-of-support dates, problems or products that the systems have.
 
     The query skips from one value to the next in an index, so its cost depends only on the number of values.
     """
@@ -268,7 +270,7 @@ def choices(database: Database, chosen: Selection, kind: str, most: int) -> list
         WITH RECURSIVE found (value, number) AS (
             SELECT ({first}), 1 UNION ALL SELECT ({following}), number + 1 FROM found WHERE value IS NOT NULL AND number < ?
         ) SELECT value FROM found WHERE value > '' ORDER BY number"""
-    return [row[0] for row in database.rows(query, *where.values, *where.values, most)]
+    return [row[0] for row in database.rows(query, *where.values, *where.values, maximum)]
 
 
 def systems(database: Database, chosen: Selection, *, after: Sequence[str] = (), limit: int = 0, skip: int = 0) -> Iterator[System]:

@@ -79,8 +79,12 @@ class Summary(NamedTuple):
 
     def terms(self) -> set[tuple[str, str, str]]:
         """Return the kind, date and text of each value by which filters find it."""
-        asked = self.questions[:1] if self.plain_status == OPEN else ()
-        texts = {PROBLEM: [problem.words for problem in self.problems], QUESTION: (*asked, *self.not_covered), PRODUCT: self.products}
+        first_question = self.questions[:1] if self.plain_status == OPEN else ()
+        texts = {
+            PROBLEM: [problem.words for problem in self.problems],
+            QUESTION: (*first_question, *self.not_covered),
+            PRODUCT: self.products,
+        }
         undated = {(kind, "", term(text)) for kind, of_kind in texts.items() for text in of_kind}
         return undated | {(END, ending.day, term(ending.text)) for ending in self.endings}
 

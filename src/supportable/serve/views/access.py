@@ -12,13 +12,13 @@ from supportable.serve.web.calls import Call, Route
 from supportable.serve.web.inputs import Input
 from supportable.serve.web.origins import own_origin
 
-_NAME = Input("name", "Purpose", required=True, most=120)
+_NAME = Input("name", "Purpose", required=True, maximum=120)
 _MAY = Input("may", "Permission", choices=tokens.DESCRIPTIONS, default="read")
-_DAYS = Input("days", "Days until it expires", "number", default=keys.TOKEN_DAYS, most=keys.TOKEN_DAYS_MAX)
+_DAYS = Input("days", "Days until it expires", "number", default=keys.TOKEN_DAYS, maximum=keys.TOKEN_DAYS_MAX)
 _DEPLOYMENT = Input(
-    "deployment", "Deployment", most=120, help="Only for sending evidence. If none has this name, the first report creates it."
+    "deployment", "Deployment", maximum=120, help="Only for sending evidence. If none has this name, the first report creates it."
 )
-_OWNER = Input("owner", "Owner", most=200, help="Optional. Limits the token to this owner's systems; a new deployment gets this owner.")
+_OWNER = Input("owner", "Owner", maximum=200, help="Optional. Limits the token to this owner's systems; a new deployment gets this owner.")
 
 
 def _access(call: Call, secret: str = "") -> Response:

@@ -51,9 +51,9 @@ def _settle(call: Call) -> Response:
 _STATE = Input("state", "State", choices=labelled((outbox.PENDING, outbox.SENT, outbox.FAILED)))
 _ACTION = Input("action", "Action", required=True, choices=labelled(("retry", "discard")))
 ROUTES = (
-    Route("GET /access/messages", _messages, (_STATE, Input("before", "Message", most=80)), needs="manage"),
+    Route("GET /access/messages", _messages, (_STATE, Input("before", "Message", maximum=80)), needs="manage"),
     Route("POST /access/messages", _settle, (_ACTION,), needs="manage"),
     Route("GET /access/people", _people, needs="manage"),
     Route("POST /access/people", _end_access, (Input("name", "Person", required=True),), needs="manage"),
-    Route("GET /access/audit", _audit, (*FILTER, Input("after", "Entry", most=40)), needs="audit"),
+    Route("GET /access/audit", _audit, (*FILTER, Input("after", "Entry", maximum=40)), needs="audit"),
 )

@@ -67,9 +67,9 @@ def _advice(call: Call) -> Advice:
 
 
 def _answered(call: Call) -> dict[str, Any]:
-    advice, asked = _advice(call), {name: call[name] for name in ("words", "as_of", "rule")}
-    undo_links = [(text, address(**asked, answers=json.dumps(rest) if rest else "")) for text, rest in answers_to_undo(advice.answers)]
-    target = Target("/", {**asked, "answers": json.dumps(advice.answers)}, is_saved=False)
+    advice, query = _advice(call), {name: call[name] for name in ("words", "as_of", "rule")}
+    undo_links = [(text, address(**query, answers=json.dumps(rest) if rest else "")) for text, rest in answers_to_undo(advice.answers)]
+    target = Target("/", {**query, "answers": json.dumps(advice.answers)}, is_saved=False)
     # The facts of a text that got no verdict may have been misread.
     can_save = advice.answer.kind == VERDICT and not call["rule"] and has_facts(advice.judgement.deployment)
     return {**answer_values(call, advice, target), "undo_links": undo_links, "can_save": can_save}

@@ -45,7 +45,7 @@ def entry_form(call: Call, case: CaseFile) -> dict[str, Any]:
         offered_field.name: offered_field._replace(
             choices=choices.get(offered_field.name, offered_field.choices), default=chosen.get(offered_field.name, offered_field.default)
         )
-        for offered_field in (with_names(field, case) for field in ENTRIES[kind].takes)
+        for offered_field in (with_names(field, case) for field in ENTRIES[kind].inputs)
     }
     instead: list[tuple[str, dict[str, str]]] = []
     if "act" in fields:

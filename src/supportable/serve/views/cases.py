@@ -32,7 +32,7 @@ from supportable.serve.web.inputs import Input
 from supportable.serve.work import tasks
 
 _SHOW = Input("show", "Show", choices={"mine": "My work", "open": "All open", "late": "Late", "all": "All"}, default="mine")
-_WORDS = Input("words", "Or describe the deployment", "text", required=True, most=1_000, help="Such as `RHEL 9 Pacemaker with DRBD`.")
+_WORDS = Input("words", "Or describe the deployment", "text", required=True, maximum=1_000, help="Such as `RHEL 9 Pacemaker with DRBD`.")
 _SYSTEM = Input("system", "Ticket system", required=True, choices={key: system.name for key, system in ticket_fields.SYSTEMS.items()})
 _OWN = tuple(Input(name, f"For {system.name}: {what}") for system in ticket_fields.SYSTEMS.values() for name, what in system.needs.items())
 

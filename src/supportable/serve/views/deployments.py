@@ -130,8 +130,8 @@ def _waivers(call: Call) -> Response:
     advice, policies = deployments.advice_for(call, stored.known), call.console.policies
     findings = list({finding.clause: finding for finding in advice.answer.findings if finding.clause in policies.pack_of}.values())
     # Several rules can report the same problem, and each needs its own waiver.
-    asked = {finding.text for finding in findings if finding.clause == call.sent.get("clause")}
-    shown = [finding for finding in findings if finding.text in asked] or findings
+    chosen_texts = {finding.text for finding in findings if finding.clause == call.sent.get("clause")}
+    shown = [finding for finding in findings if finding.text in chosen_texts] or findings
     named = (*(finding.clause for finding in findings), *(waiver.clause for waiver in stored.known.reading.waivers))
     values = {
         "waivers": advice.judgement.waivers,
@@ -167,7 +167,7 @@ def _set_owner(call: Call) -> Response:
 def _save_edit(call: Call) -> SavedDeployment:
     stored = deployments.load(call, number=call["reading"])
     written = intake.read_files(call, [("edited.yaml", call["written"].encode())])
-    named = written.reading.deployment.name[: NAME.most]
+    named = written.reading.deployment.name[: NAME.maximum]
     changed = stored._replace(
         name=stored.name if named == tasks.UNNAMED else named, known=intake.edited(stored.known, written, text=call["written"])
     )
@@ -187,7 +187,7 @@ def _plan(call: Call) -> Response:
     report = dict(deployments.plan(call, stored) or {}) if call.given else {}
     left, deployment = json.loads(report.pop(tasks.OPEN_QUESTIONS, "[[], []]")), stored.known.reading.deployment
     values = {
-        "questions": question_forms([OpenQuestion(*asked) for asked in left[0]], deployment, stored.known.marked_unknown),
+        "questions": question_forms([OpenQuestion(*fields) for fields in left[0]], deployment, stored.known.marked_unknown),
         "assumptions": with_forms([Assumption(*entry) for entry in left[1]], deployment),
         "target": _target(stored, "plan"),
         "options": (UNTIL, ORDER),

@@ -67,8 +67,8 @@ def _save_mapping(call: Call) -> Response:
     if call["state"] != _state(fleet):
         raise changed_meanwhile("fleet")
     # A cleared text field must stay empty, and not fall back to its previous value.
-    takes = [setting.input if setting.input.choices else setting.input._replace(default="") for setting in settings_of(fleet)]
-    mapping = call["mapping"] if "mapping" in call.sent else updated_mapping(fleet, check_inputs(call.sent, takes, strict=False))
+    inputs = [setting.input if setting.input.choices else setting.input._replace(default="") for setting in settings_of(fleet)]
+    mapping = call["mapping"] if "mapping" in call.sent else updated_mapping(fleet, check_inputs(call.sent, inputs, strict=False))
     return go_to("fleets", fleets.update(call, mapping).id)
 
 

@@ -38,10 +38,10 @@ class Chart(NamedTuple):
     more: int
 
 
-def chart(call: Call, chosen: Selection, *, most: int = 0, detailed: int = 0) -> Chart:
-    """Return the next `most` dates, or all. The first `detailed`, or all, list the affected systems or owners."""
+def chart(call: Call, chosen: Selection, *, maximum: int = 0, detailed: int = 0) -> Chart:
+    """Return the next `maximum` dates, or all. The first `detailed`, or all, list the affected systems or owners."""
     every = selection.by_term(call.database, chosen, END)
-    shown, today = every[: most or None], date.fromisoformat(clock.today())
+    shown, today = every[: maximum or None], date.fromisoformat(clock.today())
     last = min(int(shown[-1].day[:4]) if shown else 0, today.year + _YEARS_MAX)
     span = (date(max(last, today.year + 1) + 1, 1, 1) - today).days
     ends = []
@@ -84,7 +84,7 @@ def status_summary(call: Call, filters: Mapping[str, str], *, ends: int) -> dict
         "filters": filters,
         "counts": selection.statuses(call.database, chosen),
         "soon": sum(soon.values()),
-        "chart": chart(call, chosen, most=ends, detailed=2),
+        "chart": chart(call, chosen, maximum=ends, detailed=2),
         "runs": changes.runs(call.database, chosen, limit=SHOWN),
     }
 

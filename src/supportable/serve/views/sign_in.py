@@ -23,8 +23,8 @@ from supportable.serve.web.origins import cookie_name, set_cookie
 ATTEMPT_LASTS = timedelta(minutes=15)
 _NEXT_MAX = 2_000
 """Browsers drop a cookie above 4,096 bytes."""
-_NEXT = Input("next", "Page", most=100_000)
-_CALLBACK = (Input("state", "State", most=200), Input("code", "Code", most=20_000), Input("error", "Error"))
+_NEXT = Input("next", "Page", maximum=100_000)
+_CALLBACK = (Input("state", "State", maximum=200), Input("code", "Code", maximum=20_000), Input("error", "Error"))
 
 
 def refused(settings: Settings, request: Request, refusal: Refusal) -> Response:

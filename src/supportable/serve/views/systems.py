@@ -71,7 +71,7 @@ def _table(call: Call) -> Response:
     if call["save"]:
         return _saved(call, chosen, values | {"counts": selection.statuses(call.database, chosen)})
     chosen = selection.with_name_resolved(call.database, chosen)
-    values["counts"] = counts = selection.statuses(call.database, chosen, most=COUNTED_MAX + 1)
+    values["counts"] = counts = selection.statuses(call.database, chosen, maximum=COUNTED_MAX + 1)
     values["more_than"] = COUNTED_MAX if chosen.common_name and sum(counts.values()) > COUNTED_MAX else 0
     rows, following = systems.page_of(call, chosen, ROWS)
     choices = _choices(call, filters, values["fleet_names"])
@@ -146,7 +146,7 @@ def _calendar(call: Call) -> Response:
     return show(call, "calendar", chart=chart, filters=filters, filter_labels=_in_words(filters, values["fleet_names"]), **values)
 
 
-_NARROW = (Input("name", "Name", most=200), STATUS._replace(choices={"": "any", **STATUSES}, help=""))
+_NARROW = (Input("name", "Name", maximum=200), STATUS._replace(choices={"": "any", **STATUSES}, help=""))
 _SYSTEM_PATH = "/systems/{system}"
 ROUTES = (
     Route("GET /systems", _table, (*FILTER, AFTER, _SAVE)),

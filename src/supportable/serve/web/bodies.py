@@ -73,8 +73,8 @@ def _incomplete() -> Refusal:
 
 
 class _Counted:
-    def __init__(self, request: Request, most: int) -> None:
-        self._request, self._most, self._count, self._last = request, most, 0, b""
+    def __init__(self, request: Request, maximum: int) -> None:
+        self._request, self._most, self._count, self._last = request, maximum, 0, b""
         self._check(int(request.headers.get("content-length", 0)))
 
     def _check(self, count: int) -> None:

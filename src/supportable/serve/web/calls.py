@@ -86,18 +86,18 @@ class Route(NamedTuple):
     `all_owners` rejects senders who are limited to some owners. `raw_body` names the input that receives the whole body as a file. `kinds`
     holds further inputs for each value of `kind`. `back` shows a form's page again after an error.
 
-    For OpenAPI: `gives` is the schema or media type of the response, `files` are other media types that can be requested, `status` is the
-    success status, and `may_wait` means that the response can be 202.
+    For OpenAPI: `response` is the schema or media type of the response, `files` are other media types that can be requested, `status` is
+    the success status, and `may_wait` means that the response can be 202.
     """
 
     at: str
     handler: Handler
-    takes: tuple[Input, ...] = ()
+    inputs: tuple[Input, ...] = ()
     kinds: Mapping[str, tuple[Input, ...]] = {}
     needs: str = ""
     body_max: int = MB
     back: Handler | None = None
-    gives: str = ""
+    response: str = ""
     status: int = 200
     may_wait: bool = False
     files: tuple[str, ...] = ()
@@ -121,7 +121,7 @@ class Route(NamedTuple):
         return is_for_programs(self.path)
 
     @property
-    def keeps(self) -> bool:
+    def is_write(self) -> bool:
         """Whether the route writes data, and therefore accepts an idempotency key."""
         return self.right == "write" and self.method != "GET"
 

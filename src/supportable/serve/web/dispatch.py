@@ -80,7 +80,7 @@ class Dispatcher:
                 sent[route.raw_body] = [await read_raw_body(request, route.body_max, scratch=self._console.folder.scratch, until=until)]
             elif method != "GET":
                 sent |= await read_body(request, route.body_max, scratch=self._console.folder.scratch, until=until)
-            once = _once(request, sent, who=who) if route.keeps else None
+            once = _once(request, sent, who=who) if route.is_write else None
             handle = partial(self._handle, request, route, who=who, sent=sent, once=once)
             if once is None:
                 return await run_in_threadpool(handle)
@@ -101,8 +101,8 @@ class Dispatcher:
             try:
                 if once is not None and (before := replies.first_reply(database, once)) is not None:
                     return before
-                takes = (*route.takes, *route.kinds.get(str(sent.get("kind")).strip(), ()))
-                reply = route.handler(replace(call, given=check_inputs(sent, takes, strict=route.for_programs)))
+                inputs = (*route.inputs, *route.kinds.get(str(sent.get("kind")).strip(), ()))
+                reply = route.handler(replace(call, given=check_inputs(sent, inputs, strict=route.for_programs)))
             except SupportableError as error:
                 if route.back is None or _is_denial(error):
                     raise

@@ -39,7 +39,7 @@ class Input(NamedTuple):
     choices: Mapping[str, str] = {}
     default: Any = ""
     help: str = ""
-    most: int = 0
+    maximum: int = 0
     """The maximum length or number, if it differs from the default."""
     usual: int = 0
     """How many of the first choices are shown apart from the rest."""
@@ -50,16 +50,16 @@ def labelled(values: Sequence[str]) -> dict[str, str]:
     return {value: value.replace("-", " ") for value in values}
 
 
-def check_inputs(sent: Mapping[str, Any], takes: Sequence[Input], *, strict: bool) -> dict[str, Any]:
+def check_inputs(sent: Mapping[str, Any], inputs: Sequence[Input], *, strict: bool) -> dict[str, Any]:
     """Return a validated value for each input; `strict` rejects unknown names."""
     found: dict[str, Any] = {}
     problems = []
-    for field in takes:
+    for field in inputs:
         try:
             found[field.name] = _value(sent.get(field.name), field)
         except UsageError as error:
             problems.append(Problem(f"{field.label}: {error.message}", Place(f"/{field.name}"), error.hint))
-    names = [field.name for field in takes]
+    names = [field.name for field in inputs]
     for name in [name[:80] for name in sent if strict and name not in names][:20]:
         near = nearest(name, names)
         hint = f"did you mean `{near}`?" if near else f"valid parameters: {', '.join(names) or 'none'}"
@@ -81,11 +81,11 @@ def _value(sent: Any, field: Input) -> Any:
 
 
 def _text(sent: Any, field: Input) -> str:
-    most = field.most or (TEXT_MAX if field.kind == "text" else LINE_MAX)
+    maximum = field.maximum or (TEXT_MAX if field.kind == "text" else LINE_MAX)
     if not isinstance(sent, str) or _NO_TEXT.search(sent):
         raise UsageError("the value is not a valid string")
-    if len(sent) > most:
-        raise UsageError(f"the value has {len(sent):,} characters", None, f"the limit is {most:,}")
+    if len(sent) > maximum:
+        raise UsageError(f"the value has {len(sent):,} characters", None, f"the limit is {maximum:,}")
     return sent.replace("\r\n", "\n") if field.kind == "text" else " ".join(sent.split())
 
 
@@ -97,9 +97,9 @@ def _day(sent: Any, field: Input) -> str:
 
 
 def _number(sent: Any, field: Input) -> int:
-    most = field.most or 999_999_999
-    if not re.fullmatch(r"[0-9]{1,9}", str(sent).strip()) or not 1 <= int(sent) <= most:
-        raise UsageError(f"the value must be a whole number from 1 to {most:,}")
+    maximum = field.maximum or 999_999_999
+    if not re.fullmatch(r"[0-9]{1,9}", str(sent).strip()) or not 1 <= int(sent) <= maximum:
+        raise UsageError(f"the value must be a whole number from 1 to {maximum:,}")
     return int(sent)
 
 

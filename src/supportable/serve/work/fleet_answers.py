@@ -29,12 +29,15 @@ def renew_fleet(fleet: sources.StoredFleet, question: Question, policy: str, how
     """Judge a fleet as `fleet check` does. Nothing is stored if the fleet was changed or deleted in the meantime."""
     from supportable.fleet.engines.derived import with_derived
 
-    asked, packs = write_fleet_files(fleet, question), compiled_packs(question)
-    answering, endings = judging.answering_for(asked, packs, list_each=True), EndOfSupportCounter(packs, question.as_of, question.known)
+    fleet_question, packs = write_fleet_files(fleet, question), compiled_packs(question)
+    answering, endings = (
+        judging.answering_for(fleet_question, packs, list_each=True),
+        EndOfSupportCounter(packs, question.as_of, question.known),
+    )
     assert answering is not None
     systems: list[JudgedSystem] = []
     examples: dict[int, tuple[Deployment, list[Ending]]] = {}
-    with judging.opened_fleet(asked) as (opened, _):
+    with judging.opened_fleet(fleet_question) as (opened, _):
         for batch in with_doubts(opened):
             firsts: dict[int, int] = {}
             for place, (row, kind) in enumerate(zip(_rows(batch), answering.take(batch).tolist(), strict=True)):

@@ -49,23 +49,23 @@ def inspect_export(upload: Path, sheet: str | None = None) -> dict[str, Any]:
 
 def report(fleet: StoredFleet, question: Question, *, kind: str, until: str) -> Mapping[str, str]:
     """Return a report about a fleet in its formats."""
-    asked, cache = write_fleet_files(fleet, question), question.cache
+    fleet_question, cache = write_fleet_files(fleet, question), question.cache
     if kind == "forecast":
         from supportable.fleet import over_time
 
-        coming = over_time.forecast_fleet(asked, until, report_progress, cache)
+        coming = over_time.forecast_fleet(fleet_question, until, report_progress, cache)
         return {form: over_time.render_forecast(coming, form, 80) for form in ("html", "json", "ics")}
     if kind == "plan":
         from supportable.fleet import plan
         from supportable.plan.make import Request
 
-        planned = plan.plan_fleet(asked, Request(), None, report_progress, cache)
+        planned = plan.plan_fleet(fleet_question, Request(), None, report_progress, cache)
         return {form: plan.render(planned, form, 80) for form in ("html", "json")}
     if kind == "answers":
         rows = Path("+answers.csv")  # no upload can have this name
-        judging.check_fleet(asked, None, report_progress, cache, answers=f"spreadsheet:{rows}")
+        judging.check_fleet(fleet_question, None, report_progress, cache, answers=f"spreadsheet:{rows}")
         return {"csv": rows.read_bytes().decode()}
-    found = judging.check_fleet(asked._replace(plans_max=PLANS_MAX), None, report_progress, cache)
+    found = judging.check_fleet(fleet_question._replace(plans_max=PLANS_MAX), None, report_progress, cache)
     return {form: judging.render(found, form, 80) for form in ("html", "json")}
 
 
