@@ -158,7 +158,7 @@ def _head() -> Schema:
 
 def _vocabulary() -> Schema:
     named: Schema = {"name": WORD, "full_name": WORD, "aliases": _TEXTS}
-    implying = {**named, "implies": _mapping(SCALAR)}
+    implying = {**named, "formerly": _TEXTS, "implies": _mapping(SCALAR)}
     value = {"anyOf": [WORD, closed_object({"id": WORD, **implying, "built_on": WORD}, ("id",))]}
     releases = _one_or_more({"anyOf": [WORD, closed_object({"release": WORD, "id": WORD, **named})]})
     numbers = {"minor_field": WORD, "version_field": WORD}

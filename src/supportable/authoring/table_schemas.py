@@ -33,7 +33,7 @@ TABLE_SCHEMAS: dict[str, Any] = {
     "fewest_nodes": _entries("nodes", "one_for_each", nodes=_NUMBER, when=_CONDITION),
     "current_builds": _entries("fields ranges shows source", shows=_TEXTS, **_VERSIONS),
     "known_releases": _entries("fields ranges name newest source", **_VERSIONS),
-    "derived": _entries("when then why", flags="usual", then=_FACTS, **_RANKED),
+    "derived": _entries("when then why", lists="formerly", flags="usual", then=_FACTS, **_RANKED),
     "questions": _entries("id text why", "fine ends", "requires requires_any reads reads_any", "life_cycle system by_product", **_RANKED),
     "node_differences": _entries("field text", **_RANKED),
     "not_covered": _entries("field text", "value"),

@@ -27,7 +27,7 @@ class Rule(NamedTuple):
     """If all of `when` holds, `field` has `value`. `why` is a short phrase that completes "follows, because ...".
 
     `when` pairs each field with a condition on it. In a deployment-level rule, a condition on a node field needs one matching node.
-    `value_of` is a field to copy the value from.
+    `value_of` is a field to copy the value from. `formerly` holds earlier wordings of `why`, which stored facts may still have.
     """
 
     field: str
@@ -37,6 +37,7 @@ class Rule(NamedTuple):
     usual: bool
     value_of: str | None
     rank: int
+    formerly: tuple[str, ...] = ()
 
 
 Clash = tuple[Is | Present, Is | Present]
@@ -158,9 +159,14 @@ def _holds(test: Condition, field: str, facts: Mapping[str, Fact]) -> bool:
     return isinstance(fact, (Known, Absent)) and fits(test, {field: fact.value if isinstance(fact, Known) else ABSENT})
 
 
+def reasons_for(field: str | None = None) -> tuple[str, ...]:
+    """Return the texts with which the source of a derived fact may end, for one field or for any."""
+    return (IS_LISTED, *(why for rule in rules() if field in (None, rule.field) for why in (rule.why, *rule.formerly)))
+
+
 def is_derived(field: str, fact: Fact) -> bool:
     """Return whether a fact was derived rather than observed."""
-    reasons = (IS_LISTED, *(rule.why for rule in rules() if rule.field == field))
+    reasons = reasons_for(field)
     return bool(fact.sources) and all((source.place or "").endswith(reasons) for source in fact.sources)
 
 

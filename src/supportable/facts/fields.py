@@ -27,7 +27,7 @@ class Field(NamedTuple):
 
     `family_names` are the names of an ordered field's families. A question that mentions a `feature` is about that feature. For a topic,
     `meaning` is its name. A field that is `like` another shares its values and names; `takes` limits them to certain families, each from a
-    given release on. `label` is the display name, and `keys` are alternative keys.
+    given release on. `label` is the display name, and `keys` are alternative keys. `formerly` holds a topic's earlier names.
 
     In a `defaulted` field, `none` means that the option is not set. `built_on` pairs a product with its base product, which may be all that
     a guest can see. In both cases, a source that gives the effective value or the specific product takes precedence without conflict.
@@ -49,6 +49,7 @@ class Field(NamedTuple):
     keys: tuple[str, ...] = ()
     defaulted: bool = False
     built_on: tuple[tuple[str, str], ...] = ()
+    formerly: tuple[str, ...] = ()
 
     @property
     def listing(self) -> str | None:
@@ -168,9 +169,10 @@ def topics_in(names: Iterable[str]) -> list[str]:
 
 
 def topic_called(text: str) -> str | None:
-    """Return the field of the topic that has this id or name, in any letter case."""
+    """Return the field of the topic that has this id, name or former name, in any letter case."""
     name = USES + "-".join(text.lower().replace("_", " ").split())
-    return name if name in TOPICS else next((topic.name for topic in TOPICS.values() if topic.meaning.lower() == text.lower()), None)
+    named = (topic.name for topic in TOPICS.values() if text.lower() in map(str.lower, (topic.meaning, *topic.formerly)))
+    return name if name in TOPICS else next(named, None)
 
 
 def in_order(names: Collection[str]) -> list[str]:

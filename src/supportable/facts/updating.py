@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from supportable.facts.deployment import Deployment, Item, Listing, deployment_of, derive, fact_of, item_key, values_of
-from supportable.facts.derived import IS_LISTED, rules
+from supportable.facts.derived import reasons_for
 from supportable.facts.fact import USER_INPUT, Fact, Known, Observation, Source, Unknown
 
 _UPDATES = ("workload.service_pack", "workload.cumulative_update", "workload.update_rollup")
@@ -67,7 +67,7 @@ def _facts(old: Mapping[str, Fact], new: Mapping[str, Fact]) -> dict[str, Fact]:
 
 
 def _stated(facts: Mapping[str, Fact]) -> dict[str, Fact]:
-    reasons = (IS_LISTED, *(rule.why for rule in rules()))
+    reasons = reasons_for()
     return {
         name: fact
         for name, fact in facts.items()

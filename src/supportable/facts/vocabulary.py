@@ -26,7 +26,7 @@ class Name(NamedTuple):
     """The names of a value, a release series or an issuer.
 
     `implies` holds the fields and values that follow from it. In a series, the value `*` is the number after the release (4 in 9.4), and
-    `**` is the full version number.
+    `**` is the full version number. The names in `formerly` are accepted, but never listed.
     """
 
     field: str
@@ -35,11 +35,12 @@ class Name(NamedTuple):
     full: str
     aliases: tuple[str, ...] = ()
     implies: tuple[tuple[str, str], ...] = ()
+    formerly: tuple[str, ...] = ()
 
     @property
     def spellings(self) -> tuple[str, ...]:
         """All spellings, starting with the short name."""
-        return (self.short, self.full, *self.aliases)
+        return (self.short, self.full, *self.aliases, *self.formerly)
 
     def of_release(self, value: str) -> tuple[str, str]:
         """Return the short and the full name of one release of this series."""

@@ -13,14 +13,14 @@ from supportable.files.yaml_checks import Problems, known_keys, place_of
 from supportable.files.yaml_nodes import Table
 from supportable.policy.parse_conditions import parse_condition
 from supportable.policy.parse_entries import field_of, is_field, number_of, pairs_of, table_entries, value_of
-from supportable.policy.parse_values import flag_of, text_of
+from supportable.policy.parse_values import flag_of, text_of, texts_of
 
 _LISTINGS = (None, "nodes")
 
 
 def parse_derived(file: Table, problems: Problems) -> list[Rule]:
     """Return a rule for each field that an entry of `derived` gives a value."""
-    entries = table_entries(file, "derived", ("when", "then", "why", "usual", "rank"), problems)
+    entries = table_entries(file, "derived", ("when", "then", "why", "formerly", "usual", "rank"), problems)
     return [rule for entry in entries for rule in _rules(entry, problems)]
 
 
@@ -28,18 +28,19 @@ def _rules(entry: Table, problems: Problems) -> Iterator[Rule]:
     pairs = [(key, node) for key, node in pairs_of(entry, "then", problems) if is_field(key.text, key.place, problems)]
     tests = _tests(entry, problems, of_node=any(FIELDS[key.text].listing for key, _ in pairs))
     why, usual, rank = text_of(entry, "why", problems), flag_of(entry, "usual", problems), number_of(entry, "rank", problems)
+    formerly = tuple(texts_of(entry, "formerly", problems))
     for key, node in pairs:
         if FIELDS[key.text].listing not in _LISTINGS:
             problems.add(f"`{key.text}` cannot be derived", key.place, "derived facts are about the deployment and its nodes")
         if not isinstance(node, Table):
-            yield Rule(key.text, value_of(key.text, node, problems), tests, why, usual, None, rank)
+            yield Rule(key.text, value_of(key.text, node, problems), tests, why, usual, None, rank, formerly)
             continue
         known_keys(node, ("value_of",), problems)
         source = field_of(node, problems, "value_of")
         if source and (not usual or FIELDS[source].listing or source not in dict(tests) or FIELDS[source].kind != FIELDS[key.text].kind):
             hint = "use a deployment-level field of the same kind that `when` tests, and add `usual: true`"
             problems.add(f"the value of `{source}` cannot be copied", node.place, hint)
-        yield Rule(key.text, ABSENT, tests, why, usual, source, rank)
+        yield Rule(key.text, ABSENT, tests, why, usual, source, rank, formerly)
 
 
 def _tests(entry: Table, problems: Problems, *, of_node: bool) -> tuple[tuple[str, Condition], ...]:

@@ -101,4 +101,5 @@ def parse_topic(key: Scalar, entry: Table, problems: Problems) -> Field:
             f"unknown field `{like}`", place_of(entry, "like"), near(like, FIELDS, "specify the field whose values the topic takes")
         )
     name, question = text_of(entry, "name", problems), optional_text(entry, "question") or ""
-    return Field(USES + key.text, kind, name, ASK, like=like if like in FIELDS else "", question=question)
+    formerly = tuple(texts_of(entry, "formerly", problems))
+    return Field(USES + key.text, kind, name, ASK, like=like if like in FIELDS else "", question=question, formerly=formerly)

@@ -18,6 +18,7 @@ _ID = re.compile(r"[a-z0-9]+(?:[-._][a-z0-9]+)*")
 _RESERVED = ("none", "true", "false", "any", "null")
 _PRODUCT, _PRODUCT_RELEASE = "workload.product", "workload.release"
 _NAMING = ("name", "full_name", "aliases")
+_OF_VALUE = (*_NAMING, "formerly", "implies")
 _NUMBER_KEYS = {"minor_field": ("integer", SERIES), "version_field": ("version", SERIES * 2)}
 """The keys that say which field takes a part of a written release number: the kind of that field, and the mark in `Name.implies`."""
 
@@ -55,13 +56,13 @@ def parse_own_names(field: str, entry: Table, problems: Problems) -> Iterator[Na
     """Yield the names that the entry of a field gives to its own values, and to `none`, `true` and `false`."""
     # Errors in the list itself were reported when the field was parsed.
     for value in entries_of(entry, "values", "id", Problems()):
-        known_keys(value, ("id", *_NAMING, "implies"), problems)
+        known_keys(value, ("id", *_OF_VALUE), problems)
         if len(value.pairs) > 1:
             yield _name(field, optional_text(value, "id") or "", value, problems)
     allowed = ("none", "true", "false") if FIELDS[field].kind == "boolean" else ("none",)
     known_keys(mapping_of(entry, "names", Problems()) or Table([], entry.place), allowed, problems)
     for key, named in mappings_of(entry, "names", problems):
-        known_keys(named, (*_NAMING, "implies"), problems)
+        known_keys(named, _OF_VALUE, problems)
         yield _name(field, key.text, named, problems)
 
 
@@ -87,10 +88,10 @@ def identifier(text: str, entry: Table, key: str, problems: Problems) -> str:
 
 
 def _value(field: str, entry: Table, problems: Problems) -> Values:
-    known_keys(entry, ("id", *_NAMING, "implies", "built_on"), problems)
+    known_keys(entry, ("id", *_OF_VALUE, "built_on"), problems)
     value = identifier(text_of(entry, "id", problems), entry, "id", problems)
     family = Family(field, value if FIELDS[field].ordered else "", (value,), optional_text(entry, "built_on") or "")
-    is_named = any(entry.get(key) is not None for key in (*_NAMING, "implies"))
+    is_named = any(entry.get(key) is not None for key in _OF_VALUE)
     return Values(family, [_name(field, value, entry, problems)] if is_named else [], entry)
 
 
@@ -142,12 +143,13 @@ def _name(field: str, value: str, entry: Table, problems: Problems, series: Name
         short, full = series.of_release(value)
     else:
         short = full = text_of(entry, "name", problems)
-    aliases = tuple(" ".join(alias.split()) for alias in texts_of(entry, "aliases", problems))
+    aliases, formerly = (tuple(" ".join(name.split()) for name in texts_of(entry, key, problems)) for key in ("aliases", "formerly"))
     full = optional_text(entry, "full_name") or full
-    if any(sign in name for name in (short, full, *aliases) for sign in "|;*"):
+    if any(sign in name for name in (short, full, *aliases, *formerly) for sign in "|;*"):
         problems.add("a name cannot contain `|`, `;` or `*`", entry.place, "write each other name as an item of `aliases`")
     implied = mapping_of(entry, "implies", problems) or Table([], entry.place)
-    return Name(field, value, short, full, aliases, tuple((key.text, text_of(implied, key.text, problems)) for key, _ in implied.pairs))
+    implies = tuple((key.text, text_of(implied, key.text, problems)) for key, _ in implied.pairs)
+    return Name(field, value, short, full, aliases, implies, formerly)
 
 
 def check_references(field: str, entry: Table, problems: Problems) -> None:

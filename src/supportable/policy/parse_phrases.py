@@ -22,7 +22,7 @@ from supportable.policy.phrases import AMOUNTS, COUNTS, CUES, KEEPS, Formula, In
 _CONTEXT = ("when", "near", "unless", "also", "sets", "uses", "clustered", "matches", "not")
 _OF_WORDS = (*_CONTEXT, "implies", "denied", "differ", "cue", "weak")
 KEYS = {
-    "topics": ("name", "kind", "like", "question", "phrases", *_OF_WORDS),
+    "topics": ("name", "formerly", "kind", "like", "question", "phrases", *_OF_WORDS),
     "phrases": ("say", *_OF_WORDS, "reads_as", "release_of", "unknown"),
     "implied": (*_CONTEXT, "because", "provided", "tries", "alone"),
     "pairs": ("pair", "keeps", "other", *_CONTEXT),

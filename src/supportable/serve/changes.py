@@ -11,7 +11,7 @@ from typing import Any, NamedTuple
 from supportable.evidence.names import issuer_name, name_of
 from supportable.evidence.names.keys import label
 from supportable.facts.deployment import Deployment, Item, Listing, deployment_of, values_of
-from supportable.facts.derived import IS_LISTED, rules
+from supportable.facts.derived import reasons_for
 from supportable.facts.fact import Absent, Fact, Known
 from supportable.facts.fields import FIELDS, in_order
 from supportable.facts.updating import with_newer
@@ -54,7 +54,7 @@ def fact_label(field: str, *, in_group: bool = False) -> str:
 
 def is_derived(fact: Fact | None) -> bool:
     """Whether a fact was inferred from other facts."""
-    reasons = (IS_LISTED, *(rule.why for rule in rules()))
+    reasons = reasons_for()
     return fact is not None and any((source.place or "").endswith(reasons) for source in fact.sources)
 
 

@@ -96,10 +96,10 @@ def _releases(
 
 
 def ways_to_write(field: str, value: str) -> Iterator[str]:
-    """Yield the names of a value as its vocabulary writes them, the short one first."""
+    """Yield the names of a value as its vocabulary writes them, the short one first, without former names."""
     named = names_in(field).get(value)
     seen = set()
-    for name in named.spellings if named else ():
+    for name in (named.short, named.full, *named.aliases) if named else ():
         if joined(name) not in seen:
             seen.add(joined(name))
             yield name
