@@ -15,11 +15,11 @@ products:
   - product: RHEL High Availability
     packs: [red-hat-*]
     covers: fencing, nodes, networks, storage, clouds, SAP, life cycle; mostly from excerpts
-    lacks: guests of KVM, Hyper-V and vSphere 8 or later
+    lacks: guests on KVM, Hyper-V and vSphere 8 or later
   - product: SLE High Availability
     packs: [suse-*]
     covers: requirements, fencing, storage, upgrades, SAP, life cycle
-    lacks: guests of ESXi 9; SLES 12 in clouds and with SAP, in part
+    lacks: ESXi 9 guests; SLES 12 in clouds and with SAP, in part
   - product: VMware vSphere
     packs: [broadcom-*]
     covers: Windows and Linux clusters in guests, shared disks, life cycle; mostly from excerpts
@@ -31,7 +31,7 @@ products:
   - product: SAP HANA
     packs: [sap-*]
     covers: operating systems and life cycle, from public secondary sources
-    lacks: SAP Notes, which need a login
+    lacks: SAP Notes, which require a login
   - product: PostgreSQL
     packs: [postgresql-*, patroni, edb-*, clusterlabs-*]
     covers: platforms, life cycle, Patroni, EDB's support for Patroni, PAF

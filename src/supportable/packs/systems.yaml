@@ -13,7 +13,7 @@ systems:
     facts: {workload: Exchange SE DAG, nodes: [{name: A, os: Windows Server 2022}, {name: B, os: Windows Server 2025}]}
   - system: Exchange SE, database availability group of 17 members
     facts: {workload: Exchange SE DAG, os: Windows Server 2022, nodes: [A, B, C, D, E, F, G, H, I, J, K, L, M, N, O, P, Q]}
-  - system: Exchange SE, members as guests of vSphere 8
+  - system: Exchange SE, members in virtual machines on vSphere 8
     facts: {workload: Exchange SE DAG, os: Windows Server 2022, virtual: yes, hypervisor: VMware vSphere 8.0, nodes: [A, B]}
   - system: Exchange SE, database availability group with a cloud witness
     facts: {workload: Exchange SE DAG, cluster: {witness: {kind: cloud}}, os: Windows Server 2022, nodes: [A, B]}
@@ -45,7 +45,7 @@ systems:
     facts: {workload: SQL Server 2022 FCI, cluster: WSFC, os: Windows Server 2025, nodes: [A, B]}
   - system: SQL Server 2022, failover cluster instance on a workgroup cluster
     facts: {workload: SQL Server 2022 FCI, cluster: WSFC, os: Windows Server 2022, domain_role: stand-alone server, nodes: [A, B]}
-  - system: SQL Server 2022 in guests of Hyper-V, moved by Live Migration
+  - system: SQL Server 2022 in Hyper-V guests, moved by Live Migration
     facts: {workload: SQL Server 2022 FCI, cluster: WSFC, os: Windows Server 2022, virtual: yes, hypervisor: Hyper-V, live_migration: yes, nodes: [A, B]}
   - system: SQL Server 2022, failover cluster instance on vSphere 8 with shared raw device mappings
     facts:
@@ -75,15 +75,15 @@ systems:
     facts: {workload: SQL Server 2022 availability group, cluster: WSFC, os: Windows Server 2022, domain_role: domain controller, nodes: [A, B]}
   - system: SQL Server 2025, availability group on Windows Server 2025
     facts: {workload: SQL Server 2025 availability group, cluster: WSFC, os: Windows Server 2025, nodes: [A, B]}
-  - system: SQL Server 2019, availability group on virtual machines of Azure
+  - system: SQL Server 2019, availability group on Azure virtual machines
     facts: {workload: SQL Server 2019 availability group, cluster: WSFC, os: Windows Server 2019, cloud: Azure, nodes: [A, B]}
-  - system: SQL Server 2022, availability group on instances of AWS
+  - system: SQL Server 2022, availability group on AWS instances
     facts: {workload: SQL Server 2022 availability group, cluster: WSFC, os: Windows Server 2022, cloud: AWS, nodes: [A, B]}
   - system: SQL Server 2014, failover cluster instance on Windows Server 2012 R2
     facts: {workload: SQL Server 2014 SP3 FCI, cluster: WSFC, os: Windows Server 2012 R2, nodes: [A, B]}
-  - system: SQL Server 2022, failover cluster instance on virtual machines of Azure
+  - system: SQL Server 2022, failover cluster instance on Azure virtual machines
     facts: {workload: SQL Server 2022 FCI, cluster: WSFC, os: Windows Server 2022, cloud: Azure, nodes: [A, B]}
-  - system: SQL Server 2022, failover cluster instance in guests of Nutanix AHV
+  - system: SQL Server 2022, failover cluster instance in Nutanix AHV guests
     facts: {workload: SQL Server 2022 FCI, cluster: WSFC, os: Windows Server 2022, hypervisor: Nutanix AHV, nodes: [A, B]}
   - system: SQL Server 2022 on Veritas InfoScale instead of Microsoft's cluster
     facts: {workload: SQL Server 2022 FCI, cluster: Veritas InfoScale, os: Windows Server 2022, nodes: [A, B]}
@@ -145,9 +145,9 @@ systems:
     facts: {cluster: Pacemaker, os: RHEL 9.6, hypervisor: VMware vSphere 8.0, nodes: [A, B]}
   - system: RHEL 9 High Availability on vSphere 8, disks shared with the multi-writer flag
     facts: {cluster: {service: Pacemaker, shared_storage: vmdk-multi-writer}, os: RHEL 9.6, hypervisor: VMware vSphere 8.0, nodes: [A, B]}
-  - system: RHEL 9 High Availability in guests of Proxmox VE
+  - system: RHEL 9 High Availability in Proxmox VE guests
     facts: {cluster: Pacemaker, os: RHEL 9.6, hypervisor: Proxmox VE, nodes: [A, B]}
-  - system: RHEL 9 High Availability with fencing switched off
+  - system: RHEL 9 High Availability with fencing disabled
     facts: {cluster: {service: Pacemaker, stonith: off}, os: RHEL 9.6, nodes: [A, B]}
   - system: RHEL 9.0 and 9.4 in one cluster
     facts: {cluster: Pacemaker, nodes: [{name: A, os: RHEL 9.0}, {name: B, os: RHEL 9.4}]}
@@ -155,16 +155,16 @@ systems:
     facts: {cluster: {service: Pacemaker, quorum_devices: 1}, os: RHEL 10.1, nodes: [A, B]}
   - system: RHEL 10 High Availability with GFS2
     facts: {cluster: {service: Pacemaker, resilient_storage: yes}, os: RHEL 10.0, nodes: [A, B]}
-  - system: RHEL 7 High Availability over two sites, in June 2018
+  - system: RHEL 7 High Availability across two sites, in June 2018
     day: "2018-06-01"
     facts: {cluster: {service: Pacemaker, geographically_dispersed: yes}, os: RHEL 7.5, nodes: [A, B]}
   - system: RHEL 7 High Availability
     facts: {cluster: Pacemaker, os: RHEL 7.9, nodes: [A, B]}
-  - system: RHEL 7 High Availability, no support bought after the end
+  - system: RHEL 7 High Availability, no extended support purchased
     facts: {cluster: Pacemaker, os: RHEL 7.9, nodes: [{name: A, os: {extended_support: none}}, {name: B, os: {extended_support: none}}]}
   - system: SLE High Availability 15 SP7
     facts: {cluster: Pacemaker, os: SLES 15 SP7, nodes: [A, B]}
-  - system: SLE High Availability 15 SP7, two nodes, SBD without a disk and no quorum device
+  - system: SLE High Availability 15 SP7, two nodes, diskless SBD and no quorum device
     facts: {cluster: {service: Pacemaker, sbd: yes, watchdog_fencing: yes, fencing_devices: 0, quorum_devices: 0}, os: SLES 15 SP7, nodes: [A, B]}
   - system: SLE High Availability 16.0
     facts: {cluster: Pacemaker, os: SLES 16.0, nodes: [A, B]}
@@ -172,7 +172,7 @@ systems:
     facts: {cluster: Pacemaker, os: SLES 15 SP7, cloud: AWS, nodes: [A, B]}
   - system: SLE High Availability 15 SP7 on vSphere 8
     facts: {cluster: Pacemaker, os: SLES 15 SP7, hypervisor: VMware vSphere 8.0, nodes: [A, B]}
-  - system: SLE High Availability 12 SP5, no support bought after the end
+  - system: SLE High Availability 12 SP5, no extended support purchased
     facts: {cluster: Pacemaker, os: SLES 12 SP5, nodes: [{name: A, os: {extended_support: none}}, {name: B, os: {extended_support: none}}]}
 
   # Databases and SAP

@@ -11,7 +11,7 @@ tiers:
   - id: not-as-described
     label: not as documented; the documents give no support level
     level: limited
-    why: The documents advise against it, or describe only another way.
+    why: The documents advise against it, or describe only a different approach.
   - id: ruled-out
     label: ruled out by the documents
     level: unsupported
@@ -25,10 +25,10 @@ documents:
   - id: ebs-multi-attach
     title: Attach a volume to multiple instances with Amazon EBS Multi-Attach
     address: https://docs.aws.amazon.com/AWSEC2/latest/UserGuide/ebs-volumes-multi.html
-    revision: 2023-06-15, the last text in awsdocs/amazon-ec2-user-guide (e3707c431483), which AWS then emptied
+    revision: 2023-06-15, the last version in awsdocs/amazon-ec2-user-guide (e3707c431483) before AWS emptied the repository
     retrieved: "2026-12-25"
     confidence: part
-    note: "Dated June 2023. What it says against Windows and fencing is left out: the later post on SQL Server prevails."
+    note: Dated June 2023. Its restrictions on Windows and fencing are omitted, because the later post on SQL Server takes precedence.
   - id: aws-sql-multi-attach
     title: How to deploy a SQL Server failover cluster with Amazon EBS Multi-Attach on Windows Server
     address: https://aws.amazon.com/blogs/modernizing-with-aws/how-to-deploy-a-sql-server-failover-cluster-with-amazon-ebs-multi-attach-on-windows-server/
@@ -39,7 +39,7 @@ documents:
   - id: fsx-sql-server
     title: Using FSx for Windows File Server with Microsoft SQL Server
     address: https://docs.aws.amazon.com/fsx/latest/WindowsGuide/sql-server.html
-    revision: 2023-06-15, the last text in awsdocs/amazon-fsx-windows-user-guide (d8b4ac620f5e), which AWS then emptied
+    revision: 2023-06-15, the last version in awsdocs/amazon-fsx-windows-user-guide (d8b4ac620f5e) before AWS emptied the repository
     retrieved: "2026-12-25"
     confidence: full
   - id: aws-sql-zones

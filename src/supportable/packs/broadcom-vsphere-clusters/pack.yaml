@@ -29,7 +29,7 @@ documents:
     address: http://www.vmware.com./support/policies/ThirdParty.html
     revision: undated copy
     confidence: excerpt
-    note: Assumed to be the earlier text, because the other two agree against it; no copy is dated.
+    note: Assumed to be the earlier text, because the other two agree with each other and differ from it; no copy is dated.
     retrieved: "2026-11-25"
   - id: third-party-policy-later
     title: Third Party Hardware and Software Support Policy
@@ -37,7 +37,7 @@ documents:
     address: http://www.vmware.com/kr/support/policies/thirdparty.html
     revision: undated copy, in English
     confidence: excerpt
-    note: Copies in German (de) and Japanese (jp) say the same. Like the early copy it names the ESX Service Console.
+    note: Copies in German (de) and Japanese (jp) say the same. Like the early copy, it mentions the ESX Service Console.
     retrieved: "2026-11-25"
   - id: third-party-policy-latest
     title: "[title not seen: support policy for third-party hardware and software, latest copy seen]"
@@ -45,14 +45,16 @@ documents:
     address: https://www.vmware.com/it/support/policies/thirdparty.html
     revision: undated copy, in Italian
     confidence: excerpt
-    note: A copy in German (ch) says the same. It names vCloud Air where the other two name the ESX Service Console, and is assumed to be the latest.
+    note: >-
+      A copy in German (ch) says the same. It mentions vCloud Air where the other two mention the ESX Service Console, and is assumed to be
+      the latest.
     retrieved: "2026-11-25"
   - id: KB326919
     title: "RHEL High Availability Cluster on VMware vSphere 7.x, 8.0: Guidelines for supported configurations"
     address: https://knowledge.broadcom.com/external/article/326919/rhel-high-availability-cluster-on-vmware.html
     revision: undated copy
     confidence: part
-    note: Formerly 85598. Read from the beginning to the second point on virtual SCSI controllers, both tables included.
+    note: Formerly 85598. Read from the beginning to the second point on virtual SCSI controllers, including both tables.
     retrieved: "2026-11-25"
   - id: KB313472
     title: "Microsoft Windows Server Failover Clustering (WSFC) with shared disks on VMware vSphere 8.x: Guidelines for supported configurations"
@@ -80,19 +82,22 @@ documents:
     address: https://docs.vmware.com/it/VMware-vSphere/8.0/vsphere-windows-server-failover/GUID-6BD834AE-69BB-4D0E-B0B6-7E176907E0C7.html
     revision: vSphere 8.0, in Italian
     confidence: part
-    note: Read in Italian, French, German and Japanese, all but the end of the list; the Japanese page of vSphere 7.0 says the same except for growing a shared disk; those of 6.5 (in Korean) and 6.7 have NFS, mixed ESXi, Fault Tolerance, NPIV and Storage Spaces.
+    note: >-
+      Read in Italian, French, German and Japanese, except for the end of the list. The Japanese page for vSphere 7.0 says the same, except
+      about extending a shared disk. The pages for 6.5 (in Korean) and 6.7 list NFS, mixed ESXi versions, Fault Tolerance, NPIV and Storage
+      Spaces.
     retrieved: "2026-11-25"
   - id: wsfc-shared-storage
     title: What Shared Storage Configurations are Supported with WSFC?
     address: https://docs.vmware.com/en/VMware-vSphere/8.0/vsphere-windows-server-failover/GUID-7291B20B-33A6-4E9C-A041-72ED68D385BB.html
     revision: vSphere 8.0
     confidence: excerpt
-    note: The copy ends in the head of the table of storage types.
+    note: The copy ends in the header of the table of storage types.
     retrieved: "2026-11-25"
   - id: wsfc-clustered-vmdk
     title: Clustered VMDK support for WSFC
     address: https://docs.vmware.com/en/VMware-vSphere/7.0/com.vmware.vsphere.wsfc.doc/GUID-97B054E2-2EB0-4E10-855B-521A38776F39.html
-    revision: vSphere 7.0; the page of 8.0 read in German and Japanese
+    revision: vSphere 7.0; the 8.0 page in German and Japanese
     confidence: full
     retrieved: "2026-11-25"
   - id: wsfc-clustered-vmdk-limits
@@ -106,7 +111,7 @@ documents:
     address: https://docs.vmware.com/de/VMware-vSphere/8.0/vsphere-windows-server-failover/GUID-26F7CA5F-61F2-4789-A24B-D09172BF040C.html
     revision: vSphere 8.0, in German
     confidence: part
-    note: The German text says at least five nodes; that is assumed to be a translation error, and only five are taken as allowed.
+    note: The German text says at least five nodes; that is assumed to be a translation error, and five is used as the maximum.
     retrieved: "2026-11-25"
   - id: wsfc-multi-writer
     title: "Shared-Disk Clustering on vSphere: Getting Out of the \"Multi-Writer Flag\" Jam"
@@ -123,7 +128,7 @@ documents:
   - id: wsfc-vmotion
     title: vMotion support for WSFC
     address: https://docs.vmware.com/en/VMware-vSphere/7.0/com.vmware.vsphere.wsfc.doc/GUID-6AA6AECB-73D3-4B0F-9CAA-D5F9446D3601.html
-    revision: "vSphere 7.0; the page of 6.7, and that of 8.0 in German"
+    revision: vSphere 7.0; the 6.7 page, and the 8.0 page in German
     retrieved: "2026-12-25"
     confidence: part
   - id: snapshot-limitations
@@ -135,7 +140,7 @@ documents:
   - id: wsfc-across-hosts
     title: Clustering Virtual Machines Across Physical Hosts
     address: https://docs.vmware.com/en/VMware-vSphere/7.0/com.vmware.vsphere.wsfc.doc/GUID-98957D02-BBAF-4233-ADF3-89805E94CB88.html
-    revision: "vSphere 7.0; the page of 8.0 in Italian"
+    revision: vSphere 7.0; the 8.0 page in Italian
     retrieved: "2026-12-25"
     confidence: full
   - id: mscs-setup-6

@@ -2,27 +2,27 @@
 
 # Looked for and not found. Where one turns up, encode it and take the entry out.
 looked_for:
-  - text: Broadcom's "Guidelines for supported configurations" of clusters with shared disks on vSphere 9
+  - text: Broadcom's "Guidelines for supported configurations" for clusters with shared disks on vSphere 9
     day: "2026-12-25"
     about: {cluster.service: [mscs, pacemaker], nodes.hypervisor: vmware, nodes.hypervisor_version: {at_least: "9"}}
-  - text: VMware's page "ESXi Supports iSCSI for WSFC" of vSphere 7.0 and 8.0 (that of 6.x allows iSCSI in the guest)
+  - text: VMware's page "ESXi Supports iSCSI for WSFC" for vSphere 7.0 and 8.0 (the 6.x page allows in-guest iSCSI)
     day: "2026-12-25"
     about: {cluster.service: mscs, cluster.shared_storage: in-guest-iscsi, nodes.hypervisor: vmware, nodes.hypervisor_version: {at_least: "7", below: "9"}}
     clauses: [wsfc-shared-storage.options]
-  - text: Broadcom's article 326919, "RHEL High Availability Cluster on VMware vSphere", in a copy that names RHEL 10
+  - text: Broadcom's article 326919, "RHEL High Availability Cluster on VMware vSphere", in a copy that covers RHEL 10
     day: "2026-12-25"
     about: {cluster.service: pacemaker, nodes.hypervisor: vmware, nodes.os.release: rhel-10}
     clauses: [kb326919.versions]
   - text: the steps for shared disks in "Setup for Windows Server Failover Clustering", with the controller and its bus sharing
     day: "2026-12-25"
     about: {cluster.service: mscs, nodes.hypervisor: vmware, cluster.scsi_bus_sharing: virtual}
-  - text: the whole of "vMotion support for WSFC", with the releases of Windows Server before 2012
+  - text: the full text of "vMotion support for WSFC", including Windows Server releases before 2012
     day: "2026-12-25"
     about: {cluster.service: mscs, nodes.hypervisor: vmware, nodes.live_migration: true, nodes.os.release: {below: windows-server-2012}}
   - text: the table of storage types in "What Shared Storage Configurations are Supported with WSFC?"
     day: "2026-12-25"
     about: {cluster.service: mscs, nodes.hypervisor: vmware, cluster.shared_storage: [nfs, vvol, vsan, smb-share]}
     clauses: [wsfc-shared-storage.options]
-  - text: the page "vSphere MSCS Setup Limitations" of vSphere 6.0; those of 5.0 and starting with 6.5 rule out overcommitted memory
+  - text: the page "vSphere MSCS Setup Limitations" for vSphere 6.0; the pages for 5.0 and for 6.5 and later rule out overcommitted memory
     day: "2026-12-25"
     about: {cluster.service: mscs, nodes.hypervisor: vmware, nodes.dynamic_memory: true, cluster.shared_storage: {present: true}}

@@ -7,7 +7,7 @@ tiers:
   - id: covered
     label: covered by Ubuntu Pro
     level: full
-    why: The description gives no support level for hypervisors.
+    why: The service description gives no support level for hypervisors.
 
 documents:
   - id: ubuntu-pro-description

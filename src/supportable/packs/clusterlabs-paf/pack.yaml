@@ -16,4 +16,4 @@ documents:
     revision: commit 9653351a128f
     retrieved: "2026-12-25"
     confidence: part
-    note: Dated June 2024. Whether the vendor of the system supports the agent is a separate question.
+    note: Dated June 2024. Whether the operating system vendor supports the agent is a separate question.

@@ -20,7 +20,7 @@ documents:
     revision: v23.0
     retrieved: "2026-12-26"
     confidence: excerpt
-    note: Readable as far as the first two entries of its list of operating systems.
+    note: Only the first two entries in its list of operating systems could be read.
   - id: dxenterprise-services
     title: Support Policy for Windows Services on DxEnterprise
     address: http://support.dh2i.com/docs/Archive/kbs/dxenterprise/support-policy-for-windows-services-on-dxenterprise/

@@ -24,7 +24,7 @@ documents:
     revision: "4.5"
     retrieved: "2026-12-25"
     confidence: excerpt
-    note: The guide of 4.4 says the same; no later one was found.
+    note: The 4.4 guide says the same; no later one was found.
   - id: primecluster-host-failover
     title: PRIMECLUSTER Installation and Administration Guide 4.4, Setting up the Host OS failover function
     address: https://software.fujitsu.com/jp/manual/manualfiles/m200004/j2ul2101/02enz205/j2101-m-09-09.html

@@ -20,7 +20,7 @@ documents:
     revision: undated copy
     retrieved: "2026-12-25"
     confidence: excerpt
-    note: The limit of Persistent Disk was read in an older copy.
+    note: The Persistent Disk limit was read in an older copy.
   - id: gce-hana-scale-out
     title: HA scale-out cluster configuration guide for SAP HANA on RHEL
     address: https://cloud.google.com/solutions/sap/docs/sap-hana-ha-scaleout-config-rhel

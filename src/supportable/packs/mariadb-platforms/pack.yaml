@@ -20,4 +20,6 @@ documents:
     revision: commit 97b0d93e244b
     retrieved: "2026-12-25"
     confidence: part
-    note: Which release is built for which Linux is taken from constants.py of MariaDB/buildbot (commit be42f31cee7d). MariaDB Enterprise Server has its own policy.
+    note: >-
+      The releases that are built for each Linux distribution are taken from constants.py of MariaDB/buildbot (commit be42f31cee7d). MariaDB
+      Enterprise Server has its own policy.

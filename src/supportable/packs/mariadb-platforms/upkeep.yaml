@@ -6,7 +6,7 @@ looked_for:
     day: "2026-12-25"
     about: {workload.product: mariadb, nodes.os.release: [windows-server-2022, windows-server-2025]}
     clauses: [mariadb-platforms.system]
-  - text: a MariaDB statement on running its server under this cluster software
+  - text: a MariaDB statement on running its server with this cluster software
     day: "2026-12-25"
     about: {workload.product: mariadb, cluster.service: [mscs, veritas-cluster-server, lifekeeper, serviceguard, expresscluster]}
   - text: a MariaDB statement on Galera Cluster in virtual machines and clouds

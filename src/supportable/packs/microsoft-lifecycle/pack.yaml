@@ -32,14 +32,16 @@ documents:
   - id: fixed-lifecycle-policy
     title: Fixed Lifecycle Policy
     address: https://support.microsoft.com/help/14085/fixed-lifecycle-policy
-    revision: copy without a date
+    revision: undated copy
     retrieved: "2026-11-25"
     confidence: excerpt
-    note: Read to the table of the phases; the footnotes of the table were not read. The page lives on as learn.microsoft.com/lifecycle/policies/fixed.
+    note: >-
+      Read as far as the table of phases; the footnotes of the table were not read. The page is now at
+      learn.microsoft.com/lifecycle/policies/fixed.
   - id: fixed-policy-faq
     title: Lifecycle questions and answers, Fixed Policy
     address: https://learn.microsoft.com/en-US/lifecycle/faq/fixed-policy
-    revision: copy without a date
+    revision: undated copy
     retrieved: "2026-11-25"
     confidence: excerpt
   - id: microsoft-lifecycle-data
@@ -50,9 +52,10 @@ documents:
     retrieved: "2026-11-25"
     confidence: full
     note: >-
-      One file a product, with the end of each service pack; the repository was archived in February 2024. When each date was first
-      announced the files do not say. Their oldest revisions, dated 2020-07-28 and 2020-08-13, have the same ends; the file of Windows
-      Server 2022 came with that release, on 2021-08-18. That of Windows Server 2003 R2 is dated 2021-05-26, six years after its end.
+      One file per product, with the end date of each service pack; the repository was archived in February 2024. The files do not say when
+      each date was first announced. Their oldest revisions, dated 2020-07-28 and 2020-08-13, have the same end dates; the Windows Server
+      2022 file was added with that release, on 2021-08-18. The Windows Server 2003 R2 file is dated 2021-05-26, six years after its end of
+      support.
   - id: endoflife-msexchange
     title: endoflife.date, Microsoft Exchange
     address: https://github.com/endoflife-date/endoflife.date/blob/a70eca337600/products/msexchange.md
@@ -61,8 +64,8 @@ documents:
     retrieved: "2026-11-25"
     confidence: secondary
     note: >-
-      Community-maintained from Microsoft's life-cycle pages. It counts from commit 82d25a15e, the oldest with the ends of Exchange 5.5 and
-      2000, which have not changed since.
+      Community-maintained from Microsoft's life-cycle pages. It counts as known from commit 82d25a15e, the oldest with the end dates for
+      Exchange 5.5 and 2000, which have not changed since.
   - id: endoflife-windows-server
     title: endoflife.date, Microsoft Windows Server
     address: https://github.com/endoflife-date/endoflife.date/blob/a70eca337600/products/windows-server.md
@@ -71,8 +74,9 @@ documents:
     retrieved: "2026-11-25"
     confidence: secondary
     note: >-
-      Community-maintained from Microsoft's life-cycle pages. It counts from commit b086b7d38, the oldest with the end of Windows 2000. Rows
-      that came or changed later carry the date of their pull request (endoflife-date/endoflife.date, 6148 and 10519).
+      Community-maintained from Microsoft's life-cycle pages. It counts as known from commit b086b7d38, the oldest with the end date for
+      Windows 2000. Rows that were added or changed later carry the date of their pull request (endoflife-date/endoflife.date, 6148 and
+      10519).
   - id: windows-security-updates
     title: Overview of Extended Security Updates for Windows Server
     address: https://learn.microsoft.com/windows-server/get-started/extended-security-updates-overview
@@ -81,7 +85,7 @@ documents:
     retrieved: "2026-12-18"
     confidence: full
     note: >-
-      Of Windows Server 2016 it says nothing yet; "Prepare to deliver Extended Security Updates for Windows Server" (Azure Arc, 2026-07-16)
+      It does not mention Windows Server 2016 yet; "Prepare to deliver Extended Security Updates for Windows Server" (Azure Arc, 2026-07-16)
       does, and the life-cycle pages as read by altrhombus/DataForGeeks (commit 123665a0f818) give the date.
   - id: exchange-security-updates
     title: Announcing Period 2 Exchange 2016/2019 Extended Security Update (ESU) program
@@ -91,8 +95,8 @@ documents:
     retrieved: "2026-12-18"
     confidence: full
     note: >-
-      Read in the translation by the vendor's Japanese support team (jpmessaging/blog, commit 4dd9cd7360c1), with the first announcement, of
-      2025-07-17, which says the same about the first period.
+      Read in the translation by the vendor's Japanese support team (jpmessaging/blog, commit 4dd9cd7360c1), together with the first
+      announcement (2025-07-17), which says the same about the first period.
   - id: vinfrastructure-windows-lifecycle
     title: Windows Server lifecycle and end of support
     address: https://vinfrastructure.it/it/2024/05/windows-server-lifecycle-and-end-of-support/
@@ -101,8 +105,9 @@ documents:
     retrieved: "2026-11-25"
     confidence: secondary
     note: >-
-      A blog that lists the dates of Microsoft's life-cycle pages; the pages of these old releases were not readable. In 2002 the end of
-      Windows NT 4.0 was announced for 2003-12-31, with security fixes to 2004-12-31 (redmondmag.com, 2002-10-16); the later list counts.
+      A blog that lists the dates of Microsoft's life-cycle pages; the pages for these old releases were not accessible. In 2002, the end of
+      support for Windows NT 4.0 was announced for 2003-12-31, with security fixes to 2004-12-31 (redmondmag.com, 2002-10-16); the later
+      list takes precedence.
   - id: chitpro-2005-10-25
     title: "[title not read: a Microsoft blog on the end of Exchange 5.5]"
     address: http://blogs.technet.com/b/chitpro/archive/2005/10/25/413225.aspx
@@ -114,13 +119,13 @@ documents:
   - id: glo-lifecycle-dates
     title: Microsoft support lifecycle dates
     address: https://glo.systems/blog/blog-news-1/microsoft-support-lifecycle-dates-391
-    revision: copy without a date
+    revision: undated copy
     published: "2012-04-10"
     retrieved: "2026-12-25"
     confidence: secondary
     note: >-
-      The oldest dated list that was found with the ends of Exchange 2003 and 2007. It was written on the date on which Mainstream support
-      of Exchange 2007 ended, and says so.
+      The oldest dated list that was found with the end dates for Exchange 2003 and 2007. It was written on the date on which Mainstream
+      support for Exchange 2007 ended, and says so.
   - id: css-exchange-health-checker
     title: Health Checker of microsoft/CSS-Exchange, table of end dates
     address: https://github.com/microsoft/CSS-Exchange/tree/f88378b1e7a252e413cb2e579e88411393737c11
@@ -128,7 +133,9 @@ documents:
     published: "2022-12-02"
     retrieved: "2026-11-23"
     confidence: code
-    note: It gives the same ends as the life-cycle data for Exchange 2013, 2016 and 2019, since commit 1cadec1dd; that of Subscription Edition since 6f7a2717d.
+    note: >-
+      It has given the same end dates as the life-cycle data for Exchange 2013, 2016 and 2019 since commit 1cadec1dd, and an end date for
+      Subscription Edition since commit 6f7a2717d.
   - id: exchange-build-numbers
     title: Exchange Server build numbers and release dates
     address: https://github.com/x13-me/OfficeDocs-Exchange/blob/316f63a69349c913f7aeed78041a8009a49a120b/Exchange/ExchangeServer/new-features/build-numbers-and-release-dates.md

@@ -8,6 +8,6 @@ kept_in:
 
 # What was looked for and not found, and the facts that it would be about.
 looked_for:
-  - text: the announcement of a cumulative update of Exchange Server SE, with its date and requirements
+  - text: the announcement of a cumulative update for Exchange Server SE, with its date and requirements
     day: "2026-12-25"
     about: {workload.release: subscription-edition, workload.cumulative_update: {at_least: 1}}

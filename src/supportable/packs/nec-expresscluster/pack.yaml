@@ -23,10 +23,12 @@ documents:
   - id: expresscluster-guides
     title: NEC's setup guides for EXPRESSCLUSTER X
     address: https://github.com/EXPRESSCLUSTER
-    revision: the commits in the note
+    revision: the commits listed in the note
     retrieved: "2026-12-26"
     confidence: part
-    note: The sections on the configuration in the repositories SQLServer (8ea718894850), PostgreSQL (d3957a9f52dc), Oracle-Database (7ecab4e9f83b), MariaDB (244acb6c59a0), Debian (1323e6394bd3) and ExchangeServer (456c6bcb5a67). They are no support matrix.
+    note: >-
+      The configuration sections in the repositories SQLServer (8ea718894850), PostgreSQL (d3957a9f52dc), Oracle-Database (7ecab4e9f83b),
+      MariaDB (244acb6c59a0), Debian (1323e6394bd3) and ExchangeServer (456c6bcb5a67). They are not a support matrix.
   - id: expresscluster-mirror
     title: How to setup basic 2 nodes mirror cluster
     address: https://github.com/EXPRESSCLUSTER/BasicCluster/blob/5c2c6c68dbb9fa36966d9f8ce7376be3df3e3d0a/X41/Win/2nodesMirror.md

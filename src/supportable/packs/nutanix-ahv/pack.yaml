@@ -27,4 +27,4 @@ documents:
     revision: undated copy
     retrieved: "2026-12-25"
     confidence: excerpt
-    note: A description of the product, no support policy.
+    note: A product description, not a support policy.

@@ -9,7 +9,7 @@ tiers:
   - id: within-life-cycle
     label: within its life cycle
     level: full
-    why: The end of support has not passed, or none is given.
+    why: The end-of-support date has not passed, or none is given.
   - id: past-maintenance
     label: past its End of Maintenance
     level: limited

@@ -15,7 +15,7 @@ tiers:
   - id: known-issues-only
     label: not certified; support only for issues known on a certified platform, or shown not to come from the cloud
     level: limited
-    why: Oracle helps only with certain issues; it says "not certified", and "unsupported" only of RAC.
+    why: Oracle helps only with certain issues; it says "not certified", and "unsupported" only about RAC.
   - id: limited-error-correction
     label: Limited Error Correction
     level: limited
@@ -32,7 +32,9 @@ documents:
     revision: E96272-39, September 2025
     retrieved: "2026-12-24"
     confidence: excerpt
-    note: "Read: the list of tables, the checklist of operating systems, the network requirements and the storage options. The table of systems names the guides that its other rows come from."
+    note: >-
+      Read: the list of tables, the checklist of operating systems, the network requirements and the storage options. The table of operating
+      systems cites the guides that its other rows come from.
   - id: oracle-26ai-downloads
     title: Oracle AI Database 26ai, downloads for Linux x86-64
     address: https://www.oracle.com/database/technologies/oracle26ai-linux-downloads.html
@@ -40,28 +42,30 @@ documents:
     not_before: "2026-01-01"
     retrieved: "2026-12-25"
     confidence: excerpt
-    note: It offers the server and Grid Infrastructure, with packages for Oracle Linux 8 and 9. The lists of systems in their installation guides (January 2026) could not be read.
+    note: >-
+      It offers the server and Grid Infrastructure, with packages for Oracle Linux 8 and 9. The lists of operating systems in their
+      installation guides (January 2026) could not be read.
   - id: oracle-extended-clusters
     title: Cluster Deployment Checklist for Oracle Grid Infrastructure
     address: https://docs.oracle.com/en/database/oracle/oracle-database/26/cwlin/cluster-deployment-checklist.html
     revision: "26ai for Linux"
     retrieved: "2026-12-25"
     confidence: excerpt
-    note: The guides of 12.2, 18c and 19c describe it as well; they were read in Japanese.
+    note: The 12.2, 18c and 19c guides describe it as well; they were read in Japanese.
   - id: oracle-grid-storage
     title: Supported Storage Options for Oracle Grid Infrastructure
     address: https://docs.oracle.com/en/database/oracle/oracle-database/21/cwhpx/supported-storage-options-for-oracle-grid-infrastructure.html
     revision: undated copy
     retrieved: "2026-12-24"
     confidence: excerpt
-    note: The tables for Linux of 12.2 and 23, and that for AIX of 19c, rule them out as well.
+    note: The Linux tables for 12.2 and 23, and the AIX table for 19c, also rule them out.
   - id: oracle-clusterware-guide
     title: Oracle Clusterware Administration and Deployment Guide, hardware concepts and requirements
     address: https://docs.oracle.com/database/121/CWADD/GUID-5E5E564E-3248-487C-8B37-CAFBC7986FF5.htm
     revision: "12.1"
     retrieved: "2026-12-24"
     confidence: secondary
-    note: Read in a mirror. The installation guide of 19c asks for switches and for a private interface, too.
+    note: Read on a mirror site. The 19c installation guide also requires switches and a private interface.
   - id: oracle-grid-servers
     title: Oracle Grid Infrastructure, General Server Requirements
     address: https://docs.oracle.com/en/database/oracle/oracle-database/18/cwwin/general-server-requirements.html
@@ -82,14 +86,16 @@ documents:
     published: "2020-12-12"
     retrieved: "2026-12-24"
     confidence: secondary
-    note: The original is behind a login. The clouds and the policy on other products than RAC are those of a copy of 2023-04-17 (3604.tistory.com/650). Oracle's own services within these clouds are not meant.
+    note: >-
+      The original requires a login. The list of clouds and the policy on products other than RAC are from a copy dated 2023-04-17
+      (3604.tistory.com/650). It does not apply to Oracle's own services within these clouds.
   - id: oracle-se2-rac
     title: Oracle 19c no longer supports RAC in SE
     address: https://www.dba.nl/en/oracle-19c-no-longer-supports-rac-in-se/
     revision: undated copy
     retrieved: "2026-12-24"
     confidence: secondary
-    note: It reports Oracle's Database Licensing Information User Manual, as three other publishers do; the manual was not found.
+    note: It cites Oracle's Database Licensing Information User Manual, as three other publishers do; the manual was not found.
   - id: oracle-seha
     title: Oracle's blog on Maximum Availability Architecture, on Standard Edition High Availability
     address: https://blogs.oracle.com/maa/?p=950
@@ -124,4 +130,4 @@ documents:
     published: "2022-09-20"
     retrieved: "2026-12-26"
     confidence: part
-    note: The main README of that folder has had these sentences since 2022-09-20, and today names Podman alone.
+    note: The main README of that folder has had these sentences since 2022-09-20, and now mentions only Podman.

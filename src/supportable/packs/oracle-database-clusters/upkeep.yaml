@@ -2,11 +2,11 @@
 
 # Looked for and not found. Where one turns up, encode it and take the entry out.
 looked_for:
-  - text: the "Operating System Checklist" in Oracle's installation guides for the server of 26ai
+  - text: the "Operating System Checklist" in Oracle's installation guides for the 26ai server
     day: "2026-12-25"
     about: {workload.release: oracle-database-26ai, nodes.os.release: [oracle-linux-10, rhel-8, rhel-9, rhel-10, sles-15, sles-16, windows-server-2019, windows-server-2022, windows-server-2025]}
     clauses: [oracle-26ai-downloads.system]
-  - text: Oracle's certification of this system ("Certifications" in My Oracle Support needs a login)
+  - text: Oracle's certification of this system ("Certifications" in My Oracle Support requires a login)
     day: "2026-12-25"
     about: {workload.product: oracle-database, nodes.os.release: [rhel-10, oracle-linux-10, sles-16]}
     clauses: [oracle-grid-19c.system]
@@ -14,7 +14,7 @@ looked_for:
     day: "2026-12-25"
     about: {workload.product: oracle-database, nodes.os.release: [windows-server-2016, windows-server-2019]}
     clauses: [oracle-grid-19c.system]
-  - text: an Oracle statement on running its database under cluster software other than Oracle Clusterware
+  - text: an Oracle statement on running its database with cluster software other than Oracle Clusterware
     day: "2026-12-25"
     about: {workload.product: oracle-database, cluster.service: [mscs, pacemaker, veritas-cluster-server, lifekeeper, serviceguard, expresscluster, primecluster, powerha]}
   - text: an Oracle support policy for Pacemaker clusters on Oracle Linux
@@ -23,9 +23,9 @@ looked_for:
   - text: this cloud in Oracle's table of certified virtualization and partitioning technologies
     day: "2026-12-25"
     about: {workload.product: oracle-database, nodes.cloud: [openstack, ibm-power-virtual-server, oracle-cloud, other]}
-  - text: the operating systems for this architecture in Oracle's installation guides (those of x86-64 were read)
+  - text: the operating systems for this architecture in Oracle's installation guides (the x86-64 guides were read)
     day: "2026-12-25"
     about: {workload.product: oracle-database, nodes.os.architecture: {present: true, is_not: x64}}
-  - text: this system in the installation guides of 12.2 and 18c
+  - text: this operating system in the 12.2 and 18c installation guides
     day: "2026-12-25"
     about: {workload.release: [oracle-database-12.2, oracle-database-18c]}

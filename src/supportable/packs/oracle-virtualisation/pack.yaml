@@ -30,7 +30,10 @@ documents:
     revision: undated copy in a forum
     replaced: "2019-10-09"
     confidence: secondary
-    note: "A second copy (liking.site, 2013-08-01) says the same, carries the note \"checked for currency: 10-JUL-2013\" and has lost the release number. The original is behind a login. The date of its replacement is from VMware's blog (blogs.vmware.com/apps/2019/10/oracle-on-vmware-support-policy-changes-oct-9-2019-metalink-note-249212-1.html)."
+    note: >-
+      A second copy (liking.site, 2013-08-01) says the same, carries the note "checked for currency: 10-JUL-2013" and omits the release
+      number. The original requires a login. The date of its replacement is from VMware's blog
+      (blogs.vmware.com/apps/2019/10/oracle-on-vmware-support-policy-changes-oct-9-2019-metalink-note-249212-1.html).
     retrieved: "2026-11-25"
   - id: oracle-server-virtualisation-2009
     title: Oracle Database Support for Server Virtualization
@@ -39,14 +42,14 @@ documents:
     revision: "2009-12-07"
     published: "2009-12-07"
     confidence: excerpt
-    note: Slides of Oracle in copies of third parties; the page on the policy was read, the tables of certified technologies were not.
+    note: Oracle slides, in third-party copies; the page on the policy was read, but the tables of certified technologies were not.
     retrieved: "2026-11-25"
   - id: oracle-linux-hypervisor-faq
     title: Hypervisor Certification Frequently Asked Questions
     address: https://linux.oracle.com/hcl_hypervisor_faq.html
     revision: undated copy
     confidence: excerpt
-    note: Read up to the question on modes of virtualization.
+    note: Read up to the question on virtualization modes.
     retrieved: "2026-11-25"
   - id: oracle-kvm
     title: Oracle Database certified for Oracle Linux Virtualization

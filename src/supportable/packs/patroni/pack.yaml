@@ -1,6 +1,6 @@
 pack: patroni
 issuer: patroni
-subject: PostgreSQL under Patroni
+subject: PostgreSQL with Patroni
 revision: "2026-12-26"
 
 tiers:
@@ -28,7 +28,7 @@ documents:
     revision: commit de6b22c800a4
     retrieved: "2026-12-25"
     confidence: part
-    note: The README names PostgreSQL 9.3 to 18 as supported.
+    note: The README lists PostgreSQL 9.3 to 18 as supported.
   - id: patroni-introduction
     title: Patroni, Introduction
     address: https://github.com/patroni/patroni/blob/de6b22c800a4e5edb351482f0bf64415271003f6/docs/README.rst

@@ -20,4 +20,6 @@ documents:
     revision: commit 53e61696b245
     retrieved: "2026-12-25"
     confidence: part
-    note: The pages on SUSE, Debian, Ubuntu and Windows are in the same place. The releases of RHEL are those of the recipes in pgdg-packaging/pgdg-rpms (commit 40754e06f8ab).
+    note: >-
+      The pages on SUSE, Debian, Ubuntu and Windows are in the same place. The RHEL releases are taken from the build recipes in
+      pgdg-packaging/pgdg-rpms (commit 40754e06f8ab).

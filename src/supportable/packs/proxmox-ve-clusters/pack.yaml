@@ -24,7 +24,7 @@ documents:
     revision: commit e5010dcea566
     retrieved: "2026-12-25"
     confidence: part
-    note: The guide of release 9.1. It is about the hosts, and says nothing about clusters within guests.
+    note: The guide for release 9.1. It covers the hosts, and does not mention guest clusters.
   - id: pve-ceph
     title: Proxmox VE Administration Guide, Deploy Hyper-Converged Ceph Cluster
     address: https://github.com/proxmox/pve-docs/blob/e5010dcea566a205770572cfbc5fe0af220d5077/pveceph.adoc

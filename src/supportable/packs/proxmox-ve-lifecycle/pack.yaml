@@ -8,7 +8,7 @@ tiers:
   - id: within-life-cycle
     label: within its life cycle
     level: full
-    why: The end of support has not passed, or none is given.
+    why: The end-of-support date has not passed, or none is given.
   - id: ended
     label: past the end of its life cycle
     level: unsupported
@@ -21,4 +21,4 @@ documents:
     revision: commit e5010dcea566
     retrieved: "2026-12-24"
     confidence: part
-    note: The manual says nothing about clusters within guests.
+    note: The manual does not mention guest clusters.

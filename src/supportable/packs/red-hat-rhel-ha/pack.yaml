@@ -16,19 +16,19 @@ tiers:
   - id: third-party-part
     label: the third-party component is not supported; a reproduction without it may be requested
     level: limited
-    why: The kernel guides refuse support for the component and go on to say how Red Hat works on such a system.
+    why: The kernel guides refuse support for the component and then describe how Red Hat handles cases on such a system.
   - id: nothing-after-live-migration
     label: no support for issues that are or may be caused by live migration
     level: limited
-    why: Article 3131111 refuses support for that, and for nothing else.
+    why: Article 3131111 refuses support only for these issues.
   - id: at-discretion
     label: outside of support; Red Hat may choose at its discretion
     level: unsupported
-    why: Article 1409973 puts uncertified systems outside of support and promises nothing.
+    why: Article 1409973 puts uncertified systems outside of support and makes no commitment.
   - id: technology-preview
     label: Technology Preview
     level: unsupported
-    why: Red Hat's scope of coverage lists Technology Preview features among what it does not support.
+    why: Red Hat's scope of coverage lists Technology Preview features as not supported.
   - id: not-supported
     label: not supported by Red Hat
     level: unsupported
@@ -53,14 +53,14 @@ documents:
     revision: pcs 0.11.5, of 2023-03-01
     retrieved: "2026-12-25"
     confidence: secondary
-    note: The manual page of the project, read in Debian's package; Red Hat's own builds of it were not read.
+    note: The upstream manual page, read in Debian's package; Red Hat's own builds of it were not read.
   - id: article-3069031
     title: Support Policies for RHEL High Availability Clusters - Membership and cluster size
     address: https://access.redhat.com/articles/3069031
     revision: two undated copies
     retrieved: "2026-11-25"
     confidence: excerpt
-    note: Read on RHEL 7 and 8 only; the section on Pacemaker Remote and anything on RHEL 9 and 10 were not read.
+    note: Read for RHEL 7 and 8 only; the section on Pacemaker Remote and anything on RHEL 9 and 10 were not read.
   - id: solution-300953
     title: Support Policies for RHEL High Availability clusters - corosync
     address: https://access.redhat.com/knowledge/solutions/300953
@@ -74,7 +74,9 @@ documents:
     revision: four undated copies
     retrieved: "2026-11-25"
     confidence: excerpt
-    note: The latest copy names RHEL 8, 9 and 10 for knet; what it says of udpu after RHEL 8, of udp with multicast and of link_mode was not read.
+    note: >-
+      The latest copy lists RHEL 8, 9 and 10 for knet; its statements on udpu after RHEL 8, on udp with multicast and on link_mode were not
+      read.
   - id: article-3068841
     title: Support Policies for RHEL High Availability Clusters - Cluster Interconnect Network Interfaces
     address: https://access.redhat.com/articles/3068841
@@ -88,7 +90,9 @@ documents:
     revision: three undated copies
     retrieved: "2026-11-25"
     confidence: excerpt
-    note: What the latest copy, which names RHEL 8 and 9, says of heuristics was not read. It also allows a quorum server on RHEL 7 with a cluster on RHEL 8, the reverse, and any mix of virtual and bare metal.
+    note: >-
+      The statements on heuristics in the latest copy, which covers RHEL 8 and 9, were not read. It also allows a quorum server on RHEL 7
+      with a cluster on RHEL 8 and vice versa, and any mix of virtual and bare-metal machines.
   - id: article-3131111
     title: Support Policies for RHEL High Availability Clusters - General Conditions with Virtualized Cluster Members
     address: https://access.redhat.com/articles/3131111
@@ -102,21 +106,23 @@ documents:
     revision: undated copy
     retrieved: "2026-11-25"
     confidence: excerpt
-    note: Ends in the section on shared storage.
+    note: The copy ends in the section on shared storage.
   - id: article-3131311
     title: Support Policies for RHEL High Availability Clusters - OpenStack Virtual Machines as Cluster Members
     address: https://access.redhat.com/articles/3131311
     revision: undated copy
     retrieved: "2026-11-25"
     confidence: excerpt
-    note: Ends in its list of limitations.
+    note: The copy ends in its list of limitations.
   - id: article-7137046
     title: Support for Live Migration of RHEL High Availability Cluster Nodes on Public Cloud Providers
     address: https://access.redhat.com/articles/7137046
     revision: undated copy
     retrieved: "2026-11-25"
     confidence: secondary
-    note: Read in a copy of Red Hat's knowledge portal at rhokp.service.nutius.com, not at the address of its vendor; the list of providers' guides was not read.
+    note: >-
+      Read in a copy of Red Hat's knowledge portal at rhokp.service.nutius.com, not on Red Hat's own site; the list of providers' guides was
+      not read.
   - id: article-2800691
     title: Support Policies for RHEL High Availability Clusters - sbd and fence_sbd
     address: https://access.redhat.com/articles/2800691
@@ -153,22 +159,22 @@ documents:
     revision: undated copy in Japanese
     retrieved: "2026-11-25"
     confidence: full
-    note: The section was read in full. The French guide of RHEL 9, section 16.2, says the same.
+    note: The section was read in full. The French RHEL 9 guide, section 16.2, says the same.
   - id: rhel-10-kernel-guide
     title: "RHEL 10, Managing, monitoring, and updating the kernel, chapter 8 Applying patches with kernel live patching"
     address: https://docs.redhat.com/en/documentation/red_hat_enterprise_linux/10/html/managing_monitoring_and_updating_the_kernel/applying-patches-with-kernel-live-patching
     revision: undated copy
     retrieved: "2026-11-25"
     confidence: part
-    note: Section 8.2 was read in full. The English guide of RHEL 9 says the same.
+    note: Section 8.2 was read in full. The English RHEL 9 guide says the same.
   - id: article-121643
     title: How are Red Hat Enterprise Linux Add-ons supported?
-    procedure: Who supports RHEL add-ons that were bought through different providers
+    procedure: Who supports RHEL add-ons that were purchased through different providers
     address: https://access.redhat.com/knowledge/articles/121643
     revision: undated copy
     retrieved: "2026-11-25"
     confidence: excerpt
-    note: Ends in its second example.
+    note: The copy ends in its second example.
   - id: node-3175951
     title: Support Policies for RHEL Resilient Storage Clusters - Applications and Use Cases of Resilient Storage
     address: https://access.redhat.com/node/3175951
@@ -198,7 +204,7 @@ documents:
   - id: article-2059253
     title: Recommended Practices for Applying Software Updates to a RHEL High Availability or Resilient Storage Cluster
     address: https://access.redhat.com/articles/2059253
-    revision: undated copy that names RHEL 9
+    revision: undated copy that covers RHEL 9
     retrieved: "2026-12-18"
     confidence: secondary
     note: Read in a copy on a third-party site. The limited exceptions for upgrades between major releases were not read, nor anything on different minor releases.
@@ -208,32 +214,34 @@ documents:
     revision: undated copy for RHEL 8
     retrieved: "2026-12-18"
     confidence: excerpt
-    note: The last date of the extended support of each minor release was not read.
+    note: The end date of extended support for each minor release was not read.
   - id: rhel-10-remote-nodes
     title: RHEL 10, Configuring and managing high availability clusters, The pacemaker_remote service
     address: https://docs.redhat.com/zh-cn/documentation/Red_Hat_Enterprise_Linux/10/html/configuring_and_managing_high_availability_clusters/remote-node-management
     revision: undated copy
     retrieved: "2026-12-24"
     confidence: excerpt
-    note: The text at this address is in English. Article 3069031 says of RHEL 7 and 8 that remote nodes do not count.
+    note: The text at this address is in English. Article 3069031 says that remote nodes do not count on RHEL 7 and 8.
   - id: rhel-10-quorum-devices
     title: RHEL 10, Configuring and managing high availability clusters, Configuring quorum devices
     address: https://docs.redhat.com/zh-cn/documentation/Red_Hat_Enterprise_Linux/10/html/configuring_and_managing_high_availability_clusters/configuring-quorum-devices
     revision: undated copy
     retrieved: "2026-12-24"
     confidence: excerpt
-    note: The text at this address is in English. Section 10.5 of the High Availability Add-On Reference of RHEL 7, read in Japanese, says the same.
+    note: >-
+      The text at this address is in English. Section 10.5 of the RHEL 7 High Availability Add-On Reference, read in Japanese, says the
+      same.
   - id: rhel-9-multi-site
     title: RHEL 9, Configuring and managing high availability clusters, Multi-site Pacemaker clusters
     address: https://docs.redhat.com/en/documentation/red_hat_enterprise_linux/9/html/configuring_and_managing_high_availability_clusters/assembly_configuring-multisite-cluster-configuring-and-managing-high-availability-clusters
     revision: undated copy
     retrieved: "2026-12-24"
     confidence: excerpt
-    note: The guide of RHEL 10 says the same.
+    note: The RHEL 10 guide says the same.
   - id: article-3068921
     title: Support Policies for RHEL Resilient Storage - dlm General Policies
     address: https://access.redhat.com/articles/3068921
-    revision: undated copy that names RHEL 9
+    revision: undated copy that covers RHEL 9
     retrieved: "2026-12-24"
     confidence: excerpt
   - id: article-2823721
@@ -248,11 +256,11 @@ documents:
     revision: undated copy
     retrieved: "2026-12-24"
     confidence: excerpt
-    note: What it says of hypervisors and of kinds of storage was not read.
+    note: Its statements on hypervisors and storage types were not read.
   - id: article-3071171
     title: Support Policies for RHEL High Availability Clusters - LVM in a Cluster
     address: https://access.redhat.com/articles/3071171
-    revision: undated copy that names RHEL 9
+    revision: undated copy that covers RHEL 9
     retrieved: "2026-12-24"
     confidence: excerpt
   - id: article-3252211
@@ -261,11 +269,11 @@ documents:
     revision: undated copy
     retrieved: "2026-12-24"
     confidence: excerpt
-    note: Ends in the conditions for CTDB, of which some deployments are deprecated starting with RHEL 8.4.
+    note: The copy ends in the conditions for CTDB, some deployments of which are deprecated starting with RHEL 8.4.
   - id: article-3244841
     title: Support Policies for RHEL Resilient Storage - Mounting conditions and procedures for gfs2 filesystems
     address: https://access.redhat.com/articles/3244841
-    revision: undated copy that names RHEL 9
+    revision: undated copy that covers RHEL 9
     retrieved: "2026-12-24"
     confidence: excerpt
   - id: rhel-8-gfs2-guide
@@ -274,7 +282,7 @@ documents:
     revision: undated copies in Portuguese and Japanese
     retrieved: "2026-12-24"
     confidence: excerpt
-    note: The guide of RHEL 9 was not found.
+    note: The RHEL 9 guide was not found.
   - id: article-3295811
     title: Support Policies for RHEL High Availability Clusters - Cluster Stacks and Resource Managers
     address: https://access.redhat.com/articles/3295811
@@ -305,49 +313,51 @@ documents:
     revision: undated copy in Japanese
     retrieved: "2026-12-24"
     confidence: excerpt
-    note: The section names RHEL 9, too.
+    note: The section also covers RHEL 9.
   - id: article-2941601
     title: Design Guidance for RHEL High Availability Clusters - sbd Considerations
     address: https://access.redhat.com/articles/2941601
-    revision: undated copy that names RHEL 9
+    revision: undated copy that covers RHEL 9
     retrieved: "2026-12-25"
     confidence: secondary
-    note: Read in a copy on a third-party site, up to the sentence on two nodes. It names RHEL 6 to 9.
+    note: Read in a copy on a third-party site, up to the sentence on two nodes. It covers RHEL 6 to 9.
   - id: article-7034141
     title: Software-Emulated Watchdog Known Limitations
     address: https://access.redhat.com/articles/7034141
     revision: two undated copies
     retrieved: "2026-12-25"
     confidence: excerpt
-    note: It names no release. The other copy advises against softdog, and is assumed to be the older, because IBM's guide of 2026 reports the article as supporting it fully.
+    note: >-
+      It mentions no release. The other copy advises against softdog, and is assumed to be the older, because IBM's 2026 guide says that the
+      article fully supports softdog.
   - id: article-3099231
     title: Administrative Procedures for RHEL High Availability clusters - Enabling sbd fencing in RHEL 7 and higher
     address: https://access.redhat.com/articles/3099231
     revision: undated copy
     retrieved: "2026-12-25"
     confidence: secondary
-    note: Read in a copy on a third-party site. It is for "RHEL 7 or higher" and does not name RHEL 10.
+    note: Read in a copy on a third-party site. It is for "RHEL 7 or higher" and does not mention RHEL 10.
   - id: rhel-8-quorum
     title: RHEL 8, Configuring and managing high availability clusters, Configuring cluster quorum
     address: https://access.redhat.com/documentation/en-us/red_hat_enterprise_linux/8/html/configuring_and_managing_high_availability_clusters/assembly_configuring-cluster-quorum-configuring-and-managing-high-availability-clusters
     revision: undated copy
     retrieved: "2026-12-25"
     confidence: excerpt
-    note: Chapter 10 of the High Availability Add-On Reference of RHEL 7 says the same; that of later releases was not found.
+    note: Chapter 10 of the RHEL 7 High Availability Add-On Reference says the same; the equivalent for later releases was not found.
   - id: rhel-9-virtual-domains
     title: RHEL 9, Configuring and managing high availability clusters, Configuring a virtual domain as a resource
     address: https://access.redhat.com/documentation/en-us/red_hat_enterprise_linux/9/html/configuring_and_managing_high_availability_clusters/assembly_configuring-virtual-domain-as-a-resource-configuring-and-managing-high-availability-clusters
     revision: undated copy
     retrieved: "2026-12-25"
     confidence: excerpt
-    note: The guides of RHEL 7, 8 and 10 say the same.
+    note: The RHEL 7, 8 and 10 guides say the same.
   - id: node-3388681
     title: Support Policies for RHEL High Availability Clusters - Management of containers in a cluster (podman)
     address: https://access.redhat.com/node/3388681
     revision: undated copy
     retrieved: "2026-12-25"
     confidence: excerpt
-    note: A later copy of article 3388681 that ends before the bundles.
+    note: A later copy of article 3388681 that ends before the section on bundles.
   - id: rhel-9-remote-nodes
     title: RHEL 9, Configuring and managing high availability clusters, The pacemaker_remote service
     address: https://docs.redhat.com/zh_hans/documentation/red_hat_enterprise_linux/9/html/configuring_and_managing_high_availability_clusters/assembly_remote-node-management-configuring-and-managing-high-availability-clusters
@@ -364,7 +374,7 @@ documents:
   - id: article-1543363
     title: Design Guidance for RHEL High Availability Clusters - IBM z/VM Instances as Cluster Members
     address: https://access.redhat.com/articles/1543363
-    revision: undated copy that names RHEL 9
+    revision: undated copy that covers RHEL 9
     retrieved: "2026-12-25"
     confidence: secondary
     note: Its beginning was read in a copy on a third-party site. It points to the policy "IBM z Systems as a cluster platform", which was not found.
@@ -388,4 +398,6 @@ documents:
     revision: undated copy
     retrieved: "2026-12-26"
     confidence: secondary
-    note: A third party's list of the support limitations of RHEL 7; Red Hat's own was not found. Corosync 2.4 is built for two rings (INTERFACE_MAX in include/corosync/totem/totem.h).
+    note: >-
+      A third-party list of the support limitations of RHEL 7; Red Hat's own was not found. Corosync 2.4 is built for two rings
+      (INTERFACE_MAX in include/corosync/totem/totem.h).

@@ -2,7 +2,7 @@
 
 # Looked for and not found. Where one turns up, encode it and take the entry out.
 looked_for:
-  - text: Red Hat's policy on corosync (article 3068821) in a copy that gives the longest token timeout for RHEL 10
+  - text: Red Hat's policy on corosync (article 3068821) in a copy that gives the maximum token timeout for RHEL 10
     day: "2026-12-26"
     about: {nodes.os.release: rhel-10, cluster.token_timeout_ms: {above: 300000}}
     clauses: [solution-300953.token-at-most-300-seconds]
@@ -49,7 +49,7 @@ looked_for:
     day: "2026-12-25"
     about: {nodes.os.release: [rhel-8, rhel-9, rhel-10], cluster.geographically_dispersed: true}
     clauses: [article-27136.reviewed-configuration]
-  - text: Red Hat's policy "OpenStack Virtual Machines as Cluster Members" (article 3131311) in a copy that names this release
+  - text: Red Hat's policy "OpenStack Virtual Machines as Cluster Members" (article 3131311) in a copy that covers this release
     day: "2026-12-25"
     about: {nodes.os.release: [rhel-7, rhel-10], nodes.cloud: openstack}
     clauses: [article-3131311.releases]
@@ -61,11 +61,11 @@ looked_for:
     day: "2026-12-25"
     about: {nodes.os.release: [rhel-8, rhel-9, rhel-10], cluster.bonding_mode: {is_not: active-backup}}
     clauses: [article-3068841.bonding-mode]
-  - text: what Red Hat's policy "corosync-qdevice and corosync-qnetd" (article 2823861) says of heuristics after RHEL 8
+  - text: what Red Hat's policy "corosync-qdevice and corosync-qnetd" (article 2823861) says about heuristics after RHEL 8
     day: "2026-12-25"
     about: {nodes.os.release: [rhel-9, rhel-10], cluster.quorum_device_heuristics: true}
     clauses: [node-2823861.heuristics-are-a-preview]
-  - text: Red Hat's design guidance "sbd Considerations" (article 2941601) in a copy that names RHEL 10
+  - text: Red Hat's design guidance "sbd Considerations" (article 2941601) in a copy that covers RHEL 10
     day: "2026-12-25"
     about: {nodes.os.release: rhel-10, cluster.sbd: true}
     clauses: [article-2941601.diskless-on-two-nodes, article-2941601.watchdog]
@@ -75,7 +75,7 @@ looked_for:
   - text: any support policy for MariaDB in a Pacemaker cluster
     day: "2026-12-22"
     about: {workload.product: mariadb, cluster.service: pacemaker}
-  - text: a support matrix of Serviceguard for Linux after 2014
+  - text: a Serviceguard for Linux support matrix later than 2014
     day: "2026-12-24"
     about: {cluster.service: serviceguard}
   - text: a rule on startup-fencing among Red Hat's "Support Policies for RHEL High Availability Clusters" (article 2912891)

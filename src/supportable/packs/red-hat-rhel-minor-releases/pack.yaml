@@ -21,4 +21,6 @@ documents:
     revision: commit 6fb8796f0884, data of 2025-09-12
     retrieved: "2026-12-25"
     confidence: code
-    note: Dates after September 2025 were planned then, and may be off by a few days. It has no dates for Enhanced EUS and Extended Life Cycle Premium. For 8.10 the date of RHEL 8 is used; its own row ends two weeks earlier.
+    note: >-
+      Dates after September 2025 were planned dates at that time, and may be off by a few days. It has no dates for Enhanced EUS and
+      Extended Life Cycle Premium. For 8.10, the RHEL 8 date is used; its own row ends two weeks earlier.

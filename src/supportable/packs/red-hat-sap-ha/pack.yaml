@@ -25,28 +25,30 @@ documents:
     revision: undated copy
     retrieved: "2026-12-18"
     confidence: excerpt
-    note: Ends at the supported platforms; scenarios, hook scripts and limits were not read.
+    note: The copy ends at the supported platforms; scenarios, hook scripts and limits were not read.
   - id: article-4016901
     title: Support Policies for RHEL High Availability Clusters - Management of SAP S/4HANA in a cluster
     address: https://access.redhat.com/articles/4016901
     revision: undated copy
     retrieved: "2026-12-18"
     confidence: excerpt
-    note: Ends at the supported releases of S/4HANA.
+    note: The copy ends at the supported releases of S/4HANA.
   - id: sap-hana-ha-guide
     title: "RHEL for SAP Solutions 9, Deploying SAP HANA scale-up system replication high availability, chapter 2"
     address: https://docs.redhat.com/en/documentation/red_hat_enterprise_linux_for_sap_solutions/9/html/deploying_sap_hana_scale-up_system_replication_high_availability/asmb_planning_v9-deploying-scale-up-system-replication
     revision: undated copy for RHEL 9
     retrieved: "2026-12-18"
     confidence: excerpt
-    note: Read together with "RHEL for SAP Subscriptions and Repositories" of RHEL 8, chapter 1. A guide for RHEL 10 was not found.
+    note: Read together with "RHEL for SAP Subscriptions and Repositories" for RHEL 8, chapter 1. A guide for RHEL 10 was not found.
   - id: course-rh445
     title: Red Hat course RH445, supported high availability scenarios for SAP HANA
     address: https://learn.spidernet.pl/RH-445v8.4/ch01s06.html
     revision: for RHEL 8.4
     retrieved: "2026-12-24"
     confidence: secondary
-    note: Read in a copy on a third-party site. Red Hat's guide of RHEL 8 and 9 (sap-ha-solutions) has the same scenarios, without the rows on tenants and on the number of nodes.
+    note: >-
+      Read in a copy on a third-party site. Red Hat's guide for RHEL 8 and 9 (sap-ha-solutions) has the same scenarios, without the rows on
+      tenants and on the number of nodes.
   - id: hana-cost-optimised
     title: Overview of Automating Cost-Optimized SAP HANA Scale-Up System Replication using the RHEL HA Add-On
     address: https://blogs.sap.com/2022/02/14/overview-of-automating-cost-optimized-sap-hana-scale-up-system-replication-using-the-rhel-ha-add-on/
@@ -66,7 +68,7 @@ documents:
     revision: undated copies for RHEL 8 and 9
     retrieved: "2026-12-25"
     confidence: excerpt
-    note: Chapters 2 to 4 were read for both; chapter 4 names RHEL 7, too.
+    note: Chapters 2 to 4 were read for both; chapter 4 also mentions RHEL 7.
   - id: s4hana-cost-optimised
     title: Configuring a Cost-Optimized SAP S/4HANA HA cluster (HANA System Replication + ENSA2) using the RHEL HA Add-On
     address: https://docs.redhat.com/en/documentation/red_hat_enterprise_linux_for_sap_solutions/9/html/configuring_a_cost-optimized_sap_s4hana_ha_cluster_hana_system_replication_ensa2_using_the_rhel_ha_add-on/asmb_cco_overview_configuring-cost-optimized-sap-v9

@@ -12,7 +12,7 @@ tiers:
   - id: customer-specific
     label: customer-specific maintenance
     level: limited
-    why: SAP looks into problems and offers known solutions, but no new fixes.
+    why: SAP investigates problems and offers known solutions, but no new fixes.
 
 documents:
   - id: hana-1-maintenance
@@ -21,18 +21,20 @@ documents:
     revision: undated copy
     retrieved: "2026-12-24"
     confidence: secondary
-    note: A guest post in the trade press; SAP's own notes need a login. A plan of 2017 named May 2021.
+    note: A guest post in the trade press; SAP's own notes require a login. A 2017 plan gave May 2021.
   - id: hana-2-maintenance
     title: SAP HANA 2.0 Revision and Maintenance Strategy, as a third party reports it
     address: https://masteringsap.com/wp-content/uploads/2023/11/SAP-HANA-2.0-Revision-and-Maintenance-Strategy.pdf
     revision: reported on 2026-10-05
     retrieved: "2026-12-25"
     confidence: secondary
-    note: The slides were not opened. The dates are those that a third party's digest ("SAP HANA in 2026", of 2026-10-05) reports from them, and for SPS 08 from hanadba.com. SAP Note 2378962 decides, and needs a login.
+    note: >-
+      The slides were not read. The dates are as reported from them by a third-party digest ("SAP HANA in 2026", 2026-10-05), and for SPS 08
+      by hanadba.com. SAP Note 2378962 is authoritative, and requires a login.
   - id: hana-2-sps-04
     title: SAP arrête le support de Hana 1.0
     address: https://www.lemondeinformatique.fr/actualites/lire-sap-arrete-le-support-de-hana-10-maj-83422.html
-    revision: undated copy in French, of June 2021
+    revision: undated copy in French, from June 2021
     retrieved: "2026-12-25"
     confidence: secondary
-    note: The trade press. The copy has no title; it is taken from the address. It has the same date for SAP HANA 1.0.
+    note: From the trade press. The copy has no title, so the title is taken from the URL. It has the same date for SAP HANA 1.0.

@@ -20,25 +20,28 @@ documents:
     revision: commit 438d3906754e
     retrieved: "2026-12-25"
     confidence: code
-    note: The files on other releases are in the same place. They follow SAP Note 2235581, which needs a login. "Understand HANA SPS and supported Operating Systems" (wiki.scn.sap.com) says that only SLES and RHEL can be used.
+    note: >-
+      The files on other releases are in the same place. They follow SAP Note 2235581, which requires a login. "Understand HANA SPS and
+      supported Operating Systems" (wiki.scn.sap.com) says that only SLES and RHEL can be used.
   - id: hana-repositories
     title: RHEL for SAP Subscriptions and Repositories, 3.2 SAP HANA
     address: https://docs.redhat.com/ja/documentation/red_hat_enterprise_linux_for_sap_solutions/9/html/rhel_for_sap_subscriptions_and_repositories/con_hana_rhel-for-sap-subscriptions-and-repositories-9
     revision: undated copy in Japanese, for RHEL 9
     retrieved: "2026-12-25"
     confidence: secondary
-    note: Red Hat's statement on SAP's product; SAP's own notes need a login.
+    note: Red Hat's statement on SAP's product; SAP's own notes require a login.
   - id: hana-virtualized
     title: SAP HANA virtualized - Overview
     address: https://wiki.scn.sap.com/wiki/display/SAPHANA/SAP+HANA+virtualized+-+Overview
-    revision: undated copy that names a paper of 2017
+    revision: undated copy that cites a paper from 2017
     retrieved: "2026-12-25"
     confidence: excerpt
-    note: It leaves the list to SAP Note 1788665, which needs a login. The table names the documents of SAP's partners that its rows come from.
+    note: >-
+      It refers to SAP Note 1788665 for the list, which requires a login. The table cites the SAP partner documents that its rows come from.
   - id: hana-sps-and-systems
     title: Understand HANA SPS and supported Operating Systems
     address: https://wiki.scn.sap.com/wiki/display/SAPHANA/Understand+HANA+SPS+and+supported+Operating+Systems
     revision: undated copy
     retrieved: "2026-12-26"
     confidence: secondary
-    note: Its beginning was read. It reports SAP Note 52505, of which only a copy of the opening paragraphs was found.
+    note: Only the beginning was read. It cites SAP Note 52505, of which only a copy of the opening paragraphs was found.

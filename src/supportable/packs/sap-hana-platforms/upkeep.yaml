@@ -1,19 +1,19 @@
 # What keeps this pack right; it decides nothing. docs/authoring.md says how it is used.
 # Looked for and not found. Where one turns up, encode it and take the entry out.
 looked_for:
-  - text: SAP Note 2235581 on the operating systems of SAP HANA, which needs a login
+  - text: SAP Note 2235581 on the operating systems of SAP HANA, which requires a login
     day: "2026-12-25"
     about: {workload.release: sap-hana-2.0, nodes.os.release: rhel-9, nodes.os.minor_release: {at_least: 7}}
     clauses: [hana-systems.system]
-  - text: SAP Note 2235581 on the operating systems of SAP HANA, which needs a login
+  - text: SAP Note 2235581 on the operating systems of SAP HANA, which requires a login
     day: "2026-12-25"
     about: {workload.release: sap-hana-2.0, nodes.os.release: rhel-10, nodes.os.minor_release: {at_least: 1}}
     clauses: [hana-systems.system]
-  - text: SAP Note 2235581 on the operating systems of SAP HANA, which needs a login
+  - text: SAP Note 2235581 on the operating systems of SAP HANA, which requires a login
     day: "2026-12-25"
     about: {workload.product: sap-hana, nodes.os.architecture: [x86, itanium, arm64]}
     clauses: [hana-repositories.architecture]
-  - text: SAP Note 1788665 on virtualized SAP HANA, which needs a login, and the SAP HANA Hardware Directory
+  - text: SAP Note 1788665 on virtualized SAP HANA, which requires a login, and the SAP HANA Hardware Directory
     day: "2026-12-25"
     about: {workload.product: sap-hana, nodes.virtual: true}
     clauses: [hana-virtualized.platform]

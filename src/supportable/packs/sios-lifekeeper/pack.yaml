@@ -7,7 +7,7 @@ tiers:
   - id: certified
     label: certified
     level: full
-    why: The kernel has passed the certification tests of SIOS.
+    why: The kernel has passed SIOS's certification tests.
   - id: not-certified
     label: not certified, or does not meet the guide's requirements
     level: limited
@@ -15,7 +15,7 @@ tiers:
   - id: not-supported
     label: not supported
     level: unsupported
-    why: The guide says that it cannot be used, or names a limit of what is supported.
+    why: The guide says that it cannot be used, or states a supported limit.
 
 documents:
   - id: lifekeeper-linux
@@ -31,7 +31,7 @@ documents:
     revision: "9.5.1"
     retrieved: "2026-12-25"
     confidence: excerpt
-    note: The pages of 9.4.0 and 10.0 say the same.
+    note: The pages for 9.4.0 and 10.0 say the same.
   - id: lifekeeper-linux-9.2
     title: LifeKeeper for Linux 9.2, Linux Configuration
     address: https://docs.us.sios.com/Linux/9.2/LK4L/TechDoc/Content/configuration/linux_configuration.htm

@@ -2,11 +2,11 @@
 
 # Looked for and not found. Where one turns up, encode it and take the entry out.
 looked_for:
-  - text: SIOS's table of supported kernels in a version that names RHEL 10
+  - text: SIOS's table of supported kernels in a version that covers RHEL 10
     day: "2026-12-25"
     about: {cluster.service: lifekeeper, nodes.os.release: rhel-10}
     clauses: [lifekeeper-linux.system]
-  - text: the support matrix of LifeKeeper for Linux, beyond the first rows of the tables of 9.2 and 9.9.0
+  - text: the support matrix of LifeKeeper for Linux, beyond the first rows of the tables for 9.2 and 9.9.0
     day: "2026-12-26"
     about: {cluster.service: lifekeeper, nodes.os.release: {none_of: [windows-server-2012-r2, windows-server-2016, windows-server-2019, windows-server-2022, windows-server-2025]}}
   - text: the support matrix of LifeKeeper for Windows

@@ -16,7 +16,7 @@ tiers:
   - id: with-a-proof
     label: Supported with consulting PoC
     level: limited
-    why: For what the document does not mention, it requires a proof of concept with SUSE first.
+    why: For scenarios that the document does not mention, it requires a proof of concept with SUSE first.
   - id: requirement-not-met
     label: a stated requirement is not met; the guide gives no support level
     level: limited
@@ -34,14 +34,18 @@ documents:
     published: "2026-08-07"
     retrieved: "2026-12-18"
     confidence: full
-    note: Read in its source. It covers SLES 15 and 16, and says that 12 SP5 is supported without being covered. SAP's own notes decide on infrastructure and are not public.
+    note: >-
+      Read in its source. It covers SLES 15 and 16, and says that 12 SP5 is supported, but does not cover it. SAP's own notes are
+      authoritative for the infrastructure and are not public.
   - id: hana-scale-up-guide
     title: SAP HANA System Replication Scale-Up, Performance Optimized Scenario
     address: https://github.com/SUSE/suse-best-practices/blob/9e01e751ac5a0d5d29597ee9eefa59a433f2e617/adoc/SLES4SAP-hana-angi-perfopt-15.adoc
     revision: commit 9e01e751ac5a
     retrieved: "2026-12-24"
     confidence: part
-    note: Written for SAPHanaSR-angi; the guides for the classic agents and for SLES 16 have the same limits. That for scale-out asks for the same SID, and allows async outside the cluster only.
+    note: >-
+      Written for SAPHanaSR-angi; the guides for the classic agents and for SLES 16 have the same limits. The scale-out guide requires the
+      same SID, and allows async outside the cluster only.
   - id: hana-12-guide
     title: SAP HANA System Replication Scale-Up, Performance Optimized Scenario, for SLES for SAP 12
     address: https://github.com/SUSE/suse-best-practices/blob/9e01e751ac5a0d5d29597ee9eefa59a433f2e617/adoc/SLES4SAP-hana-sr-guide-PerfOpt-12.adoc

@@ -50,7 +50,9 @@ documents:
     revision: 15 SP7, commit f2c4725d7a94
     retrieved: "2026-12-18"
     confidence: full
-    note: Read with its shared paragraphs, xml/phrases-decl.ent. The edition of 12 SP5 (commit 708fad516222) says the same, but for the modules, the primary IP address and sudo.
+    note: >-
+      Read with its shared paragraphs, xml/phrases-decl.ent. The 12 SP5 edition (commit 708fad516222) says the same, except for the modules,
+      the primary IP address and sudo.
   - id: ha-16-fencing
     title: "SLE HA 16.0, Configuring Node Fencing in a High Availability Cluster"
     address: https://susedoc.github.io/doc-modular/main/single-html/HA-fencing-configuring
@@ -94,7 +96,9 @@ documents:
     published: "2020-06-15"
     retrieved: "2026-12-18"
     confidence: part
-    note: The date is that of the first edition with SBD without disk together with QDevice. The chapters of 15 to 15 SP6 name only more than two nodes in one place, and QDevice in another.
+    note: >-
+      The date is that of the first edition that describes diskless SBD with QDevice. The chapters for 15 to 15 SP6 mention only more than
+      two nodes in one place, and QDevice in another.
   - id: sle-ha-12-sbd
     title: "SLE HA 12 SP5, Administration Guide, Storage Protection and SBD"
     address: https://github.com/SUSE/doc-sleha/blob/708fad516222ec1b5f44ae43849e2290c8fa07e2/xml/ha_storage_protection.xml
@@ -117,7 +121,7 @@ documents:
     published: "2015-06-25"
     retrieved: "2026-12-18"
     confidence: full
-    note: The edition of 12 SP5 says the same. The date is that of the first edition with the week for a rolling upgrade.
+    note: The 12 SP5 edition says the same. The date is that of the first edition with the one-week limit for a rolling upgrade.
   - id: doc-sleha-concepts
     title: "SLE HA 15, Administration Guide, Product overview"
     address: https://github.com/SUSE/doc-sleha/blob/f2c4725d7a945d21880167d810a09878f0b909f1/xml/ha_concepts.xml
@@ -125,7 +129,7 @@ documents:
     published: "2015-06-25"
     retrieved: "2026-12-18"
     confidence: part
-    note: The date is that of the first edition that describes metro clusters. The edition of 12 SP5 says the same about sites and storage.
+    note: The date is that of the first edition that describes metro clusters. The 12 SP5 edition says the same about sites and storage.
   - id: kb-000020918
     title: Supportability and Challenges for Live Migration of VMs in a SUSE HA Cluster Environment
     address: https://www.suse.com/support/kb/doc/?id=000020918
@@ -246,7 +250,7 @@ documents:
     revision: commit e60867e1c765
     retrieved: "2026-12-25"
     confidence: full
-    note: It refers to 16.0, and plans more paths for later versions.
+    note: It refers to 16.0, and announces more upgrade paths for later versions.
   - id: sles-16-virtualisation
     title: SLES 16, Virtualization limits and support
     address: https://github.com/SUSE/doc-modular/blob/e60867e1c765e75f309a56a5b04c27409131f5bc/references/virtualization-support.xml
@@ -278,14 +282,16 @@ documents:
     revision: 15 SP6, commit 15217842730d
     retrieved: "2026-12-25"
     confidence: part
-    note: The editions of 12 SP5 and of 15 SP1 to SP5 say the same.
+    note: The editions for 12 SP5 and 15 SP1 to SP5 say the same.
   - id: doc-sleha-gfs2
     title: SLE HA 15 SP7, Administration Guide, GFS2
     address: https://github.com/SUSE/doc-sleha/blob/f2c4725d7a945d21880167d810a09878f0b909f1/xml/ha_gfs2.xml
     revision: 15 SP7, commit f2c4725d7a94
     retrieved: "2026-12-25"
     confidence: part
-    note: Commit a683bf32, "Deprecate OCFS2 and fully support GFS2", drops the limit to reading. The chapter describes the move from OCFS2, which is deprecated there.
+    note: >-
+      Commit a683bf32, "Deprecate OCFS2 and fully support GFS2", removes the read-only restriction. The chapter describes migrating from
+      OCFS2, which is deprecated there.
   - id: ha-16-glossary
     title: SLE HA 16, HA glossary
     address: https://github.com/SUSE/doc-modular/blob/e60867e1c765e75f309a56a5b04c27409131f5bc/references/ha-glossary.xml
@@ -304,7 +310,7 @@ documents:
     revision: 15 SP7, commit f2c4725d7a94
     retrieved: "2026-12-26"
     confidence: part
-    note: The edition of 12 SP5 says the same.
+    note: The 12 SP5 edition says the same.
   - id: doc-sleha-dlm
     title: SLE HA 15, Administration Guide, Distributed Lock Manager (DLM)
     address: https://github.com/SUSE/doc-sleha/blob/f2c4725d7a945d21880167d810a09878f0b909f1/xml/ha_storage_basics.xml

@@ -50,7 +50,7 @@ looked_for:
     day: "2026-12-25"
     about: {nodes.os.release: [sles-12, sles-15, sles-16], nodes.os.architecture: [arm64, x86, itanium]}
     clauses: [doc-sleha-concepts.named-architecture]
-  - text: a list of hosts for SLES 12 that names this hypervisor in this release (SUSE's Virtualization Guide does not)
+  - text: a list of hosts for SLES 12 that includes this release of the hypervisor (SUSE's Virtualization Guide does not)
     day: "2026-12-25"
     about: {nodes.os.release: sles-12, nodes.hypervisor: {present: true, is_not: vmware}}
   - text: this cloud in SUSE's guides to SLES 12 and SLE HA 12
@@ -60,7 +60,7 @@ looked_for:
     day: "2026-12-25"
     about: {nodes.os.release: [sles-15, sles-16], nodes.cloud: [oracle-cloud, ibm-power-virtual-server]}
     clauses: [sles-15-virtualisation.hosts]
-  - text: a chapter on QDevice in the Administration Guide of SLE HA 12
+  - text: a chapter on QDevice in the SLE HA 12 Administration Guide
     day: "2026-12-25"
     about: {nodes.os.release: sles-12, cluster.quorum_devices: {at_least: 1}}
   - text: a second quorum device in SUSE's "QDevice and QNetd"
@@ -69,7 +69,7 @@ looked_for:
   - text: a rule on this corosync transport in SUSE's guides to SLE High Availability
     day: "2026-12-25"
     about: {nodes.os.release: [sles-12, sles-15, sles-16], cluster.transport: {present: true}}
-  - text: a rule on SCTP under corosync in SUSE's guides to SLE High Availability
+  - text: a rule on SCTP for corosync in SUSE's guides to SLE High Availability
     day: "2026-12-25"
     about: {nodes.os.release: [sles-12, sles-15, sles-16], cluster.knet_transport: sctp}
   - text: a messaging layer other than corosync in SUSE's guides to SLE High Availability

@@ -34,4 +34,4 @@ documents:
     revision: "7.1"
     retrieved: "2026-12-26"
     confidence: excerpt
-    note: One page of the administrator's guide of the cluster file system.
+    note: One page of the cluster file system administrator's guide.

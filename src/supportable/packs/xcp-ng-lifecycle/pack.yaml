@@ -8,7 +8,7 @@ tiers:
   - id: within-life-cycle
     label: within its life cycle
     level: full
-    why: The end of support has not passed.
+    why: The end-of-support date has not passed.
   - id: ended
     label: past the end of its life cycle
     level: unsupported
@@ -21,4 +21,6 @@ documents:
     revision: commit fc40a424215f
     retrieved: "2026-12-26"
     confidence: part
-    note: Releases before 7.4 are evaluated with its date. For 8.2 endoflife.date still has 2025-06-25, the end that was first announced.
+    note: >-
+      Releases before 7.4 are evaluated with the end date of 7.4. For 8.2, endoflife.date still has 2025-06-25, the end date that was first
+      announced.

@@ -5,7 +5,8 @@ applies: {all: [{workload.product: [sap-hana, sap-s4hana, sap-netweaver], cluste
 clauses:
   - id: aws-sap-setup.zones
     kind: statement
-    says: A cluster for SAP may span availability zones of one VPC; it is reached by an overlay IP address outside the VPC's range.
+    says: >-
+      A cluster for SAP may span availability zones in one VPC; it is reached through an overlay IP address outside the VPC's CIDR range.
     section: SAP on AWS High Availability Setup
     words: multiple Availability Zones within an AWS Region
     stance: allowed

@@ -5,7 +5,9 @@ applies: {all: [{cluster.service: mscs}, {some: {nodes: {nodes.cloud: aws}}}]}
 clauses:
   - id: aws-sql-multi-attach.io2
     kind: statement
-    says: Windows failover clusters may share io2 volumes of EBS Multi-Attach with NVMe reservations, given the latest drivers.
+    says: >-
+      Windows failover clusters may share EBS Multi-Attach io2 volumes with NVMe reservations, provided that the latest drivers are
+      installed.
     section: Introduction
     words: implement shared storage to support Windows Server failover clusters
     stance: allowed

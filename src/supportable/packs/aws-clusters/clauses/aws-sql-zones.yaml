@@ -5,7 +5,7 @@ applies: {all: [{workload.product: sql-server, cluster.service: mscs}, {some: {n
 clauses:
   - id: aws-sql-zones.zones
     kind: statement
-    says: On EC2 SQL Server may replicate synchronously between availability zones, and asynchronously between regions.
+    says: On EC2, SQL Server may replicate synchronously between availability zones, and asynchronously between regions.
     section: Introduction
     words: synchronous replication between Availability Zones and asynchronous replication between Regions
     stance: allowed
@@ -17,7 +17,7 @@ clauses:
 
   - id: aws-sql-zones.datakeeper
     kind: statement
-    says: With SIOS DataKeeper a failover cluster instance may span zones and regions of AWS; on FSx for Windows it cannot span regions.
+    says: With SIOS DataKeeper, a failover cluster instance may span AWS zones and regions; on FSx for Windows, it cannot span regions.
     section: Introduction
     words: it does not support adding cluster nodes in different Regions
     asked:

@@ -5,7 +5,7 @@ applies: {some: {nodes: {nodes.cloud: aws}}}
 clauses:
   - id: ebs-multi-attach.limits
     kind: statement
-    says: EBS Multi-Attach shares an io1 or io2 volume among up to 16 Nitro instances of one availability zone; it cannot be a boot volume.
+    says: EBS Multi-Attach shares an io1 or io2 volume among up to 16 Nitro instances in one availability zone; it cannot be a boot volume.
     section: Considerations and limitations
     words: multiple instances that are in the same Availability Zone
     asked:
@@ -16,7 +16,7 @@ clauses:
 
   - id: ebs-multi-attach.file-systems
     kind: statement
-    says: XFS and ext4 are not safe where several instances use a Multi-Attach volume at once; a cluster file system is.
+    says: XFS and ext4 are not safe if several instances use a Multi-Attach volume at the same time; a cluster file system is safe.
     section: Considerations and limitations
     words: not designed to be accessed simultaneously by multiple servers
     asked:
@@ -36,7 +36,9 @@ clauses:
     caps: not-possible
     failed: An EBS volume is shared across availability zones.
     fix: Keep the nodes in one zone, or use FSx.
-    why: The sentence that limits the number of instances also limits them to one zone. More nodes than two may share a volume in each zone, and replicate between them.
+    why: >-
+      The sentence that limits the number of instances also limits them to one zone. A cluster with more than two nodes may share a volume
+      in each zone and replicate between the zones.
     asked:
       - EBS Multi-Attach cross-AZ
       - Can EC2 instances in different availability zones share an EBS volume?
@@ -65,7 +67,7 @@ clauses:
     caps: not-possible
     failed: More than 16 instances share an EBS volume.
     fix: Use at most 16 instances.
-    why: The guide gives the number.
+    why: The guide states this limit.
     asked:
       - EBS Multi-Attach maximum attachments
       - Can more than 16 EC2 instances use the same EBS volume?

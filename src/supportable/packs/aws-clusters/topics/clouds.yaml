@@ -29,8 +29,8 @@ parts:
         fix: Keep the nodes in one zone, or use FSx.
         examples:
           fails: [{uses: {availability-zones: true}}, {uses: {several-regions: true}}]
-      - {uses: ebs-without-multi-attach, caps: not-possible, failed: This type of volume has no Multi-Attach., fix: Use io2.}
-      - {uses: multi-attach-boot-volume, caps: not-possible, failed: A boot volume cannot have Multi-Attach., fix: Share a data volume.}
+      - {uses: ebs-without-multi-attach, caps: not-possible, failed: This volume type does not support Multi-Attach., fix: Use io2.}
+      - {uses: multi-attach-boot-volume, caps: not-possible, failed: A boot volume cannot use Multi-Attach., fix: Share a data volume.}
   - of: ebs-multi-attach.file-systems
     example: {nodes: [{cloud: aws}]}
     rules:
@@ -48,7 +48,7 @@ parts:
         - {cluster: {service: mscs}, nodes: [{cloud: openstack}]}
     rules:
       - {uses: multi-attach-volumes, provided: the volumes are io2 and all nodes are in one zone}
-      - {uses: ebs-io1, caps: not-as-described, failed: "Windows clusters need NVMe reservations, which AWS names for io2 volumes only.", fix: Use io2.}
+      - {uses: ebs-io1, caps: not-as-described, failed: "Windows clusters need NVMe reservations, which AWS documents only for io2 volumes.", fix: Use io2.}
   - of: aws-sql-multi-attach.ontap
     example: {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{cloud: aws}]}
     examples:
@@ -70,7 +70,7 @@ parts:
         - {workload: {product: sql-server}, cluster: {service: mscs}, nodes: [{cloud: openstack}]}
     rules:
       - {uses: availability-zones}
-      - {uses: several-regions, applies: {any: [{workload.topology: availability-group}, {uses: datakeeper}]}, provided: regions replicate asynchronously,
+      - {uses: several-regions, applies: {any: [{workload.topology: availability-group}, {uses: datakeeper}]}, provided: replication between regions is asynchronous,
          examples: {holds: [{uses: {datakeeper: true}}, {workload: {topology: availability-group}}]}}
   - of: aws-sql-zones.datakeeper
     example: {workload: {product: sql-server}, cluster: {service: mscs}, nodes: [{cloud: aws}]}

@@ -18,7 +18,7 @@ choices:
   - field: cluster.fencing_enabled
     options:
       - {text: "on, and every node can be fenced", facts: {cluster.fencing_enabled: true, cluster.fencing_devices: 1, nodes.fencing_device: true}}
-      - {text: "on, but there is no fence device", facts: {cluster.fencing_enabled: true, cluster.fencing_devices: 0}}
+      - {text: "on, but there is no fencing device", facts: {cluster.fencing_enabled: true, cluster.fencing_devices: 0}}
       - {text: "off", facts: {cluster.fencing_enabled: false}}
     rank: 10
 

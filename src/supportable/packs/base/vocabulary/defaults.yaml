@@ -20,7 +20,7 @@ defaults:
     assume: {nodes.virtual: false}
     question: Are the machines physical or virtual, and on which hypervisor or in which cloud?
     if_so: the machines are physical
-    why: A question about two products rarely mentions the machines. Most current clusters are virtual, so this is asked first.
+    why: A question about two products rarely mentions the machines. Most current clusters are virtual, so this question comes first.
     source: our estimate
     rank: 10
 
@@ -49,7 +49,8 @@ defaults:
     assume: {nodes.os.service_pack: as-required}
     question: Which service pack of the operating system is installed?
     if_so: the operating system's updates are current
-    why: A release without an update level usually means a current one. Old updates are common on real machines, so this is asked.
+    why: >-
+      A release without an update level usually means a current one. Old updates are common on real machines, so you are asked about them.
     source: our estimate
     rank: 90
 
@@ -57,7 +58,8 @@ defaults:
     assume: {nodes.os.minor_release: as-required}
     question: Which minor release of the operating system is installed?
     if_so: the operating system's updates are current
-    why: A release without an update level usually means a current one. Old updates are common on real machines, so this is asked.
+    why: >-
+      A release without an update level usually means a current one. Old updates are common on real machines, so you are asked about them.
     source: our estimate
     rank: 90
 
@@ -65,7 +67,8 @@ defaults:
     assume: {workload.service_pack: as-required}
     question: Which service pack of the application is installed?
     if_so: the application's updates are current
-    why: A release without an update level usually means a current one. Old updates are common on real machines, so this is asked.
+    why: >-
+      A release without an update level usually means a current one. Old updates are common on real machines, so you are asked about them.
     source: our estimate
     rank: 90
 
@@ -73,7 +76,8 @@ defaults:
     assume: {workload.cumulative_update: as-required}
     question: Which cumulative update of the application is installed?
     if_so: the application's updates are current
-    why: A release without an update level usually means a current one. Old updates are common on real machines, so this is asked.
+    why: >-
+      A release without an update level usually means a current one. Old updates are common on real machines, so you are asked about them.
     source: our estimate
     rank: 90
 
@@ -81,21 +85,22 @@ defaults:
     assume: {workload.update_rollup: as-required}
     question: Which update rollup of the application is installed?
     if_so: the application's updates are current
-    why: A release without an update level usually means a current one. Old updates are common on real machines, so this is asked.
+    why: >-
+      A release without an update level usually means a current one. Old updates are common on real machines, so you are asked about them.
     source: our estimate
     rank: 90
 
   - says: a build of the application that is not known to be current
     builds: [workload.version, workload.build, nodes.workload_build]
     ask_for: [workload.service_pack, workload.cumulative_update, workload.update_rollup]
-    why: A stated build is taken as given, and may be old.
+    why: A stated build is used as is, and may be outdated.
     source: our estimate
     rank: 90
 
   - says: a build of the operating system that is not known to be current
     builds: [nodes.os.build, nodes.corosync_version, nodes.qdevice_version, nodes.cman_version]
     ask_for: [nodes.os.service_pack, nodes.os.minor_release]
-    why: A stated build is taken as given, and may be old. These packages come with operating system updates.
+    why: A stated build is used as is, and may be outdated. These packages come with operating system updates.
     source: our estimate
     rank: 90
 
@@ -126,7 +131,9 @@ defaults:
     assume: {cluster.shared_storage: none}
     question: Do the virtual machines share disks, and how?
     if_so: the virtual machines share no disks
-    why: Pacemaker clusters in virtual machines mostly replicate in the application or by DRBD. Only a few ways of sharing disks are supported.
+    why: >-
+      Pacemaker clusters in virtual machines usually replicate data in the application or with DRBD. Only a few ways of sharing disks are
+      supported.
     source: our estimate
     rank: 150
 
@@ -147,21 +154,21 @@ defaults:
   - says: SBD is in use
     when: {cluster.service: pacemaker, cluster.sbd_devices: {present: true}}
     assume: {cluster.sbd: [true, false]}
-    why: If its disks or watchdog are described, it is in use.
+    why: If SBD disks or an SBD watchdog are described, SBD is in use.
     source: our estimate
     rank: 230
 
   - says: SBD is in use
     when: {cluster.service: pacemaker, cluster.sbd_disk_plain: {present: true}}
     assume: {cluster.sbd: [true, false]}
-    why: If its disks or watchdog are described, it is in use.
+    why: If SBD disks or an SBD watchdog are described, SBD is in use.
     source: our estimate
     rank: 230
 
   - says: SBD is in use
     when: {cluster.service: pacemaker, cluster.watchdog_fencing: true}
     assume: {cluster.sbd: [true, false]}
-    why: If its disks or watchdog are described, it is in use.
+    why: If SBD disks or an SBD watchdog are described, SBD is in use.
     source: our estimate
     rank: 230
 
@@ -176,14 +183,14 @@ defaults:
   - says: a quorum server outside the cluster
     when: {cluster.service: pacemaker, cluster.witness.is_member: {present: true}}
     assume: {cluster.witness.is_member: false}
-    why: On a node its vote is lost with that node.
+    why: On a cluster node, its vote would be lost if that node failed.
     source: SLE HA 15, Administration Guide, QDevice and QNetd
     rank: 250
 
   - says: a quorum server outside the cluster
     when: {cluster.service: pacemaker, cluster.quorum_devices: 1}
     assume: {cluster.witness.is_member: false}
-    why: On a node its vote is lost with that node.
+    why: On a cluster node, its vote would be lost if that node failed.
     source: SLE HA 15, Administration Guide, QDevice and QNetd
     rank: 250
 
@@ -251,8 +258,10 @@ defaults:
     assume: {nodes.fencing_device: true, cluster.fencing_devices: 1}
     question: Does every node have a fencing device?
     if_so: every node can be fenced
-    why: Without a device Pacemaker starts no resource while fencing is on. Nodes that were added later often lack one, so it is asked.
-    source: message of crm_verify; our estimate
+    why: >-
+      Without a fencing device, Pacemaker starts no resources while fencing is enabled. Nodes that were added later often lack one, so you
+      are asked to confirm this.
+    source: crm_verify message; our estimate
     rank: 340
 
   - says: fencing is enabled and every node can be fenced
@@ -260,14 +269,16 @@ defaults:
     assume: {cluster.fencing_enabled: true, cluster.fencing_devices: 1, nodes.fencing_device: true}
     question: Is fencing (STONITH) enabled, and can every node be fenced?
     if_so: fencing is enabled
-    why: Enabled by default, and without a device Pacemaker then starts no resource ("Resource start-up disabled since no STONITH resources have been defined"). Many users disable it and so lose all support, so this is asked.
-    source: product default (pacemaker-schedulerd(7), stonith-enabled); message of crm_verify
+    why: >-
+      Enabled by default, and without a device Pacemaker then starts no resource ("Resource start-up disabled since no STONITH resources
+      have been defined"). Many users disable it and so lose all support, so you are asked to confirm this.
+    source: product default (pacemaker-schedulerd(7), stonith-enabled); crm_verify message
     rank: 340
 
   - says: nodes that are not seen at startup are fenced
     when: {cluster.service: pacemaker}
     assume: {cluster.startup_fencing: true}
-    why: Enabled by default; without it a cluster may start twice.
+    why: Enabled by default; without it, the cluster may start twice.
     source: product default (pacemaker-schedulerd(7), startup-fencing)
     rank: 340
 
@@ -292,8 +303,10 @@ defaults:
       nodes.qdevice_version: as-required
       nodes.cman_version: as-required
       nodes.cluster_stack_version: as-required
-    why: The vendors' limits are far from the defaults (token 300 s, 8 links), and the packages come with the release. A second network path is estimated, not a default.
-    source: product defaults; links by our estimate
+    why: >-
+      The vendors' limits are far from the defaults (token 300 s, 8 links), and the packages come with the release. The second network path
+      is our estimate, not a default.
+    source: product defaults; the number of links is our estimate
     rank: 370
 
   - says: no quorum device, SBD or GFS2 unless stated
@@ -315,7 +328,7 @@ defaults:
     assume: {cluster.sbd_devices: [1, 2, 3]}
     question: Does SBD use a shared disk, or only the watchdog?
     if_so: SBD uses a shared disk
-    why: The guides start with a disk; without one, two nodes need a quorum device, so it is asked.
+    why: The guides start with a disk; without one, two nodes need a quorum device, so you are asked to confirm this.
     source: our estimate
     rank: 370
 
@@ -329,7 +342,7 @@ defaults:
   - says: local network latency
     when: {cluster.resilient_storage: true, cluster.geographically_dispersed: false}
     assume: {cluster.round_trip_ms: as-required}
-    why: Within one site a message takes less than a millisecond.
+    why: Latency within one site is less than a millisecond.
     source: our estimate
     rank: 430
 

@@ -3,7 +3,8 @@
 derived:
   - when: {workload.release: {family: mysql}}
     then: {workload.product: mysql}
-    why: the release is one of it
+    why: the release belongs to this product
+    formerly: the release is one of it
     usual: true
     rank: 90
 
@@ -29,13 +30,15 @@ derived:
 
   - when: {nodes.host_migration_supported: false}
     then: {nodes.live_migration: true}
-    why: only moved machines have it
+    why: host migration support applies only to machines that are migrated
+    formerly: only moved machines have it
     usual: true
     rank: 180
 
   - when: {nodes.live_migration: true}
     then: {nodes.virtual: true}
-    why: only a virtual machine is migrated live
+    why: only a virtual machine can be live-migrated
+    formerly: only a virtual machine is migrated live
     rank: 180
 
   - when: {nodes.virtual: false}
@@ -46,12 +49,14 @@ derived:
 
   - when: {nodes.virtual: false}
     then: {nodes.cloud: none}
-    why: a physical machine is no instance of a cloud
+    why: a physical machine is not a cloud instance
+    formerly: a physical machine is no instance of a cloud
     rank: 180
 
   - when: {nodes.virtual: false}
     then: {nodes.live_migration: false}
-    why: a physical machine is not migrated live
+    why: a physical machine cannot be live-migrated
+    formerly: a physical machine is not migrated live
     rank: 180
 
   - when: {nodes.virtual: false}
@@ -61,45 +66,52 @@ derived:
 
   - when: {cluster.sbd_disk_plain: false}
     then: {cluster.sbd_devices: 1}
-    why: who describes a disk of SBD has one
+    why: an SBD disk is described
+    formerly: who describes a disk of SBD has one
     usual: true
     rank: 290
 
   - when:
       all: [{some: {nodes: {nodes.fencing_device: true}}}, {some: {nodes: {nodes.fencing_device: false}}}, {cluster.watchdog_fencing: true}]
     then: {cluster.sbd: true}
-    why: who describes a part of SBD uses it
+    why: an SBD component is described
+    formerly: who describes a part of SBD uses it
     usual: true
     rank: 290
 
   - when:
       all: [{some: {nodes: {nodes.fencing_device: true}}}, {some: {nodes: {nodes.fencing_device: false}}}, {cluster.sbd_devices: {present: true}}]
     then: {cluster.sbd: true}
-    why: who describes a part of SBD uses it
+    why: an SBD component is described
+    formerly: who describes a part of SBD uses it
     usual: true
     rank: 290
 
   - when: {all: [{some: {nodes: {nodes.fencing_device: true}}}, {some: {nodes: {nodes.fencing_device: false}}}]}
     then: {cluster.sbd: false}
-    why: who fences some nodes by a device and names no SBD has none
+    why: some nodes have a fencing device and SBD is not mentioned
+    formerly: who fences some nodes by a device and names no SBD has none
     usual: true
     rank: 290
 
   - when: {cluster.sbd: false}
     then: {cluster.watchdog_fencing: false}
-    why: only SBD fences by the watchdog
+    why: only SBD uses the watchdog for fencing
+    formerly: only SBD fences by the watchdog
     rank: 290
 
   # Only usual: very old releases of both hypervisors are not in the programme.
   - when: {nodes.hypervisor: [vmware, hyper-v]}
     then: {nodes.hypervisor_validated: true}
-    why: both are in the programme
+    why: both hypervisors are in the Server Virtualization Validation Program
+    formerly: both are in the programme
     usual: true
     rank: 320
 
   - when: {nodes.hypervisor: [kvm, nutanix-ahv, proxmox-ve, xcp-ng], nodes.live_migration: true}
     then: {nodes.cloud: none}
-    why: who migrates machines live and names no cloud runs the hosts
+    why: live migration is used and no cloud is named
+    formerly: who migrates machines live and names no cloud runs the hosts
     usual: true
     rank: 350
 

@@ -71,8 +71,8 @@ fields:
     values: []
   workload.extended_support:
     kind: name
-    meaning: the extended support that was bought (or is included) for the product; `none` if there is none
-    question: Did you buy extended support for the product?
+    meaning: the extended support that was purchased (or is included) for the product; `none` if there is none
+    question: Have you purchased extended support for the product?
     collect: ask the customer or the licence purchaser
     values: []
   workload.service_pack:
@@ -109,8 +109,8 @@ fields:
   workload.topology:
     kind: name
     meaning: how the product is made highly available
-    label: kind of high availability
-    keys: [topology, high availability, HA, availability, architecture, Topologie, Hochverfügbarkeit, cluster type, mode]
+    label: high availability type
+    keys: [topology, high availability, HA, availability, architecture, Topologie, Hochverfügbarkeit, cluster type, mode, kind of high availability]
     question: How is the product made highly available?
     collect:
       - how: "Exchange Management Shell: `Get-MailboxServer | Export-Clixml`, or msExchClusterStorageType"
@@ -148,8 +148,8 @@ fields:
   workload.file_system:
     kind: name
     meaning: the file system that holds the database files
-    label: file system of the databases
-    keys: [database file system, Dateisystem]
+    label: database file system
+    keys: [Dateisystem, file system of the databases]
     collect: "`findmnt -T DIRECTORY`, or the properties of the volume"
     values:
       - {id: ntfs, name: NTFS}
@@ -183,8 +183,8 @@ fields:
   cluster.version:
     kind: version
     meaning: the version of the cluster service
-    label: version of the cluster service
-    keys: [cluster version, release]
+    label: cluster service version
+    keys: [cluster version, release, version of the cluster service]
     collect:
       - the cluster product's own version command
       - {how: "with Patroni, `patronictl version`", when: {cluster.service: patroni}}
@@ -192,8 +192,8 @@ fields:
   cluster.name:
     kind: text
     meaning: the cluster's name
-    label: name of the cluster
-    keys: [Clustername]
+    label: cluster name
+    keys: [Clustername, name of the cluster]
     collect: the cluster's configuration file
   cluster.configuration_includes:
     kind: text
@@ -251,14 +251,16 @@ fields:
         when: {any: [{cluster.service: red-hat-cluster-suite}, {cluster.stack: cman}]}
     names:
       "true":
-        name: fencing on
-        full_name: fencing is on
-        aliases: [fencing enabled, fencing active, fencing configured, STONITH enabled, STONITH on, STONITH active, with fencing,
+        name: fencing enabled
+        full_name: fencing is enabled
+        formerly: fencing is on
+        aliases: [fencing on, fencing active, fencing configured, STONITH enabled, STONITH on, STONITH active, with fencing,
           with STONITH, mit Fencing, Fencing aktiv, Fencing aktiviert, mit STONITH]
       "false":
-        name: fencing off
-        full_name: fencing is off
-        aliases: [fencing disabled, no fencing, without fencing, no STONITH, without STONITH, STONITH disabled, STONITH off, not fenced,
+        name: fencing disabled
+        full_name: fencing is disabled
+        formerly: fencing is off
+        aliases: [fencing off, no fencing, without fencing, no STONITH, without STONITH, STONITH disabled, STONITH off, not fenced,
           ohne Fencing, ohne STONITH, kein Fencing, kein STONITH, Fencing deaktiviert, Fencing aus, fencing switched off,
           STONITH switched off, STONITH deaktiviert]
     defaulted: true
@@ -273,8 +275,8 @@ fields:
     feature: true
   cluster.nodes_share_host:
     kind: boolean
-    meaning: whether two nodes may run on the same hypervisor host
-    question: May two nodes run on the same host?
+    meaning: whether two nodes can run on the same hypervisor host
+    question: Can two nodes run on the same host?
     collect: the hosts of the virtual machines, and the anti-affinity rules
   cluster.fencing_devices:
     kind: integer
@@ -319,7 +321,7 @@ fields:
       read_by: pacemaker-cib
   cluster.no_quorum_policy:
     kind: name
-    meaning: what the cluster does without quorum
+    meaning: what the cluster does when it loses quorum
     label: no-quorum policy
     keys: [no-quorum-policy]
     question: What does the cluster do when it loses quorum?
@@ -408,7 +410,7 @@ fields:
     collect: {how: "`/etc/corosync/corosync.conf`", platform: linux, read_by: corosync-conf}
   cluster.expected_votes:
     kind: integer
-    meaning: the votes corosync expects
+    meaning: the number of votes that corosync expects
     collect: {how: "`/etc/corosync/corosync.conf`", platform: linux, read_by: corosync-conf}
   cluster.quorum_devices:
     kind: integer
@@ -443,8 +445,8 @@ fields:
   hardware.model:
     kind: text
     meaning: the model of the machines
-    label: model of the hardware
-    keys: [Modell, server model]
+    label: hardware model
+    keys: [Modell, server model, model of the hardware]
     collect: {how: "`Get-CimInstance Win32_ComputerSystem | Export-Clixml`", platform: windows}
   nodes.os.release:
     kind: name
@@ -459,15 +461,15 @@ fields:
   nodes.os.edition:
     kind: name
     meaning: the operating system edition
-    label: edition of the operating system
-    keys: [OS edition, Edition]
+    label: operating system edition
+    keys: [OS edition, Edition, edition of the operating system]
     question: Which edition of the operating system is it?
     collect: {how: "`Get-CimInstance Win32_OperatingSystem | Export-Clixml` (OperatingSystemSKU, OSProductSuite)", platform: windows}
     values: []
   nodes.os.extended_support:
     kind: name
-    meaning: the extended support that was bought (or is included) for the operating system; `none` if there is none
-    question: Did you buy extended support for the operating system?
+    meaning: the extended support that was purchased (or is included) for the operating system; `none` if there is none
+    question: Have you purchased extended support for the operating system?
     collect:
       - ask the customer
       - how: "`subscription-manager repos --list-enabled`, `SUSEConnect --status`, `pro status`"
@@ -484,8 +486,8 @@ fields:
   nodes.os.service_pack:
     kind: integer
     meaning: the operating system's service pack; for SLES 16, the minor release; `none` is 0
-    label: service pack of the operating system
-    keys: [SP, Service Pack, OS service pack]
+    label: operating system service pack
+    keys: [SP, Service Pack, OS service pack, service pack of the operating system]
     question: Which service pack of the operating system do the nodes have?
     collect:
       - {how: "`Get-CimInstance Win32_OperatingSystem` (ServicePackMajorVersion)", platform: windows}
@@ -515,7 +517,7 @@ fields:
     meaning: the domain the machine belongs to
     label: domain
     keys: [AD domain, Windows domain, Domäne, domain name]
-    question: To which domain does each node belong?
+    question: Which domain does each node belong to?
     collect: {how: "`Get-CimInstance Win32_ComputerSystem` (Domain)", platform: windows}
   nodes.virtual:
     kind: boolean
@@ -577,13 +579,13 @@ fields:
       - {how: "Hyper-V: `Get-VM` (AutomaticStopAction)", platform: windows, when: {nodes.hypervisor: [hyper-v, azure-local]}}
   nodes.virtual_processors:
     kind: integer
-    meaning: the processors of the virtual machine
+    meaning: the number of processors of the virtual machine
     collect: {how: "`Get-CimInstance Win32_ComputerSystem` (NumberOfLogicalProcessors)", platform: windows}
   nodes.data_storage:
     kind: name
     meaning: the storage of the application's databases and logs, as the machine sees it
-    label: storage of the databases
-    keys: [storage, data disks, disks, Speicher]
+    label: database storage
+    keys: [storage, data disks, disks, Speicher, storage of the databases]
     question: On what kind of storage are the databases and logs?
     collect: ask the storage administrator
     values:
@@ -593,9 +595,13 @@ fields:
       - {id: iscsi, name: iSCSI}
       - {id: fibre-channel, name: Fibre Channel, aliases: [FC, FC SAN, SAN, Fiber Channel, Fibre Channel SAN]}
       - {id: pass-through, name: pass-through disks, aliases: [passthrough, pass-through disk]}
-      - {id: fixed-virtual-disk, name: virtual disks of fixed size, aliases: [thick, thick provisioned, fixed VHD, fixed VHDX, fixed size]}
+      - id: fixed-virtual-disk
+        name: fixed-size virtual disks
+        formerly: virtual disks of fixed size
+        aliases: [thick, thick provisioned, fixed VHD, fixed VHDX, fixed size]
       - id: dynamic-virtual-disk
-        name: virtual disks that grow
+        name: dynamically expanding virtual disks
+        formerly: virtual disks that grow
         aliases: [thin, thin provisioned, dynamic VHD, dynamic VHDX, dynamically expanding]
       - fixed-virtual-disk-on-smb-3
       - dynamic-virtual-disk-on-smb-3
@@ -609,8 +615,8 @@ fields:
   nodes.hypervisor_version:
     kind: version
     meaning: the hypervisor's version (7.0.3 for vSphere 7.0 Update 3, the year for Hyper-V)
-    label: version of the hypervisor
-    keys: [hypervisor release, vSphere version, ESXi version, host version]
+    label: hypervisor version
+    keys: [hypervisor release, vSphere version, ESXi version, host version, version of the hypervisor]
     question: Which version of the hypervisor is it?
     collect:
       - {how: "`vmware -l` on the host of the virtual machine", when: {nodes.hypervisor: vmware}}
@@ -629,8 +635,8 @@ fields:
         aliases: [on-premises, on-premise, on-prem, own data center, eigenes Rechenzentrum, no cloud, keine Cloud, ohne Cloud]
   nodes.live_migration:
     kind: boolean
-    meaning: whether the virtual machine may be migrated live while it is an active member
-    question: Are the virtual machines moved between hosts while they run (vMotion, live migration)?
+    meaning: whether the virtual machine may be live-migrated while it is an active member
+    question: Are the virtual machines moved between hosts while they are running (vMotion, live migration)?
     collect: "ask the virtualization administrator (for VMware: DRS and vMotion)"
   nodes.virtualisation_certified:
     kind: boolean
@@ -639,7 +645,7 @@ fields:
     collect: look it up in the application vendor's list of certified virtualization technologies
   nodes.guest_listed:
     kind: boolean
-    meaning: whether the operating system vendor lists this combination of guest system and hypervisor
+    meaning: whether the operating system vendor lists this combination of guest operating system and hypervisor
     question: Does the operating system vendor list this hypervisor for this release?
     collect: look up the combination in the operating system vendor's hardware compatibility list
   nodes.workload_build:
@@ -713,15 +719,15 @@ fields:
     collect: ask the customer
     values:
       - {id: support-provider, name: support provider, aliases: [Microsoft, support]}
-      - {id: cluster-vendor, name: maker of the cluster service, aliases: [cluster vendor, Clusterhersteller]}
-      - {id: hardware-vendor, name: maker of the hardware, aliases: [hardware vendor, Hardwarehersteller]}
-      - {id: storage-vendor, name: maker of the storage, aliases: [storage vendor, Speicherhersteller]}
-      - {id: hypervisor-vendor, name: maker of the hypervisor, aliases: [hypervisor vendor, virtualisation vendor]}
+      - {id: cluster-vendor, name: cluster service vendor, formerly: maker of the cluster service, aliases: [cluster vendor, Clusterhersteller]}
+      - {id: hardware-vendor, name: hardware vendor, formerly: maker of the hardware, aliases: [Hardwarehersteller]}
+      - {id: storage-vendor, name: storage vendor, formerly: maker of the storage, aliases: [Speicherhersteller]}
+      - {id: hypervisor-vendor, name: hypervisor vendor, formerly: maker of the hypervisor, aliases: [virtualisation vendor]}
   contracts.until:
     kind: date
     meaning: the end date of the contract
-    label: end of the contract
-    keys: [ends, end, end date, expires, expiry, valid until, bis, Ende, gültig bis, Laufzeitende]
+    label: contract end date
+    keys: [ends, end, end date, expires, expiry, valid until, bis, Ende, gültig bis, Laufzeitende, end of the contract]
     collect: ask the customer
   changes.change:
     kind: name
@@ -747,15 +753,15 @@ fields:
     kind: text
     meaning: the component's manufacturer, as reported by the manufacturer or the system
     question: Who is the manufacturer of the component?
-    collect: {how: "the component's own report: `Get-CimInstance`, `dmidecode`, `multipath -ll`, the array's console", platform: windows}
+    collect: {how: "as reported for the component by `Get-CimInstance`, `dmidecode`, `multipath -ll` or the array's console", platform: windows}
   components.model:
     kind: text
     meaning: the component's model, as reported by the manufacturer or the system
-    collect: the component's own report, as for its vendor
+    collect: the same sources as for its vendor
   components.firmware:
     kind: version
     meaning: the component's firmware version, or its own version if it is software
-    collect: the component's own report, as for its vendor
+    collect: the same sources as for its vendor
   components.driver:
     kind: version
     meaning: the version of the driver in use for the component
@@ -774,5 +780,5 @@ fields:
   third_party.maker:
     kind: text
     meaning: the vendor that makes and supports the third-party product
-    question: Who makes the third-party product?
+    question: Who is the vendor of the third-party product?
     collect: the list of installed programs or drivers of a node

@@ -3,8 +3,9 @@
 topics:
   # No rule allows this topic, so the answer is "not covered". The packs of such vendors imply it where they are silent.
   support-by-the-platform-maker:
-    name: support by the maker of the hypervisor or cluster software
-    question: "Does the maker of {nodes.hypervisor|cluster.service|the platform} support this?"
+    name: support from the hypervisor or cluster software vendor
+    formerly: support by the maker of the hypervisor or cluster software
+    question: Does the vendor of {nodes.hypervisor|cluster.service|the platform} support this?
 
 phrases:
   - say: ["as cluster (service|manager|software)", "(instead|in place) of ({cluster.service=mscs}|{cluster.service=pacemaker})"]
@@ -20,4 +21,4 @@ implied:
   # No list of these vendors was found.
   - near: ["((does|will|would|did) (citrix|veritas) [officially] (support|allow)|(supported by|(ok|okay|fine) (with|for|by)|according to) (citrix|veritas))"]
     uses: support-by-the-platform-maker
-    because: its maker is asked
+    because: the question is about its vendor

@@ -107,7 +107,7 @@ not_covered:
   - field: cluster.quorum_devices
     text: Is a quorum device supported here?
   - field: cluster.round_trip_ms
-    text: Is it supported with a round trip of {value} between the farthest nodes?
+    text: Is it supported with a round-trip latency of {value} between the farthest nodes?
   - field: workload.cluster_mode
     text: Is it supported to run the cluster {value}?
   - field: cluster.rolling_upgrade
@@ -126,7 +126,7 @@ not_covered:
     text: Is it supported without fencing?
   - field: nodes.listed_by_hypervisor_vendor
     value: false
-    text: Is it supported although the hypervisor vendor does not list this guest system?
+    text: Is it supported although the hypervisor vendor does not list this guest operating system?
   - field: nodes.guest_listed
     value: false
     text: Is it supported although the operating system vendor does not list this hypervisor?

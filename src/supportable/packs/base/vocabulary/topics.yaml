@@ -22,21 +22,21 @@ topics:
   nested-virtualisation: {name: nested virtualisation}
   containers: {name: containers}
   different-hardware: {name: nodes with different hardware}
-  different-patch-levels: {name: nodes with different updates}
+  different-patch-levels: {name: nodes with different patch levels, formerly: nodes with different updates}
   different-editions: {name: nodes with different editions}
   physical-and-virtual-nodes: {name: physical and virtual nodes in one cluster}
   availability-zones: {name: nodes in several availability zones}
-  several-regions: {name: nodes in several regions of a cloud}
+  several-regions: {name: nodes in several cloud regions, formerly: nodes in several regions of a cloud}
   renaming-nodes: {name: renaming a node}
   changing-domain: {name: moving to another domain}
-  memory-gb: {name: memory of a node in GB, kind: integer}
-  cores: {name: processor cores of a node, kind: integer}
-  volume-size-gb: {name: size of a volume in GB, kind: integer}
-  database-size-gb: {name: size of a database in GB, kind: integer}
+  memory-gb: {name: memory per node in GB, formerly: memory of a node in GB, kind: integer}
+  cores: {name: processor cores per node, formerly: processor cores of a node, kind: integer}
+  volume-size-gb: {name: volume size in GB, formerly: size of a volume in GB, kind: integer}
+  database-size-gb: {name: database size in GB, formerly: size of a database in GB, kind: integer}
   upgrade-from: {name: in-place upgrade from, like: workload.release}
   upgrade-from-service-pack: {name: service pack before the upgrade, kind: integer}
   upgrade-from-cumulative-update: {name: cumulative update before the upgrade, kind: integer}
   upgrade-from-edition: {name: edition before the upgrade, like: workload.edition}
   os-upgrade-from: {name: in-place upgrade of the operating system from, like: nodes.os.release}
   os-upgrade-from-service-pack: {name: service pack of the operating system before the upgrade, kind: integer}
-  beside-release: {name: running beside, like: workload.release}
+  beside-release: {name: running alongside, formerly: running beside, like: workload.release}

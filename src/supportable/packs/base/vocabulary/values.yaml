@@ -19,7 +19,7 @@ values:
       full_name: Enterprise Edition
       aliases: [Ent, EE, Enterprise CAL, Enterprise Core, Enterprise Edition Core-based Licensing]
   replication.mechanism:
-    - {id: third-party, name: another maker's replication, aliases: [third party, storage replication]}
+    - {id: third-party, name: third-party replication, formerly: another maker's replication, aliases: [third party, storage replication]}
   cluster.service:
     - id: veritas-cluster-server
       name: Veritas Cluster Server

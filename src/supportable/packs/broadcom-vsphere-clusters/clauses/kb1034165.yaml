@@ -6,13 +6,13 @@ applies: {all: [{cluster.service: {present: true, is_not: mscs}, cluster.shared_
 clauses:
   - id: kb1034165.cluster-aware
     kind: statement
-    says: Virtual machines may share a VMDK with the multi-writer flag where cluster-aware software keeps their writes consistent.
+    says: Virtual machines may share a VMDK with the multi-writer flag if cluster-aware software keeps their writes consistent.
     section: Details
     words: use this option to disable the protection for certain cluster-aware applications
     yields_to:
       - clause: kb326919.shared-storage
         rule: narrower-subject
-        why: The guide for RHEL High Availability does not list the flag; this article is about any software.
+        why: The guide for RHEL High Availability does not list the flag; this article applies to any software.
     stance: allowed
     asked:
       - multi-writer VMDK for Oracle RAC
@@ -28,7 +28,7 @@ clauses:
     level_words: Specifically supported virtual machine operations include
     requires: {not: {some: {nodes: {nodes.hypervisor: vmware, nodes.saved_state: true}}}}
     caps: not-supported
-    why: The article excepts it from the supported operations.
+    why: The article excludes it from the supported operations.
     failed: A node with multi-writer disks is suspended[ ({nodes})].
     fix: Shut the node down instead of suspending it.
     stance: not-allowed

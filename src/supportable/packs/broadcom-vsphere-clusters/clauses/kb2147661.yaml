@@ -11,7 +11,7 @@ applies:
 clauses:
   - id: kb2147661.versions
     kind: requirement
-    says: On vSphere 6.x each virtual machine runs a release of Windows Server that the table lists, on the listed version of vSphere.
+    says: On vSphere 6.x, each virtual machine runs a Windows Server release that is listed in the table, on the listed vSphere version.
     section: Table 1
     words: Table 1 shows supported versions of Windows OS and VMware vSphere
     requires: {every: {nodes: {any: [{nodes.hypervisor: {is_not: vmware}}, {in_matrix: kb2147661.versions}]}}}
@@ -64,14 +64,14 @@ clauses:
 
   - id: kb2147661.nodes
     kind: requirement
-    says: On vSphere 6.x a cluster whose nodes share disks has at most five nodes.
+    says: On vSphere 6.x, a cluster whose nodes share disks has at most five nodes.
     section: Table 1
     words: Maximum Number of WSFC Nodes with Shared Storage Supported by ESXi
     requires: {count: {nodes: {at_most: 5}}}
     caps: not-supported
     failed: The cluster has more nodes with shared disks than are listed for vSphere 6.x.
     fix: Remove nodes until the cluster is within the limit in Broadcom's guide (five).
-    why: Five is the most that the document calls supported.
+    why: Five is the maximum that the document describes as supported.
     asked:
       - MSCS node limit ESXi 6.7
       - Can I run six WSFC nodes with shared RDMs on vSphere 6.5?
@@ -110,7 +110,7 @@ clauses:
 
   - id: kb2147661.applications
     kind: statement
-    says: Any application on a supported pair of vSphere and Windows is supported; none needs a certification.
+    says: Any application is supported on a supported combination of vSphere and Windows; no application certification is needed.
     section: vSphere Version Support for WSFC
     words: VMware doesn't impose any limitation nor require a certification for applications
     stance: allowed

@@ -11,7 +11,8 @@ applies:
 clauses:
   - id: kb313230.versions
     kind: requirement
-    says: On vSphere 7.x each virtual machine runs a release of Windows Server that the table lists, on the listed minimum version of vSphere.
+    says: >-
+      On vSphere 7.x, each virtual machine runs a Windows Server release that is listed in the table, on the listed minimum vSphere version.
     section: Table 1
     words: "[Table 1 shows the supported versions]"
     requires: {every: {nodes: {any: [{nodes.hypervisor: {is_not: vmware}}, {nodes.listed_by_hypervisor_vendor: true}]}}}
@@ -45,7 +46,7 @@ clauses:
 
   - id: kb313230.different-hosts
     kind: recommendation
-    says: Keep the nodes on different hosts; nodes on one host are not recommended and never for production.
+    says: Keep the nodes on different hosts. Running them on one host is not recommended, and is never for production use.
     section: introduction
     words: The CIB solution should not be used for any production implementations
     requires: {cluster.nodes_share_host: false}

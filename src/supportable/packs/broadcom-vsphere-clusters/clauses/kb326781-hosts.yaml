@@ -5,7 +5,7 @@ applies: {all: [{cluster.service: [pacemaker, red-hat-cluster-suite]}, {some: {n
 clauses:
   - id: kb326781.eight-hosts
     kind: requirement
-    says: Multi-writer disks of vSAN are shared among at most eight hosts.
+    says: vSAN multi-writer disks are shared among at most eight hosts.
     section: Actions or Features; Limitations and Requirements
     words: The eight hosts limit applies to multi-writer mode shared virtual disks
     level_words: Supported for Red Hat Clustering/SUSE Linux Enterprise HA and limited to 8
@@ -14,7 +14,7 @@ clauses:
     caps: not-supported
     failed: More than eight hosts share vSAN multi-writer disks.
     fix: Use at most eight nodes.
-    why: Eight hosts are the maximum of the product in this mode.
+    why: Eight hosts is the product limit in this mode.
     asked:
       - vSAN multi-writer host limit
       - Can more than 8 ESXi hosts open the same multi-writer VMDK on vSAN?

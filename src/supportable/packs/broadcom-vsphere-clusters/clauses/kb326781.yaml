@@ -5,7 +5,9 @@ applies: {all: [{cluster.service: [pacemaker, red-hat-cluster-suite], cluster.sh
 clauses:
   - id: kb326781.multi-writer
     kind: requirement
-    says: On vSAN, Red Hat's and SUSE's clusters may share multi-writer disks among up to 8 hosts, without snapshots of these disks, suspending, cloning, Storage vMotion, Changed Block Tracking or extending them online.
+    says: >-
+      On vSAN, Red Hat and SUSE clusters may share multi-writer disks among up to 8 hosts, without snapshots of these disks, suspending,
+      cloning, Storage vMotion, Changed Block Tracking or extending them online.
     section: Actions or Features
     words: Suspend VM
     level_words: Unsupported

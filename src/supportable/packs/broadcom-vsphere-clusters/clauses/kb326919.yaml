@@ -6,14 +6,14 @@ applies: {all: [{cluster.service: pacemaker}, {some: {nodes: {nodes.hypervisor: 
 clauses:
   - id: kb326919.versions
     kind: requirement
-    says: Each virtual machine runs a release of RHEL that the table names, on the minimum version of vSphere or later.
+    says: Each virtual machine runs a RHEL release that is listed in the table, on the minimum vSphere version or later.
     section: Table 1
     words: Table 1 shows supported versions of Red Hat OS and VMware vSphere
     applies: {cluster.shared_storage: {present: true, is_not: in-guest-iscsi}}
     requires: {every: {nodes: {any: [{nodes.hypervisor: {is_not: vmware}}, {in_matrix: kb326919.versions}]}}}
     caps: not-supported
     failed: "This release of RHEL is not listed for clusters with shared disks on this vSphere release[: {nodes.os.release} on vSphere {nodes.hypervisor_version}]."
-    fix: Use RHEL 7.9, 8.2 or later or 9 on vSphere 7.0 Update 3 or later.
+    fix: Use RHEL 7.9, RHEL 8.2 or later, or RHEL 9, on vSphere 7.0 Update 3 or later.
     why: The table is the list of supported versions.
     asked:
       - RHEL HA guest version matrix for ESXi
@@ -63,7 +63,7 @@ clauses:
     caps: not-supported
     failed: More than five nodes share disks.
     fix: Reduce the cluster to five nodes, or do not use shared disks.
-    why: Five is the most that the document calls supported.
+    why: Five is the maximum that the document describes as supported.
     yields_to:
       - clause: kb326781.eight-hosts
         rule: narrower-subject
@@ -101,11 +101,11 @@ clauses:
     caps: not-supported
     failed: The shared disks are not raw device mappings in physical mode.
     fix: Present them as raw device mappings in physical compatibility mode, or as multi-writer disks on vSAN.
-    why: Table 2 gives the supported options and has this one alone.
+    why: Table 2 lists the supported options, and this is the only one.
     yields_to:
       - clause: kb433580.multi-writer
         rule: narrower-subject
-        why: vSAN has its own article, which names Red Hat's clusters as supported.
+        why: vSAN has its own article, which lists Red Hat clusters as supported.
     asked:
       - RHEL HA on vSphere, pRDM or VMDK?
       - Can a Pacemaker cluster on VMware use virtual mode RDMs?
@@ -131,7 +131,7 @@ clauses:
 
   - id: kb326919.in-guest-storage
     kind: statement
-    says: The tables are about disks that vSphere presents; they say nothing about storage that a guest reaches by its own initiator.
+    says: The tables cover disks that vSphere presents; they do not cover storage that a guest accesses through its own initiator.
     section: Storage Configuration
     words: The vSphere options for presenting shared storage to a VM
     applies: {cluster.shared_storage: in-guest-iscsi}
@@ -143,7 +143,7 @@ clauses:
 
   - id: kb326919.bus-sharing
     kind: requirement
-    says: The shared disk controller has physical bus sharing.
+    says: The shared disk controller uses physical bus sharing.
     section: Table 2
     words: SCSI bus sharing Physical
     level_words: Supported storage configuration options
@@ -152,7 +152,7 @@ clauses:
     caps: not-supported
     failed: The shared disk controller does not use physical bus sharing.
     fix: Set SCSI bus sharing to Physical for this controller in each virtual machine.
-    why: Table 2 gives the supported options and has this one alone.
+    why: Table 2 lists the supported options, and this is the only one.
     asked:
       - SCSI bus sharing setting for RHEL HA
       - Can bus sharing be none or virtual for Pacemaker VMs on vSphere?
@@ -184,7 +184,7 @@ clauses:
     caps: not-supported
     failed: The shared disk controller is not VMware Paravirtual.
     fix: Connect the shared disks to a controller of type VMware Paravirtual in each virtual machine.
-    why: Table 2 gives the supported options and has this one alone.
+    why: Table 2 lists the supported options, and this is the only one.
     asked:
       - PVSCSI for RHEL cluster disks
       - Can I use LSI Logic SAS for shared RDMs in a Red Hat cluster?
@@ -238,7 +238,7 @@ clauses:
 
   - id: kb326919.different-hosts
     kind: recommendation
-    says: Keep the nodes on different hosts; nodes on one host are not recommended and never for production.
+    says: Keep the nodes on different hosts. Running them on one host is not recommended, and is never for production use.
     section: introduction
     words: The CIB solution should not be used for any production deployments
     requires: {cluster.nodes_share_host: false}
@@ -282,7 +282,7 @@ clauses:
 
   - id: kb326919.applications
     kind: statement
-    says: Any application on a supported pair of vSphere and RHEL is supported; none needs a certification.
+    says: Any application is supported on a supported combination of vSphere and RHEL; no application certification is needed.
     section: vSphere Version Support for RHEL High Availability Cluster
     words: VMware doesn't impose any limitation nor require a certification for applications
     stance: allowed

@@ -5,12 +5,12 @@ applies: {all: [{cluster.service: [pacemaker, red-hat-cluster-suite], cluster.sh
 clauses:
   - id: kb433580.multi-writer
     kind: requirement
-    says: Red Hat's and SUSE's clusters may share vSAN disks, in multi-writer mode only.
+    says: Red Hat and SUSE clusters may share vSAN disks, in multi-writer mode only.
     section: Multi-Writer Mode
     words: supported on vSAN only when configured using Multi-Writer mode
     requires: {cluster.scsi_bus_sharing: none}
     caps: not-supported
-    why: The article keeps bus sharing with SCSI-3 reservations on vSAN for Windows clusters.
+    why: The article reserves bus sharing with SCSI-3 reservations on vSAN for Windows clusters.
     failed: The Linux cluster shares vSAN disks through SCSI bus sharing.
     fix: Disable bus sharing, and set the shared disks to multi-writer mode.
     stance: required

@@ -3,7 +3,7 @@ document: mscs-setup-6
 clauses:
   - id: mscs-setup-6.in-guest-iscsi
     kind: statement
-    says: On vSphere 6.x an iSCSI initiator in the guest needs no qualification.
+    says: On vSphere 6.x, an in-guest iSCSI initiator needs no qualification.
     section: FCoE Support for MSCS
     words: No qualification is needed for SWiSCSI and FCoE initiators in a guest
     applies: {all: [{cluster.service: mscs, cluster.shared_storage: in-guest-iscsi}, {some: {nodes: {nodes.hypervisor: vmware, nodes.hypervisor_version: {at_least: "6.0", below: "7.0"}}}}]}
@@ -16,16 +16,16 @@ clauses:
 
   - id: mscs-setup-6.no-overcommitment
     kind: requirement
-    says: On vSphere 6.5 and 6.7 the hosts do not overcommit the memory of the nodes.
+    says: On vSphere 6.5 and 6.7, the hosts do not overcommit the memory of the nodes.
     section: vSphere MSCS Setup Limitations
     words: ESXi hosts that use memory overcommitment are not suitable
     level_words: "[listed among the functions that are not supported]"
     applies: {all: [{cluster.service: mscs, cluster.shared_storage: {present: true}}, {some: {nodes: {nodes.hypervisor: vmware, nodes.hypervisor_version: {at_least: "6.5", below: "7.0"}}}}]}
     requires: {not: {some: {nodes: {nodes.virtual: true, nodes.dynamic_memory: true}}}}
     caps: not-supported
-    failed: The hosts may overcommit the memory of the nodes.
+    failed: The hosts can overcommit the memory of the nodes.
     fix: Reserve all memory of the nodes.
-    why: The guide lists it under what is not supported; that of 6.5 was read in its Korean edition.
+    why: The guide lists it as not supported; the 6.5 guide was read in its Korean edition.
     asked:
       - memory overcommit with MSCS on ESXi 6.5
       - Can I oversubscribe RAM on vSphere 6.7 hosts running WSFC VMs?

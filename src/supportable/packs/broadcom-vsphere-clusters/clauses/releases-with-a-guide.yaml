@@ -17,7 +17,7 @@ clauses:
     caps: not-listed
     failed: "Broadcom has no guide for clusters with shared disks on vSphere {nodes.hypervisor_version}."
     fix: Look for a newer article, or ask Broadcom.
-    why: The guides for Windows Server (one a release) and for RHEL that were read are for vSphere 6 to 8.
+    why: The guides that were read, for Windows Server (one per release) and for RHEL, cover vSphere 6 to 8.
     asked:
       - WSFC shared disk guide for vSphere 9
       - Does Broadcom document shared disk clustering for my ESXi version?

@@ -5,7 +5,7 @@ applies: {all: [{cluster.service: {present: true}}, {some: {nodes: {nodes.hyperv
 clauses:
   - id: snapshot-limitations.shared-disks
     kind: requirement
-    says: No snapshots are taken of nodes that share disks by SCSI bus sharing or by iSCSI in the guest, not even for backups.
+    says: No snapshots are taken of nodes that share disks through SCSI bus sharing or in-guest iSCSI, not even for backups.
     section: "[list of limitations]"
     words: VMware does not support snapshots of virtual machines configured for bus sharing
     applies:
@@ -14,7 +14,9 @@ clauses:
         - {cluster.service: mscs, cluster.shared_storage: [rdm-virtual, vmdk-clustered, vvol, vsan]}
     requires: {not: {some: {nodes: {nodes.virtual: true, nodes.virtual_machine_snapshots: true}}}}
     caps: not-supported
-    why: The page uses these words, and says the same about physical RDMs and of iSCSI in any guest. Disks that vSphere shares between the nodes of a Windows cluster are on a shared bus.
+    why: >-
+      The page uses these words, and says the same about physical RDMs and about iSCSI in any guest. Disks that vSphere shares between the
+      nodes of a Windows cluster are on a shared bus.
     failed: Snapshots are taken of nodes that share disks.
     fix: Back up the data from within the nodes.
     asked:

@@ -17,11 +17,13 @@ clauses:
     caps: helps-to-analyse
     failed: VMware does not list this cluster software in any guide, and helps only with problem analysis.
     fix: Look up the product in VMware's compatibility guides, and keep a support contract with its vendor.
-    why: What is not listed gets help in problem analysis and no more; the text does not call it unsupported.
+    why: For unlisted software, VMware only helps with problem analysis; the text does not call it unsupported.
     yields_to:
       - clause: third-party-policy-latest.certified
         rule: supersedes
-        why: The texts carry no date; the other two copies agree against the early one, so the early one is assumed to be superseded.
+        why: >-
+          The texts are undated. The other two copies agree with each other and differ from the early one, so the early one is assumed to be
+          superseded.
     stance: limited
     asked:
       - unlisted clustering software on VMware
@@ -54,13 +56,15 @@ clauses:
     act: request-removal
     act_aliases: [request-removal-of-third-party-product]
     when: [cause-being-determined, reasonable-basis]
-    says: may request that the other vendor's product be removed to isolate the issue, only with reason to believe that the issue is related to it
+    says: >-
+      may request that the other vendor's product be removed to isolate the issue, but only if it has reason to believe that the issue is
+      related to it
     section: "[the only section]"
     words: This will only be done where we have reason to believe
     yields_to:
       - clause: third-party-policy-later.removal
         rule: supersedes
-        why: The later copies keep the right to request removal and have lost the limit "only with reason to believe".
+        why: The later copies keep the right to request removal but drop the condition "only with reason to believe".
     asked:
       - VMware asks to uninstall third-party software, early policy
       - Did VMware need grounds to suspect a product before asking for its removal?
@@ -83,11 +87,11 @@ clauses:
     says: reaches out to the other vendor through TSANet or a cooperative agreement when it cannot identify the root cause or reasonably suspects the other product
     section: "[the only section]"
     words: we will reach out to third party vendors
-    why: The text says "will"; the language has no weaker word for a plain promise.
+    why: The text says "will"; the policy language has no weaker term for a simple commitment.
     yields_to:
       - clause: third-party-policy-later.reach-out
         rule: supersedes
-        why: The later copies tie TSANet to supported configurations.
+        why: The later copies limit TSANet to supported configurations.
       - clause: third-party-policy-latest.reach-out
         rule: supersedes
         why: The latest copy seen requires a certified configuration and a reasonable suspicion.
@@ -111,7 +115,9 @@ clauses:
     modality: may
     act: suggest-request-to-other-vendor
     when: [incompatibility-believed]
-    says: suggests that the customer open a request with the other vendor when the root cause is believed to be there and no cooperative relationship exists
+    says: >-
+      suggests that the customer open a request with the other vendor when the root cause is believed to be in that vendor's product and no
+      cooperative relationship exists
     section: "[the only section]"
     words: we will suggest the customer open a support request
     yields_to:

@@ -41,11 +41,13 @@ clauses:
     says: reaches out to the other vendor when it cannot identify the root cause or reasonably suspects the other product; through TSANet only for supported configurations
     section: "[the only section]"
     words: GSS will reach out to third-party vendors
-    why: The text says "will"; the language has no weaker word for a plain promise.
+    why: The text says "will"; the policy language has no weaker term for a simple commitment.
     yields_to:
       - clause: third-party-policy-latest.reach-out
         rule: supersedes
-        why: The latest copy seen no longer names the case that the root cause is not identified, and asks for a certified configuration; otherwise the customer turns to the other vendor.
+        why: >-
+          The latest copy seen no longer mentions the case in which the root cause is not identified, and requires a certified
+          configuration; otherwise the customer contacts the other vendor.
     asked:
       - TSANet only for supported VMware configurations
       - Will VMware engage the other vendor if our setup is unsupported?
@@ -66,7 +68,9 @@ clauses:
     modality: must
     act: engage-vendor
     when: [incompatibility-believed]
-    says: must open a request with the other vendor when the root cause is believed to be in a product for whose vendor there is no cooperative relationship
+    says: >-
+      must open a request with the other vendor when the root cause is believed to be in that vendor's product and no cooperative
+      relationship exists
     section: "[the only section]"
     words: GSS will require the customer to open a support request
     asked:
@@ -89,7 +93,7 @@ clauses:
     modality: must
     act: engage-vendor
     when: [case-open]
-    says: must open a request with the other vendor when the configuration is not a supported one
+    says: must open a request with the other vendor when the configuration is not supported
     section: "[the only section]"
     words: GSS will require the customer to open a support request
     applies: {cluster.listed_by_hypervisor_vendor: false}

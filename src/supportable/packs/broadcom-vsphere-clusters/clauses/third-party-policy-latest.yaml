@@ -17,7 +17,9 @@ clauses:
     caps: helps-to-analyse
     failed: This configuration is neither certified nor published as supported by VMware, which helps only with problem analysis.
     fix: Look up the configuration in Broadcom's compatibility guides, and keep a support contract with the cluster software vendor.
-    why: Without a listing the customer is left with help in problem analysis and a request of the customer's own to the other vendor; the text does not call it unsupported.
+    why: >-
+      If the configuration is not listed, the customer only gets help with problem analysis and has to open a request with the other vendor;
+      the text does not call it unsupported.
     stance: limited
     asked:
       - uncertified configuration VMware support level
@@ -48,7 +50,7 @@ clauses:
     modality: must
     act: help-troubleshoot
     when: [case-open, cause-being-determined]
-    says: assists in problem analysis to find out whether the issue is related to the other vendor's product
+    says: assists in problem analysis to determine whether the issue is related to the other vendor's product
     section: "[the only section]"
     words: "[assists customers in problem analysis to determine whether it is related]"
     why: The text says "assists"; all three copies have this sentence.
@@ -75,7 +77,7 @@ clauses:
     says: contacts the other vendor through TSANet or a cooperative agreement on a reasonable suspicion, if the configuration is certified or published as supported
     section: "[the only section]"
     words: "[contacts the vendor through TSANet or CSA if the configuration is certified]"
-    why: The text says "will"; the language has no weaker word for a plain promise.
+    why: The text says "will"; the policy language has no weaker term for a simple commitment.
     asked:
       - Broadcom joint case with another vendor, current policy
       - Will VMware contact Microsoft or Red Hat directly if our setup is certified?

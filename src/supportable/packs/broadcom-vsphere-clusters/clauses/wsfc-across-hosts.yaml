@@ -5,13 +5,13 @@ applies: {all: [{cluster.service: mscs}, {some: {nodes: {nodes.hypervisor: vmwar
 clauses:
   - id: kb313230.nodes
     kind: requirement
-    says: On vSphere 7.x a cluster whose nodes share disks has at most five nodes.
+    says: On vSphere 7.x, a cluster whose nodes share disks has at most five nodes.
     section: note below the figure
     words: systems support up to five nodes (virtual machines)
     applies: {some: {nodes: {nodes.hypervisor_version: {at_least: "7.0", below: "8.0"}}}}
     requires: {count: {nodes: {at_most: 5}}}
     caps: not-supported
-    why: Five is the most that the document calls supported.
+    why: Five is the maximum that the document describes as supported.
     failed: More than five nodes share disks.
     fix: Reduce the cluster to five nodes, or do not use shared disks.
     asked:
@@ -36,13 +36,13 @@ clauses:
 
   - id: kb313472.nodes
     kind: requirement
-    says: On vSphere 8.x a cluster whose nodes share disks has at most five nodes.
+    says: On vSphere 8.x, a cluster whose nodes share disks has at most five nodes.
     section: note below the figure
     words: systems support up to five nodes (virtual machines)
     applies: {some: {nodes: {nodes.hypervisor_version: {at_least: "8.0", below: "9.0"}}}}
     requires: {count: {nodes: {at_most: 5}}}
     caps: not-supported
-    why: Five is the most that the document calls supported.
+    why: Five is the maximum that the document describes as supported.
     failed: More than five nodes share disks.
     fix: Reduce the cluster to five nodes, or do not use shared disks.
     asked:

@@ -5,7 +5,7 @@ applies: {all: [{cluster.service: mscs}, {some: {nodes: {nodes.hypervisor: vmwar
 clauses:
   - id: wsfc-clustered-vmdk.nvme-controller
     kind: requirement
-    says: Clustered VMDKs are attached to a virtual NVMe controller only starting with vSphere 8.0 Update 2 and Windows Server 2022.
+    says: Attaching clustered VMDKs to a virtual NVMe controller requires at least vSphere 8.0 Update 2 and Windows Server 2022.
     section: opening
     words: "[8.0 U2 supports virtual NVMe adapters with Windows Server 2022 or later]"
     applies: {cluster.shared_storage: vmdk-clustered, cluster.shared_disk_controller: nvme}
@@ -13,7 +13,7 @@ clauses:
     caps: not-supported
     failed: Clustered VMDKs are attached to a virtual NVMe controller, which needs vSphere 8.0 Update 2 and Windows Server 2022.
     fix: Use a VMware Paravirtual controller.
-    why: The page names the releases with which this became supported.
+    why: The page lists the releases in which this became supported.
     asked:
       - vNVMe adapter for WSFC shared disks
       - Can a Windows Server 2019 cluster use a virtual NVMe controller for clustered VMDKs?

@@ -15,7 +15,7 @@ clauses:
     applies: {cluster.shared_storage: vmdk-clustered}
     requires: {cluster.nodes_share_host: false}
     caps: not-supported
-    failed: Two nodes may run on the same host.
+    failed: Two nodes can run on the same host.
     fix: Keep the nodes on different hosts with a DRS anti-affinity rule.
     why: The page says that it is not supported.
     asked:
@@ -47,7 +47,7 @@ clauses:
     party: customer
     modality: must-not
     act: take-a-snapshot-or-clone-a-node
-    says: must not take snapshots of nodes, clone them or move their clustered VMDKs while they run
+    says: must not take snapshots of nodes, clone them or move their clustered VMDKs while they are running
     section: "[list of limitations]"
     words: "[online Storage vMotion, snapshots and cloning are not supported]"
     applies: {cluster.shared_storage: vmdk-clustered}
@@ -60,7 +60,7 @@ clauses:
 
   - id: wsfc-clustered-vmdk-limits.datastores
     kind: statement
-    says: Clustered VMDKs are not on VMFS 5 or on a spanned datastore, and have 512-byte sectors.
+    says: Clustered VMDKs are not on VMFS 5 or on a spanned datastore, and use 512-byte sectors.
     section: "[list of limitations]"
     words: "[VMFS5 and earlier is not supported]"
     applies: {cluster.shared_storage: vmdk-clustered}

@@ -5,7 +5,7 @@ applies: {all: [{cluster.service: mscs}, {some: {nodes: {nodes.hypervisor: vmwar
 clauses:
   - id: wsfc-clustered-vmdk.from-7.0
     kind: statement
-    says: Starting with vSphere 7.0, a VMDK on a clustered datastore may be a shared disk of the cluster.
+    says: Starting with vSphere 7.0, a VMDK on a clustered datastore may be used as a shared cluster disk.
     section: opening
     words: vSphere 7.0 introduces support for the use of VMDKs
     applies: {cluster.shared_storage: vmdk-clustered}

@@ -4,7 +4,9 @@ document: wsfc-limitations
 clauses:
   - id: wsfc-limitations.in-short
     kind: statement
-    says: The guides for Windows clusters with shared disks on vSphere 7.0 and 8.0 rule out Fault Tolerance (FT), NPIV, overcommitted memory, suspending a node and hot-adding hardware; of shared disks only virtual volumes may be grown, starting with 8.0 Update 2.
+    says: >-
+      The guides for Windows clusters with shared disks on vSphere 7.0 and 8.0 rule out Fault Tolerance (FT), NPIV, overcommitted memory,
+      suspending a node and hot-adding hardware. The only shared disks that may be extended are virtual volumes, starting with 8.0 Update 2.
     section: "[list of what is not supported]"
     words: vSphere Fault Tolerance (FT)
     applies: {all: [{cluster.service: mscs}, {some: {nodes: {nodes.hypervisor: vmware}}}]}

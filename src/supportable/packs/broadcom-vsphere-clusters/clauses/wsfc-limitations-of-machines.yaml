@@ -16,9 +16,9 @@ clauses:
     applies: {cluster.shared_storage: {present: true}}
     requires: {not: {some: {nodes: {nodes.virtual: true, nodes.dynamic_memory: true}}}}
     caps: not-supported
-    failed: The hosts may overcommit the memory of the nodes.
+    failed: The hosts can overcommit the memory of the nodes.
     fix: Reserve all memory of the nodes.
-    why: The page lists it under what is not supported.
+    why: The page lists it as not supported.
     asked:
       - RAM overcommit for WSFC VMs
       - Can I oversubscribe memory on ESXi hosts that run failover cluster nodes?
@@ -52,7 +52,7 @@ clauses:
     caps: not-supported
     failed: A node is suspended and resumed.
     fix: Shut it down instead.
-    why: The page lists it under what is not supported.
+    why: The page lists it as not supported.
     asked:
       - suspended WSFC VM on vSphere
       - Is saving the state of a cluster node supported on ESXi?
@@ -77,7 +77,7 @@ clauses:
 
   - id: wsfc-limitations.virtual-rdm-stays
     kind: requirement
-    says: Nodes with raw device mappings in virtual mode are not moved by vMotion.
+    says: Nodes with raw device mappings in virtual mode are not migrated with vMotion.
     section: "[list of what is not supported]"
     words: "[migration with vMotion of clustered virtual machines that use vRDMs]"
     level_words: "[listed among the environments and functions that are not supported]"
@@ -86,7 +86,7 @@ clauses:
     caps: not-supported
     failed: Running nodes with raw device mappings in virtual mode are migrated.
     fix: Use mappings in physical mode.
-    why: The page lists it under what is not supported.
+    why: The page lists it as not supported.
     asked:
       - vMotion with virtual mode RDM in WSFC
       - Can cluster VMs with vRDMs be live migrated?

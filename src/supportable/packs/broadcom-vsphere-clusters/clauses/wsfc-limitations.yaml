@@ -19,7 +19,7 @@ clauses:
     caps: not-supported
     failed: The cluster's shared disks are on an NFS datastore.
     fix: Move them to a datastore or a mapping that supports Windows Server clusters.
-    why: The page lists it under what is not supported.
+    why: The page lists it as not supported.
     asked:
       - WSFC shared VMDK on NFS
       - Can I put failover cluster disks on an NFS datastore in vSphere?
@@ -45,7 +45,7 @@ clauses:
 
   - id: wsfc-limitations.one-version-of-esxi
     kind: requirement
-    says: All nodes that are virtual machines run on one version of ESXi.
+    says: All virtual nodes run on the same ESXi version.
     section: "[list of what is not supported]"
     words: "[mixed environments, a node on another version of ESXi]"
     level_words: "[listed among the environments and functions that are not supported]"
@@ -59,7 +59,9 @@ clauses:
     caps: not-supported
     failed: "The nodes run on different versions of ESXi[: {nodes.hypervisor_version}]."
     fix: Update the hosts to the same version.
-    why: The page lists it under what is not supported. Alongside physical nodes, which have no version of ESXi, only a mix of vSphere 8 with an older release is found.
+    why: >-
+      The page lists it as not supported. If the cluster also has physical nodes, which have no ESXi version, only a mix of vSphere 8 and an
+      older release is detected.
     asked:
       - mixed ESXi versions under WSFC
       - Can one cluster node run on ESXi 7 and the other on ESXi 8?
@@ -92,7 +94,7 @@ clauses:
 
   - id: wsfc-limitations.no-storage-spaces
     kind: requirement
-    says: The cluster uses no Storage Spaces.
+    says: The cluster does not use Storage Spaces.
     section: "[list of what is not supported]"
     words: "[Storage Spaces with failover clustering in Windows 2012 and later]"
     level_words: "[listed among the environments and functions that are not supported]"
@@ -101,7 +103,7 @@ clauses:
     caps: not-supported
     failed: The cluster uses Storage Spaces.
     fix: Use the disks that vSphere presents without Storage Spaces.
-    why: The page lists it under what is not supported.
+    why: The page lists it as not supported.
     asked:
       - Storage Spaces in WSFC on VMware
       - Does VMware support S2D inside vSphere VMs?
@@ -181,7 +183,7 @@ clauses:
     party: customer
     modality: must-not
     act: move-a-node-while-it-runs
-    says: must not move a running node whose disks are raw device mappings in virtual mode
+    says: must not migrate a running node whose disks are raw device mappings in virtual mode
     section: "[list of what is not supported]"
     words: "[migration with vMotion of clustered virtual machines that use vRDMs]"
     applies: {all: [{some: {nodes: {nodes.hypervisor: vmware, nodes.hypervisor_version: {at_least: "7.0"}}}}, {cluster.shared_storage: rdm-virtual}]}
@@ -197,7 +199,7 @@ clauses:
     party: customer
     modality: must-not
     act: grow-a-shared-disk
-    says: must not grow a shared disk; only disks of virtual volumes may be grown, from vSphere 8.0 Update 2 on
+    says: must not extend a shared disk; only disks on virtual volumes may be extended, starting with vSphere 8.0 Update 2
     section: "[list of what is not supported]"
     words: "[growing a shared disk, only for vVols with 8.0 U2]"
     applies:

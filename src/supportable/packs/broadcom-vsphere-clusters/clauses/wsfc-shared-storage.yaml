@@ -12,7 +12,9 @@ applies:
 clauses:
   - id: wsfc-shared-storage.options
     kind: requirement
-    says: Across hosts the disks are shared as raw device mappings in physical mode, clustered VMDKs (vSphere 7.0 or later), virtual volumes or vSAN (6.7 Update 3 or later); mappings in virtual mode are for one host only.
+    says: >-
+      Across hosts, the disks are shared as raw device mappings in physical mode, clustered VMDKs (vSphere 7.0 or later), virtual volumes or
+      vSAN (6.7 Update 3 or later); mappings in virtual mode are only for nodes on a single host.
     section: Differences between Physical compatibility RDMs and Virtual compatibility RDMs
     words: RDMs in physical compatibility mode are required
     level_words: Supported for CIB configuration only
@@ -20,7 +22,9 @@ clauses:
     caps: not-supported
     failed: Disks are shared in a way that vSphere does not support for this cluster[ ({cluster.shared_storage})].
     fix: Use raw device mappings in physical mode, or clustered VMDKs on vSphere 7.0 or later.
-    why: The page says which kinds are supported with which kind of cluster; the copy ends before its table, so that the kinds it does not name in the text are left open. Consult the table of the page, and Table 2 of KB 313472.
+    why: >-
+      The page says which storage types are supported with which cluster type. The copy ends before its table, so types that the text does
+      not mention remain undetermined. See the table on that page, and Table 2 of KB 313472.
     asked:
       - WSFC shared storage options on vSphere
       - Can I use virtual mode RDMs for a cluster across ESXi hosts?
@@ -79,7 +83,9 @@ clauses:
     caps: not-listed
     failed: VMware advises against running all nodes on one host, and rules it out for production.
     fix: Keep the nodes on different hosts with a DRS anti-affinity rule.
-    why: The page and the articles for vSphere 6 to 8 forbid it and give no support level. With three or more nodes, two on one host do not count as all.
+    why: >-
+      The page and the articles for vSphere 6 to 8 forbid it and give no support level. With three or more nodes, two nodes on one host do
+      not count as all nodes on one host.
     asked:
       - cluster in a box for production
       - Does VMware support a live WSFC with every VM on a single ESXi server?

@@ -3,7 +3,10 @@ document: wsfc-vmotion
 clauses:
   - id: wsfc-vmotion.across-hosts
     kind: statement
-    says: Nodes on different hosts may be moved by vMotion, over 10 Gbit/s and not 1 Gbit/s, with virtual hardware 11 or later and a SameSubnetThreshold of at least 10; starting with vSphere 7.0 also a CrossSubnetThreshold of 20 and a RouteHistoryLength of 40, and before it with raw device mappings in physical mode only.
+    says: >-
+      Nodes on different hosts may be migrated with vMotion over a 10 Gbit/s network (not 1 Gbit/s), with virtual hardware 11 or later and a
+      SameSubnetThreshold of at least 10. vSphere 7.0 and later also require a CrossSubnetThreshold of 20 and a RouteHistoryLength of 40;
+      earlier releases allow it only with raw device mappings in physical mode.
     section: Pre-requisites for vMotion support
     words: The vMotion network must be a 10Gbps Ethernet link
     applies: {all: [{cluster.service: mscs, cluster.nodes_share_host: false}, {some: {nodes: {nodes.hypervisor: vmware, nodes.live_migration: true, nodes.os.release: {at_least: windows-server-2012}, nodes.hypervisor_version: {at_least: "6.0", below: "9.0"}}}}, {any: [{cluster.shared_storage: rdm-physical}, {some: {nodes: {nodes.hypervisor_version: {at_least: "7.0"}}}}]}]}

@@ -15,7 +15,7 @@ clauses:
     applies: {cluster.shared_storage: vvol}
     requires: {cluster.nodes_share_host: false}
     caps: not-supported
-    failed: Two nodes may run on the same host.
+    failed: Two nodes can run on the same host.
     fix: Keep the nodes on different hosts with a DRS anti-affinity rule.
     why: The page says that it is not supported.
     asked:
@@ -44,7 +44,7 @@ clauses:
 
   - id: wsfc-vvol.no-physical-nodes
     kind: requirement
-    says: On virtual volumes all nodes are virtual machines; a physical node alongside them (N+1) is not supported.
+    says: With virtual volumes, all nodes are virtual machines; a physical node alongside them (N+1) is not supported.
     section: "[list of what is supported]"
     words: "[N+1 configurations are not supported]"
     applies: {cluster.shared_storage: vvol}
@@ -76,7 +76,7 @@ clauses:
 
   - id: wsfc-vvol.nvme-controller
     kind: requirement
-    says: Shared virtual volumes are attached to a virtual NVMe controller only starting with vSphere 8.0 Update 3.
+    says: Attaching shared virtual volumes to a virtual NVMe controller requires vSphere 8.0 Update 3 or later.
     section: "[list]"
     words: "[support for virtual NVMe adapters is added with vSphere 8.0 U3]"
     applies: {cluster.shared_storage: vvol, cluster.shared_disk_controller: nvme}
@@ -84,7 +84,7 @@ clauses:
     caps: not-supported
     failed: Shared virtual volumes are attached to a virtual NVMe controller, which needs vSphere 8.0 Update 3.
     fix: Use a VMware Paravirtual controller, or update the hosts.
-    why: The page names the release with which this became supported.
+    why: The page states the release in which this became supported.
     asked:
       - vNVMe adapter for WSFC on vVols
       - Which ESXi update lets shared vVols of a Windows cluster use the NVMe controller?
@@ -108,7 +108,7 @@ clauses:
 
   - id: wsfc-vvol.features
     kind: statement
-    says: On virtual volumes the shared disks may be thin or thick, and vSphere HA, DRS and vMotion are supported.
+    says: With virtual volumes, the shared disks may be thin or thick provisioned, and vSphere HA, DRS and vMotion are supported.
     section: "[list]"
     words: "[thin and thick provisioned disks; vSphere HA, DRS and vMotion]"
     applies: {cluster.shared_storage: vvol}

@@ -3,7 +3,8 @@ document: KB326919
 section: Table 1
 words: Red Hat Version, Minimum vSphere version
 unlisted: unknown
-unlisted_why: The table shows what was qualified, and rules out what is older. The copy has no date and ends at RHEL 9; look up later releases.
+unlisted_why: >-
+  The table shows what was qualified, and rules out older versions. The copy is undated and ends at RHEL 9; look up later releases.
 columns: [nodes.os.release, nodes.os.minor_release, nodes.hypervisor_version]
 rows:
   - {id: rhel-7-to-9, nodes.os.release: [rhel-7, rhel-8, rhel-9]}

@@ -5,7 +5,8 @@ document: wsfc-shared-storage
 section: Differences between Physical compatibility RDMs and Virtual compatibility RDMs
 words: Supported for CIB configuration only
 unlisted: unknown
-unlisted_why: The copy ends before the table of storage types; what its text and its sibling pages do not name is left open.
+unlisted_why: >-
+  The copy ends before the table of storage types; types that are not mentioned in its text or on related pages remain undetermined.
 columns: [cluster.shared_storage, cluster.nodes_share_host, nodes.os.release, nodes.hypervisor_version]
 rows:
   - {id: physical-rdm, cluster.shared_storage: rdm-physical}

@@ -5,7 +5,7 @@ parts:
     rules:
       - uses: production-on-one-host
         caps: not-listed
-        failed: VMware rules out all nodes on one host for production.
+        failed: VMware rules out running all nodes on one host in production.
         fix: Keep the nodes on different hosts.
 
   - of: kb313472.physical-nodes
@@ -99,8 +99,8 @@ parts:
   - of: wsfc-limitations.no-npiv-or-overcommitment
     example: {cluster: {service: mscs, shared_storage: rdm-physical}, nodes: [{hypervisor_version: "6.5", hypervisor: vmware}]}
     rules:
-      - {uses: npiv, caps: not-supported, failed: NPIV is ruled out under a Windows cluster., fix: Do not use NPIV.}
-      - {uses: overcommitted-memory, caps: not-supported, failed: Overcommitted memory is ruled out under a Windows cluster., fix: Reserve the memory of the nodes.}
+      - {uses: npiv, caps: not-supported, failed: NPIV is ruled out for a Windows cluster., fix: Do not use NPIV.}
+      - {uses: overcommitted-memory, caps: not-supported, failed: Overcommitted memory is ruled out for a Windows cluster., fix: Reserve the memory of the nodes.}
   - of: wsfc-limitations.in-short
     example: {cluster: {service: mscs}, nodes: [{hypervisor: vmware}]}
     examples:
@@ -183,8 +183,8 @@ parts:
       - uses: vmotion-network-gbit
         requires: {uses.vmotion-network-gbit: {at_least: 10}}
         caps: not-supported
-        failed: Nodes are moved by vMotion over less than 10 Gbit/s.
-        fix: Give vMotion a 10 Gbit/s network.
+        failed: Nodes are migrated with vMotion over a network slower than 10 Gbit/s.
+        fix: Use a 10 Gbit/s network for vMotion.
         examples:
           holds: [{uses: {vmotion-network-gbit: 10}}, {uses: {vmotion-network-gbit: 11}}]
           fails: [{uses: {vmotion-network-gbit: 0}}]
@@ -192,7 +192,7 @@ parts:
   - of: wsfc-clustered-vmdk-limits.no-snapshots
     example: {cluster: {service: mscs, shared_storage: vmdk-clustered}, nodes: [{hypervisor: vmware, hypervisor_version: "6.0"}]}
     rules:
-      - {uses: storage-migration, caps: not-supported, failed: Clustered VMDKs are moved while their nodes run., fix: Shut the nodes down to move their disks.}
+      - {uses: storage-migration, caps: not-supported, failed: Clustered VMDKs are moved while their nodes are running., fix: Shut the nodes down to move their disks.}
       - {uses: cloning-nodes, caps: not-supported, failed: Nodes with clustered VMDKs are cloned., fix: Install new nodes from scratch.}
   - of: wsfc-clustered-vmdk-limits.datastores
     example: {cluster: {service: mscs, shared_storage: vmdk-clustered}, nodes: [{hypervisor: vmware, hypervisor_version: "6.0"}]}
@@ -200,4 +200,4 @@ parts:
       - {uses: vmfs-version, requires: {uses.vmfs-version: {at_least: 6}}, caps: not-supported, failed: "Clustered VMDKs are on VMFS {uses.vmfs-version}.", fix: Use VMFS 6.,
          examples: {holds: [{uses: {vmfs-version: 6}}, {uses: {vmfs-version: 7}}], fails: [{uses: {vmfs-version: 0}}]}}
       - {uses: spanned-datastore, caps: not-supported, failed: Clustered VMDKs are on a spanned datastore., fix: Use a datastore on one LUN.}
-      - {uses: native-4k-datastore, caps: not-supported, failed: Clustered VMDKs are on a disk with 4K sectors., fix: Use a LUN with sectors of 512 bytes.}
+      - {uses: native-4k-datastore, caps: not-supported, failed: Clustered VMDKs are on a disk with 4K sectors., fix: Use a LUN with 512-byte sectors.}

@@ -38,5 +38,5 @@ parts:
     rules:
       - uses: multi-writer-disk-operations
         caps: not-supported
-        failed: Multi-writer disks allow no snapshots, cloning, suspending, Storage vMotion, Changed Block Tracking or online extension.
+        failed: Multi-writer disks do not allow snapshots, cloning, suspending, Storage vMotion, Changed Block Tracking or online extension.
         fix: Make the shared disks independent and persistent, and shut the nodes down to move or extend them.

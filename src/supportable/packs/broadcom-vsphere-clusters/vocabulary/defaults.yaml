@@ -5,7 +5,7 @@ defaults:
   - says: the virtual machines share disks
     when: {nodes.hypervisor: vmware, cluster.service: mscs, nodes.hypervisor_version: {at_least: "9"}}
     assume: {cluster.shared_storage: [rdm-physical, vmdk-clustered, vvol, vsan]}
-    why: Most roles move their disks from node to node. Availability groups are known to share none.
+    why: Most clustered roles move their disks between nodes. Availability groups share no disks.
     source: our estimate
     rank: 100
 

@@ -8,6 +8,7 @@ derived:
 
   - when: {nodes.hypervisor: vmware, nodes.live_migration: true}
     then: {nodes.cloud: none}
-    why: who moves machines by vMotion runs the hosts
+    why: vMotion is used, so the hosts are self-managed
+    formerly: who moves machines by vMotion runs the hosts
     usual: true
     rank: 340

@@ -31,5 +31,5 @@ fields:
   nodes.listed_by_hypervisor_vendor:
     kind: boolean
     meaning: whether the hypervisor vendor's guide lists the guest's operating system with this version of the hypervisor
-    question: Does the hypervisor vendor list this guest system for this version?
+    question: Does the hypervisor vendor list this guest operating system for this version?
     collect: look up the combination in the guide; for Windows clusters on vSphere, Table 1 of KB 313472 (8.x) or KB 313230 (7.x)

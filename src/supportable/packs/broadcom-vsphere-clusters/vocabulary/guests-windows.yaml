@@ -22,18 +22,21 @@ topics:
     phrases: ["<ram> (over-commit|over-commitment|over-subscription)", "(over-commit|over-subscribe) ~ <ram>"]
   reserved-memory: {name: reserved memory, phrases: [reserved memory, "[full] memory reservation", "memory [is] [fully] reserved"]}
   different-esxi-versions:
-    name: hosts with different versions of ESXi
+    name: hosts with different ESXi versions
+    formerly: hosts with different versions of ESXi
     phrases: ["<different> ((host|{=esxi}|{=esx}) (version|release)|(version|release) {=of (esxi|esx)})"]
-  same-esxi-version: {name: hosts with one version of ESXi, phrases: ["same {=(esxi|esx|vsphere)} (version|build)"]}
+  same-esxi-version: {name: hosts with the same ESXi version, formerly: hosts with one version of ESXi, phrases: ["same {=(esxi|esx|vsphere)} (version|build)"]}
   cloning-nodes: {name: cloning a node, phrases: [clone], when: {cluster.shared_storage: vmdk-clustered}}
   growing-shared-disks-online:
-    name: growing a shared disk while the nodes run
+    name: extending a shared disk online
+    formerly: growing a shared disk while the nodes run
     phrases: ["hot-(extend|expand)", "<grow> {=~ (shared|cluster) {names} (disk|vvol)}", "<grow> {=~ (vvol|virtual volume)}"]
     near: ["({=hot}|online|running|without downtime)"]
     unless: [rdm]
     matches: [Grow a shared disk of a WSFC on vSphere 8 online]
   vmotion-network-gbit:
-    name: speed of the vMotion network in Gbit/s
+    name: vMotion network speed in Gbit/s
+    formerly: speed of the vMotion network in Gbit/s
     kind: integer
     phrases: ["{!{={nodes.hypervisor_version}}} {number} <speed> {![of] <ram>}"]
     near: ["{=v-motion}"]
@@ -44,7 +47,7 @@ topics:
     near: ["{=clustered vmdk}"]
     unless: ["(fc|fiber-channel|boot|in-guest|instead|rdm)"]
   nvme-over-tcp: {name: NVMe over TCP, phrases: ["nvme [over] tcp"]}
-  vmfs-version: {name: version of VMFS, kind: integer, phrases: ["vmfs {number}"]}
+  vmfs-version: {name: VMFS version, formerly: version of VMFS, kind: integer, phrases: ["vmfs {number}"]}
   spanned-datastore: {name: a spanned datastore, phrases: ["spanned [vmfs] datastore"]}
   native-4k-datastore: {name: a datastore with 4K sectors, phrases: [4kn], when: {cluster.shared_storage: vmdk-clustered}}
   thick-provisioning: {name: thick provisioning, phrases: ["thick [provisioned]"], when: {cluster.shared_storage: vvol}}

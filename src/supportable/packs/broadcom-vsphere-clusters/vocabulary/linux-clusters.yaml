@@ -4,7 +4,8 @@ context: {cluster.service: pacemaker}
 
 topics:
   vsphere-shared-disks:
-    name: disks of vSphere that the nodes share
+    name: vSphere disks shared by the nodes
+    formerly: disks of vSphere that the nodes share
     phrases: ["share (disk|storage|lun|rdm)"]
     unless: ["(p-rdm|v-rdm|physical|virtual (mode|compatibility|rdm)|vmdk|vsan|vvol|multi-writer|iscsi|nfs|lsi)"]
     when: {nodes.os.release: {family: rhel}, nodes.hypervisor: vmware}
@@ -21,7 +22,8 @@ topics:
     unless: ["(boot|os disk|system disk|(instead of|rather than|from) lsi)"]
     when: {nodes.os.release: {family: rhel}, nodes.hypervisor: vmware}
   multi-writer-disk-operations:
-    name: snapshots, cloning, suspending, Storage vMotion, Changed Block Tracking or online growth of multi-writer disks
+    name: snapshots, cloning, suspending, Storage vMotion, Changed Block Tracking or online extension of multi-writer disks
+    formerly: snapshots, cloning, suspending, Storage vMotion, Changed Block Tracking or online growth of multi-writer disks
     phrases: ["[(vm|virtual machine)] snapshot", storage v-motion, changed block tracking, cbt, hot-extend, clone, suspend]
     near: ["{=multi-writer}"]
     unless: ["(independent|(lvm|array|storage|san) snapshot|resource)"]

@@ -49,14 +49,14 @@ upgrade_paths:
     after: {nodes.hypervisor_version: {at_least: "9"}}
     via: {nodes.hypervisor_version: "8.0"}
     why: This plan does not skip vSphere 8.
-    source: our own advice; Broadcom's interoperability matrix could not be read
+    source: our own advice; Broadcom's interoperability matrix was not accessible
     no_vendor_document: true
 
 procedure_notes:
   - field: nodes.hypervisor_version
     before: {nodes.hypervisor: vmware, nodes.hypervisor_version: {below: "9"}}
     after: {nodes.hypervisor_version: {at_least: "9"}}
-    says: It needs a subscription; perpetual licences do not cover it.
+    says: This release requires a subscription; perpetual licences do not cover it.
     source: Dell, VxRail Licensing Requirements for 9.0 Update, article 000310965; a secondary source
     address: https://www.dell.com/support/kbdoc/en-us/000310965
     no_vendor_document: true

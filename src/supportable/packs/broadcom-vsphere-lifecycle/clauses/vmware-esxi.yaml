@@ -13,7 +13,7 @@ clauses:
     caps: ended
     failed: All support for releases before vSphere 5 has ended.
     fix: "Upgrade the hosts to a release in General Support: 8.0 until October 2027, 9.1 until August 2028."
-    why: The data begins with 5.0. On the date after the end of 5.0 no older release had any help left.
+    why: The data starts with 5.0. Once support for 5.0 had ended, no older release had any support left.
     asked:
       - ESX 4.1 end of life
       - Is vSphere 4 still supported by VMware?

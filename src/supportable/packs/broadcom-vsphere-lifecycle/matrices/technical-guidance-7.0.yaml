@@ -4,7 +4,7 @@ document: endoflife-vmware-esxi
 section: releases, technicalGuidance
 words: "[the day its support ends, as the data says]"
 unlisted: fails
-unlisted_why: The row lists every cluster on this release.
+unlisted_why: The row matches every cluster on this release.
 columns: [cluster.service]
 rows:
   - {id: "7.0", until: "2027-04-02"}

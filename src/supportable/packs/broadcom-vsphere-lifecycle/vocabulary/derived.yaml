@@ -3,4 +3,5 @@
 derived:
   - when: {nodes.hypervisor_host: true, nodes.hypervisor: vmware}
     then: {nodes.os.release: none}
-    why: hosts of ESXi have no other operating system
+    why: ESXi hosts have no other operating system
+    formerly: hosts of ESXi have no other operating system

@@ -6,7 +6,7 @@ applies: {all: [{workload.product: [postgresql, mariadb, mysql, other]}, {some: 
 clauses:
   - id: ubuntu-pro-description.hypervisors
     kind: statement
-    says: Ubuntu Pro covers guests of KVM, VMware ESXi, Xen, Hyper-V, VirtualBox and z/VM, of OpenStack and of public clouds.
+    says: Ubuntu Pro covers guests on KVM, VMware ESXi, Xen, Hyper-V, VirtualBox, z/VM, OpenStack and public clouds.
     section: Definitions, Covered Hypervisor and Virtual Machine
     words: recognised hypervisor technology (KVM, VMWare ESXi, OpenStack or public cloud)
     applies:

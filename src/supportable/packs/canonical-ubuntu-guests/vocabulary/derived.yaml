@@ -3,5 +3,6 @@
 derived:
   - when: {cluster.service: pacemaker, nodes.os.release: {family: ubuntu}}
     then: {cluster.stack: corosync}
-    why: on Ubuntu Pacemaker has only Corosync below it
+    why: on Ubuntu, Pacemaker runs only on Corosync
+    formerly: on Ubuntu Pacemaker has only Corosync below it
     rank: 280

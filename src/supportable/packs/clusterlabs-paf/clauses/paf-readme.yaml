@@ -5,7 +5,7 @@ applies: {cluster.service: pacemaker, workload.product: postgresql}
 clauses:
   - id: paf-readme.releases
     kind: statement
-    says: The agent PAF manages streaming replication of PostgreSQL 9.3 and later under Pacemaker.
+    says: The PAF resource agent manages streaming replication for PostgreSQL 9.3 and later in a Pacemaker cluster.
     section: Setup and requirements
     words: PAF supports PostgreSQL 9.3 and higher
     stance: allowed

@@ -17,7 +17,9 @@ clauses:
 
   - id: dxenterprise-guide.systems
     kind: statement
-    says: The operating systems of DxEnterprise 23 include Windows Server 2012 and 2012 R2 on x64; the rest of the list could not be read.
+    says: >-
+      The operating systems that DxEnterprise 23 supports include Windows Server 2012 and 2012 R2 on x64; the rest of the list could not be
+      read.
     section: Supported Operating Systems
     words: Windows Server 2012, x64
     applies: {cluster.version: {at_least: "23", below: "24"}, every: {nodes: {nodes.os.release: [windows-server-2012, windows-server-2012-r2]}}}
@@ -29,7 +31,7 @@ clauses:
 
   - id: dxenterprise-guide.across-systems
     kind: requirement
-    says: An availability group of DxEnterprise across Windows and Linux runs SQL Server 2017 or later.
+    says: A DxEnterprise availability group that spans Windows and Linux runs SQL Server 2017 or later.
     section: Introduction and Configuration
     words: starting with the Microsoft SQL Server 2017 release
     applies:
@@ -39,9 +41,9 @@ clauses:
         - {some: {nodes: {not: {nodes.os.release: {family: windows}}}}}
     requires: {workload.release: {at_least: sql-server-2017}}
     caps: not-as-described
-    failed: DxEnterprise has no availability group across Windows and Linux for {workload.release}.
+    failed: DxEnterprise does not offer availability groups across Windows and Linux for {workload.release}.
     fix: Upgrade SQL Server, or keep all replicas on Windows.
-    why: The guide names the first release for such a group.
+    why: The guide states the first release that allows such a group.
     asked:
       - Can DxEnterprise mix Windows and Linux replicas?
       - Which SQL Server does a cross-platform DH2i group need?

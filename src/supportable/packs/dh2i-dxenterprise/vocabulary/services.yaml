@@ -3,7 +3,8 @@ context: {cluster.service: dxenterprise}
 
 topics:
   windows-service-under-dxenterprise:
-    name: a Windows service under DxEnterprise
+    name: a Windows service managed by DxEnterprise
+    formerly: a Windows service under DxEnterprise
     phrases: ["[(any|custom|generic|own|third-party)] windows service"]
     also: ["(fail-over|highly available|protect|monitor|manage)"]
     matches: ["Can DxEnterprise fail over a Windows service?"]

@@ -31,7 +31,7 @@ parts:
         uses: [edb-support, cascading-replication]
         caps: not-supported
         failed: A replica does not stream directly from the primary.
-        fix: Let both replicas stream from the primary, or ask the Patroni community for help.
+        fix: Configure both replicas to stream from the primary, or ask the Patroni community for help.
       - id: physical
         uses: [edb-support, logical-replication]
         caps: not-supported

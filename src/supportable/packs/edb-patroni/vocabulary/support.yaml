@@ -8,11 +8,13 @@ terms:
 
 topics:
   edb-support:
-    name: support for Patroni by EDB
+    name: EDB support for Patroni
+    formerly: support for Patroni by EDB
     phrases: ["<edb> {!postgres}"]
     also: ["(current|latest) <release>"]
   outdated-patroni:
-    name: a release of Patroni that is not the latest
+    name: a Patroni release other than the latest
+    formerly: a release of Patroni that is not the latest
     phrases:
       - "(old|older|outdated|previous|earlier|ancient) [<release> of] {=patroni}"
       - "{=patroni} [<release>] [,] [(that|which)] [(is|was)] [(from|of|released)] ({number} year (ago|old|back)|last year|old|outdated|out of date)"
@@ -26,7 +28,8 @@ topics:
   logical-replication: {name: logical replication, phrases: ["logical [replication]"], near: ["{=<edb>}"]}
   epas: {name: EDB Postgres Advanced Server, phrases: ["(epas!|advanced server) [(15|16|17|18)]"]}
   etcd-on-database-hosts:
-    name: etcd on the hosts of PostgreSQL
+    name: etcd on the PostgreSQL hosts
+    formerly: etcd on the hosts of PostgreSQL
     phrases: [co-locate, "(on|share) same [three] (<machine>|<vm>)"]
     near: ["{=etcd}"]
   haproxy-for-patroni:

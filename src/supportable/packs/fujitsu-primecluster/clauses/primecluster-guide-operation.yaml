@@ -5,7 +5,7 @@ applies: {cluster.service: primecluster}
 clauses:
   - id: primecluster-guide.not-suspended
     kind: statement
-    says: A guest with PRIMECLUSTER is not suspended or resumed, and its host is not stopped while it runs.
+    says: A guest with PRIMECLUSTER is not suspended or resumed, and its host is not stopped while the guest is running.
     section: "2.2.1 Virtual Machine Function"
     words: Temporary stopping the Guest OS
     stance: required
@@ -17,7 +17,7 @@ clauses:
 
   - id: primecluster-guide.one-host
     kind: statement
-    says: PRIMECLUSTER guests that all run on one host stop with it, and are not suitable for production.
+    says: PRIMECLUSTER guests that all run on one host stop when that host stops, and are not suitable for production.
     section: "2.2.1 Virtual Machine Function"
     words: this is not suitable to operate services
     applies: {cluster.version: ["4.4", "4.5"]}

@@ -5,7 +5,7 @@ applies: {all: [{cluster.service: primecluster}, {some: {nodes: {nodes.hyperviso
 clauses:
   - id: primecluster-guide.guests
     kind: statement
-    says: PRIMECLUSTER 4.4 and 4.5 cluster guests of KVM and VMware; all on one host they are not suitable for production.
+    says: PRIMECLUSTER 4.4 and 4.5 can cluster KVM and VMware guests; guests that all run on one host are not suitable for production.
     section: "2.2.1 Virtual Machine Function"
     words: PRIMECLUSTER can build the cluster system between multiple guest OSes
     applies: {cluster.version: ["4.4", "4.5"], cluster.nodes_share_host: false}
@@ -25,7 +25,7 @@ clauses:
     caps: not-suitable
     failed: The PRIMECLUSTER guests run on one host, which is not suitable for production.
     fix: Keep them on different hosts.
-    why: The guide says so. With three or more nodes, two on one host do not count as all.
+    why: The guide states this. With three or more nodes, two nodes on one host do not count as all nodes on one host.
     asked:
       - PRIMECLUSTER VM anti-affinity
       - Do PRIMECLUSTER nodes need separate ESXi hosts?
@@ -56,7 +56,7 @@ clauses:
     caps: not-to-be-done
     failed: A guest with PRIMECLUSTER is suspended and resumed.
     fix: Shut the guest down instead.
-    why: The guide rules the operation out.
+    why: The guide rules out this operation.
     asked:
       - PRIMECLUSTER guest saved state
       - May I hibernate a VM that is a PRIMECLUSTER node?

@@ -26,4 +26,4 @@ implied:
   - when: {any: [{nodes.os.release: {present: true}}, {workload.product: {present: true}}]}
     near: ["((does|will|would|did) fujitsu [officially] (support|allow)|(supported by|(ok|okay|fine) (with|for|by)|according to) fujitsu)"]
     uses: support-by-the-platform-maker
-    because: Fujitsu is asked
+    because: the question is about Fujitsu

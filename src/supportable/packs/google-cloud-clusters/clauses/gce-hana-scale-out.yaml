@@ -5,7 +5,9 @@ applies: {all: [{workload.product: sap-hana, workload.topology: scale-out-system
 clauses:
   - id: gce-hana-scale-out.zones
     kind: statement
-    says: In Google Cloud a scale-out SAP HANA system on RHEL spans zones, with a majority maker and its virtual IP address on an internal load balancer.
+    says: >-
+      In Google Cloud, a scale-out SAP HANA system on RHEL spans zones, with a majority maker and its virtual IP address on an internal load
+      balancer.
     section: The system that this guide deploys
     words: full zone-redundancy with an additional instance acting as a majority maker
     asked:

@@ -5,7 +5,7 @@ applies: {some: {nodes: {nodes.cloud: google-cloud}}}
 clauses:
   - id: gce-shared-disks.multi-writer
     kind: statement
-    says: Instances may share a Hyperdisk in multi-writer mode, as a failover cluster instance of SQL Server needs it.
+    says: Instances may share a Hyperdisk in multi-writer mode, as required by a SQL Server failover cluster instance.
     section: Introduction
     words: useful for highly-available (HA) shared file systems and databases
     stance: allowed
@@ -17,7 +17,7 @@ clauses:
 
   - id: gce-shared-disks.zones
     kind: statement
-    says: A zonal disk is shared within its zone only, a regional disk in the zones of its replicas.
+    says: A zonal disk is shared only within its zone, and a regional disk only in the zones of its replicas.
     section: Introduction
     words: share a zonal disk only between instances in the same zone
     asked:

@@ -12,7 +12,8 @@ topics:
     when: {nodes.cloud: google-cloud}
   zonal-shared-disk: {name: a shared zonal disk, phrases: [zonal], near: ["{=(share|shared|multi-writer)}", "{=<zones>}"], when: {nodes.cloud: google-cloud}}
   google-internal-load-balancer:
-    name: an internal load balancer of Google Cloud
+    name: a Google Cloud internal load balancer
+    formerly: an internal load balancer of Google Cloud
     phrases: ["internal [pass-through] [network] load balancer"]
     near: ["{=scale-out}"]
     when: {nodes.cloud: google-cloud}

@@ -5,13 +5,13 @@ applies: {cluster.service: serviceguard, cluster.version: {at_least: "11.19", be
 clauses:
   - id: serviceguard-11.19.separate-hosts
     kind: requirement
-    says: Serviceguard nodes that are guests of VMware run on different hosts.
+    says: Serviceguard nodes that are VMware guests run on different hosts.
     section: VMware nodes
     words: does not support configurations with more than one VMware virtual-machine node
     applies: {some: {nodes: {nodes.hypervisor: vmware}}}
     requires: {cluster.nodes_share_host: false}
     caps: not-supported
-    failed: Two Serviceguard nodes may run on the same VMware host.
+    failed: Two Serviceguard nodes can run on the same VMware host.
     fix: Keep each node on its own host.
     why: Persistent reservations do not work within one host.
     asked:

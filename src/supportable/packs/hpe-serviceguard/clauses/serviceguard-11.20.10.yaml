@@ -5,7 +5,7 @@ applies: {cluster.service: serviceguard, cluster.version: {at_least: "11.20.10",
 clauses:
   - id: serviceguard-11.20.10.guests-not-hosts
     kind: statement
-    says: Serviceguard A.11.20.10 is certified in guests of VMware, not on the ESX hosts.
+    says: Serviceguard A.11.20.10 is certified in VMware guests, not on the ESX hosts.
     section: "4.2 Using Serviceguard with VMware Virtual Machines"
     words: certified on VMware ESX guests, not on ESX hosts
     applies: {some: {nodes: {nodes.hypervisor: vmware}}}

@@ -5,7 +5,7 @@ applies: {cluster.service: serviceguard, cluster.version: {at_least: "11.20.20",
 clauses:
   - id: serviceguard-11.20.guests
     kind: statement
-    says: Guests of VMware and of the KVM of RHEL 6 may be Serviceguard nodes, also alongside physical ones.
+    says: VMware guests and RHEL 6 KVM guests may be Serviceguard nodes, including alongside physical nodes.
     section: "4.2 Using Serviceguard with Virtual Machines"
     words: supports using VMWare and KVM guests as cluster nodes
     stance: allowed

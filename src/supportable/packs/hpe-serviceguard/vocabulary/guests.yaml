@@ -23,4 +23,4 @@ implied:
   - when: {not: {cluster.version: {at_most: "11.99"}}}
     near: ["((does|will|would|did) (hpe|hp) [officially] (support|allow)|(supported by|(ok|okay|fine) (with|for|by)|according to) (hpe|hp))"]
     uses: support-by-the-platform-maker
-    because: HPE is asked
+    because: the question is about HPE

@@ -44,7 +44,7 @@ clauses:
 
   - id: galera-guide.on-linux
     kind: statement
-    says: Galera Cluster is the cluster of MariaDB on Linux.
+    says: Galera Cluster is MariaDB's clustering solution on Linux.
     section: Introduction
     words: MariaDB Galera Cluster is a Linux-exclusive, multi-primary cluster
     applies: {cluster.service: other}

@@ -5,7 +5,7 @@ applies: {workload.product: mariadb, workload.topology: galera-cluster}
 clauses:
   - id: galera-limitations.primary-key
     kind: statement
-    says: Under Galera every table should have a primary key; without one DELETE is not supported.
+    says: With Galera, every table should have a primary key; without one, DELETE is not supported.
     section: Known Limitations
     words: operations are unsupported on tables without a primary key
     asked:
@@ -16,7 +16,7 @@ clauses:
 
   - id: galera-limitations.locks
     kind: statement
-    says: Galera does not support explicit locks by LOCK TABLES or GET_LOCK().
+    says: Galera does not support explicit locks with LOCK TABLES or GET_LOCK().
     section: Known Limitations
     words: Unsupported explicit locking include
     stance: not-allowed
@@ -28,7 +28,7 @@ clauses:
 
   - id: galera-limitations.flashback
     kind: statement
-    says: Flashback is not supported under Galera.
+    says: Flashback is not supported with Galera.
     section: Other observations
     words: Flashback isn't supported in Galera
     stance: not-allowed
@@ -38,7 +38,7 @@ clauses:
 
   - id: galera-limitations.query-logs
     kind: statement
-    says: Under Galera the general and the slow query log cannot be written to a table.
+    says: With Galera, the general query log and the slow query log cannot be written to a table.
     section: Known Limitations
     words: cannot be directed to a table
     stance: not-allowed
@@ -48,7 +48,7 @@ clauses:
 
   - id: galera-limitations.binlog-format
     kind: statement
-    says: Under Galera the binary log format is ROW; changing it at runtime can crash the other nodes.
+    says: With Galera, the binary log format is ROW; changing it at runtime can crash the other nodes.
     section: Other observations
     words: is checked on startup and can only be ROW
     stance: required
@@ -58,7 +58,7 @@ clauses:
 
   - id: galera-limitations.parallel-replica
     kind: statement
-    says: A Galera node that is the replica of an outside primary does not support parallel replication.
+    says: A Galera node that replicates from an external primary does not support parallel replication.
     section: Other observations
     words: on the slave is currently not supported
     stance: not-allowed

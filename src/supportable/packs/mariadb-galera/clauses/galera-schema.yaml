@@ -5,7 +5,7 @@ applies: {workload.product: mariadb, workload.topology: galera-cluster}
 clauses:
   - id: galera-schema.total-order
     kind: statement
-    says: By default Galera runs a schema change on all nodes in total order (TOI), which blocks all writes meanwhile.
+    says: By default, Galera runs a schema change on all nodes in total order (TOI), which blocks all writes until it completes.
     section: Total Order Isolation (TOI)
     words: Total Order Isolation is the default method for schema upgrades
     stance: allowed
@@ -25,7 +25,7 @@ clauses:
 
   - id: galera-schema.non-blocking
     kind: statement
-    says: Non-blocking schema changes (NBO) exist in MariaDB Enterprise Server only.
+    says: Non-blocking schema changes (NBO) are available only in MariaDB Enterprise Server.
     section: Non-Blocking Operations (NBO)
     words: Only available for MariaDB Enterprise Server
     stance: limited

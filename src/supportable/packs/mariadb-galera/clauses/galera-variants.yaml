@@ -45,9 +45,9 @@ clauses:
     applies: {count: {nodes: even}}
     requires: {cluster.quorum_devices: [1, 3]}
     caps: not-as-described
-    failed: Galera has an even number of members, so half of them have no quorum.
+    failed: Galera has an even number of members, so an even split leaves neither half with quorum.
     fix: Add a node, or an arbitrator (garbd) on another machine.
-    why: Every variant of the guide has an odd number of members.
+    why: Every deployment variant in the guide has an odd number of members.
     asked:
       - What is the Galera even node count?
       - Does a 4-node MariaDB cluster need garbd?

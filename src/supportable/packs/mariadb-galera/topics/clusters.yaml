@@ -9,7 +9,7 @@ parts:
       - uses: no-galera-arbitrator
         requires: {count: {nodes: odd}}
         caps: not-as-described
-        failed: Galera has an even number of nodes and no arbitrator, so half of them have no quorum.
+        failed: Galera has an even number of nodes and no arbitrator, so an even split leaves neither half with quorum.
         fix: Add a node, or an arbitrator (garbd) on another machine.
         examples:
           holds: [{nodes: [{}, {}, {}]}]
@@ -23,7 +23,7 @@ parts:
         uses: galera-arbitrator
         requires: {any: [{count: {nodes: even}}, {cluster.quorum_devices: 2}]}
         caps: not-as-described
-        failed: With the arbitrator Galera has an even number of members, so half of them have no quorum.
+        failed: With the arbitrator, Galera has an even number of members, so an even split leaves neither half with quorum.
         fix: Remove the arbitrator, or add a node.
         examples:
           holds: [{cluster: {quorum_devices: 1}, nodes: [{}, {}]}, {cluster: {quorum_devices: 2}, nodes: [{}, {}, {}]}]
@@ -33,7 +33,7 @@ parts:
     rules:
       - uses: galera-two-sites
         caps: not-as-described
-        failed: Galera runs at two sites, and its quorum needs an odd number.
+        failed: Galera runs at two sites, but quorum needs an odd number of sites.
         fix: Put a node or an arbitrator at a third site.
       - {uses: galera-over-wan, provided: the numbers of nodes and sites are odd}
   - of: galera-guide.innodb
@@ -68,21 +68,21 @@ parts:
     rules:
       - uses: galera-query-log-table
         caps: not-available
-        failed: Under Galera a query log cannot be written to a table.
+        failed: With Galera, a query log cannot be written to a table.
         fix: Set `log_output=FILE`.
   - of: galera-limitations.binlog-format
     example: {workload: {product: mariadb, topology: galera-cluster}}
     rules:
       - uses: galera-statement-binlog
         caps: not-available
-        failed: Galera works with the binary log format ROW only.
+        failed: Galera works only with the ROW binary log format.
         fix: Set `binlog_format=ROW`.
   - of: galera-limitations.parallel-replica
     example: {workload: {product: mariadb, topology: galera-cluster}}
     rules:
       - uses: galera-parallel-replica
         caps: not-available
-        failed: A Galera node does not support parallel replication from an outside primary.
+        failed: A Galera node does not support parallel replication from an external primary.
         fix: Set `slave-parallel-threads` to 1 or less.
   - of: galera-schema.total-order
     example: {workload: {product: mariadb, topology: galera-cluster}}
@@ -99,7 +99,7 @@ parts:
       - id: community
         uses: [galera-non-blocking-operations, mariadb-community-server]
         caps: not-available
-        failed: MariaDB Community Server has no non-blocking operations.
+        failed: MariaDB Community Server does not offer non-blocking operations.
         fix: Use a rolling schema upgrade (RSU), or MariaDB Enterprise Server.
   - of: galera-schema.non-blocking-statements
     example: {workload: {product: mariadb, topology: galera-cluster}}

@@ -16,9 +16,10 @@ topics:
     sets: {cluster.quorum_devices: 1}
     denied: {uses.no-galera-arbitrator: true}
   no-galera-arbitrator: {name: Galera without an arbitrator}
-  galera-automatic-failover: {name: automatic failover under Galera, phrases: [automatic fail-over]}
+  galera-automatic-failover: {name: automatic failover with Galera, formerly: automatic failover under Galera, phrases: [automatic fail-over]}
   other-storage-engines:
-    name: tables of other engines than InnoDB
+    name: storage engines other than InnoDB
+    formerly: tables of other engines than InnoDB
     phrases: ["(myisam|aria|myrocks|rocksdb|non-innodb)", "memory (table|[storage] engine)", "other [storage] engine"]
     also: ["(table|[storage] engine)"]
   innodb: {name: InnoDB tables, phrases: ["[only] innodb [only]"], also: ["(table|[storage] engine)"]}
@@ -31,7 +32,7 @@ topics:
   explicit-locks: {name: explicit locks (LOCK TABLES or GET_LOCK), phrases: [lock table, get lock]}
   galera-two-sites: {name: Galera at two sites, phrases: ["<over> two (<site>|dcs!)"], near: [<galera>], unless: [third]}
   galera-over-wan: {name: Galera across data centres, phrases: ["<over> three (<site>|dcs!)", wan], near: [<galera>]}
-  galera-flashback: {name: Flashback under Galera, phrases: [flashback]}
+  galera-flashback: {name: Flashback with Galera, formerly: Flashback under Galera, phrases: [flashback]}
   galera-query-log-table:
     name: a query log in a table
     phrases: ["(slow|general) [query] log ~ table", "log output table"]
@@ -41,12 +42,14 @@ topics:
     phrases: ["(binlog|binary log) format [(is|set to)] (statement|mixed)", "statement-based (replication|binlog|logging)"]
     matches: [Galera with binlog_format MIXED]
   galera-parallel-replica:
-    name: parallel replication from an outside primary
+    name: parallel replication from an external primary
+    formerly: parallel replication from an outside primary
     phrases: ["(slave|replica) parallel thread", parallel replication]
     near: ["(async|asynchronous|slave|replica|{=slave parallel})"]
     unless: [wsrep]
   galera-schema-change:
-    name: a schema change under Galera
+    name: a schema change with Galera
+    formerly: a schema change under Galera
     phrases: ["(schema (change|upgrade|migration)|ddl|alter table|toi|total order isolation)"]
     unless: ["(rsu|rolling schema|nbo|non-blocking)"]
     matches: ["Can I run ALTER TABLE on a Galera cluster?"]

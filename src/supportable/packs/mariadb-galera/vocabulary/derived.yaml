@@ -3,7 +3,8 @@
 derived:
   - when: {workload.release: {family: mariadb}}
     then: {workload.product: mariadb}
-    why: the release is one of it
+    why: the release belongs to this product
+    formerly: the release is one of it
     usual: true
     rank: 80
 
@@ -16,5 +17,6 @@ derived:
   # As a topic, so that a cluster of three nodes is not asked whether it has one.
   - when: {workload.topology: galera-cluster, cluster.quorum_devices: {at_least: 1}}
     then: {uses.galera-arbitrator: true}
-    why: the quorum device of Galera is an arbitrator
+    why: Galera's quorum device is an arbitrator
+    formerly: the quorum device of Galera is an arbitrator
     rank: 110

@@ -5,14 +5,14 @@ applies: {workload.product: mariadb}
 clauses:
   - id: mariadb-platforms.system
     kind: requirement
-    says: The MariaDB project builds packages of this release for this system.
+    says: The MariaDB project builds packages of this release for this operating system.
     section: Current Package Platforms
     words: The MariaDB project builds packages for the following
     requires: {every: {nodes: {in_matrix: mariadb-platforms.systems}}}
     caps: no-packages
     failed: The MariaDB project no longer builds packages for {nodes.os.release}.
     fix: Move to a newer operating system.
-    why: The policy deprecates a platform by ending its packages.
+    why: The policy deprecates a platform by no longer building packages for it.
     asked:
       - MariaDB supported operating systems
       - Are there MariaDB RPMs or debs for my distro version?

@@ -3,7 +3,7 @@ document: mariadb-platforms
 section: Current Package Platforms; Deprecated Package Platforms
 words: The MariaDB project builds packages for the following
 unlisted: unknown
-unlisted_why: The vendors of systems ship MariaDB themselves, too.
+unlisted_why: Operating system vendors also ship MariaDB themselves.
 after_until: lapses
 columns: [workload.release, nodes.os.release, nodes.os.service_pack]
 rows:

@@ -2,17 +2,17 @@ document: chitpro-2005-10-25
 clauses:
   - id: chitpro-2005-10-25.exchange-5.5
     kind: requirement
-    says: Extended support of Exchange 5.5 ends with the year 2005.
+    says: Extended support for Exchange 5.5 ends at the end of 2005.
     section: article
     words: "[Extended support of Exchange 5.5 ends with the year 2005]"
-    why: Contemporaries gave this day; the list of the life-cycle pages, as endoflife.date has it, gives 2006-01-10.
+    why: Sources from that time gave this date; Microsoft's life-cycle pages, as recorded by endoflife.date, give 2006-01-10.
     applies: {workload.product: exchange-server, workload.release: {none_of: ["2000", "2003", "2007", "2010", "2013", "2016", "2019", "subscription-edition"]}}
     requires: {in_matrix: chitpro-2005-10-25.releases}
     caps: support-ended
     failed: "Support for {workload.release} ended[ on {end}]."
     fix: Move to a supported release of Exchange.
     yields_to:
-      - {clause: endoflife-msexchange.exchange, rule: later-document, why: "The list of the life-cycle pages is later and gives 2006-01-10."}
+      - {clause: endoflife-msexchange.exchange, rule: later-document, why: Microsoft's life-cycle pages are more recent and give 2006-01-10.}
     stance: information
     asked:
       - Microsoft Exchange 5.5 EOL date

@@ -5,15 +5,17 @@ clauses:
     says: Exchange 2013 or later is not past the end date in the vendor's Health Checker, which is 2035-12-31 for Subscription Edition.
     section: end dates by release
     words: "[an end date for each release from 2013]"
-    why: What a tool of the vendor checks is not its policy; it confirms the dates of 2013 to 2019. Subscription Edition follows the Modern Policy, without a fixed end.
+    why: >-
+      A check in a vendor's tool is not the vendor's policy; it confirms the dates for Exchange 2013 to 2019. Subscription Edition follows
+      the Modern Policy, which has no fixed end date.
     applies: {workload.product: exchange-server, workload.release: {none_of: ["5.5", "2000", "2003", "2007", "2010"]}}
     requires: {in_matrix: css-exchange-health-checker.releases}
     caps: support-ended
     failed: "Support for {workload.release} ended[ on {end}]."
     fix: Move to a supported release of Exchange.
     yields_to:
-      - {clause: endoflife-msexchange.exchange, rule: later-document, why: "The life-cycle data is later and names no end."}
-      - {clause: microsoft-lifecycle-data.exchange, rule: narrower-subject, why: "The life-cycle data gives the same ends, and tells service packs apart."}
+      - {clause: endoflife-msexchange.exchange, rule: later-document, why: The life-cycle data is more recent and gives no end date.}
+      - {clause: microsoft-lifecycle-data.exchange, rule: narrower-subject, why: "The life-cycle data gives the same end dates, and distinguishes between service packs."}
     asked:
       - Exchange SE end of support date
       - Is Exchange 2013 or later past EOL according to Health Checker?
@@ -47,7 +49,9 @@ clauses:
 
   - id: css-exchange-health-checker.no-such-update
     kind: statement
-    says: The last update is CU23 of Exchange 2013 and 2016, and CU15 of 2019; of Subscription Edition none after CU2 is announced. The last service pack was SP1 of 2013.
+    says: >-
+      The last update is CU23 for Exchange 2013 and 2016, and CU15 for Exchange 2019; for Subscription Edition, no update after CU2 has been
+      announced. The last service pack was Exchange 2013 SP1.
     section: builds by release
     words: "[every build with the name of its update]"
     applies:
@@ -59,7 +63,7 @@ clauses:
             - {workload.release: subscription-edition, workload.cumulative_update: {above: 2}}
             - {workload.release: "2013", workload.service_pack: {above: 1}}
             - {workload.release: {at_least: "2016"}, workload.service_pack: {above: 0}}
-    why: The script knows no update of Subscription Edition; the page on upgrading to it announces CU1 and CU2.
+    why: The script lists no update for Subscription Edition; the page on upgrading to it announces CU1 and CU2.
     answers: [unreleased-update]
     asked:
       - Latest Exchange CU for each version

@@ -5,7 +5,7 @@ clauses:
     says: Exchange 5.5 and 2000 are within their life cycle; Subscription Edition has no announced end date.
     section: releases
     words: "[each release with the day on which its support ends]"
-    why: The life-cycle data of Microsoft that was read does not hold these releases, so the community data stands in for it.
+    why: The Microsoft life-cycle data that was read does not include these releases, so the community data is used instead.
     applies: {workload.product: exchange-server, workload.release: {none_of: ["2003", "2007", "2010", "2013", "2016", "2019"]}}
     requires: {in_matrix: endoflife-msexchange.releases}
     caps: support-ended

@@ -2,15 +2,17 @@ document: endoflife-windows-server
 clauses:
   - id: endoflife-windows-server.windows
     kind: requirement
-    says: Every node that runs Windows 2000 or Windows Server 2025 runs it within its life cycle.
+    says: Every node that runs Windows 2000 or Windows Server 2025 is within the life cycle of that release.
     section: releases
     words: "[each release with the day on which its support ends]"
-    why: The life-cycle data of Microsoft that was read does not hold these releases, so the community data stands in for it.
+    why: The Microsoft life-cycle data that was read does not include these releases, so the community data is used instead.
     applies: {all: [{workload.product: [exchange-server, sql-server]}, {some: {nodes: {nodes.os.release: [windows-2000, windows-server-2025]}}}]}
     requires: {every: {nodes: {any: [{not: {nodes.os.release: [windows-2000, windows-server-2025]}}, {in_matrix: endoflife-windows-server.releases}]}}}
     caps: product-alone
     failed: "Support for {nodes.os.release}[ on {nodes}] ended[ on {end}]."
-    fix: Upgrade to a supported release of Windows Server. Until then Microsoft helps only with problems that are specific to the application.
+    fix: >-
+      Upgrade to a supported release of Windows Server. Without the upgrade, Microsoft helps only with problems specific to an application
+      that is itself still in support.
     asked:
       - Microsoft Windows 2000 EOL date
       - Is Windows Server 2025 still within support?

@@ -15,10 +15,10 @@ clauses:
 
   - id: exchange-build-numbers.announced
     kind: statement
-    says: Updates of Subscription Edition are planned, but no page was found that shows one as released.
+    says: Updates for Subscription Edition are planned, but no page was found that confirms that one has been released.
     section: tables by release
     words: "[no cumulative update of Subscription Edition among the builds]"
-    why: The table above stops on the last date for which a page shows the original release alone.
+    why: The table above ends on the last date on which a page lists only the original release.
     applies: {workload.product: exchange-server, workload.release: subscription-edition, workload.cumulative_update: {at_least: 1}}
     answers: [announced-update]
     asked:

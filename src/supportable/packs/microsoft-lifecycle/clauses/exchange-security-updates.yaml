@@ -20,13 +20,14 @@ clauses:
     says: Exchange 2016 and 2019 are out of support even while Extended Security Updates are sold for them.
     section: What does this mean?
     words: "[not an extension of the support life cycle]"
-    why: It fails together with the life cycle and in the same words, so that the fix can say what can be bought during this period.
+    why: >-
+      It fails together with the life-cycle rule and with the same text, so that the fix can say what can be purchased during this period.
     applies: {workload.product: exchange-server, in_matrix: exchange-security-updates.periods}
     requires: never
     caps: support-ended
     failed: "Support for {workload.release} ended on 14 October 2025."
     fix: >-
-      Move to Subscription Edition. Extended Security Updates can be bought for this period, for 2016 CU23 and 2019 CU14 or CU15: they
+      Move to Subscription Edition. Extended Security Updates can be purchased for this period, for 2016 CU23 and 2019 CU14 or CU15: they
       provide critical and important security updates, and support for these updates only.
     stance: not-allowed
     asked:

@@ -3,8 +3,8 @@ clauses:
   - id: fixed-lifecycle-policy.phases
     kind: statement
     says: >-
-      Past the Mainstream phase there are security updates and paid support, and no changes of design or features. Beyond the Extended phase
-      security updates are available only through a paid program.
+      After the Mainstream phase, security updates and paid support are available, but design and feature changes are not. After the
+      Extended phase, security updates are available only through a paid program.
     section: Lifecycle phases for products under the Fixed Lifecycle Policy
     words: Available via Extended Security Update Program
     applies: {all: [{workload.product: exchange-server, workload.release: ["2003", "2007", "2010", "2013", "2016", "2019"]}, {not: {in_matrix: microsoft-lifecycle-data.exchange-mainstream}}]}
@@ -20,8 +20,8 @@ clauses:
     section: Lifecycle phases for products under the Fixed Lifecycle Policy
     words: "[support and servicing end with the Extended phase]"
     why: >-
-      Windows is the product here. Exchange and SQL Server keep some support on a Windows release past its end of support, as other clauses
-      say. The dates come from Microsoft's own data and, for releases that it lacks, from secondary lists.
+      This rule treats Windows as the product. Exchange and SQL Server keep some support on a Windows release past its end of support, as
+      other rules state. The dates come from Microsoft's own data and, for releases that it lacks, from secondary lists.
     applies: {all: [{not: {workload.product: [exchange-server, sql-server]}}, {some: {nodes: {nodes.os.release: {at_most: windows-server-2025}}}}]}
     requires:
       every:

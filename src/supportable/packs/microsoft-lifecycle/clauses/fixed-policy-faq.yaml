@@ -3,8 +3,8 @@ clauses:
   - id: fixed-policy-faq.operating-system-past-its-end
     kind: statement
     says: >-
-      A product within its life cycle is supported on an operating system past its own as far as the problem is specific to the product; a
-      problem of the two together is not.
+      A product that is within its life cycle is supported on an out-of-support operating system if the problem is specific to the product;
+      a problem that involves both is not supported.
     section: If my operating system is no longer supported
     words: If the problem is specific to the Microsoft product
     evaluated_by: [microsoft-lifecycle-data.windows]

@@ -2,10 +2,10 @@ document: glo-lifecycle-dates
 clauses:
   - id: glo-lifecycle-dates.exchange
     kind: requirement
-    says: Exchange 2003 and 2007 are within their life cycle, as it was known before August 2020.
+    says: Exchange 2003 and 2007 are within their life cycle, according to the dates that were known before August 2020.
     section: table Microsoft Exchange Server
     words: "[each release with the end of its Extended support]"
-    why: No older page of Microsoft with these dates was found, so for questions with an earlier `--known` this list is used instead.
+    why: No older Microsoft page with these dates was found, so this list is used for questions with an earlier `--known` date.
     applies: {workload.product: exchange-server, workload.release: ["2003", "2007"]}
     requires: {in_matrix: glo-lifecycle-dates.releases}
     caps: support-ended

@@ -6,7 +6,7 @@ clauses:
     section: releases of each product
     words: "[each service pack with the day on which its support ends]"
     why: >-
-      The policy ends support with the Extended phase, and asks for a supported service pack. Extended Security Updates, which are bought
+      The policy ends support with the Extended phase, and requires a supported service pack. Extended Security Updates, which are purchased
       separately, are reported separately and do not count.
     applies: {workload.product: exchange-server, workload.release: ["2003", "2007", "2010", "2013", "2016", "2019"]}
     requires: {in_matrix: microsoft-lifecycle-data.exchange}
@@ -77,10 +77,12 @@ clauses:
         - {as_of: "2026-01-01", workload: {product: other, release: "2016"}}
   - id: microsoft-lifecycle-data.exchange-mainstream
     kind: recommendation
-    says: Exchange is within its Mainstream phase; after it there are only security fixes, and no design changes.
+    says: Exchange is within its Mainstream phase; after that phase, only security fixes are provided, and no design changes.
     section: supportDates of each product
     words: "[each product with the day on which its Mainstream support ends]"
-    why: The table of the Fixed Lifecycle Policy keeps security updates and paid support for the Extended phase, so the level stays.
+    why: >-
+      The table in the Fixed Lifecycle Policy retains security updates and paid support in the Extended phase, so the support level does not
+      change.
     applies: {workload.product: exchange-server, workload.release: ["2003", "2007", "2010", "2013", "2016", "2019"]}
     requires: {in_matrix: microsoft-lifecycle-data.exchange-mainstream}
     asked:
@@ -95,12 +97,14 @@ clauses:
     words: "[each service pack with the day on which its support ends]"
     why: >-
       On an operating system past its end of support, the Fixed Policy FAQ still covers problems that are specific to the product. The
-      product's own life cycle has its own clause.
+      product's own life cycle has a separate rule.
     applies: {all: [{workload.product: [exchange-server, sql-server]}, {some: {nodes: {nodes.os.release: [windows-server-2003, windows-server-2003-r2, windows-server-2008, windows-server-2008-r2, windows-server-2012, windows-server-2012-r2, windows-server-2016, windows-server-2019, windows-server-2022]}}}]}
     requires: {every: {nodes: {any: [{not: {nodes.os.release: [windows-server-2003, windows-server-2003-r2, windows-server-2008, windows-server-2008-r2, windows-server-2012, windows-server-2012-r2, windows-server-2016, windows-server-2019, windows-server-2022]}}, {in_matrix: microsoft-lifecycle-data.windows}]}}}
     caps: product-alone
     failed: "Support for {nodes.os.release}[ on {nodes}] ended[ on {end}]."
-    fix: Upgrade to a supported release of Windows Server. If the release itself is still supported, install its latest service pack. Until then Microsoft helps only with problems that are specific to the application.
+    fix: >-
+      Upgrade to a supported release of Windows Server. If the release itself is still supported, install its latest service pack. Without
+      the upgrade, Microsoft helps only with problems specific to an application that is itself still in support.
     asked:
       - Microsoft Windows Server EOL dates
       - Is Windows Server 2012 R2 still supported?
@@ -162,7 +166,9 @@ clauses:
     says: Windows is within its Mainstream phase on every node.
     section: supportDates of each product
     words: "[each product with the day on which its Mainstream support ends]"
-    why: The table of the Fixed Lifecycle Policy keeps security updates and paid support for the Extended phase, so the level stays.
+    why: >-
+      The table in the Fixed Lifecycle Policy retains security updates and paid support in the Extended phase, so the support level does not
+      change.
     applies: {some: {nodes: {nodes.os.release: [windows-server-2003, windows-server-2003-r2, windows-server-2008, windows-server-2008-r2, windows-server-2012, windows-server-2012-r2, windows-server-2016, windows-server-2019, windows-server-2022]}}}
     requires: {every: {nodes: {any: [{not: {nodes.os.release: [windows-server-2003, windows-server-2003-r2, windows-server-2008, windows-server-2008-r2, windows-server-2012, windows-server-2012-r2, windows-server-2016, windows-server-2019, windows-server-2022]}}, {in_matrix: microsoft-lifecycle-data.windows-mainstream}]}}}
     asked:
@@ -173,7 +179,7 @@ clauses:
 
   - id: microsoft-lifecycle-data.no-such-service-pack
     kind: statement
-    says: Windows Server has no service packs starting with 2012.
+    says: Windows Server 2012 and later have no service packs.
     section: releases of each product
     words: "[no service pack among the releases of Windows Server 2012 to 2022]"
     applies: {some: {nodes: {nodes.os.release: {at_least: windows-server-2012}, nodes.os.service_pack: {at_least: 1}}}}

@@ -2,15 +2,17 @@ document: vinfrastructure-windows-lifecycle
 clauses:
   - id: vinfrastructure-windows-lifecycle.windows
     kind: requirement
-    says: Every node that runs Windows NT 4.0 runs it within its life cycle.
+    says: Every node that runs Windows NT 4.0 is within the life cycle of that release.
     section: table, column Extended End Date
     words: "[each release with the day on which its support ends]"
-    why: Neither Microsoft's life-cycle data nor endoflife.date holds this release.
+    why: Neither Microsoft's life-cycle data nor endoflife.date includes this release.
     applies: {all: [{workload.product: [exchange-server, sql-server]}, {some: {nodes: {nodes.os.release: windows-nt-4.0}}}]}
     requires: {every: {nodes: {any: [{not: {nodes.os.release: windows-nt-4.0}}, {in_matrix: vinfrastructure-windows-lifecycle.releases}]}}}
     caps: product-alone
     failed: "Support for {nodes.os.release}[ on {nodes}] ended[ on {end}]."
-    fix: Upgrade to a supported release of Windows Server. Until then Microsoft helps only with problems that are specific to the application.
+    fix: >-
+      Upgrade to a supported release of Windows Server. Without the upgrade, Microsoft helps only with problems specific to an application
+      that is itself still in support.
     asked:
       - NT 4.0 end of life
       - Is Windows NT4 still supported?

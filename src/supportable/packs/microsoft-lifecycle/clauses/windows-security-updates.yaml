@@ -9,8 +9,8 @@ clauses:
     section: What are Extended Security Updates?
     words: available to purchase for servers not hosted in Azure
     why: >-
-      The program's FAQ (learn.microsoft.com/lifecycle/faq/extended-security-updates) says that it extends no life cycle and includes
-      support only for these updates.
+      The program's FAQ (learn.microsoft.com/lifecycle/faq/extended-security-updates) says that it does not extend the life cycle and
+      includes support only for these updates.
     applies:
       all:
         - some: {nodes: {in_matrix: windows-security-updates.periods}}

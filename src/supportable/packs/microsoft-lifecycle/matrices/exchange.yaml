@@ -5,7 +5,7 @@ document: microsoft-lifecycle-data
 section: releases of each product
 words: "[each service pack with the day on which its support ends]"
 unlisted: fails
-unlisted_why: Support needs a service pack that is supported (fixed-policy-faq), and the files name each with its end.
+unlisted_why: Support requires a supported service pack (fixed-policy-faq), and the files list each service pack with its end date.
 columns: [workload.release, workload.service_pack, workload.cumulative_update]
 rows:
   - {id: exchange-2003-original, workload.release: "2003", workload.service_pack: 0, until: "2005-05-25"}

@@ -4,7 +4,7 @@ document: glo-lifecycle-dates
 section: table Microsoft Exchange Server
 words: "[each release with the end of its Extended support]"
 unlisted: unknown
-unlisted_why: The list names no service packs; only the last one lasts as long as its release.
+unlisted_why: The list has no service packs; only the last service pack is supported for as long as its release.
 columns: [workload.release, workload.service_pack]
 rows:
   - {id: exchange-2003-sp2, workload.release: "2003", workload.service_pack: 2, until: "2014-04-08", withdrawn: "2020-08-13"}

@@ -6,7 +6,7 @@ document: windows-security-updates
 section: What are Extended Security Updates?
 words: "[each version with the day on which Extended Security Updates end]"
 unlisted: fails
-unlisted_why: The page lists each version for which there are such updates.
+unlisted_why: The page lists each version for which these updates are available.
 after_until: lapses
 columns: [nodes.os.release, nodes.cloud]
 rows:

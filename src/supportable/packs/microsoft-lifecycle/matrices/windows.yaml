@@ -6,7 +6,7 @@ document: microsoft-lifecycle-data
 section: releases of each product
 words: "[each service pack with the day on which its support ends]"
 unlisted: fails
-unlisted_why: Support needs a service pack that is supported (fixed-policy-faq), and the files name each with its end.
+unlisted_why: Support requires a supported service pack (fixed-policy-faq), and the files list each service pack with its end date.
 columns: [nodes.os.release, nodes.os.service_pack]
 rows:
   - {id: windows-server-2003-original, nodes.os.release: windows-server-2003, nodes.os.service_pack: 0, until: "2007-04-10"}

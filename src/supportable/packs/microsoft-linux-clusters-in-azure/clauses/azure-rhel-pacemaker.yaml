@@ -5,7 +5,7 @@ applies: {all: [{cluster.service: pacemaker}, {some: {nodes: {nodes.cloud: azure
 clauses:
   - id: azure-rhel-pacemaker.sbd
     kind: requirement
-    says: In Azure SBD is used starting with RHEL 8.8.
+    says: In Azure, SBD is used only on RHEL 8.8 and later.
     section: Use an SBD device
     words: SBD is supported on RHEL 8.8 and higher
     applies: {cluster.sbd: true}
@@ -13,7 +13,7 @@ clauses:
     caps: not-supported
     failed: SBD runs in Azure on a release before RHEL 8.8.
     fix: Update to RHEL 8.8 or later, or use the Azure fence agent.
-    why: The article names the releases from which it is supported.
+    why: The article states the first releases in which it is supported.
     asked:
       - Minimum RHEL version for SBD in Azure?
       - Can I use fence_sbd on Red Hat 7 Azure VMs?
@@ -39,7 +39,7 @@ clauses:
 
   - id: azure-rhel-pacemaker.one-subnet
     kind: statement
-    says: A Pacemaker cluster over several virtual networks (VNets) or subnets is outside the standard support policies.
+    says: A Pacemaker cluster that spans several virtual networks (VNets) or subnets is outside the standard support policies.
     section: Overview
     words: are not covered by standard support policies
     stance: not-allowed
@@ -51,7 +51,9 @@ clauses:
 
   - id: azure-rhel-pacemaker.fencing
     kind: statement
-    says: In Azure nodes are fenced by the Azure fence agent, with a managed identity or a service principal, or by SBD with the software watchdog (softdog) on iSCSI servers or a shared disk.
+    says: >-
+      In Azure, nodes are fenced by the Azure fence agent, with a managed identity or a service principal, or by SBD with the software
+      watchdog (softdog) on iSCSI servers or a shared disk.
     section: Overview
     words: There are two options available on Azure for configuring the fencing
     asked:
@@ -62,7 +64,9 @@ clauses:
 
   - id: azure-rhel-pacemaker.zones
     kind: statement
-    says: The nodes may be in an availability set or in availability zones; a shared disk for SBD is locally redundant (LRS) only without zones.
+    says: >-
+      The nodes may be in an availability set or in availability zones; a shared disk for SBD is locally redundant (LRS) only if zones are
+      not used.
     section: Use an SBD device
     words: is only supported with regional deployment like availability set
     asked:
@@ -73,7 +77,7 @@ clauses:
 
   - id: azure-rhel-pacemaker.shared-disk
     kind: statement
-    says: An Azure shared disk of Premium SSD may be the SBD device.
+    says: An Azure Premium SSD shared disk may be used as the SBD device.
     section: Use an SBD device
     words: shared disk with Premium SSD is supported as an SBD device
     applies: {cluster.sbd: true, cluster.shared_storage: azure-shared-disk}
@@ -86,7 +90,7 @@ clauses:
 
   - id: azure-rhel-pacemaker.iscsi-servers
     kind: statement
-    says: Several clusters may share the iSCSI servers of SBD; no network virtual appliance (NVA) is on the path to them.
+    says: Several clusters may share the SBD iSCSI servers; no network virtual appliance (NVA) is in the path to them.
     section: Use an SBD device
     words: These iSCSI target servers can, however, be shared
     applies: {cluster.sbd: true}

@@ -5,7 +5,7 @@ applies: {all: [{workload.product: [sap-hana, sap-s4hana, sap-netweaver]}, {some
 clauses:
   - id: azure-sap-scenarios.one-instance-of-any-database
     kind: statement
-    says: In Azure a Windows or Pacemaker cluster protects one database instance of SAP, not several.
+    says: In Azure, a Windows or Pacemaker cluster protects one SAP database instance, not several.
     section: High Availability protection for the SAP DBMS layer
     words: Protecting multiple DBMS instances under the same Windows or Pacemaker failover cluster
     stance: required

@@ -5,7 +5,7 @@ applies: {all: [{workload.product: sap-hana, cluster.service: pacemaker}, {some:
 clauses:
   - id: azure-sap-scenarios.one-instance-of-hana
     kind: requirement
-    says: In Azure a Pacemaker cluster protects one instance of SAP HANA.
+    says: In Azure, a Pacemaker cluster protects one SAP HANA instance.
     section: Non-supported scenario
     words: Multi-Instance HANA Pacemaker cluster configurations
     level_words: Other scenarios, which aren't supported
@@ -13,7 +13,7 @@ clauses:
     caps: not-supported
     failed: One cluster in Azure protects several instances of SAP HANA.
     fix: Give each instance its own cluster, or use tenants.
-    why: The article lists it among what is not supported. Primary and secondary of one SID count as one instance.
+    why: The article lists it as not supported. Primary and secondary of one SID count as one instance.
     asked:
       - Two HANA instances in one Azure Pacemaker cluster?
       - Can a single cluster in Azure manage system replication for several SAP HANA SIDs?

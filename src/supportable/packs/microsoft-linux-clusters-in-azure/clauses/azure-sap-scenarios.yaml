@@ -5,7 +5,7 @@ applies: {all: [{workload.product: [sap-hana, sap-s4hana, sap-netweaver]}, {some
 clauses:
   - id: azure-sap-scenarios.cluster-software
     kind: requirement
-    says: SAP in Azure is clustered by Pacemaker or by Windows Server Failover Clustering.
+    says: SAP in Azure is clustered with Pacemaker or Windows Server Failover Clustering.
     section: Non-supported scenario
     words: Only Pacemaker and Windows Server Failover Cluster are supported high availability frameworks
     applies: {cluster.service: {present: true}}
@@ -13,7 +13,7 @@ clauses:
     caps: by-its-maker
     failed: Microsoft does not support {cluster.service} for SAP in Azure; its vendor must provide the support.
     fix: Arrange support with the cluster software vendor, or use Pacemaker.
-    why: The article lists other frameworks among the scenarios that are not supported, and makes their supplier the supporting party.
+    why: The article lists other frameworks among the scenarios that are not supported, and makes their supplier responsible for support.
     stance: required
     asked:
       - Supported HA software for SAP on Azure?
@@ -38,7 +38,7 @@ clauses:
 
   - id: azure-sap-scenarios.one-database-instance
     kind: statement
-    says: In Azure a cluster protects one instance of SAP HANA, not several SIDs (MCOS); several tenants (MDC) are supported.
+    says: In Azure, a cluster protects one SAP HANA instance, not several SIDs (MCOS); several tenants (MDC) are supported.
     section: Non-supported scenario
     words: Multi-Instance HANA Pacemaker cluster configurations
     applies: {workload.product: sap-hana}
@@ -63,7 +63,7 @@ clauses:
 
   - id: azure-sap-scenarios.netapp-files
     kind: statement
-    says: Databases on NFS are on NFS 4.1 shares of Azure NetApp Files (ANF); SMB shares are not supported.
+    says: Databases on NFS use NFS 4.1 shares on Azure NetApp Files (ANF); SMB shares are not supported.
     section: High Availability protection for the SAP DBMS layer
     words: Deployment of DBMS on NFS shares is limited to NFS 4.1 shares
     applies: {workload.product: sap-hana}
@@ -75,7 +75,7 @@ clauses:
 
   - id: azure-sap-scenarios.shares
     kind: statement
-    says: The shares of SAP central services may be on Azure Files SSD or Azure NetApp Files, not on Azure Files HDD.
+    says: SAP central services shares may be on Azure Files SSD or Azure NetApp Files, not on Azure Files HDD.
     section: Supported storage with the SAP Central Services scenarios
     words: Azure Files HDD isn't supported
     applies: {workload.product: [sap-s4hana, sap-netweaver]}
@@ -87,13 +87,13 @@ clauses:
 
   - id: azure-sap-scenarios.native-machines
     kind: requirement
-    says: SAP runs on native virtual machines of Azure, not on Azure VMware Solution.
+    says: SAP runs on native Azure virtual machines, not on Azure VMware Solution.
     section: General platform restrictions
     words: in general isn't supported by SAP for hosting SAP workload
     requires: {every: {nodes: {nodes.cloud: {is_not: azure-vmware-solution}}}}
     caps: not-supported
     failed: SAP runs on Azure VMware Solution, which SAP in general does not support.
-    fix: Use native virtual machines of Azure, or look for an exception in SAP note 2138865.
+    fix: Use native Azure virtual machines, or look for an exception in SAP note 2138865.
     why: The article says so.
     asked:
       - Is SAP supported on AVS?
@@ -116,7 +116,7 @@ clauses:
 
   - id: azure-sap-scenarios.oracle
     kind: statement
-    says: Under SAP in Azure, Oracle Database runs on Windows or Oracle Linux only.
+    says: For SAP in Azure, Oracle Database runs on Windows or Oracle Linux only.
     section: Non-supported scenario
     words: Oracle DBMS on any other guest OS than Windows and Oracle Linux
     applies: {workload.product: sap-netweaver}
@@ -142,7 +142,7 @@ clauses:
 
   - id: azure-sap-scenarios.datakeeper
     kind: statement
-    says: SIOS DataKeeper may hold the disks of the central services, with a support relationship with SIOS.
+    says: SIOS DataKeeper may provide the disks for the central services, if you have a support relationship with SIOS.
     section: High Availability for SAP Central Service
     words: you need a support relationship with SIOS
     applies: {cluster.service: mscs, workload.product: [sap-s4hana, sap-netweaver]}
@@ -155,15 +155,15 @@ clauses:
 
   - id: azure-sap-scenarios.no-pacemaker-on-oracle-linux
     kind: requirement
-    says: On Oracle Linux the central services of SAP in Azure are clustered by software of a third party, not by Pacemaker.
+    says: On Oracle Linux in Azure, SAP central services are clustered with third-party software, not with Pacemaker.
     section: High Availability for SAP Central Service
     words: Oracle Linux doesn't support Pacemaker as a cluster framework
     applies: {some: {nodes: {nodes.os.release: {at_least: oracle-linux-6}}}}
     requires: {cluster.service: {is_not: pacemaker}}
     caps: not-supported
-    failed: SAP is clustered by Pacemaker on Oracle Linux in Azure.
+    failed: SAP is clustered with Pacemaker on Oracle Linux in Azure.
     fix: Use third-party cluster software that SAP supports, such as SIOS Protection Suite for Linux.
-    why: The article leaves Oracle Linux out of the supported configurations, and says why.
+    why: The article excludes Oracle Linux from the supported configurations, and says why.
     asked:
       - ASCS high availability on Oracle Linux in Azure?
       - Is Pacemaker supported for SAP central services on Oracle Linux Azure VMs?
@@ -188,7 +188,9 @@ clauses:
 
   - id: azure-sap-scenarios.multi-sid
     kind: statement
-    says: In Azure a cluster on SLES holds the central services of at most five SAP systems (multi-SID); the article names ENSA1 on two nodes only.
+    says: >-
+      In Azure, a cluster on SLES hosts the central services of at most five SAP systems (multi-SID); the article mentions only ENSA1 on two
+      nodes.
     section: Multi-SID SAP Central Services failover clusters
     words: A maximum of five SAP ASCS/SCS instances
     applies: {all: [{cluster.service: pacemaker, workload.product: [sap-s4hana, sap-netweaver]}, {some: {nodes: {nodes.os.release: {at_least: sles-12}}}}]}
@@ -201,7 +203,8 @@ clauses:
 
   - id: azure-sap-scenarios.layers-together
     kind: statement
-    says: The application layer and the database of an SAP system are in one region of Azure, with no network virtual appliance between them.
+    says: >-
+      The application layer and the database of an SAP system are in the same Azure region, with no network virtual appliance between them.
     section: Non-supported scenario
     words: Deploying network virtual appliances between the SAP application tier
     stance: not-allowed

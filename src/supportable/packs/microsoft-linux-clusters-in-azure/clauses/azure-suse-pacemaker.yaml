@@ -5,7 +5,9 @@ applies: {all: [{cluster.service: pacemaker}, {some: {nodes: {nodes.os.release: 
 clauses:
   - id: azure-suse-pacemaker.fencing
     kind: statement
-    says: In Azure nodes of SLES are fenced by the Azure fence agent, with a managed identity or a service principal, or by SBD on iSCSI servers or, starting with 15 SP1, a shared disk.
+    says: >-
+      In Azure, SLES nodes are fenced by the Azure fence agent, with a managed identity or a service principal, or by SBD on iSCSI servers
+      or, starting with 15 SP1, a shared disk.
     section: Overview
     words: you have two options for setting up fencing
     answers: [hypervisor]
@@ -17,7 +19,9 @@ clauses:
 
   - id: azure-suse-pacemaker.zones
     kind: statement
-    says: The nodes may be in an availability set or in availability zones; a shared disk for SBD is locally redundant (LRS) only without zones.
+    says: >-
+      The nodes may be in an availability set or in availability zones; a shared disk for SBD is locally redundant (LRS) only if zones are
+      not used.
     section: Use an SBD device
     words: is only supported with deployment in availability set
     asked:
@@ -28,7 +32,7 @@ clauses:
 
   - id: azure-suse-pacemaker.iscsi-servers
     kind: statement
-    says: Several clusters may share the iSCSI servers of SBD; no network virtual appliance (NVA) is on the path to them.
+    says: Several clusters may share the SBD iSCSI servers; no network virtual appliance (NVA) is in the path to them.
     section: Use an SBD device
     words: These iSCSI target servers can, however, be shared
     applies: {cluster.sbd: true}
@@ -40,7 +44,7 @@ clauses:
 
   - id: azure-suse-pacemaker.shared-disk
     kind: requirement
-    says: An Azure shared disk of Premium SSD may be the SBD device starting with SLE HA 15 SP1.
+    says: An Azure Premium SSD shared disk may be used as the SBD device, starting with SLE HA 15 SP1.
     section: Use an SBD device
     words: supported on SLES High Availability 15 SP01 and later
     applies: {cluster.sbd: true, cluster.shared_storage: azure-shared-disk}
@@ -48,7 +52,7 @@ clauses:
     caps: not-supported
     failed: SBD uses an Azure shared disk on a release before SLE HA 15 SP1.
     fix: Put SBD on iSCSI servers, or use the Azure fence agent.
-    why: The article names the release from which it is supported.
+    why: The article states the first release in which it is supported.
     asked:
       - Minimum SLES version for SBD on an Azure shared disk?
       - Can SLES 12 use an Azure shared disk for SBD?

@@ -5,5 +5,5 @@ parts:
     rules:
       - uses: several-sap-database-instances
         caps: not-supported
-        failed: One cluster in Azure protects several database instances of SAP.
+        failed: One cluster in Azure protects several SAP database instances.
         fix: Give each instance its own cluster.

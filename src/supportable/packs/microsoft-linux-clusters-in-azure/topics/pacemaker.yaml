@@ -15,7 +15,7 @@ parts:
       - {uses: one-azure-subnet, provided: all nodes are in one subnet}
       - uses: several-subnets
         caps: requirement-not-met
-        failed: The cluster spans several virtual networks or subnets of Azure.
+        failed: The cluster spans several Azure virtual networks or subnets.
         fix: Put all nodes into one subnet.
   - of: azure-rhel-pacemaker.fencing
     example: {cluster: {service: pacemaker}, nodes: [{cloud: azure, os: {release: rhel-7}}]}

@@ -30,7 +30,7 @@ parts:
       - uses: sap-database-on-shared-disks
         caps: not-supported
         failed: The database files are on shared disks or an SMB share.
-        fix: Give each node its own storage, and replicate with the database.
+        fix: Give each node its own storage, and use database replication.
       - uses: sap-database-on-soft-appliance
         caps: not-supported
         failed: The database files are on a storage soft appliance.

@@ -37,14 +37,14 @@ parts:
         - {workload: {product: sap-s4hana}, cluster: {service: pacemaker}, nodes: [{cloud: azure, os: {release: "windows-nt-4.0"}}]}
         - {workload: {product: sap-s4hana}, cluster: {service: pacemaker}, nodes: [{cloud: azure, os: {release: sles-11}}]}
     rules:
-      - {uses: several-sids, provided: "it holds at most five SIDs, with ENSA1 on two nodes"}
+      - {uses: several-sids, provided: "it hosts at most five SIDs, with ENSA1 on two nodes"}
       - {uses: sids, id: up-to-five, applies: {uses.sids: {at_most: 5}}, provided: it runs ENSA1 on two nodes,
          examples: {holds: [{uses: {sids: 0}}, {uses: {sids: 5}}], not-applicable: [{uses: {sids: 6}}]}}
       - uses: sids
         id: more-than-five
         applies: {uses.sids: {above: 5}}
         caps: not-supported
-        failed: One cluster in Azure holds the central services of more than five SAP systems.
+        failed: One cluster in Azure hosts the central services of more than five SAP systems.
         fix: Spread them over several clusters.
         examples:
           fails: [{uses: {sids: 6}}]
@@ -83,7 +83,7 @@ parts:
       - uses: oracle-database-under-sap
         applies: {some: {nodes: {nodes.os.release: {family: [rhel, sles]}}}}
         caps: not-supported
-        failed: Oracle Database runs under SAP in Azure on a Linux distribution other than Oracle Linux.
+        failed: Oracle Database runs for SAP in Azure on a Linux distribution other than Oracle Linux.
         fix: Use Oracle Linux or Windows Server.
         examples:
           fails:

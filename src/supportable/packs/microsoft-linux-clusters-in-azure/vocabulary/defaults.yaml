@@ -1,7 +1,7 @@
 # What is assumed where nobody gave a fact.
 
 defaults:
-  - says: the central services of at most five systems
+  - says: central services for at most five SAP systems
     when:
       workload.product: [sap-s4hana, sap-netweaver]
       workload.instances: {present: true}
@@ -15,6 +15,6 @@ defaults:
   - says: one instance of SAP HANA
     when: {workload.product: sap-hana, cluster.service: pacemaker, nodes.cloud: azure}
     assume: {workload.instances: 1}
-    why: Each guide sets up one SID; further databases are mostly its tenants.
+    why: Each guide sets up one SID; additional databases are usually its tenants.
     source: our estimate
     rank: 540

@@ -10,7 +10,8 @@ topics:
     name: a managed identity or a service principal for the Azure fence agent
     phrases: ["[(system|user) assigned] managed identity", msi, service principal]
   azure-availability-set:
-    name: nodes in an availability set of Azure
+    name: nodes in an Azure availability set
+    formerly: nodes in an availability set of Azure
     phrases: [availability set]
   lrs-sbd-disk:
     name: a locally redundant (LRS) shared disk for SBD
@@ -22,17 +23,20 @@ topics:
     phrases: ["[premium [ssd]] zrs", zone-redundant]
     unless: ["(regions!|standard ssd|ultra|locally)"]
   shared-iscsi-sbd-servers:
-    name: iSCSI servers of SBD that several clusters share
+    name: SBD iSCSI servers shared by several clusters
+    formerly: iSCSI servers of SBD that several clusters share
     phrases: ["(several|multiple|many|different|separate|{!one!} {number}) {names} clusters!"]
     near: ["iscsi [target] (server|target|vm)"]
     also: ["(same|share)"]
   sbd-through-appliance:
-    name: a network virtual appliance on the way to the iSCSI servers of SBD
+    name: a network virtual appliance in the path to the SBD iSCSI servers
+    formerly: a network virtual appliance on the way to the iSCSI servers of SBD
     phrases: ["(through|via|behind) (nva|network virtual appliance|firewall appliance)"]
     near: ["{=(sbd|iscsi)}"]
     matches: [RHEL 9 cluster in Azure with SBD behind an NVA]
   one-azure-subnet:
-    name: all nodes in one virtual network and subnet of Azure
+    name: all nodes in one Azure virtual network and subnet
+    formerly: all nodes in one virtual network and subnet of Azure
     phrases: ["(one|single|same) <vnet> [and subnet]"]
     unless: ["(ring|link)"]
 

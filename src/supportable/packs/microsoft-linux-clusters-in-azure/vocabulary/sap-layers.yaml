@@ -8,7 +8,8 @@ topics:
     unless: ["replication"]
     matches: ["SAP HANA in Azure as a two-tier configuration"]
   sap-layers-apart:
-    name: the application layer outside the region of the database
+    name: the application layer and the database in different regions
+    formerly: the application layer outside the region of the database
     phrases: ["application (layer|tier|server) (on-premises|on-prem|in (another|different) (region|cloud))"]
     matches: ["SAP HANA in Azure with the application servers on-premises"]
   appliance-between-sap-layers:

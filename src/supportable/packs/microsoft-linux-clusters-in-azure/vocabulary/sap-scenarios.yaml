@@ -17,11 +17,13 @@ topics:
     name: Azure NetApp Files
     phrases: ["(anf|netapp files!)"]
   sap-shares-on-azure-files:
-    name: the shares of SAP central services on Azure Files
+    name: SAP central services shares on Azure Files
+    formerly: the shares of SAP central services on Azure Files
     phrases: ["{=azure} files! [nfs]", "nfs {=~ azure files!}"]
     unless: [hdd]
     also: ["(share|sapmnt)"]
   oracle-database-under-sap:
-    name: Oracle Database under SAP
+    name: Oracle Database for SAP
+    formerly: Oracle Database under SAP
     phrases: ["{workload.product=oracle-database}"]
     when: {nodes.os.release: {family: [rhel, sles]}}

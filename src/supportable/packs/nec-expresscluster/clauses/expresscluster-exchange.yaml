@@ -5,7 +5,7 @@ applies: {cluster.service: expresscluster}
 clauses:
   - id: expresscluster-exchange.basic-disks
     kind: requirement
-    says: The mirror disks of EXPRESSCLUSTER are basic disks, not dynamic disks.
+    says: EXPRESSCLUSTER mirror disks are basic disks, not dynamic disks.
     section: Requirements
     words: Dynamic disk is not supported for Data Partition and Cluster Partition
     applies: {workload.product: exchange-server, workload.release: "2019"}

@@ -14,7 +14,7 @@ clauses:
     failed: No NEC guide covers this EXPRESSCLUSTER version on {nodes.os.release}.
     caps: not-supported
     fix: Look up the combination in NEC's Getting Started Guide for your version.
-    why: A guide shows that NEC has built the combination. What no guide shows is left open.
+    why: A guide shows that NEC has built the combination. Combinations that no guide shows remain undetermined.
     asked:
       - EXPRESSCLUSTER supported operating systems
       - Does ECX 5.3 run on Windows Server 2025?
@@ -67,7 +67,7 @@ clauses:
 
   - id: expresscluster-guides.database
     kind: requirement
-    says: An NEC setup guide shows this release of the database under this version of EXPRESSCLUSTER X on this operating system.
+    says: An NEC setup guide shows this database release with this version of EXPRESSCLUSTER X on this operating system.
     section: System Configuration
     words: "[the versions in the configuration of each guide]"
     applies: {workload.product: [postgresql, mariadb, oracle-database]}
@@ -76,7 +76,7 @@ clauses:
     failed: No NEC guide covers {workload.release} with this EXPRESSCLUSTER version.
     caps: not-supported
     fix: Look up the combination in NEC's Getting Started Guide for your version.
-    why: A guide shows that NEC has built the combination. What no guide shows is left open.
+    why: A guide shows that NEC has built the combination. Combinations that no guide shows remain undetermined.
     asked:
       - Can EXPRESSCLUSTER protect PostgreSQL 18?
       - Which databases has NEC tested with ECX?

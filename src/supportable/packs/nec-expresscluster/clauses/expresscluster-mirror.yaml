@@ -5,7 +5,7 @@ applies: {cluster.service: expresscluster}
 clauses:
   - id: expresscluster-mirror.basic-disks
     kind: requirement
-    says: EXPRESSCLUSTER on Windows mirrors basic disks, not dynamic disks, whatever the application.
+    says: EXPRESSCLUSTER on Windows mirrors basic disks, not dynamic disks, regardless of the application.
     section: Requirements
     words: Dynamic disk is not supported for Data Partition and Cluster Partition
     applies: {cluster.shared_storage: none, some: {nodes: {nodes.os.release: {family: windows}}}}

@@ -3,7 +3,7 @@ document: expresscluster-guides
 section: System Configuration
 words: "[the versions in the configuration of each guide]"
 unlisted: unknown
-unlisted_why: The guides show single configurations; NEC's Getting Started Guide lists more.
+unlisted_why: The guides show individual configurations; NEC's Getting Started Guide lists more.
 columns: [cluster.version, nodes.os.release, nodes.os.minor_release]
 rows:
   # SQLServer/SQLServer2019onWindows.md

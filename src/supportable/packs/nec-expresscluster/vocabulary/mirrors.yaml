@@ -24,4 +24,4 @@ implied:
   - when: {workload.product: {is_not: exchange-server}, cluster.version: none}
     near: ["((does|will|would|did) nec [officially] (support|allow)|(supported by|(ok|okay|fine) (with|for|by)|according to) nec)"]
     uses: support-by-the-platform-maker
-    because: NEC is asked
+    because: the question is about NEC

@@ -7,7 +7,7 @@ parts:
       - uses: nested-virtualisation
         caps: not-supported
         failed: Virtual machines are nested (not allowed by the AHV 5.20 guide).
-        fix: Run them on AHV itself, or see whether the guide of your release allows it.
+        fix: Run them on AHV itself, or see whether the guide for your release allows it.
   - of: nutanix-volumes.shared-disks
     example: {cluster: {service: mscs}, nodes: [{hypervisor: nutanix-ahv}]}
     examples:

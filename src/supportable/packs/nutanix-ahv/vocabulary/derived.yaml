@@ -3,4 +3,5 @@
 derived:
   - when: {nodes.hypervisor_host: true, nodes.hypervisor: nutanix-ahv}
     then: {nodes.os.release: none}
-    why: hosts of AHV have no other operating system
+    why: AHV hosts have no other operating system
+    formerly: hosts of AHV have no other operating system

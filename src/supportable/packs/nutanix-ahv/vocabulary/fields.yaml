@@ -1,5 +1,5 @@
 fields:
   nodes.nutanix_aos_version:
     kind: version
-    meaning: the Nutanix AOS version that runs an AHV virtual machine
+    meaning: the version of Nutanix AOS under an AHV virtual machine
     collect: "`ncli cluster version`"

@@ -4,7 +4,8 @@ context: {nodes.hypervisor: nutanix-ahv}
 
 topics:
   nutanix-volume-groups:
-    name: volume groups of Nutanix
+    name: Nutanix volume groups
+    formerly: volume groups of Nutanix
     phrases: ["[iscsi] volume group", "{=nutanix} volumes!"]
 
 phrases:
@@ -16,4 +17,4 @@ implied:
   - when: {nodes.nutanix_aos_version: none, uses.nutanix-volume-groups: none, any: [{nodes.os.release: {present: true}}, {workload.product: {present: true}}]}
     near: ["((does|will|would|did) nutanix [officially] (support|allow)|(supported by|(ok|okay|fine) (with|for|by)|according to) nutanix)"]
     uses: support-by-the-platform-maker
-    because: Nutanix is asked
+    because: the question is about Nutanix

@@ -9,4 +9,4 @@ known_releases:
     newest: "11.2"
     source: >-
       nutanix.com/tech-center/blog/nci-75-performance-ahv-for-g2k-scale (11.0) and
-      nutanix.com/blog/highlighting-key-new-capabilities-for-major-ahv-update-in-aos-6-7; 11.2, with AOS 7.6, as third parties report it
+      nutanix.com/blog/highlighting-key-new-capabilities-for-major-ahv-update-in-aos-6-7; 11.2, with AOS 7.6, as reported by third parties

@@ -12,7 +12,9 @@ clauses:
     caps: ended
     failed: Support for Nutanix AOS {nodes.nutanix_aos_version} has ended.
     fix: Upgrade the hosts to a release of AOS that is still supported.
-    why: The date is the End of Support Life. A short-term release is evaluated by the long-term release before it, and by its own day, too.
+    why: >-
+      The date is the End of Support Life. A short-term release is evaluated against both its own end date and that of the preceding
+      long-term release.
     asked:
       - Nutanix AOS EOL schedule
       - Is my AOS LTS version still supported?
@@ -70,7 +72,7 @@ clauses:
     caps: ended
     failed: Support for Nutanix AOS {nodes.nutanix_aos_version} has ended.
     fix: Upgrade the hosts to a release of AOS that is still supported.
-    why: These ended before the long-term release that they followed.
+    why: These releases reached end of support before the long-term release that preceded them.
     asked:
       - AOS STS end of life
       - Is my Nutanix STS version still supported?

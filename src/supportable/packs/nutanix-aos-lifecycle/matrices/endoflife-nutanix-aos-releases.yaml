@@ -4,7 +4,7 @@ document: endoflife-nutanix-aos
 section: releases, eol
 words: "[the day its support ends, as the data says]"
 unlisted: unknown
-unlisted_why: The source names no later release.
+unlisted_why: The source lists no later release.
 columns: [nodes.nutanix_aos_version]
 rows:
   - {id: "5.5", nodes.nutanix_aos_version: {below: "5.10"}, until: "2020-09-30"}

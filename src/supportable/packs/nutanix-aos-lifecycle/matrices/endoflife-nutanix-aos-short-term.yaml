@@ -4,7 +4,7 @@ document: endoflife-nutanix-aos
 section: releases, eol
 words: "[the day its support ends, as the data says]"
 unlisted: unknown
-unlisted_why: The source names no later short-term release.
+unlisted_why: The source lists no later short-term release.
 columns: [nodes.nutanix_aos_version]
 rows:
   - {id: "5.6", nodes.nutanix_aos_version: {below: "5.7"}, until: "2018-10-31"}

@@ -4,7 +4,7 @@ document: endoflife-nutanix-aos
 section: releases, eoas
 words: "[the day its maintenance ends, as the data says]"
 unlisted: unknown
-unlisted_why: The source names no later release; those before 6.8 are left out.
+unlisted_why: The source lists no later release; releases before 6.8 are omitted.
 columns: [nodes.nutanix_aos_version]
 rows:
   - {id: "6.8", nodes.nutanix_aos_version: {below: "6.9"}, until: "2025-05-31"}

@@ -4,7 +4,8 @@ context: {nodes.nutanix_aos_version: {present: true}, nodes.os.release: none, wo
 
 topics:
   aos-maintenance:
-    name: maintenance releases of Nutanix AOS
+    name: Nutanix AOS maintenance releases
+    formerly: maintenance releases of Nutanix AOS
     phrases: [maintained!, "(in|under) maintenance {!(window|mode|contract)}", maintenance release]
 
 implied:

@@ -5,7 +5,9 @@ applies: {workload.product: oracle-database, workload.topology: real-application
 clauses:
   - id: doc1559762.1.same-system
     kind: requirement
-    says: All RAC nodes run the same release of the operating system, except for 24 hours during a rolling upgrade to another release of it.
+    says: >-
+      All RAC nodes run the same operating system release, except for 24 hours during a rolling upgrade to another release of that operating
+      system.
     section: Summary
     words: only supported for the duration of an upgrade
     requires:

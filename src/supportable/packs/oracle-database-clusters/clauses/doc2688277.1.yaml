@@ -6,15 +6,17 @@ applies: {all: [{workload.product: oracle-database}, {some: {nodes: {nodes.cloud
 clauses:
   - id: doc2688277.1.no-rac
     kind: requirement
-    says: RAC and RAC One Node run in no public cloud other than Oracle's.
+    says: RAC and RAC One Node do not run in any public cloud other than Oracle's.
     section: Support Policy
     words: Oracle does not support Oracle RAC or Oracle RAC One Node running
     applies: {workload.topology: real-application-clusters}
     requires: never
     caps: not-supported
     failed: Oracle RAC runs in a public cloud that is not Oracle's.
-    fix: Run RAC on your own machines or in Oracle's cloud. With single instances in other clouds Oracle helps only where the cloud is not the cause.
-    why: The note says this about all other public clouds and of what extends them.
+    fix: >-
+      Run RAC on your own machines or in Oracle's cloud. For single instances in other clouds, Oracle helps only if the cloud is not the
+      cause.
+    why: The note says this about all other public clouds and their extensions.
     asked:
       - Oracle RAC on AWS or Azure
       - Is RAC supported on EC2 or Google Cloud?
@@ -39,14 +41,16 @@ clauses:
 
   - id: doc2688277.1.not-certified
     kind: requirement
-    says: No Oracle product is certified in a public cloud that is not Oracle's; issues are supported only if they are known on a certified platform or shown not to come from the cloud.
+    says: >-
+      No Oracle product is certified in a non-Oracle public cloud; issues are supported only if they are known to occur on a certified
+      platform, or are shown not to be caused by the cloud.
     section: Support Policy
     words: has not certified any of its products on Non-Oracle Public Cloud
     requires: never
     caps: known-issues-only
     failed: Oracle has certified none of its products in {nodes.cloud} (according to its note as of April 2023).
     fix: Be prepared to reproduce an issue on a certified platform outside the cloud, or run the database there.
-    why: Not certified is not the same as not supported; Oracle promises help under a condition on the issue.
+    why: Not certified is not the same as not supported; Oracle provides support for issues that meet certain conditions.
     stance: limited
     asked:
       - Oracle Database certification on third-party clouds

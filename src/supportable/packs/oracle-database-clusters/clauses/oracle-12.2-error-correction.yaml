@@ -5,7 +5,7 @@ applies: {workload.release: oracle-database-12.2}
 clauses:
   - id: oracle-12.2-error-correction.limited
     kind: requirement
-    says: Oracle Database 12.2 gets all fixes until 30 November 2020.
+    says: Oracle Database 12.2 receives all fixes until 30 November 2020.
     section: Limited Error Correction Support
     words: will be limited to Severity 1 production fixes and security fixes
     effective: {from: "2020-12-01", until: "2022-03-31"}
@@ -13,7 +13,7 @@ clauses:
     caps: limited-error-correction
     failed: Since 1 December 2020, Oracle Database 12.2 receives only Severity 1 and security fixes.
     fix: Upgrade to 19c.
-    why: The life-cycle data has only the last date of these fixes.
+    why: The life-cycle data has only the date on which these fixes end.
     stance: limited
     asked:
       - Oracle 12.2.0.1 limited error correction

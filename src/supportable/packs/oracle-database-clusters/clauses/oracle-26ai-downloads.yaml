@@ -5,7 +5,7 @@ applies: {workload.product: oracle-database, workload.release: oracle-database-2
 clauses:
   - id: oracle-26ai-downloads.system
     kind: requirement
-    says: Oracle offers the server of 26ai for this operating system (Oracle Linux and RHEL, 8.6 and 9.2 or later).
+    says: Oracle offers the 26ai server for this operating system (Oracle Linux and RHEL, 8.6 and 9.2 or later).
     section: Oracle AI Database 26ai (23.26.1) for Linux x86-64 (RPM)
     words: Download the preinstallation RPM for OL8, or for OL9
     effective: {from: "2026-01-01"}
@@ -14,7 +14,9 @@ clauses:
     caps: requirement-not-met
     failed: Oracle does not offer {workload.release} for {nodes.os.release}.
     fix: Move to an operating system that Oracle has certified.
-    why: The page rules nothing out. The server's guides are of January 2026; an earlier guide of the client calls 26ai not supported on other hardware than Oracle's.
+    why: >-
+      The page does not rule anything out. The server guides date from January 2026; an earlier client guide says that 26ai is not supported
+      on non-Oracle hardware.
     asked:
       - Oracle 26ai supported operating systems
       - Can I install Oracle 26ai on Red Hat 9?

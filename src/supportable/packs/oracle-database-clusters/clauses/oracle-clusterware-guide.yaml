@@ -5,7 +5,7 @@ applies: {workload.product: oracle-database, workload.topology: real-application
 clauses:
   - id: oracle-clusterware-guide.switch
     kind: statement
-    says: The interconnect of RAC runs over a switch, not over a crossover cable (direct, back to back).
+    says: The RAC interconnect runs over a switch, not over a crossover cable (direct, back to back).
     section: Note
     words: Oracle does not support using crossover cables as Oracle Clusterware interconnects
     stance: required
@@ -17,7 +17,7 @@ clauses:
 
   - id: oracle-clusterware-guide.two-interfaces
     kind: statement
-    says: Each node of RAC has two network interfaces or more, one of them for the private interconnect.
+    says: Each RAC node has at least two network interfaces, one of them for the private interconnect.
     section: Hardware
     words: cluster member nodes require at least two network interface cards
     stance: required
@@ -29,7 +29,7 @@ clauses:
 
   - id: oracle-clusterware-guide.shared-storage
     kind: statement
-    says: "RAC needs storage that every node reaches: SAN, iSCSI, NFS or NAS."
+    says: "RAC needs storage that every node can access: SAN, iSCSI, NFS or NAS."
     section: Hardware
     words: The cluster requires cluster-aware storage
     stance: required
@@ -49,7 +49,7 @@ clauses:
     caps: requirement-not-met
     failed: The RAC nodes share no storage.
     fix: Give them shared disks, or connect every node to iSCSI or a certified NFS filer.
-    why: The guide requires it and gives no support level. The field tells of virtual machines only.
+    why: The guide requires it and gives no support level. The field applies only to virtual machines.
     asked:
       - Virtual RAC shared disks
       - Do Oracle RAC VMs need common storage?

@@ -5,7 +5,7 @@ applies: {workload.release: oracle-database-12.2}
 clauses:
   - id: oracle-grid-12.2.system
     kind: statement
-    says: The installation guide of 12.2 lists Oracle Linux and RHEL 6 to 8 (8 starting with 8.2), and SLES 12 and 15.
+    says: The 12.2 installation guide lists Oracle Linux and RHEL 6 to 8 (8 starting with 8.2), and SLES 12 and 15.
     section: List of Tables, chapter 4
     words: Minimum Operating System Requirements
     applies: {every: {nodes: {any: [{nodes.os.release: [oracle-linux-6, oracle-linux-7, rhel-6, rhel-7, sles-12, sles-15]}, {nodes.os.release: [oracle-linux-8, rhel-8], nodes.os.minor_release: {at_least: 2}}]}}}

@@ -5,7 +5,7 @@ applies: {workload.release: oracle-database-18c}
 clauses:
   - id: oracle-grid-18c.system
     kind: statement
-    says: The installation guide of 18c lists Oracle Linux and RHEL 6 and 7, and SLES 12.
+    says: The 18c installation guide lists Oracle Linux and RHEL 6 and 7, and SLES 12.
     section: List of Tables, chapter 4
     words: Minimum Operating System Requirements
     applies: {every: {nodes: {nodes.os.release: [oracle-linux-6, oracle-linux-7, rhel-6, rhel-7, sles-12]}}}

@@ -5,7 +5,9 @@ applies: {workload.product: oracle-database}
 clauses:
   - id: oracle-grid-19c.system
     kind: requirement
-    says: Oracle's installation guide lists this operating system for this release of the database (19c on Oracle Linux 9 and RHEL 9 starting with Release Update 19.19).
+    says: >-
+      Oracle's installation guide lists this operating system for this database release (19c on Oracle Linux 9 and RHEL 9 starting with
+      Release Update 19.19).
     section: Operating System Checklist
     words: "[the distributions that the guide lists as supported]"
     applies: {workload.release: [oracle-database-19c, oracle-database-21c]}
@@ -14,7 +16,10 @@ clauses:
     caps: not-supported
     failed: "{workload.release} is supported on {nodes.os.release} only with a later Release Update."
     fix: Apply a later Release Update (19.19 for Oracle Linux 9 and RHEL 9, 21.4 for Windows Server 2022).
-    why: "The guides list what is supported and the first update that supports it. Only earlier updates fail; an unlisted system is left open. Not evaluated: minimum kernels and service packs (21c needs SLES 15 SP1), release updates of 19c on Windows, and IBM Z (RHEL 9.2 starting with 19.23)."
+    why: >-
+      The guides list what is supported and the first update that supports it. Only earlier updates fail; an unlisted operating system
+      remains undetermined. Not evaluated: minimum kernels and service packs (21c needs SLES 15 SP1), release updates of 19c on Windows, and
+      IBM Z (RHEL 9.2 starting with 19.23).
     asked:
       - Oracle 19c OS certification
       - Is Oracle Database 19c supported on Red Hat 9?
@@ -93,7 +98,7 @@ clauses:
     caps: not-supported
     failed: Oracle Database {workload.version} is older than Release Update 19.19, the first to support {nodes.os.release}.
     fix: Apply a later Release Update.
-    why: The guide says from which update it is supported. The version 19.0.0.0 does not show the update; the table of systems asks for it.
+    why: The guide states the first supported update. Version 19.0.0.0 does not show the update; the table of operating systems asks for it.
     asked:
       - Oracle 19c minimum RU for RHEL 9
       - Can I install the 19.3 base release on OL9?
@@ -130,7 +135,7 @@ clauses:
 
   - id: oracle-grid-19c.clusterware-on-system
     kind: statement
-    says: The systems that the installation guides list are those of Grid Infrastructure, too.
+    says: The operating systems listed in the installation guides also apply to Grid Infrastructure.
     section: Operating System Checklist; Identifying Software Requirements
     words: Oracle Grid Infrastructure and Oracle RAC for x64 Windows
     applies: {cluster.service: oracle-clusterware, workload.release: [oracle-database-19c, oracle-database-21c]}
@@ -143,7 +148,9 @@ clauses:
 
   - id: oracle-grid-19c.storage
     kind: statement
-    says: Data files of RAC may be on ASM, ACFS, OCFS2 or NFS of a certified filer; voting files and OCR on ASM or such NFS, not on ACFS, OCFS2 or a local file system.
+    says: >-
+      RAC data files may be on ASM, ACFS, OCFS2 or NFS on a certified filer. Voting files and OCR may be on ASM or NFS on a certified filer,
+      but not on ACFS, OCFS2 or a local file system.
     section: Table 7-1, Supported Storage Options
     words: "[the table of storage options]"
     applies: {all: [{workload.release: {at_least: oracle-database-19c}}, {any: [{cluster.service: oracle-clusterware}, {cluster.service: other, workload.topology: real-application-clusters}]}, {not: {some: {nodes: {nodes.os.release: [windows-server-2022, windows-server-2025]}}}}]}

@@ -5,7 +5,7 @@ applies: {workload.product: oracle-database, workload.topology: real-application
 clauses:
   - id: oracle-grid-servers.different-hardware
     kind: statement
-    says: The RAC nodes may have different hardware, with processors of different speeds or sizes, but one architecture.
+    says: The RAC nodes may have different hardware, with processors of different speeds or sizes, but have the same architecture.
     section: "2.2"
     words: support servers with different hardware in the same cluster
     asked:

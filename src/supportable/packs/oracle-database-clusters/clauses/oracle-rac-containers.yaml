@@ -5,7 +5,7 @@ applies: {workload.product: oracle-database, workload.topology: real-application
 clauses:
   - id: oracle-rac-containers.docker
     kind: statement
-    says: RAC on Docker is supported in production from 21c on; earlier releases only for development and test.
+    says: RAC on Docker is supported in production starting with 21c; earlier releases are supported only for development and test.
     section: "Section 4: Oracle RAC on Docker"
     words: Oracle RAC is supported for production use on Docker starting with
     asked:

@@ -5,7 +5,7 @@ applies: {workload.product: oracle-database, workload.topology: real-application
 clauses:
   - id: oracle-se2-rac.edition
     kind: requirement
-    says: From 19c on, RAC is not part of Standard Edition 2 (SE2).
+    says: Starting with 19c, RAC is not part of Standard Edition 2 (SE2).
     section: Oracle 19c
     words: "[from 19c on RAC is not allowed in Standard Edition 2]"
     applies: {workload.release: {at_least: oracle-database-19c}, workload.edition: [standard, enterprise]}
@@ -13,7 +13,7 @@ clauses:
     caps: not-supported
     failed: Standard Edition 2 does not include RAC in 19c and later.
     fix: Use Enterprise Edition, or Standard Edition High Availability, which provides failover for a single instance.
-    why: Oracle took the feature out of the edition.
+    why: Oracle removed the feature from the edition.
     asked:
       - Oracle 19c SE2 RAC desupport
       - Can I use RAC with Standard Edition on 19c?

@@ -30,7 +30,7 @@ parts:
         - {workload: {product: oracle-database, release: "oracle-database-12.1"}}
     rules:
       - {uses: raw-devices-under-asm}
-      - {uses: raw-devices, caps: not-supported, failed: Files lie directly on raw or block devices., fix: Put the devices under ASM.}
+      - {uses: raw-devices, caps: not-supported, failed: Files are stored directly on raw or block devices., fix: Manage the devices with ASM.}
   - of: oracle-grid-19c.storage
     example: {workload: {product: oracle-database, release: oracle-database-19c}, cluster: {service: oracle-clusterware}, nodes: [{os: {release: "windows-nt-4.0"}}]}
     examples:
@@ -50,7 +50,7 @@ parts:
       - uses: voting-files-on-file-system
         caps: not-supported
         failed: Voting files or OCR are on ACFS, OCFS2 or a local file system.
-        fix: Put them on ASM, or on NFS of a certified filer.
+        fix: Put them on ASM, or on NFS on a certified filer.
       - {uses: asm}
       - {uses: data-files-on-cluster-file-system}
       - {uses: nfs, provided: the filer is certified}

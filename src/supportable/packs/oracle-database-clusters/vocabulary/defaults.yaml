@@ -30,15 +30,15 @@ defaults:
     assume: {nodes.guest_listed: true, nodes.virtualisation_certified: true}
     question: Does Oracle's table of certified virtualization list this release of Oracle Linux as a guest?
     if_so: Oracle's table lists this guest
-    why: Oracle has certified its KVM for these releases, RAC included. The copy that was read names Oracle Linux 7.
-    source: Oracle Database certified for Oracle Linux Virtualization; later guests by our estimate
+    why: Oracle has certified its KVM for these releases, RAC included. The copy that we read lists Oracle Linux 7.
+    source: Oracle Database certified for Oracle Linux Virtualization; later guests are our estimate
     rank: 460
 
-  - says: Oracle Database 19c reports the version 19
+  - says: Oracle Database 19c reports version 19
     when: {workload.release: oracle-database-19c, nodes.os.release: [oracle-linux-9, rhel-9]}
     assume: {workload.version: "19"}
-    why: The release update is asked for with the other updates.
-    source: the name of the release
+    why: You are asked for the release update together with the other updates.
+    source: the release name
     rank: 500
 
   - says: it is used in production

@@ -3,12 +3,14 @@
 derived:
   - when: {workload.topology: real-application-clusters}
     then: {workload.product: oracle-database}
-    why: only Oracle Database has them
+    why: only Oracle Database has Real Application Clusters
+    formerly: only Oracle Database has them
     rank: 20
 
   - when: {workload.release: {family: oracle-database}}
     then: {workload.product: oracle-database}
-    why: the release is one of it
+    why: the release belongs to this product
+    formerly: the release is one of it
     usual: true
     rank: 60
 

@@ -6,4 +6,4 @@ known_releases:
     fields: [cluster.version, nodes.cluster_stack_version]
     ranges: [{below: "27"}]
     newest: "26ai"
-    source: endoflife.date, products/oracle-database.md, commit a70eca337600; it has the numbers of the database
+    source: endoflife.date, products/oracle-database.md, commit a70eca337600; it uses the database's version numbers

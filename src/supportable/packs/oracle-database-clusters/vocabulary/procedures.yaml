@@ -13,7 +13,9 @@ procedures:
   - field: workload.release
     before: {workload.product: oracle-database}
     after: {workload.release: oracle-database-26ai}
-    how: Plug the database into a container database there, which upgrades it; Oracle recommends AutoUpgrade. A non-CDB must become a pluggable database.
+    how: >-
+      Plug the database into a container database on the new cluster, which upgrades it; Oracle recommends AutoUpgrade. A non-CDB must
+      become a pluggable database.
     beside: true
     source: Oracle AI Database 26ai Upgrade Guide, Using Other Methods for Oracle Database Upgrades; undated
     address: https://docs.oracle.com/pls/topic/lookup?ctx=en/database/oracle/oracle-database/26/cwlin&id=UPGRD-GUID-CC88F262-3370-4FFA-8604-EDA9F20F56D9
@@ -22,7 +24,9 @@ procedures:
   - field: workload.release
     before: {workload.product: oracle-database}
     title: Upgrade to {value}
-    how: Install it into a new Oracle home, and run the pre-upgrade checks. 19c upgrades 11.2.0.4, 12.1.0.2, 12.2.0.1 and 18c.
+    how: >-
+      Install it into a new Oracle home, and run the pre-upgrade checks. A direct upgrade to 19c is possible from 11.2.0.4, 12.1.0.2,
+      12.2.0.1 and 18c.
     source: Oracle Database 19c Upgrade Guide, Oracle Database Releases That Support Direct Upgrade; undated
     address: https://docs.oracle.com/pls/topic/lookup?ctx=en/database/oracle/oracle-database/19/upgrd&id=UPGRD-GUID-7AA90913-D8AB-4EBA-944F-31FA01D6BE5D
     rank: 10

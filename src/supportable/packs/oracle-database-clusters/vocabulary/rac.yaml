@@ -51,14 +51,16 @@ topics:
     name: Standard Edition High Availability (SEHA)
     phrases: [seha, se 2 ha, "standard edition [2] high-availability"]
   rac-on-docker:
-    name: RAC in containers of Docker
+    name: RAC in Docker containers
+    formerly: RAC in containers of Docker
     phrases: ["docker [container]"]
     near: ["<rac>"]
     unless: ["(test|dev|development|lab)"]
     implies: {workload.production: true}
     matches: ["Oracle 19c RAC on Docker"]
   rac-on-podman:
-    name: RAC in containers of Podman
+    name: RAC in Podman containers
+    formerly: RAC in containers of Podman
     phrases: ["podman [container]"]
     near: ["<rac>"]
     matches: ["Oracle 19c RAC on Podman"]

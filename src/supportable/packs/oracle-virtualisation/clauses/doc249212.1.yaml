@@ -6,14 +6,16 @@ applies: {all: [{workload.product: oracle-database}, {some: {nodes: {nodes.hyper
 clauses:
   - id: doc249212.1.not-certified
     kind: requirement
-    says: No Oracle product is certified on VMware; issues are supported only if they are known on the native system or shown not to come from VMware.
+    says: >-
+      No Oracle product is certified on VMware; issues are supported only if they are known to occur on the native system, or are shown not
+      to be caused by VMware.
     section: Support Status for VMware Virtualized Environments
     words: Oracle has not certified any of its products on VMware virtualized environments
     requires: never
     caps: known-or-native-issues
     failed: Oracle has certified none of its products on VMware (according to its note before October 2019).
     fix: Be prepared to reproduce an issue on a physical machine; Oracle helps with issues that are known to occur there. Oracle is reported to have revised this note in October 2019, so read it in My Oracle Support.
-    why: "Not certified is not the same as not supported: Oracle promises help under a condition on the issue."
+    why: "Not certified is not the same as not supported: Oracle provides support for issues that meet certain conditions."
     stance: limited
     asked:
       - Oracle on VMware support statement
@@ -41,7 +43,7 @@ clauses:
     caps: no-requests
     failed: Oracle accepts no service requests for Real Application Clusters before 11.2.0.2 on VMware.
     fix: Upgrade to 11.2.0.2 or later, or move to physical machines.
-    why: Below the minimum a request is not accepted at all.
+    why: Below the minimum release, service requests are not accepted at all.
     asked:
       - Oracle RAC on VMware minimum version
       - Is 10g or 11.2.0.1 RAC supported on vSphere?
@@ -72,7 +74,7 @@ clauses:
     says: recommends the solution for the native system when the problem is a known Oracle issue
     section: Support Status for VMware Virtualized Environments
     words: Oracle support will recommend the appropriate solution on the native OS
-    why: The document says "will"; the language has no weaker word for a plain promise.
+    why: The document says "will"; the policy language has no weaker term for a simple commitment.
     asked:
       - Oracle known bug on VMware
       - Will Oracle give me the usual patch if my database runs on ESXi?
@@ -98,7 +100,7 @@ clauses:
     says: refers the customer to VMware when the solution for a known issue does not work in the virtual machine
     section: Support Status for VMware Virtualized Environments
     words: the customer will be referred to VMware for support
-    why: The solution for the native system is the effort that failed; the failure on the native system ends the referral.
+    why: The attempt that failed is the solution for the native system; showing the failure on the native system ends the referral.
     asked:
       - Oracle fix does not work on VMware
       - Will Oracle send me to VMware if its patch does not help?
@@ -121,11 +123,11 @@ clauses:
     act_aliases: [refer-to-hypervisor-vendor]
     when: [case-open]
     until: [known-issue, appears-without-component, component-ruled-out]
-    says: refers the customer to VMware when the problem is not a known Oracle issue, until it is shown on the native system
+    says: refers the customer to VMware when the problem is not a known Oracle issue, until it is reproduced on the native system
     brief: According to its note before October 2019, Oracle will help with known issues and those reproduced without {component}; for others it will refer you to {maker}.
     section: Support Status for VMware Virtualized Environments
     words: we will refer the customer to VMware for support
-    why: The document says "will"; the language has no weaker word for a plain promise.
+    why: The document says "will"; the policy language has no weaker term for a simple commitment.
     asked:
       - new Oracle problem on VMware
       - Can Oracle refuse an unknown issue because we run on vSphere?
@@ -171,10 +173,10 @@ clauses:
     modality: must
     act: help-troubleshoot
     when: [case-open, appears-without-component]
-    says: resumes support once the customer has shown the issue, or that the solution fails, on the native system
+    says: resumes support once the customer has shown that the issue occurs, or that the solution fails, on the native system
     section: Support Status for VMware Virtualized Environments
     words: Oracle will resume support
-    why: The document says "will"; the language has no weaker word for a plain promise.
+    why: The document says "will"; the policy language has no weaker term for a simple commitment.
     asked:
       - Oracle support after bare-metal reproduction
       - Will Oracle reopen the SR once we reproduce without VMware?
@@ -198,7 +200,7 @@ clauses:
     says: supports an issue that is shown not to result from running on VMware
     section: Support Status for VMware Virtualized Environments
     words: demonstrated not to be as a result of running on VMware
-    why: The document says "will"; the language has no weaker word for a plain promise.
+    why: The document says "will"; the policy language has no weaker term for a simple commitment.
     asked:
       - VMware has been ruled out, must Oracle take the service request back?
       - Does Oracle help if we prove that ESXi is not the cause?
@@ -212,10 +214,10 @@ clauses:
     modality: must
     act: log-bug-with-development
     when: [case-open, appears-without-component]
-    says: logs a bug with development, if one is needed, once the issue is shown on the native system
+    says: logs a bug with development, if one is needed, once the issue is reproduced on the native system
     section: Support Status for VMware Virtualized Environments
     words: including logging a bug with Oracle Development for investigation if required
-    why: The document says "will"; the language has no weaker word for a plain promise.
+    why: The document says "will"; the policy language has no weaker term for a simple commitment.
     asked:
       - Oracle bug filing for VMware customers
       - Will Oracle raise a defect for a problem first seen on ESXi?
@@ -237,7 +239,7 @@ clauses:
     act: engage-vendor
     when: [vendor-involved]
     until: [appears-without-component, component-ruled-out]
-    says: must contact VMware once referred
+    says: must contact VMware after being referred
     section: Support Status for VMware Virtualized Environments
     words: the customer will be referred to VMware for support
     asked:

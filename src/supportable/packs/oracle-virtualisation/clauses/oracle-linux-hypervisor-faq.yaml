@@ -6,7 +6,7 @@ applies: {some: {nodes: {nodes.os.release: {at_least: oracle-linux-4}, nodes.vir
 clauses:
   - id: oracle-linux-hypervisor-faq.listed-pairs
     kind: requirement
-    says: In production only pairs of guest and hypervisor that the hardware compatibility list shows are supported.
+    says: In production, only the guest and hypervisor combinations in the hardware compatibility list are supported.
     section: "[question on certified hypervisors]"
     words: Only guest operating systems and hypervisor combinations listed on the HCL
     level_words: combinations listed on the HCL are supported in a production environment
@@ -15,7 +15,7 @@ clauses:
     caps: not-supported
     failed: Oracle's hardware compatibility list does not include this guest on this hypervisor.
     fix: Move to a listed combination.
-    why: The answer says that only listed pairs are supported in production.
+    why: The answer says that only listed combinations are supported in production.
     asked:
       - Oracle Linux hypervisor HCL
       - Is Oracle Linux supported as a guest on Proxmox or Nutanix?
@@ -40,7 +40,7 @@ clauses:
 
   - id: oracle-linux-hypervisor-faq.products-are-another-matter
     kind: statement
-    says: That an Oracle product is certified with Oracle Linux says nothing about the hypervisor below it, other than Oracle VM.
+    says: Certification of an Oracle product with Oracle Linux does not extend to the underlying hypervisor, other than Oracle VM.
     section: "[question on certification of products]"
     words: does not mean they are certified with the underlying hardware or hypervisor
     stance: process
@@ -59,7 +59,7 @@ clauses:
 
   - id: oracle-linux-hypervisor-faq.as-a-physical-server
     kind: statement
-    says: A guest is to behave on a hypervisor as on a physical server; that is what the certification checks.
+    says: A guest is expected to behave on a hypervisor as it does on a physical server; this is what the certification verifies.
     section: "[first question]"
     words: the guest must behave on a hypervisor exactly as it behaves on
     evaluated_by: [oracle-linux-hypervisor-faq.listed-pairs]

@@ -6,7 +6,9 @@ applies: {all: [{workload.product: oracle-database}, {some: {nodes: {nodes.virtu
 clauses:
   - id: oracle-server-virtualisation-2009.certified
     kind: requirement
-    says: Virtualization of other vendors gets support as on native hardware only where Oracle has certified it; elsewhere issues are supported that are known on the native system or shown not to come from the virtualization.
+    says: >-
+      Third-party virtualization receives the same support as native hardware only if Oracle has certified it. Otherwise, issues are
+      supported if they are known to occur on the native system, or are shown not to be caused by the virtualization.
     section: Support Policy
     words: Oracle will provide equivalent level support to what is available
     requires: {every: {nodes: {any: [{nodes.virtual: false}, {nodes.virtualisation_certified: true}]}}}
@@ -17,7 +19,7 @@ clauses:
     yields_to:
       - clause: doc249212.1.not-certified
         rule: narrower-subject
-        why: Doc 249212.1 is about VMware alone.
+        why: Doc 249212.1 covers only VMware.
     stance: limited
     asked:
       - Oracle Database on uncertified hypervisor
@@ -51,7 +53,7 @@ clauses:
     yields_to:
       - clause: doc249212.1.rac-minimum
         rule: narrower-subject
-        why: Doc 249212.1 is about VMware alone, and accepts requests on RAC starting with 11.2.0.2.
+        why: Doc 249212.1 covers only VMware, and accepts service requests for RAC starting with 11.2.0.2.
     asked:
       - Virtualized Oracle RAC certification
       - Can I run RAC on any hypervisor?
@@ -79,7 +81,7 @@ clauses:
     act: request-reproduction
     act_aliases: [request-reproduction-on-native-hardware]
     when: [case-open, cause-being-determined]
-    says: may ask for the problem to be reproduced on native hardware where the virtualization is not certified
+    says: may ask for the problem to be reproduced on native hardware if the virtualization is not certified
     brief: Unless it has certified {component}, Oracle may request that you reproduce the problem on native hardware.
     section: Support Policy
     words: Oracle may request that the problem be reproduced on the native hardware
@@ -105,7 +107,7 @@ clauses:
     act: work-with-vendor
     act_aliases: [work-jointly-with-virtualisation-vendor]
     when: [case-open]
-    says: works jointly with the vendor of certified virtualization, given a support agreement with both
+    says: works jointly with the vendor of a certified virtualization technology, if the customer has a support agreement with both
     section: Support Policy
     words: jointly work with the virtualization vendor to resolve any problems
     applies: {some: {nodes: {nodes.virtual: true, nodes.hypervisor: {is_not: vmware}, nodes.virtualisation_certified: true}}}

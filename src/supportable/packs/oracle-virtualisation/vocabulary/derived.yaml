@@ -3,4 +3,5 @@
 derived:
   - when: {nodes.hypervisor_host: true, nodes.hypervisor: oracle-vm-server}
     then: {nodes.os.release: none}
-    why: hosts of Oracle VM Server have no other operating system
+    why: Oracle VM Server hosts have no other operating system
+    formerly: hosts of Oracle VM Server have no other operating system

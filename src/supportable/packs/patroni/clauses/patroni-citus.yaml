@@ -15,7 +15,7 @@ clauses:
 
   - id: patroni-citus.same-everywhere
     kind: statement
-    says: Coordinator and workers of Citus have the same cluster name (scope) and the same superuser's credentials.
+    says: The Citus coordinator and workers have the same cluster name (scope) and the same superuser credentials.
     section: TL;DR
     words: must be the same for all Citus nodes
     stance: required

@@ -5,7 +5,7 @@ applies: {cluster.service: patroni, workload.product: postgresql}
 clauses:
   - id: patroni-readme.stores
     kind: statement
-    says: Patroni keeps its state in etcd, ZooKeeper, Consul or Kubernetes, on which it runs natively; starting with 3.0 it manages Citus.
+    says: Patroni stores its state in etcd, ZooKeeper, Consul or Kubernetes, on which it runs natively; starting with 3.0, it manages Citus.
     section: Patroni
     words: It supports several distributed configuration stores
     asked:

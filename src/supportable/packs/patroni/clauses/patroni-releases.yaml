@@ -5,7 +5,8 @@ applies: {cluster.service: patroni, workload.product: postgresql}
 clauses:
   - id: patroni-releases.postgresql
     kind: requirement
-    says: "Patroni works with PostgreSQL 9.3 to 18: with 15 from its version 2.1.5 on, with 16 from 3.0.3, with 17 from 4.0, with 18 from 4.0.7."
+    says: >-
+      Patroni works with PostgreSQL 9.3 to 18. PostgreSQL 15 needs Patroni 2.1.5 or later, 16 needs 3.0.3, 17 needs 4.0, and 18 needs 4.0.7.
     section: Versions 1.6.0 to 4.0.7
     words: Add support for PostgreSQL 18 RC1
     requires: {in_matrix: patroni-releases.versions}
@@ -13,7 +14,7 @@ clauses:
     caps: not-compatible
     failed: This version of Patroni is older than {workload.release}.
     fix: Upgrade Patroni.
-    why: The notes name the version that was made compatible, for 16 to 18 with a release before the final one.
+    why: The release notes state the version that added compatibility; for PostgreSQL 16 to 18, this was with a pre-release version.
     asked:
       - Patroni Postgres compatibility matrix
       - Does Patroni 3 work with PostgreSQL 17?

@@ -5,7 +5,9 @@ applies: {cluster.service: patroni, workload.product: postgresql}
 clauses:
   - id: patroni-replication.three
     kind: statement
-    says: Patroni replicates asynchronously or synchronously; PostgreSQL's own synchronous replication, without Patroni's synchronous mode, needs three data nodes to keep writing when one fails.
+    says: >-
+      Patroni replicates asynchronously or synchronously; PostgreSQL's own synchronous replication, without Patroni's synchronous mode,
+      needs three data nodes to keep accepting writes when one fails.
     section: PostgreSQL synchronous replication
     words: use at least three Postgres data nodes to ensure write availability
     asked:
@@ -16,7 +18,9 @@ clauses:
 
   - id: patroni-replication.synchronous-mode
     kind: statement
-    says: "Patroni's own synchronous mode works with two nodes: without a standby the primary continues writing, unless the mode is strict."
+    says: >-
+      Patroni's own synchronous mode works with two nodes: without a standby, the primary continues to accept writes, unless the mode is
+      strict.
     section: Synchronous mode
     words: This behavior makes synchronous mode usable with 2 node clusters
     stance: allowed

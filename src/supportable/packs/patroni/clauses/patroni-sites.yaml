@@ -5,7 +5,7 @@ applies: {cluster.service: patroni, workload.product: postgresql}
 clauses:
   - id: patroni-sites.three
     kind: statement
-    says: Patroni survives the loss of a site by itself only with three sites; with two, a standby cluster is promoted manually.
+    says: Patroni recovers automatically from the loss of a site only with three sites; with two, a standby cluster is promoted manually.
     section: Synchronous Replication; Asynchronous Replication
     words: Automatic promotion is not possible
     stance: required

@@ -5,7 +5,9 @@ applies: {cluster.service: patroni, workload.product: postgresql}
 clauses:
   - id: patroni-standby.cascade
     kind: statement
-    says: A standby cluster of Patroni replicates from a remote primary, from a standby of it, or from another standby cluster; in the last two cases pg_rewind fails.
+    says: >-
+      A Patroni standby cluster replicates from a remote primary, from one of its standbys, or from another standby cluster; in the last two
+      cases, pg_rewind fails.
     section: Standby cluster
     words: running cascading replication to a remote datacenter
     stance: allowed

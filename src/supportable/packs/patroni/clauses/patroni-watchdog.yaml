@@ -5,7 +5,9 @@ applies: {cluster.service: patroni, workload.product: postgresql}
 clauses:
   - id: patroni-watchdog.optional
     kind: statement
-    says: A watchdog guards Patroni on Linux, and softdog is mostly enough; only in the mode "required" can a node without one never become the leader.
+    says: >-
+      On Linux, Patroni can use a watchdog, and softdog is usually sufficient. Only in "required" mode is a node without a watchdog
+      prevented from becoming the leader.
     section: Watchdog support
     words: software watchdog built into the Linux kernel is secure enough
     asked:

@@ -3,7 +3,7 @@ document: patroni-releases
 section: Versions 1.6.0 to 4.0.7
 words: "[the version that first names a release of PostgreSQL]"
 unlisted: unknown
-unlisted_why: The notes do not say what an older Patroni does with a newer PostgreSQL.
+unlisted_why: The release notes do not say how an older Patroni behaves with a newer PostgreSQL.
 columns: [workload.release, cluster.version]
 rows:
   - {id: "12", workload.release: {at_most: postgresql-12}, cluster.version: {at_least: "1.6"}}

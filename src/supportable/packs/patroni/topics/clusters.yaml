@@ -8,13 +8,13 @@ parts:
     example: {cluster: {service: patroni}, workload: {product: postgresql}}
     rules:
       - {uses: patroni-asynchronous-mode}
-      - {id: patroni-synchronous-mode, uses: postgresql-synchronous-replication, provided: it has three data nodes or more}
+      - {id: patroni-synchronous-mode, uses: postgresql-synchronous-replication, provided: it has at least three data nodes}
       - id: synchronous-nodes
         uses: postgresql-synchronous-replication
         unless_uses: patroni-replicas
         requires: {count: {nodes: {at_least: 3}}}
         caps: requirement-not-met
-        failed: With two data nodes synchronous replication cannot continue when one of them fails.
+        failed: With two data nodes, synchronous replication cannot continue when one of them fails.
         fix: Add a third data node, or use Patroni's `synchronous_mode`.
         examples:
           holds: [{nodes: [{}, {}, {}]}]
@@ -23,7 +23,7 @@ parts:
         uses: [postgresql-synchronous-replication, patroni-replicas]
         requires: {uses.patroni-replicas: {at_least: 2}}
         caps: requirement-not-met
-        failed: With one replica synchronous replication cannot continue when a node fails.
+        failed: With one replica, synchronous replication cannot continue when a node fails.
         fix: Add a second replica, or use Patroni's `synchronous_mode`.
         examples:
           holds: [{uses: {patroni-replicas: 2}}, {uses: {patroni-replicas: 3}}]
@@ -34,13 +34,13 @@ parts:
       - uses: patroni-store-nodes
         requires: {uses.patroni-store-nodes: [3, 5]}
         caps: requirement-not-met
-        failed: The configuration store of Patroni does not have three or five nodes.
+        failed: Patroni's configuration store does not have three or five nodes.
         fix: Run it on three or five nodes.
         examples:
           holds: [{uses: {patroni-store-nodes: 3}}, {uses: {patroni-store-nodes: 5}}]
           fails: [{uses: {patroni-store-nodes: 0}}]
-      - {uses: etcd, provided: the store has three or five nodes}
-      - {uses: consul-or-zookeeper, unless_uses: edb-support, provided: the store has three or five nodes}
+      - {uses: etcd, provided: the configuration store has three or five nodes}
+      - {uses: consul-or-zookeeper, unless_uses: edb-support, provided: the configuration store has three or five nodes}
       - {uses: shared-patroni-store}
   - of: patroni-readme.stores
     example: {cluster: {service: patroni}, workload: {product: postgresql}}
@@ -52,7 +52,7 @@ parts:
         uses: citus
         requires: {cluster.version: {at_least: "3"}}
         caps: not-supported
-        failed: Patroni manages Citus only in Patroni 3.0 and later.
+        failed: Patroni manages Citus only in version 3.0 and later.
         fix: Upgrade Patroni.
         examples:
           holds: [{cluster: {version: "3"}}, {cluster: {version: "4.0"}}]
@@ -63,17 +63,17 @@ parts:
       - id: automatic-failover-between-two
         uses: [patroni-two-sites, patroni-automatic-failover]
         caps: not-supported
-        failed: With two sites Patroni cannot fail over automatically.
-        fix: Put a node of the store at a third site, or promote a standby cluster manually.
+        failed: With two sites, Patroni cannot fail over automatically.
+        fix: Put a configuration store node at a third site, or promote a standby cluster manually.
       - {uses: patroni-two-sites, provided: the second site is promoted manually}
-      - {uses: patroni-three-sites, provided: each site has a node of the store}
+      - {uses: patroni-three-sites, provided: each site has a configuration store node}
   - of: patroni-watchdog.linux-only
     example: {cluster: {service: patroni}, workload: {product: postgresql}}
     rules:
       - uses: patroni-watchdog
         applies: {some: {nodes: {nodes.os.release: {family: windows}}}}
         caps: not-supported
-        failed: Patroni has no watchdog on Windows.
+        failed: Patroni cannot use a watchdog on Windows.
         fix: Run it on Linux.
         examples:
           fails:
@@ -85,7 +85,7 @@ parts:
     rules:
       - {uses: patroni-watchdog}
       - {uses: patroni-watchdog-required, provided: every node has a watchdog}
-      - {uses: no-patroni-watchdog, provided: the mode of the watchdog is not `required`}
+      - {uses: no-patroni-watchdog, provided: the watchdog mode is not `required`}
       - id: required-and-missing
         uses: [no-patroni-watchdog, patroni-watchdog-required]
         caps: not-supported
@@ -121,18 +121,18 @@ parts:
   - of: patroni-standby.cascade
     example: {cluster: {service: patroni}, workload: {product: postgresql}}
     rules:
-      - {uses: patroni-standby-cluster, provided: "it has a scope and member names of its own"}
+      - {uses: patroni-standby-cluster, provided: it has its own scope and member names}
   - of: patroni-standby.own-scope
     example: {cluster: {service: patroni}, workload: {product: postgresql}}
     rules:
       - uses: standby-cluster-in-same-scope
         caps: requirement-not-met
-        failed: The standby cluster has the scope of the primary cluster in the same store.
+        failed: The standby cluster has the same scope as the primary cluster, in the same configuration store.
         fix: Give it another `scope`.
   - of: patroni-standby.member-names
     example: {cluster: {service: patroni}, workload: {product: postgresql}}
     rules:
       - uses: standby-cluster-with-same-names
         caps: requirement-not-met
-        failed: Members of the standby cluster have the names of members of the primary cluster.
+        failed: Members of the standby cluster have the same names as members of the primary cluster.
         fix: Give every member its own `name`.

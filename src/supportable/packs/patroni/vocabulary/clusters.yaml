@@ -14,30 +14,37 @@ terms:
 
 topics:
   patroni-replicas:
-    name: replicas of the primary under Patroni
+    name: replicas of the Patroni primary
+    formerly: replicas of the primary under Patroni
     kind: integer
     phrases: ["[one (primary|leader) (and|with|plus|,)] {number} <replicas>"]
     near: [<patroni>]
     also: ["(primary|streaming|physical|physically|(replicate|stream) directly)"]
   patroni-synchronous-mode:
-    name: the synchronous mode of Patroni
+    name: Patroni synchronous mode
+    formerly: the synchronous mode of Patroni
     phrases: ["(sync|synchronous) mode"]
     unless: [<place>]
   patroni-strict-synchronous-mode:
-    name: the strict synchronous mode of Patroni
+    name: Patroni strict synchronous mode
+    formerly: the strict synchronous mode of Patroni
     phrases: ["(sync|synchronous) mode strict", "strict (sync|synchronous) [mode]"]
   postgresql-synchronous-replication:
-    name: synchronous replication of PostgreSQL under Patroni
+    name: PostgreSQL synchronous replication with Patroni
+    formerly: synchronous replication of PostgreSQL under Patroni
     phrases: ["(sync|synchronous) [(replication|commit)]"]
     unless: [<place>, "(sync|synchronous) mode"]
   patroni-asynchronous-mode:
-    name: asynchronous replication under Patroni
+    name: asynchronous replication with Patroni
+    formerly: asynchronous replication under Patroni
     phrases: ["(async|asynchronous) [(mode|replication)]"]
   patroni-automatic-failover:
-    name: automatic failover under Patroni
+    name: automatic failover with Patroni
+    formerly: automatic failover under Patroni
     phrases: ["(auto|automatic|automatically) [fail-over]"]
   patroni-store-nodes:
-    name: nodes of the configuration store of Patroni
+    name: Patroni configuration store nodes
+    formerly: nodes of the configuration store of Patroni
     kind: integer
     phrases: ["{number} (node|member) <store> [cluster]", "{number} <store> (<machine>|instance)", "<store> on {number} (<machine>|instance)"]
     also: ["(separate|dedicated|external)"]
@@ -47,13 +54,14 @@ topics:
   consul-or-zookeeper: {name: Consul or ZooKeeper as the configuration store, phrases: ["(consul|zookeeper) [as dcs]"]}
   patroni-on-kubernetes: {name: Patroni on Kubernetes, phrases: ["(kubernetes|k8s)"], near: [<patroni>]}
   citus: {name: Citus, phrases: [citus], also: ["(coordinator|worker)"]}
-  citus-version: {name: version of Citus, kind: version, phrases: ["{=citus} [version] {version} {!(<machine>|worker|coordinator)}"], matches: [Patroni with Citus 9.5]}
-  different-citus-scopes: {name: nodes of Citus with different cluster names, phrases: ["<different> (scope|cluster name)"], near: ["{=citus}"], unless: [stand-by cluster]}
+  citus-version: {name: Citus version, formerly: version of Citus, kind: version, phrases: ["{=citus} [version] {version} {!(<machine>|worker|coordinator)}"], matches: [Patroni with Citus 9.5]}
+  different-citus-scopes: {name: Citus nodes with different cluster names, formerly: nodes of Citus with different cluster names, phrases: ["<different> (scope|cluster name)"], near: ["{=citus}"], unless: [stand-by cluster]}
   different-citus-credentials:
-    name: nodes of Citus with different credentials of the superuser
+    name: Citus nodes with different superuser credentials
+    formerly: nodes of Citus with different credentials of the superuser
     phrases: ["<different> superuser [(password|credential)]"]
     near: ["{=citus}"]
-  patroni-standby-cluster: {name: a standby cluster of Patroni}
+  patroni-standby-cluster: {name: a Patroni standby cluster, formerly: a standby cluster of Patroni}
   standby-cluster-in-same-scope:
     name: a standby cluster in the scope of its primary cluster
     phrases: ["[share] same [dcs] scope"]
@@ -81,7 +89,8 @@ topics:
     near: [<patroni>]
     also: ["(survive|outage|on own|by itself|(loss|lose|lost) {!of two})"]
   patroni-watchdog:
-    name: a watchdog under Patroni
+    name: a watchdog with Patroni
+    formerly: a watchdog under Patroni
     phrases: [softdog, "[(software|hardware)] watchdog"]
     near: [<patroni>]
     denied: {uses.no-patroni-watchdog: true}

@@ -5,14 +5,14 @@ applies: {workload.product: postgresql}
 clauses:
   - id: postgresql-downloads.system
     kind: requirement
-    says: The PostgreSQL project offers packages or a tested installer of this release for this system.
+    says: The PostgreSQL project offers packages or a tested installer of this release for this operating system.
     section: PostgreSQL Yum Repository
     words: packages of all supported versions for the most common distributions
     requires: {every: {nodes: {in_matrix: postgresql-downloads.systems}}}
     caps: no-packages
     failed: The PostgreSQL project has no packages of {workload.release} for {nodes.os.release}.
     fix: Move to an operating system that the download pages list.
-    why: The pages rule nothing out. This does not evaluate that the repository serves the last two minor releases of RHEL.
+    why: The pages do not rule anything out. The repository serves only the last two minor releases of RHEL, which is not evaluated here.
     asked:
       - PostgreSQL supported operating systems
       - Are there PGDG RPMs for my RHEL version?

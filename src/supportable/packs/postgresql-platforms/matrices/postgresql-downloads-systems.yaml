@@ -3,7 +3,7 @@ document: postgresql-downloads
 section: PostgreSQL Yum, RPM and Apt Repository; Platform support
 words: "[the platforms of the repositories and installers]"
 unlisted: unknown
-unlisted_why: PostgreSQL can be built for more systems, and their vendors ship it themselves.
+unlisted_why: PostgreSQL can be built for other operating systems, and their vendors also ship it.
 columns: [workload.release, nodes.os.release, nodes.os.service_pack]
 rows:
   - {id: rhel, workload.release: [postgresql-13, postgresql-14, postgresql-15, postgresql-16, postgresql-17, postgresql-18], nodes.os.release: [rhel-8, rhel-9, rhel-10]}

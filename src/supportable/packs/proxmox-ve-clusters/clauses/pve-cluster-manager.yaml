@@ -5,7 +5,7 @@ applies: {some: {nodes: {nodes.hypervisor: proxmox-ve}}}
 clauses:
   - id: pve-cluster-manager.size
     kind: statement
-    says: A Proxmox VE cluster has no fixed node limit; more than 50 are reported.
+    says: A Proxmox VE cluster has no fixed node limit; clusters with more than 50 nodes have been reported.
     section: Cluster Manager
     words: no explicit limit for the number of nodes in a cluster
     asked:
@@ -16,7 +16,7 @@ clauses:
 
   - id: pve-cluster-manager.three-votes
     kind: statement
-    says: High availability of Proxmox VE needs three nodes, or two and a QDevice.
+    says: Proxmox VE high availability needs three nodes, or two and a QDevice.
     section: Requirements
     words: you need to have at least three nodes for reliable quorum
     stance: required
@@ -40,7 +40,7 @@ clauses:
 
   - id: pve-cluster-manager.processors
     kind: statement
-    says: Proxmox VE supports live migration only between processors of one vendor.
+    says: Proxmox VE supports live migration only between processors from the same vendor.
     section: Requirements
     words: only supported when nodes have CPUs from the same vendor
     stance: required
@@ -52,7 +52,9 @@ clauses:
 
   - id: pve-cluster-manager.latency
     kind: statement
-    says: Proxmox VE hosts need latencies under 5 ms between them, also across sites or data centres; more may work with few nodes, without a guarantee.
+    says: >-
+      Proxmox VE hosts need a latency of less than 5 ms between them, including across sites or data centres; higher latency may work with
+      few nodes, but this is not guaranteed.
     section: Network Requirements
     words: requires a reliable network with latencies under 5 milliseconds
     asked:
@@ -63,7 +65,7 @@ clauses:
 
   - id: pve-cluster-manager.own-network
     kind: statement
-    says: Corosync of Proxmox VE is not to share a network with storage, except as a fallback link.
+    says: In Proxmox VE, Corosync is not to share a network with storage, except as a fallback link.
     section: Network Requirements
     words: do not use a shared network for corosync and storage
     stance: not-allowed
@@ -75,7 +77,7 @@ clauses:
 
   - id: pve-cluster-manager.qdevice
     kind: statement
-    says: Proxmox supports a QDevice with an even number of nodes, and discourages it with an odd one.
+    says: Proxmox supports a QDevice with an even number of nodes, and discourages it with an odd number.
     section: Supported Setups
     words: We support QDevices for clusters with an even number of nodes
     asked:
@@ -86,7 +88,7 @@ clauses:
 
   - id: pve-cluster-manager.qdevice-host
     kind: statement
-    says: The QDevice of Proxmox VE runs on any external host that has corosync-qnetd, also outside the LAN, and may serve several clusters.
+    says: The Proxmox VE QDevice runs on any external host that has corosync-qnetd, even outside the LAN, and may serve several clusters.
     section: QDevice Technical Overview
     words: The daemon can also run outside the LAN of the cluster
     stance: allowed
@@ -132,7 +134,7 @@ clauses:
     caps: requirement-not-met
     failed: The hosts are 5 ms or more apart.
     fix: Use a separate cluster at each site.
-    why: With few nodes more may work, without a guarantee.
+    why: Higher latency may work with few nodes, but this is not guaranteed.
     asked:
       - Can a Proxmox cluster be stretched over a WAN?
       - Maximum corosync latency between PVE hosts

@@ -5,7 +5,7 @@ applies: {some: {nodes: {nodes.hypervisor: proxmox-ve}}}
 clauses:
   - id: pve-ha.three-nodes
     kind: statement
-    says: High availability of Proxmox VE needs three hosts; a QDevice can give two hosts the third vote.
+    says: Proxmox VE high availability needs three hosts; with two hosts, a QDevice can provide the third vote.
     section: Requirements
     words: You must meet the following requirements before you start with HA
     stance: required
@@ -15,14 +15,14 @@ clauses:
 
   - id: pve-ha.two-hosts
     kind: recommendation
-    says: Two hosts of Proxmox VE have a QDevice; without it they cannot run high availability.
+    says: A Proxmox VE cluster with two hosts has a QDevice; without one, it cannot provide high availability.
     section: Requirements
     words: at least three cluster nodes (to get reliable quorum)
     applies: {count: {nodes: {at_least: 2, at_most: 2}}, every: {nodes: {nodes.hypervisor_host: true}}}
     requires: {cluster.quorum_devices: {at_least: 1}}
     failed: Two hosts without a QDevice have too few votes for high availability.
     fix: "Add a third host, or a QDevice: `pvecm qdevice setup`."
-    why: A cluster may be run without high availability; where `uses` names it, the requirement counts.
+    why: A cluster may be run without high availability; the requirement applies if `uses` lists high availability.
     asked:
       - Two-node Proxmox cluster loses quorum when one host is down
       - Do two PVE hosts need a QDevice?

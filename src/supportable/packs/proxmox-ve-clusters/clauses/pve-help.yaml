@@ -5,7 +5,9 @@ applies: {some: {nodes: {nodes.hypervisor: proxmox-ve}}}
 clauses:
   - id: pve-help.subscriptions
     kind: statement
-    says: Every subscription of Proxmox VE has the enterprise repository; Basic, Standard and Premium have support with response times.
+    says: >-
+      Every Proxmox VE subscription includes the enterprise repository; Basic, Standard and Premium also include support with response
+      times.
     section: Commercial Support
     words: "[the customer portal comes with Basic, Standard and Premium]"
     asked:

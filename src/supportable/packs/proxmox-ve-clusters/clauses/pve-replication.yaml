@@ -5,7 +5,7 @@ applies: {some: {nodes: {nodes.hypervisor: proxmox-ve}}}
 clauses:
   - id: pve-replication.with-ha
     kind: statement
-    says: High availability of Proxmox VE may rely on replication of local ZFS; what was written since the last run may be lost.
+    says: Proxmox VE high availability may rely on replication of local ZFS storage; data written since the last replication may be lost.
     section: Storage Replication
     words: High-Availability is allowed in combination with storage replication
     asked:

@@ -5,7 +5,7 @@ applies: {some: {nodes: {nodes.hypervisor: proxmox-ve}}}
 clauses:
   - id: pve-storage.shared
     kind: statement
-    says: Proxmox VE hosts can share NFS, CIFS, iSCSI, Ceph, and LVM on iSCSI or Fibre Channel; not LVM-thin.
+    says: Proxmox VE hosts can share NFS, CIFS, iSCSI, Ceph, and LVM on iSCSI or Fibre Channel, but not LVM-thin.
     section: Storage Types
     words: "[the column Shared of the table of storage types]"
     asked:

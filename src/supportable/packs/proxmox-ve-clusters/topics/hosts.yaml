@@ -18,7 +18,7 @@ parts:
         examples:
           holds: [{uses: {proxmox-hosts: 2, proxmox-qdevice: true}}, {uses: {proxmox-hosts: 3}}, {uses: {proxmox-hosts: 4}}]
           fails: [{uses: {proxmox-hosts: 0}}, {uses: {proxmox-hosts: 0, proxmox-qdevice: true}}, {uses: {proxmox-hosts: 2}}]
-      - {uses: no-proxmox-qdevice, provided: high availability is used only with three nodes or more}
+      - {uses: no-proxmox-qdevice, provided: high availability is used only with three or more nodes}
   - of: pve-cluster-manager.qdevice
     example: {nodes: [{hypervisor: proxmox-ve}]}
     rules:
@@ -39,15 +39,15 @@ parts:
   - of: pve-cluster-manager.same-version
     example: {nodes: [{hypervisor: proxmox-ve}]}
     rules:
-      - {uses: different-proxmox-versions, provided: "you accept that Proxmox recommends one version on all hosts"}
+      - {uses: different-proxmox-versions, provided: you accept that Proxmox recommends the same version on all hosts}
   - of: pve-cluster-manager.processors
     example: {nodes: [{hypervisor: proxmox-ve}]}
     rules:
-      - {uses: proxmox-live-migration, provided: the processors are from one vendor}
+      - {uses: proxmox-live-migration, provided: the processors are from the same vendor}
       - id: different-vendors
         uses: [proxmox-live-migration, different-processor-vendors]
         caps: not-supported
-        failed: Guests migrate live between processors of different vendors.
+        failed: Guests are live-migrated between processors from different vendors.
         fix: Migrate them while they are shut down.
   - of: pve-cluster-manager.latency
     example: {nodes: [{hypervisor: proxmox-ve}]}
@@ -93,7 +93,7 @@ parts:
         requires: {uses.proxmox-hosts: {at_least: 3}}
         caps: requirement-not-met
         failed: Ceph runs on fewer than three hosts.
-        fix: Use three hosts, or replicate ZFS.
+        fix: Use three hosts, or use ZFS replication.
         examples:
           holds: [{uses: {proxmox-hosts: 3}}, {uses: {proxmox-hosts: 4}}]
           fails: [{uses: {proxmox-hosts: 0}}]
@@ -104,7 +104,7 @@ parts:
         requires: {count: {nodes: {at_least: 3}}}
         caps: requirement-not-met
         failed: Ceph runs on fewer than three hosts.
-        fix: Use three hosts, or replicate ZFS.
+        fix: Use three hosts, or use ZFS replication.
         examples:
           holds:
             - {nodes: [{hypervisor: proxmox-ve, hypervisor_host: true}, {hypervisor: proxmox-ve, hypervisor_host: true}, {hypervisor: proxmox-ve, hypervisor_host: true}]}
@@ -137,7 +137,7 @@ parts:
     rules:
       - uses: proxmox-support-without-subscription
         caps: not-supported
-        failed: Support by Proxmox comes with a Basic, Standard or Premium subscription only.
+        failed: Proxmox provides support only with a Basic, Standard or Premium subscription.
         fix: Buy one of these.
       - {uses: enterprise-repository-without-subscription, caps: not-supported, failed: The enterprise repository needs a subscription., fix: Buy a subscription.}
       - {uses: proxmox-subscription}
@@ -171,5 +171,5 @@ parts:
     rules:
       - uses: conflicting-affinity-rules
         caps: not-supported
-        failed: Resources that are kept together are in different node affinity rules.
+        failed: Resources with positive affinity are in different node affinity rules.
         fix: Put them into one node affinity rule.

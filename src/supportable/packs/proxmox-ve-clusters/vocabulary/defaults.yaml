@@ -11,6 +11,6 @@ defaults:
   - says: local network latency between the hosts
     when: {nodes.hypervisor: proxmox-ve, nodes.hypervisor_host: true, cluster.geographically_dispersed: false}
     assume: {cluster.round_trip_ms: as-required}
-    why: Within one site a message takes less than a millisecond.
+    why: Latency within one site is less than a millisecond.
     source: our estimate
     rank: 497

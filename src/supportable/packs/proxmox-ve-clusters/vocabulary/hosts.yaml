@@ -15,70 +15,83 @@ terms:
 
 topics:
   proxmox-hosts:
-    name: hosts in the cluster of Proxmox VE
+    name: hosts in the Proxmox VE cluster
+    formerly: hosts in the cluster of Proxmox VE
     kind: integer
     phrases: ["{!one!} {number} [x] [(physical|identical)] {names} <machine> {!(per|(in|at|on) each)}"]
     near: [<pve>]
     unless: [<guests>, "add ({number}|{ordinal}|another) [(more|new)] {names} <machine> {!{names} cluster}", "(grow|expand)"]
   proxmox-ha:
-    name: high availability of Proxmox VE
+    name: Proxmox VE high availability
+    formerly: high availability of Proxmox VE
     phrases: ["(ha|high-availability|highly available|automatic fail-over)"]
     near: [<pve>]
     unless: [<guests>]
   proxmox-qdevice:
-    name: a QDevice for the hosts of Proxmox VE
+    name: a QDevice for the Proxmox VE hosts
+    formerly: a QDevice for the hosts of Proxmox VE
     phrases: [<qdevice>]
     near: [<pve>]
     unless: [<guests>]
     denied: {uses.no-proxmox-qdevice: true}
-  no-proxmox-qdevice: {name: hosts of Proxmox VE without a QDevice}
+  no-proxmox-qdevice: {name: Proxmox VE hosts without a QDevice, formerly: hosts of Proxmox VE without a QDevice}
   proxmox-qdevice-in-cluster:
-    name: a QDevice inside the cluster of Proxmox VE
+    name: a QDevice inside the Proxmox VE cluster
+    formerly: a QDevice inside the cluster of Proxmox VE
     phrases: ["<qdevice> ~ (vm|lxc|container) (on|in) [that] [same] {names} cluster", "<qdevice> ~ on one of {names} [cluster] <machine>"]
     near: [<pve>]
     matches: [Proxmox with the QDevice in an LXC on the same cluster]
   proxmox-qdevice-host:
-    name: a QDevice on a small or distant host
+    name: a QDevice on a small or remote host
+    formerly: a QDevice on a small or distant host
     phrases: ["(raspberry [pi]|vps|nas)", "{=<qdevice> ~} {number} ms [<latency>] [away]", "{number} ms [<latency>] {=to <qdevice>}"]
     near: ["{=<qdevice>}"]
   proxmox-ceph:
-    name: Ceph on the hosts of Proxmox VE
+    name: Ceph on the Proxmox VE hosts
+    formerly: Ceph on the hosts of Proxmox VE
     phrases: [ceph]
     unless: ["(external|separate) ceph"]
     also: [hyper-converged]
   proxmox-full-mesh: {name: a full mesh network for Ceph, phrases: ["full-mesh [network]"]}
   ceph-on-raid:
-    name: disks of Ceph behind a RAID controller
+    name: Ceph disks behind a RAID controller
+    formerly: disks of Ceph behind a RAID controller
     phrases: ["[(hardware|hw)] raid [{number}] [(controller|card)]"]
     near: ["{=ceph}"]
     unless: ["(boot|os|hba|it mode)"]
   different-proxmox-versions:
-    name: hosts with different versions of Proxmox VE
+    name: hosts with different Proxmox VE versions
+    formerly: hosts with different versions of Proxmox VE
     phrases: ["<different> {names} version"]
     unless: ["(upgrade|kernel|bios|firmware)"]
   proxmox-live-migration:
-    name: live migration between hosts of Proxmox VE
+    name: live migration between Proxmox VE hosts
+    formerly: live migration between hosts of Proxmox VE
     phrases: ["(live|online) (migrate|migration)", live-migration]
     near: [<pve>]
   different-processor-vendors:
-    name: hosts with processors of different vendors
+    name: hosts with processors from different vendors
+    formerly: hosts with processors of different vendors
     phrases: ["intel {=...} amd", "amd {=...} intel", "(arm [64]|aarch 64) {=...} (x 86 [64]|intel|amd)", "(x 86 [64]|intel|amd) {=...} (arm [64]|aarch 64)"]
   proxmox-latency-ms:
-    name: latency between the hosts of Proxmox VE in ms
+    name: latency between the Proxmox VE hosts in ms
+    formerly: latency between the hosts of Proxmox VE in ms
     kind: integer
     phrases: ["[<latency> [(of|is)] [(about|around)]] {number} (ms|millisecond) [of] [network] [(<latency>|apart|away)]"]
     near: [<pve>]
     unless: ["<qdevice> ~ {number} ms", "ms [<latency>] to <qdevice>"]
   proxmox-across-sites:
-    name: hosts of Proxmox VE at several sites
+    name: Proxmox VE hosts at several sites
+    formerly: hosts of Proxmox VE at several sites
     phrases: ["[(stretch|spread|split|span)] [(across|over|between|in)] (two|three) <site>", stretch]
     near: [<pve>]
   corosync-on-storage-network:
-    name: Corosync on the network of the storage
+    name: Corosync on the storage network
+    formerly: Corosync on the network of the storage
     phrases: ["(share ~ [same]|same) (network|nic|link)"]
     near: ["{=interconnect}", "{=(ceph|storage|iscsi|nfs)}"]
     unless: ["(fall-back|second|backup)"]
-  dedicated-corosync-network: {name: a network of its own for Corosync, phrases: ["(dedicated|separate) [interconnect] (network|nic|link)"]}
+  dedicated-corosync-network: {name: a dedicated network for Corosync, formerly: a network of its own for Corosync, phrases: ["(dedicated|separate) [interconnect] (network|nic|link)"]}
   joining-host-with-guests:
     name: joining a host that holds guests
     phrases: ["{=<machine> ~} [(existing|running!)] (vms!|guests!|containers!)"]
@@ -90,11 +103,13 @@ topics:
     phrases: [join]
     near: ["{=(node|host)}"]
   renaming-proxmox-host:
-    name: renaming a host of the cluster
+    name: renaming a cluster host
+    formerly: renaming a host of the cluster
     phrases: ["change ~ host-name", "rename ~ [cluster] (node|host)"]
     near: ["{=cluster}"]
   conflicting-affinity-rules:
-    name: resources that are kept together, in different node affinity rules
+    name: resources with positive affinity in different node affinity rules
+    formerly: resources that are kept together, in different node affinity rules
     phrases: ["<different> node affinity [rule]"]
     near: ["(positive [resource] affinity [rule]|(keep|kept) together)"]
   zfs-replication: {name: replication of local ZFS, phrases: ["[local] zfs [storage] replication"]}
@@ -114,7 +129,8 @@ topics:
     near: ["(test|lab|home-lab|non-prod|non-production)"]
     unless: [<by-the-vendor>]
   proxmox-support-without-subscription:
-    name: support by Proxmox without a Basic, Standard or Premium subscription
+    name: Proxmox support without a Basic, Standard or Premium subscription
+    formerly: support by Proxmox without a Basic, Standard or Premium subscription
     phrases: ["<no> [(paid|active|valid|support)] subscription", "community (subscription|plan|tier|level)"]
     near: [<by-the-vendor>]
     unless: ["(basic|standard|premium)"]
@@ -123,7 +139,8 @@ topics:
     phrases: ["without [any] subscription"]
     near: ["{=<enterprise-repository>}"]
   proxmox-subscription:
-    name: a subscription of Proxmox VE
+    name: a Proxmox VE subscription
+    formerly: a subscription of Proxmox VE
     phrases: ["(basic|standard|premium) [support] (subscription|sub|plan|tier)", <enterprise-repository>]
     also: ["(sla|ticket|paid|[customer] portal)"]
 

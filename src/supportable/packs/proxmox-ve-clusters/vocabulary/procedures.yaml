@@ -12,7 +12,7 @@ procedures:
 upgrade_paths:
   - field: nodes.hypervisor_version
     before: {nodes.hypervisor: proxmox-ve}
-    why: Proxmox has a guide from each major release to the next, and none for skipping a release.
+    why: Proxmox has an upgrade guide from each major release to the next, but none for skipping a release.
     source: Proxmox VE Administration Guide, Frequently Asked Questions, on upgrading to the next major release, 2026-04-30
     address: https://github.com/proxmox/pve-docs/blob/e5010dc/pve-faq.adoc
 
@@ -21,13 +21,13 @@ procedure_notes:
     before: {nodes.hypervisor: proxmox-ve, nodes.hypervisor_version: {at_least: "7", below: "8"}}
     after: {nodes.hypervisor_version: {at_least: "8"}}
     says: Every host needs the latest updates of 7.4 first, and Ceph 17 if you use it; `pve7to8` checks both.
-    source: Proxmox, the checker pve7to8 in pve-manager, as it was before commit d2dc39a9, 2025-08-04
+    source: Proxmox, the pve7to8 checker in pve-manager, before commit d2dc39a9, 2025-08-04
 
   - field: nodes.hypervisor_version
     before: {nodes.hypervisor: proxmox-ve, nodes.hypervisor_version: {at_least: "8", below: "9"}}
     after: {nodes.hypervisor_version: {at_least: "9"}}
     says: Every host needs the latest updates of 8.4 first, and Ceph 19 if you use it; `pve8to9` checks both.
-    source: Proxmox, the checker pve8to9 in pve-manager, commit 14a22df3, 2026-08-21
+    source: Proxmox, the pve8to9 checker in pve-manager, commit 14a22df3, 2026-08-21
 
   - field: nodes.hypervisor_version
     before: {nodes.hypervisor: proxmox-ve, nodes.hypervisor_host: true}

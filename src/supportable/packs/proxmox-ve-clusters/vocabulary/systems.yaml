@@ -14,4 +14,4 @@ implied:
   - when: {nodes.hypervisor_version: none, any: [{nodes.os.release: {present: true}}, {workload.product: {present: true}}]}
     near: ["((does|will|would|did) proxmox [officially] (support|allow)|(supported by|(ok|okay|fine) (with|for|by)|according to) proxmox)"]
     uses: support-by-the-platform-maker
-    because: Proxmox is asked
+    because: the question is about Proxmox

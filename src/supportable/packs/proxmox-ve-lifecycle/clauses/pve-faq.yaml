@@ -12,7 +12,7 @@ clauses:
     caps: ended
     failed: "Support for Proxmox VE {nodes.hypervisor_version} ended[ on {end}]."
     fix: Upgrade the hosts to Proxmox VE 9.
-    why: The table names months, whose last date is taken.
+    why: The table gives only months, so the last day of the month is used.
     asked:
       - What are the Proxmox VE EOL dates?
       - Is PVE 7 still supported?

@@ -4,7 +4,7 @@ document: pve-faq
 section: How long will my Proxmox VE version be supported?
 words: "[the column Proxmox EOL]"
 unlisted: unknown
-unlisted_why: The source names no later release.
+unlisted_why: The source lists no later release.
 columns: [nodes.hypervisor_version]
 rows:
   - {id: "1", nodes.hypervisor_version: {below: "2"}, until: "2013-01-31"}

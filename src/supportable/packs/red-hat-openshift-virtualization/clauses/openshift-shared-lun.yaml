@@ -5,7 +5,9 @@ applies: {all: [{cluster.service: mscs}, {some: {nodes: {nodes.hypervisor: opens
 clauses:
   - id: openshift-shared-lun.reservations
     kind: statement
-    says: A Windows cluster on OpenShift Virtualization may share a LUN with persistent reservations, in block mode, over Fibre Channel, FCoE or iSCSI, between hosts as ReadWriteMany, and with the feature gate enabled.
+    says: >-
+      A Windows cluster on OpenShift Virtualization may share a LUN with persistent reservations if the LUN is in block mode, uses Fibre
+      Channel, FCoE or iSCSI, is ReadWriteMany when shared between hosts, and the feature gate is enabled.
     section: Before you begin
     words: such as those required for a Windows failover clustering implementation
     stance: allowed

@@ -9,7 +9,7 @@ parts:
     rules:
       - uses: read-write-once-between-hosts
         caps: requirement-not-met
-        failed: A ReadWriteOnce volume is shared on one host only.
+        failed: A ReadWriteOnce volume can be shared only on one host.
         fix: Use ReadWriteMany.
       - {uses: read-write-once-on-one-host, provided: the virtual machines stay on that one host}
       - uses: shared-file-system-volume
@@ -18,6 +18,6 @@ parts:
         fix: Use such a storage class.
       - uses: reservation-feature-gate-off
         caps: requirement-not-met
-        failed: Persistent reservations need their feature gate.
+        failed: Persistent reservations require their feature gate to be enabled.
         fix: Enable it in the HyperConverged resource.
-      - {uses: openshift-shared-lun, provided: "the LUN is in block mode, on Fibre Channel, FCoE or iSCSI, and the feature gate is on"}
+      - {uses: openshift-shared-lun, provided: "the LUN is in block mode, on Fibre Channel, FCoE or iSCSI, and the feature gate is enabled"}

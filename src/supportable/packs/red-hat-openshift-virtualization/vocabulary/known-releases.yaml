@@ -6,4 +6,4 @@ known_releases:
     fields: [nodes.hypervisor_version]
     ranges: [{below: "4.25"}]
     newest: "4.22"
-    source: endoflife.date, products/red-hat-openshift.md, commit a70eca337600; it has the numbers of OpenShift
+    source: endoflife.date, products/red-hat-openshift.md, commit a70eca337600; it uses OpenShift's version numbers

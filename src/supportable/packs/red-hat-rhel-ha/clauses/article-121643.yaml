@@ -11,7 +11,7 @@ clauses:
     says: Where RHEL and an add-on are supported by different providers, the one that is contacted first makes a commercially reasonable effort to manage the support experience and to bring in the others.
     section: what customers should expect
     words: Commercially reasonable effort from the customer's first-touch support provider
-    why: No fact shows through which channels the subscriptions were bought, so this is no duty of a case.
+    why: No fact shows through which channels the subscriptions were purchased, so this is not tracked as a duty in a case.
     stance: process
     asked:
       - Who owns the ticket when two providers support RHEL and its add-on?
@@ -29,8 +29,10 @@ clauses:
   - id: article-121643.mixed-support-is-allowed
     kind: responsibility
     party: support-provider
-    layer: the first handling of an issue, for the provider who was called first
-    says: RHEL from one support provider and the add-on from another is allowed; the provider that is contacted first takes the issue, and may refer the customer if it clearly belongs to the other.
+    layer: the initial handling of an issue, for the provider that was contacted first
+    says: >-
+      RHEL from one support provider and the add-on from another is allowed; the provider that is contacted first handles the issue, and may
+      refer the customer if the issue clearly belongs to the other provider.
     section: Example Use Cases
     words: Red Hat's policy to allow for "mixed support" deployments
     asked:

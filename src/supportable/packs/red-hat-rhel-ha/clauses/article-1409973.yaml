@@ -9,14 +9,16 @@ applies:
 clauses:
   - id: article-1409973.certified-hardware
     kind: requirement
-    says: Red Hat supports its products on certified hardware, hypervisors and providers; on others they are outside support.
+    says: Red Hat supports its products on certified hardware, hypervisors and providers; elsewhere, they are outside support.
     section: Important
     words: "[supported on certified hardware, hypervisors or providers only]"
     requires: {hardware.rhel_certified: true}
     caps: at-discretion
     failed: The hardware, hypervisor or provider is not certified for this release of RHEL.
     fix: Look each up in Red Hat's Ecosystem Catalog and move to a certified one, or ask Red Hat whether it will help anyway.
-    why: The article says that such systems are outside support and that Red Hat keeps the right to choose at its discretion. It was read in Japanese.
+    why: >-
+      The article says that such systems are outside support and that Red Hat reserves the right to choose at its discretion. It was read in
+      Japanese.
     asked:
       - RHEL on uncertified hardware supported?
       - Will Red Hat support RHEL guests on Proxmox or XCP-ng?
@@ -38,7 +40,7 @@ clauses:
 
   - id: article-1409973.no-endorsement
     kind: statement
-    says: That Red Hat explains how it treats uncertified systems does not endorse their use.
+    says: By explaining how it treats uncertified systems, Red Hat does not endorse their use.
     section: Important
     words: "[this is no approval of use outside the support matrix]"
     stance: process

@@ -5,7 +5,7 @@ applies: {all: [{cluster.service: pacemaker}, {every: {nodes: {nodes.os.release:
 clauses:
   - id: article-1543363.ibm-z
     kind: statement
-    says: Clusters of RHEL 7 to 9 run in guests of z/VM on IBM Z.
+    says: RHEL 7 to 9 clusters can run in z/VM guests on IBM Z.
     section: Applicable Environments
     words: RHEL High Availability cluster running on IBM z/VM guests
     applies: {every: {nodes: {nodes.os.architecture: s390x}}}

@@ -20,7 +20,9 @@ clauses:
     caps: not-supported
     failed: "The members run different releases[: {nodes.os.release}]."
     fix: Build a new cluster on the later release and move the services to it, or ask Red Hat whether its procedure for RHEL 8 to 9 and 9 to 10 (article 7012677) applies.
-    why: The sentence goes on with limited exceptions, which were not read. Microsoft's guides to Leapp in Azure point to article 7012677 for RHEL 8 to 9 and 9 to 10 without Resilient Storage, so such an upgrade is left open.
+    why: >-
+      The sentence continues with limited exceptions, which were not read. Microsoft's guides to Leapp in Azure point to article 7012677 for
+      RHEL 8 to 9 and 9 to 10 without Resilient Storage, so such an upgrade remains undetermined.
     asked:
       - Mixed RHEL versions in one cluster?
       - Can I join a RHEL 9 node to a RHEL 8 Pacemaker cluster?

@@ -8,15 +8,18 @@ applies:
 clauses:
   - id: article-27136.reviewed-configuration
     kind: requirement
-    says: A cluster that is stretched over several sites has a configuration that Red Hat supports; up to RHEL 7 a review shows it.
+    says: >-
+      A cluster that is stretched over several sites has a configuration that Red Hat supports; up to RHEL 7, this is confirmed by a review.
     section: Types of Multi-Site Clusters
     words: Only certain configurations of stretch clusters can be supported
     applies: {cluster.geographically_dispersed: true}
     requires: {some: {nodes: {in_matrix: article-27136.releases}}}
     caps: requirement-not-met
-    failed: The cluster is stretched over several sites, and Red Hat has not approved its configuration.
+    failed: The cluster is stretched across several sites, and Red Hat has not approved its configuration.
     fix: Ask Red Hat for an architecture review, or build a cluster at each site and fail over between them manually.
-    why: The article names RHEL 5 to 7 and supports certain configurations, which were not read. Article 40051 asks for a review of every stretched cluster. Neither names a support level for a cluster without one, or a release starting with RHEL 8.
+    why: >-
+      The article covers RHEL 5 to 7 and supports certain configurations, which were not read. Article 40051 requires a review of every
+      stretched cluster. Neither gives a support level for a cluster without a review, and neither mentions RHEL 8 or later.
     asked:
       - RHEL stretch cluster architecture review?
       - Does Red Hat have to approve a cluster spanning two datacenters?

@@ -16,7 +16,7 @@ clauses:
     caps: not-supported
     failed: SBD is not supported with the releases of RHEL and pacemaker in use.
     fix: "Update to RHEL 7.1 or later (RHEL 6: 6.8) with its current pacemaker, or use another fencing device."
-    why: The article names the releases and builds from which SBD is supported; the builds of sbd itself are not evaluated here.
+    why: The article states the first releases and builds in which SBD is supported; the builds of sbd itself are not evaluated here.
     asked:
       - Minimum RHEL version for SBD?
       - Is fence_sbd supported on RHEL 6?
@@ -72,8 +72,8 @@ clauses:
   - id: article-2800691.storage-is-the-customers
     kind: responsibility
     party: customer
-    layer: whether the shared block device of SBD is adequate in every failure that the cluster must survive
-    says: Red Hat certifies no storage for SBD; the customer has to ensure that a shared block device is adequate.
+    layer: whether the shared block device of SBD is adequate in every failure scenario that the cluster must survive
+    says: Red Hat does not certify storage for SBD; the customer has to ensure that a shared block device is adequate.
     section: Policies, Storage compatibility
     words: It is up to customer organizations using sbd poison-pill fencing
     applies: {cluster.sbd: true}
@@ -92,14 +92,16 @@ clauses:
 
   - id: article-2800691.plain-disk
     kind: requirement
-    says: The SBD disks are used for nothing else, and are outside LVM and outside RAID and replication that the nodes run.
+    says: The SBD disks are used for nothing else, and are not on LVM or on RAID or replication that is managed by the nodes.
     section: Policies, Storage device requirements
     words: The shared block device cannot be managed by LVM
     applies: {cluster.sbd: true}
     requires: {any: [{cluster.sbd_devices: 0}, {cluster.sbd_disk_plain: true}]}
     caps: not-supported
-    why: The policy says "cannot" of LVM and of other uses, and "should not" of RAID and replication. All are under its storage device requirements, which are conditions of support.
-    failed: "An SBD disk is not a plain shared disk: LVM, DRBD and RAID run by the nodes are ruled out."
+    why: >-
+      The policy says "cannot" about LVM and other uses, and "should not" about RAID and replication. All are under its storage device
+      requirements, which are conditions of support.
+    failed: "An SBD disk is not a plain shared disk: LVM, DRBD and RAID managed by the nodes are ruled out."
     fix: Give SBD a small dedicated LUN that every node can access directly.
     asked:
       - SBD on a logical volume in RHEL?

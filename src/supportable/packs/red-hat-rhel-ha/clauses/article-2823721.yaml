@@ -16,15 +16,15 @@ clauses:
 
   - id: article-2823721.between-sites
     kind: requirement
-    says: The round trip between the sites of a cluster takes 300 ms at most.
+    says: The round-trip latency between the sites of a cluster is at most 300 ms.
     section: Policies, Latency of cluster interconnect networks
     words: may be unable to accommodate deployments operating with high inter-node latency
     applies: {cluster.geographically_dispersed: true}
     requires: {cluster.round_trip_ms: {at_most: 300}}
     caps: requirement-not-met
-    failed: The round trip between the nodes takes more than 300 ms.
+    failed: The round-trip latency between the nodes is more than 300 ms.
     fix: Connect the sites with a faster network, or build a cluster at each.
-    why: The article says "may be unable", and refuses nothing outright.
+    why: The article says "may be unable", and does not refuse support outright.
     asked:
       - Maximum RTT for a RHEL stretch cluster?
       - Can Pacemaker nodes be on different continents?

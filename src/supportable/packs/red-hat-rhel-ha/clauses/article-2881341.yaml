@@ -15,7 +15,7 @@ clauses:
     caps: no-consideration
     failed: Fencing (STONITH) is disabled.
     fix: "Enable it: `pcs property set stonith-enabled=true`. With cman, remove `FENCE_JOIN=no` from `/etc/sysconfig/cman`."
-    why: With fencing off, the article refuses support on any High Availability concern, related to fencing or not.
+    why: If fencing is disabled, the article refuses support on any High Availability concern, whether or not it is related to fencing.
     asked:
       - Is stonith-enabled=false supported on RHEL?
       - Can I run a Red Hat cluster without fencing?
@@ -53,7 +53,9 @@ clauses:
     caps: no-consideration
     failed: No fencing device is set up[ for {nodes}].
     fix: "Add one with `pcs stonith create`, and test it: `pcs stonith fence NODE`."
-    why: The article makes it a condition of receiving support and consideration. SBD is a supported fencing method by article 2800691, also without a shared device.
+    why: >-
+      The article makes it a condition of receiving support and consideration. According to article 2800691, SBD is a supported fencing
+      method, even without a shared device.
     asked:
       - Fence agent needed for each RHEL node?
       - Is it OK if only some members have a STONITH resource?

@@ -5,16 +5,18 @@ applies: {all: [{cluster.service: pacemaker}, {some: {nodes: {nodes.os.release: 
 clauses:
   - id: article-2941601.diskless-on-two-nodes
     kind: requirement
-    says: Two nodes that use SBD without a disk have a quorum device, or auto_tie_breaker instead of the two-node mode of corosync.
+    says: A two-node cluster with diskless SBD has a quorum device, or uses auto_tie_breaker instead of corosync's two-node mode.
     section: Is the cluster compatible with sbd
     words: watchdog fencing does not make sense
     level_words: must be able to use either qdevice or auto_tie_breaker
     applies: {all: [{cluster.sbd: true}, {any: [{cluster.sbd_devices: 0}, {cluster.watchdog_fencing: true}]}, {count: {nodes: {at_least: 2, at_most: 2}}}]}
     requires: {any: [{cluster.quorum_devices: {at_least: 1}}, {cluster.two_node: false}, {every: {nodes: {in_matrix: article-2941601.without-a-tie-breaker}}}]}
     caps: requirement-not-met
-    failed: SBD runs without a disk on two nodes, with neither a quorum device nor auto_tie_breaker.
+    failed: Diskless SBD runs on two nodes, with neither a quorum device nor auto_tie_breaker.
     fix: Add a quorum device or a third node, give SBD a shared disk, or use auto_tie_breaker instead of two_node.
-    why: The guide calls it a basic requirement of RHEL 7 to 9 and gives no support level. No fact holds auto_tie_breaker; two nodes without the two-node mode are taken to use it.
+    why: >-
+      The guide calls it a basic requirement of RHEL 7 to 9 and gives no support level. No fact records auto_tie_breaker; a two-node cluster
+      that is not in two-node mode is assumed to use it.
     asked:
       - Watchdog-only SBD in a 2-node RHEL cluster?
       - Do I need qdevice for diskless SBD with two servers?
@@ -51,7 +53,9 @@ clauses:
     caps: requirement-not-met
     failed: "SBD runs without a watchdog[ on {nodes}]."
     fix: Load a hardware watchdog driver, or softdog, on every node.
-    why: The text makes it a condition of using SBD, and gives no support level. It is for RHEL 6 to 9, so a later release without a watchdog is left open.
+    why: >-
+      The text makes it a condition of using SBD, and gives no support level. It covers RHEL 6 to 9, so a later release without a watchdog
+      remains undetermined.
     asked:
       - SBD without /dev/watchdog on RHEL?
       - Does poison pill fencing also need a watchdog timer?

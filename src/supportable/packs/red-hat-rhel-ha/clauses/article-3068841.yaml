@@ -8,15 +8,15 @@ applies:
 clauses:
   - id: article-3068841.bonding-mode
     kind: requirement
-    says: The mode in which the cluster's network interfaces are bonded is supported on this release of RHEL.
+    says: The bonding mode of the cluster's network interfaces is supported on this release of RHEL.
     section: Policies, Network bonding
     words: subject to limitations around the bonding mode
     applies: {cluster.link_redundancy: bonding}
     requires: {every: {nodes: {in_matrix: article-3068841.bonding-modes}}}
     caps: not-supported
-    failed: Bonding in mode {cluster.bonding_mode} is not supported for the cluster's network on this release of RHEL.
+    failed: Bonding mode {cluster.bonding_mode} is not supported for the cluster's network on this release of RHEL.
     fix: Change the bond to mode `active-backup`, which is supported on every release.
-    why: The table says of each mode from which release it is supported.
+    why: The table gives the first supported release for each mode.
     asked:
       - Supported bond modes for corosync on RHEL?
       - Can the heartbeat run over LACP 802.3ad?

@@ -5,7 +5,7 @@ applies: {all: [{cluster.service: [pacemaker, red-hat-cluster-suite]}, {some: {n
 clauses:
   - id: article-3068921.one-ring
     kind: requirement
-    says: A cluster with DLM, lvmlockd or GFS2 has a single ring (link) of corosync, without RRP.
+    says: A cluster with DLM, lvmlockd or GFS2 has a single corosync ring (link), without RRP.
     section: Policies, dlm with RRP and with more than one interface
     words: must be configured with only a single ring
     level_words: in order to receive support from Red Hat
@@ -14,7 +14,7 @@ clauses:
     caps: not-supported
     failed: The cluster uses Resilient Storage (DLM, GFS2) with more than one corosync link.
     fix: Keep a single link, on a bonded interface.
-    why: The article refuses RRP on RHEL 6 and 7, and a second ring of knet on RHEL 8 and 9.
+    why: The article rules out RRP on RHEL 6 and 7, and a second knet ring on RHEL 8 and 9.
     asked:
       - GFS2 with redundant ring protocol?
       - Can I use multiple knet links with DLM on RHEL?

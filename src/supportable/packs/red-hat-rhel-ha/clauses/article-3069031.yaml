@@ -21,7 +21,10 @@ clauses:
     caps: not-supported
     failed: The cluster has more members than Red Hat supports (32 since RHEL 7.7 and 8.1, 16 before).
     fix: Use at most 32 members since RHEL 7.7 and 8.1, and 16 before. `pcs cluster node remove NODE` removes one; remote nodes do not count.
-    why: The numbers are those of supported members. "8.1 and later" reaches beyond RHEL 8, for the guides of RHEL 9 and 10 name the same support limit (rhel-9-remote-nodes, rhel-10-remote-nodes). Remote and guest nodes of Pacemaker Remote do not count, and readers do not list them as nodes.
+    why: >-
+      The numbers are the supported member counts. "8.1 and later" extends beyond RHEL 8, because the RHEL 9 and 10 guides state the same
+      support limit (rhel-9-remote-nodes, rhel-10-remote-nodes). Pacemaker Remote's remote and guest nodes do not count, and are not listed
+      as nodes when evidence is read.
     asked:
       - RHEL HA maximum node count?
       - Can a Red Hat Pacemaker cluster have 24 servers?
@@ -82,7 +85,7 @@ clauses:
 
   - id: article-3069031.single-node
     kind: requirement
-    says: The cluster has two members or more; starting with RHEL 8.2 one is enough.
+    says: The cluster has at least two members; starting with RHEL 8.2, a single member is enough.
     section: Policies, Minimum cluster size
     words: "RHEL 8.2 and later: Support for 1 or more nodes"
     requires:
@@ -92,7 +95,9 @@ clauses:
     caps: not-supported
     failed: A single-member cluster is not supported on this release of RHEL.
     fix: Add a second member with `pcs cluster node add NODE`, or update to RHEL 8.2 or later.
-    why: The article calls two members the requirement of older releases. Its "and later" is read as for the greatest size, where it reaches to RHEL 10.
+    why: >-
+      The article requires two members in older releases. Its "and later" is interpreted as it is for the maximum size, where it extends to
+      RHEL 10.
     asked:
       - One-node Pacemaker cluster on RHEL?
       - Does Red Hat support a single-node cluster?
@@ -125,7 +130,7 @@ clauses:
 
   - id: article-3069031.single-node-without-resilient-storage
     kind: requirement
-    says: A cluster of one member does not use DLM and GFS2, unless it is a secondary site for disaster recovery.
+    says: A single-member cluster does not use DLM and GFS2, unless it is a secondary site for disaster recovery.
     section: Policies, Minimum cluster size
     words: Single node clusters do not support DLM and GFS2 filesystems
     applies: {count: {nodes: {at_most: 1}}}
@@ -194,7 +199,7 @@ clauses:
 
   - id: article-3069031.booth
     kind: statement
-    says: Clusters that coordinate their resources by booth may each have the maximum number of members.
+    says: Clusters that coordinate their resources with Booth may each have the maximum number of members.
     section: Policies, Maximum cluster size, notes
     words: a limit of 32 nodes per cluster
     applies: {some: {nodes: {nodes.os.release: [rhel-7, rhel-8]}}}
@@ -207,7 +212,7 @@ clauses:
 
   - id: article-3069031.two-nodes
     kind: statement
-    says: Two-node clusters are supported on every release of RHEL; like all clusters they need fencing.
+    says: Two-node clusters are supported on every release of RHEL; like all clusters, they need fencing.
     section: Minimum cluster size
     words: its previous requirement of at least 2 members in older releases
     stance: allowed

@@ -8,7 +8,7 @@ applies:
 clauses:
   - id: article-3071021.transport
     kind: requirement
-    says: The transport of corosync is supported with the releases of RHEL and corosync in use.
+    says: The corosync transport is supported with the releases of RHEL and corosync in use.
     section: Policies, knet transport and udpu transport
     words: The udpu transport is not supported by Red Hat
     applies: {cluster.transport: {present: true}}
@@ -16,7 +16,9 @@ clauses:
     caps: not-supported
     failed: The transport {cluster.transport} is not supported with the releases of RHEL and corosync in use.
     fix: Set up the cluster with `knet` on RHEL 8 and later, and with `udpu` on RHEL 7.
-    why: The article says of each pair whether it is supported. What it says of udp with multicast, and of udpu after RHEL 8, was not read.
+    why: >-
+      The article states whether each combination is supported. Its statements on udp with multicast, and on udpu after RHEL 8, were not
+      read.
     asked:
       - udpu or knet on RHEL?
       - Is multicast UDP still supported for corosync on RHEL 8?
@@ -73,7 +75,7 @@ clauses:
     caps: not-supported
     failed: There are {cluster.links} links between the nodes; knet supports eight.
     fix: "Remove links: `pcs cluster link remove NUMBER`."
-    why: The number is among the conditions of the support of knet.
+    why: The limit is one of the conditions for knet support.
     asked:
       - Maximum number of knet links?
       - Can corosync on RHEL use more than 8 rings?
@@ -107,7 +109,9 @@ clauses:
     caps: not-supported
     failed: Several corosync links share one network.
     fix: Give each link its own network, or use a single link on a bonded interface.
-    why: It is among the conditions of the support of knet, in one item with the limit of eight links. Article 3068841 makes the same a policy for RHEL 6 and 7.
+    why: >-
+      It is one of the conditions for knet support, in the same item as the limit of eight links. Article 3068841 sets the same policy for
+      RHEL 6 and 7.
     asked:
       - ring0 and ring1 in the same subnet on RHEL?
       - Can two knet links share one VLAN?
@@ -130,7 +134,7 @@ clauses:
 
   - id: article-3071021.knet-over-udp
     kind: requirement
-    says: The links between the nodes run over UDP, the default of knet.
+    says: The links between the nodes use UDP, which is the knet default.
     section: Policies, knet transport
     words: Setting this option to sctp is not supported
     applies: {any: [{cluster.transport: knet}, {some: {nodes: {nodes.os.release: {at_least: rhel-8}}}}]}
@@ -172,7 +176,7 @@ clauses:
     caps: not-supported
     failed: Corosync broadcasts its messages over IPv6.
     fix: Connect the nodes over IPv4, or use the transport `udpu` (RHEL 7) or `knet` (RHEL 8 and later).
-    why: The article makes it a condition of the support of broadcast.
+    why: The article makes it a condition for supporting broadcast.
     asked:
       - Corosync broadcast mode with IPv6?
       - "Can I set broadcast: yes on an IPv6-only RHEL cluster?"
@@ -198,7 +202,7 @@ clauses:
     modality: must
     act: stop-cluster-before-adding-nodes
     when: [component-changed]
-    says: must stop the whole cluster to add a node while udpu is the transport, and start it with the new list of members
+    says: must stop the whole cluster to add a node if the transport is udpu, and start it with the new list of members
     section: Policies, udpu transport
     words: nodes cannot be added to the cluster "on-the-fly"
     applies: {cluster.transport: udpu}

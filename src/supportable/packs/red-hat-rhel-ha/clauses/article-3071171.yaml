@@ -5,7 +5,7 @@ applies: {all: [{cluster.service: pacemaker}, {some: {nodes: {nodes.os.release: 
 clauses:
   - id: article-3071171.managed-by-the-cluster
     kind: statement
-    says: Shared LVM volumes are supported where the cluster activates them (HA-LVM).
+    says: Shared LVM volumes are supported if the cluster activates them (HA-LVM).
     section: Policies, Cluster management of shared LVM
     words: must use one of the following methods for managing shared access
     stance: allowed
@@ -17,7 +17,9 @@ clauses:
 
   - id: article-3071171.from-rhel-8
     kind: statement
-    says: On RHEL 8 and 9 shared LVM is managed by LVM-activate and by lvmlockd with DLM; clvmd and other lock managers (sanlock) are not among the methods.
+    says: >-
+      On RHEL 8 and 9, shared LVM is managed by LVM-activate and by lvmlockd with DLM; clvmd and other lock managers (sanlock) are not among
+      the listed methods.
     section: Policies, Cluster management of shared LVM
     words: must use one of the following methods for managing shared access
     level_words: in order to receive support from Red Hat
@@ -30,7 +32,7 @@ clauses:
 
   - id: article-3071171.previews-on-rhel-7
     kind: statement
-    says: On RHEL 7 the agents lvmlockd and LVM-activate are a Technology Preview.
+    says: On RHEL 7, the lvmlockd and LVM-activate agents are a Technology Preview.
     section: Policies, Cluster management of shared LVM
     words: is technology preview on RHEL 7 and is not fully supported
     applies: {some: {nodes: {nodes.os.release: rhel-7}}}

@@ -5,7 +5,7 @@ applies: {all: [{cluster.service: pacemaker, cluster.sbd: true}, {some: {nodes: 
 clauses:
   - id: article-3099231.disk-is-optional
     kind: statement
-    says: SBD is set up on RHEL 7 and higher with or without a shared disk (poison pill); Red Hat recommends the disk.
+    says: On RHEL 7 and later, SBD can be set up with or without a shared disk (poison pill); Red Hat recommends using a disk.
     section: Introduction
     words: Red Hat recommends including this feature for full fencing-coverage
     asked:

@@ -21,7 +21,10 @@ clauses:
     caps: not-supported
     failed: "Red Hat does not list this virtualization platform for clusters[: {nodes.hypervisor} {nodes.hypervisor_version}]."
     fix: Move the nodes to a platform that Red Hat's support policies list, or to physical machines.
-    why: The article calls every platform without a policy not supported. The list of policies was not read; the pages of VMware and OpenStack were, and article 7137046, which supports clusters in five public clouds. Other platforms remain unknown. VMware before 5 is not on its page.
+    why: >-
+      The article says that every platform without a policy is not supported. The list of policies was not read. The pages for VMware and
+      OpenStack were read, as was article 7137046, which supports clusters in five public clouds. Other platforms remain unknown. VMware
+      releases before 5 are not listed on the VMware page.
     asked:
       - Supported hypervisors for RHEL HA?
       - Can I run a Red Hat Pacemaker cluster on Hyper-V, Nutanix AHV or Proxmox?
@@ -69,18 +72,18 @@ clauses:
 
   - id: article-3131111.no-live-migration
     kind: requirement
-    says: No virtual machine is migrated live while it is an active member.
+    says: No virtual machine is live-migrated while it is an active member.
     section: Policies, No support for live migration of active cluster nodes
     words: No support for live migration of active cluster nodes
     level_words: concerns or behaviors arising out of situations
     applies: {some: {nodes: {nodes.virtual: true}}}
     requires: {every: {nodes: {any: [{nodes.virtual: false}, {nodes.live_migration: false}]}}}
     caps: nothing-after-live-migration
-    failed: "Virtual machines are migrated live while they are active members[: {nodes}]."
+    failed: "Virtual machines are live-migrated while they are active members[: {nodes}]."
     fix: "Stop the cluster on the node before migration (`pcs cluster stop NODE`) and start it afterwards (`pcs cluster start NODE`); keep automatic migration disabled for it."
-    why: What comes or may come from the migration gets no support; the rest of the cluster does.
+    why: Issues that result or may result from the migration are not supported; the rest of the cluster is.
     yields_to:
-      - {clause: article-7137046.live-migration-in-public-clouds, rule: narrower-subject, why: The later article is about members in public clouds alone and allows it there.}
+      - {clause: article-7137046.live-migration-in-public-clouds, rule: narrower-subject, why: "The later article covers only members in public clouds, and allows it there."}
     asked:
       - vMotion of RHEL cluster nodes?
       - Can DRS move running Pacemaker VMs?
@@ -103,12 +106,12 @@ clauses:
 
   - id: article-3131111.nothing-for-live-migration
     kind: statement
-    says: Red Hat gives no support for behaviour that results from migrating an active member live between hosts.
+    says: Red Hat does not support behaviour that results from live-migrating an active member between hosts.
     section: Policies, No support for live migration of active cluster nodes
     words: does not provide support for concerns or behaviors arising out of situations
     applies: {some: {nodes: {nodes.virtual: true}}}
     yields_to:
-      - {clause: article-7137046.live-migration-in-public-clouds, rule: narrower-subject, why: The later article is about members in public clouds alone and allows it there.}
+      - {clause: article-7137046.live-migration-in-public-clouds, rule: narrower-subject, why: "The later article covers only members in public clouds, and allows it there."}
     stance: process
     asked:
       - Will Red Hat investigate fencing caused by vMotion?
@@ -129,7 +132,7 @@ clauses:
     modality: may
     act: request-that-live-migration-is-prevented
     when: [cause-being-determined]
-    says: may ask that live migration is prevented, when a behaviour results or may result from it
+    says: may ask for live migration to be prevented if a behaviour results or may result from it
     section: Policies, No support for live migration of active cluster nodes
     words: "[Red Hat Support may request that live migrations be prevented]"
     applies: {some: {nodes: {nodes.virtual: true}}}

@@ -21,7 +21,9 @@ clauses:
     caps: not-supported
     failed: vSphere {nodes.hypervisor_version} is not on Red Hat's list for clusters.
     fix: "Upgrade the hosts: the available copy of the list has 5.x, 6.x and 7.x. Ask Red Hat whether later versions have been added."
-    why: The article calls what it does not list not supported. The copy is undated and ends at 7.x, while Broadcom's article 326919 names 8.0, so releases from 8 on stay unknown; look them up in the article.
+    why: >-
+      The article says that anything it does not list is not supported. The copy is undated and ends at 7.x, while Broadcom's article 326919
+      lists 8.0, so releases 8 and later remain unknown; look them up in the article.
     asked:
       - ESXi versions for RHEL HA?
       - Is a Red Hat Pacemaker cluster supported on vSphere 8?
@@ -49,7 +51,9 @@ clauses:
 
   - id: article-3131271.shared-storage
     kind: recommendation
-    says: Shared disks of VMware members are raw device mappings in virtual or physical mode, iSCSI from within the guest, or VMDK files with the multi-writer flag.
+    says: >-
+      Shared disks of members on VMware are raw device mappings in virtual or physical mode, in-guest iSCSI, or VMDK files with the
+      multi-writer flag.
     section: Policies, Cluster-shared-storage configurations
     words: Red Hat expects that the following storage configurations should be compatible
     applies: {some: {nodes: {nodes.hypervisor: vmware}}}
@@ -57,7 +61,9 @@ clauses:
       any:
         - {cluster.shared_storage: none}
         - {in_matrix: article-3131271.shared-storage}
-    why: The article expects these to be compatible and says nothing about others, so others stay unknown and nothing is lowered. VMware's own article allows less; a customer needs what both allow.
+    why: >-
+      The article expects these to be compatible and says nothing about others, so others remain unknown and do not lower the support level.
+      VMware's own article is stricter; a cluster has to satisfy both.
     asked:
       - RDM or multi-writer VMDK for RHEL cluster?
       - Can Pacemaker VMs on ESXi use in-guest iSCSI?
@@ -114,7 +120,9 @@ clauses:
   - id: article-3131271.policy-of-vmware
     kind: include
     documents: [KB326919]
-    says: What VMware supports for RHEL High Availability on vSphere is stated in its own article, which requires more (vSphere 7.0 Update 3, at most five nodes with shared disks, physical mappings only).
+    says: >-
+      VMware has its own article on RHEL High Availability on vSphere, with stricter requirements (vSphere 7.0 Update 3, at most five nodes
+      with shared disks, physical mappings only).
     section: Policies, Cluster-shared-storage configurations
     words: "[VMware answers for the storage that it offers to virtual machines]"
     applies: {some: {nodes: {nodes.hypervisor: vmware}}}

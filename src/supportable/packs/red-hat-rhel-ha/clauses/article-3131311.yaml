@@ -13,7 +13,7 @@ clauses:
     caps: not-supported
     failed: The cluster has more than eight OpenStack virtual machines.
     fix: "Reduce the cluster to eight members: `pcs cluster node remove NODE`."
-    why: The article says that only so many are supported.
+    why: The article states this as the supported maximum.
     asked:
       - RHEL HA node limit on OpenStack?
       - Can I cluster ten Nova instances with Pacemaker?
@@ -36,7 +36,7 @@ clauses:
 
   - id: article-3131311.releases
     kind: requirement
-    says: RHEL and pacemaker are new enough for cluster members in OpenStack.
+    says: RHEL and pacemaker are recent enough for cluster members in OpenStack.
     section: Policies, Support for OpenStack VMs as RHEL High Availability members
     words: "[RHEL 8.7 or RHEL 9 with the named builds or later]"
     applies: {all: [{some: {nodes: {nodes.os.release: {at_least: rhel-6}}}}, {some: {nodes: {nodes.cloud: openstack}}}]}
@@ -49,7 +49,9 @@ clauses:
     caps: not-supported
     failed: "The RHEL or pacemaker version of the members is too old for OpenStack[: {nodes}]."
     fix: Update to RHEL 8.7 or to RHEL 9, with pacemaker 2.1.4-5 or later.
-    why: The article names the builds from which such members are supported. Of later releases nothing was read, and other packages that it names (resource-agents, fence-agents) are not evaluated here.
+    why: >-
+      The article states the first builds in which such members are supported. Nothing was read about later releases, and the other packages
+      that it lists (resource-agents, fence-agents) are not evaluated here.
     asked:
       - Minimum RHEL version for clustering on OpenStack?
       - Can RHEL 7 instances on RHOSP run a supported cluster?
@@ -92,7 +94,9 @@ clauses:
     applies: {some: {nodes: {nodes.cloud: openstack, nodes.os.release: [rhel-8, rhel-9]}}}
     requires: {every: {nodes: {any: [{nodes.cloud: {is_not: openstack}}, {nodes.guest_listed: true}]}}}
     caps: not-supported
-    why: The policy says that it "only supports" this one. A guest does not see whose OpenStack it is, so somebody says whether it is the listed one. It is asked of the releases of RHEL that the policy names.
+    why: >-
+      The policy says that it "only supports" this one. A guest cannot detect the OpenStack distribution, so the user states whether it is
+      the listed one. This is required for the RHEL releases that the policy lists.
     failed: The nodes do not run on Red Hat OpenStack Platform 16 or later.
     fix: Move the nodes to Red Hat OpenStack Platform 16 or later, or to another platform that Red Hat lists.
     asked:

@@ -9,7 +9,7 @@ applies:
 clauses:
   - id: article-3163171.two-milliseconds
     kind: requirement
-    says: With Resilient Storage the latency between the nodes is at most 2 milliseconds.
+    says: With Resilient Storage, the latency between the nodes is at most 2 milliseconds.
     section: Policies, Max 2ms interconnect latency
     words: consistent peak latency of 2ms or less
     level_words: Red Hat only provides support for Resilient Storage deployments that utilize

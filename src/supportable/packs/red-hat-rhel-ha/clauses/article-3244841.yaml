@@ -5,7 +5,7 @@ applies: {all: [{cluster.service: pacemaker}, {some: {nodes: {nodes.os.release: 
 clauses:
   - id: article-3244841.one-cluster
     kind: statement
-    says: A GFS2 file system is mounted by the members of one cluster only, not by two clusters or by a host outside.
+    says: A GFS2 file system is mounted by the members of one cluster only, not by two clusters or by a host outside the cluster.
     section: Policies
     words: gfs2 filesystems can only be mounted within a single cluster
     stance: required
@@ -17,7 +17,9 @@ clauses:
 
   - id: article-3244841.methods
     kind: statement
-    says: GFS2 is mounted by a Filesystem resource, which is recommended and should have no entry in /etc/fstab, or by the mount command, with or without one.
+    says: >-
+      GFS2 is mounted either by a Filesystem resource (recommended; it should then have no entry in /etc/fstab) or by the mount command
+      (with or without such an entry).
     section: Policies, gfs2 mounting procedures
     words: only supports the following methods of activating a gfs2 filesystem
     asked:

@@ -5,14 +5,14 @@ applies: {all: [{cluster.service: pacemaker}, {some: {nodes: {nodes.os.release: 
 clauses:
   - id: article-3295811.corosync-below-pacemaker
     kind: requirement
-    says: On RHEL 7 and 8 Pacemaker runs on corosync.
+    says: On RHEL 7 and 8, Pacemaker runs on corosync.
     section: Policies, RHEL 7 and 8 supported cluster stack
     words: Red Hat only provides and supports one configuration of cluster components
     requires: {cluster.stack: corosync}
     caps: not-supported
     failed: Pacemaker runs on {cluster.stack}, not on corosync.
     fix: Re-create the cluster with `pcs cluster setup`.
-    why: The article supports this one stack.
+    why: The article supports only this stack.
     asked:
       - Pacemaker with Heartbeat on RHEL 7?
       - Is corosync mandatory for Pacemaker on RHEL 8?

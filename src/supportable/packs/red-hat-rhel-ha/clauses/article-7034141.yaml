@@ -5,7 +5,9 @@ applies: {all: [{cluster.service: pacemaker, cluster.sbd: true}, {some: {nodes: 
 clauses:
   - id: article-7034141.softdog
     kind: statement
-    says: The software watchdog softdog is fully supported, though it may not reset a starved node; a hardware watchdog is recommended where possible.
+    says: >-
+      The softdog software watchdog is fully supported, though it may not reset a resource-starved node; a hardware watchdog is recommended
+      where possible.
     section: Overview
     words: Softdog, a fully supported configuration
     asked:

@@ -9,7 +9,9 @@ applies:
 clauses:
   - id: article-7137046.live-migration-in-public-clouds
     kind: statement
-    says: In public clouds live migration of active members is supported, but only where the cluster follows Red Hat's policies and the provider's own rules; those rules were not evaluated here.
+    says: >-
+      In public clouds, live migration of active members is supported, but only if the cluster follows Red Hat's policies and the provider's
+      own rules; those rules were not evaluated here.
     section: Resolution
     words: Red Hat supports the live migration of RHEL High Availability cluster nodes
     applies: {some: {nodes: {nodes.cloud: [aws, azure, google-cloud, alibaba-cloud, ibm-cloud]}}}
@@ -22,15 +24,15 @@ clauses:
 
   - id: article-7137046.migrated-in-public-clouds-only
     kind: requirement
-    says: Members that are migrated live run in a public cloud for which Red Hat supports it.
+    says: Members that are live-migrated run in a public cloud in which Red Hat supports live migration.
     section: Resolution
     words: Red Hat supports the live migration of RHEL High Availability cluster nodes
     applies: {some: {nodes: {nodes.cloud: [aws, azure, google-cloud, alibaba-cloud, ibm-cloud]}}}
     requires: {every: {nodes: {any: [{nodes.live_migration: false}, {nodes.cloud: [aws, azure, google-cloud, alibaba-cloud, ibm-cloud]}]}}}
     caps: nothing-after-live-migration
-    failed: "Virtual machines outside the public clouds are migrated live while they are active members[: {nodes}]."
+    failed: "Virtual machines outside the public clouds are live-migrated while they are active members[: {nodes}]."
     fix: "Stop the cluster on the node before migration (`pcs cluster stop NODE`) and start it afterwards (`pcs cluster start NODE`)."
-    why: The article names five clouds; elsewhere article 3131111 applies.
+    why: The article lists five clouds; elsewhere article 3131111 applies.
     asked:
       - Live migration exception for private cloud?
       - Does Red Hat's cloud live migration support extend to on-premises vMotion?
@@ -61,7 +63,9 @@ clauses:
     modality: must
     act: follow-the-cloud-provider-guide
     when: [case-open]
-    says: must have configured the cluster by the cloud provider's guide, with its timeouts, fencing agent and helper resources, where members may be migrated live
+    says: >-
+      must have configured the cluster according to the cloud provider's guide, with its timeouts, fencing agent and helper resources, if
+      members may be live-migrated
     section: Configuration Requirements
     words: You must follow the specific architectural and configuration guides
     applies: {some: {nodes: {nodes.cloud: [aws, azure, google-cloud, alibaba-cloud, ibm-cloud]}}}

@@ -16,7 +16,7 @@ clauses:
     caps: technology-preview
     failed: The quorum device is only a Technology Preview with the releases of RHEL and corosync-qdevice in use.
     fix: "Update to RHEL 7.4 or later with corosync-qdevice 2.4.0-9 or later, or remove the device: `pcs quorum device remove`."
-    why: The document calls the quorum device of RHEL 7.3 a Technology Preview; Red Hat's scope of coverage lists previews among what it does not support.
+    why: The document calls the quorum device in RHEL 7.3 a Technology Preview; Red Hat's scope of coverage lists previews as not supported.
     asked:
       - Minimum RHEL version for qdevice?
       - Is corosync-qnetd fully supported on early RHEL 7?
@@ -53,7 +53,7 @@ clauses:
 
   - id: node-2823861.one-quorum-device
     kind: requirement
-    says: The cluster has one quorum device at most.
+    says: The cluster has at most one quorum device.
     section: Policies, Number of Quorum Devices / Servers
     words: A cluster may only utilize a single qdevice
     level_words: Red Hat's requirements and support limitations regarding quorum devices
@@ -61,7 +61,7 @@ clauses:
     caps: not-supported
     failed: The cluster has {cluster.quorum_devices} quorum devices; one is supported.
     fix: Keep a single quorum device.
-    why: The document allows one; more is outside of what it allows.
+    why: The document allows only one.
     asked:
       - Two qnetd servers for one cluster?
       - Can I add a second qdevice on RHEL for redundancy?
@@ -83,7 +83,7 @@ clauses:
 
   - id: node-2823861.heuristics-are-a-preview
     kind: requirement
-    says: The quorum device works without heuristics, which are a Technology Preview on RHEL 7 and 8.
+    says: The quorum device does not use heuristics, which are a Technology Preview on RHEL 7 and 8.
     section: Policies, Quorum device heuristics
     words: Heuristics functionality is provided as a Technology Preview
     applies: {cluster.quorum_devices: {at_least: 1}}
@@ -91,7 +91,7 @@ clauses:
     caps: technology-preview
     failed: The quorum device uses heuristics, which are only a Technology Preview.
     fix: "Remove them: `pcs quorum device heuristics delete`."
-    why: The document names RHEL 7 and 8. What it says of later releases was not read, so heuristics there are not covered.
+    why: The document covers RHEL 7 and 8. Its statements on later releases were not read, so heuristics on those releases are not covered.
     asked:
       - qdevice heuristics supported on RHEL?
       - Does Red Hat support exec_ping heuristics in production?
@@ -119,7 +119,7 @@ clauses:
 
   - id: node-2823861.virtual-or-physical
     kind: statement
-    says: The quorum server (qnetd) may be a virtual machine for physical nodes, and the reverse.
+    says: The quorum server (qnetd) may be a virtual machine when the nodes are physical, and vice versa.
     section: Policies
     words: "[any mix of virtual and bare metal]"
     applies: {cluster.quorum_devices: 1}
@@ -132,7 +132,7 @@ clauses:
 
   - id: node-2823861.rhel-7-and-8
     kind: statement
-    says: The quorum server (qnetd) may run RHEL 7 for a cluster on RHEL 8, and the reverse.
+    says: The quorum server (qnetd) may run RHEL 7 for a cluster on RHEL 8, and vice versa.
     section: Policies
     words: '[device and server may be RHEL 7 and 8 in either order]'
     applies: {all: [{cluster.quorum_devices: 1}, {some: {nodes: {nodes.os.release: [rhel-7, rhel-8]}}}]}

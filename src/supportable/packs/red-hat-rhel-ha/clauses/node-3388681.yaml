@@ -5,7 +5,7 @@ applies: {all: [{cluster.service: pacemaker}, {some: {nodes: {nodes.os.release: 
 clauses:
   - id: node-3388681.podman
     kind: statement
-    says: The resource agent podman may manage containers, but not on RHEL 7.
+    says: The podman resource agent may manage containers, but not on RHEL 7.
     section: Policies, ocf:heartbeat:podman
     words: Red Hat supports managing podman containers using the podman resource agent
     asked:

@@ -11,9 +11,10 @@ clauses:
     applies: {cluster.sbd: true, cluster.sbd_devices: {at_least: 4}}
     requires: never
     caps: requirement-not-met
-    failed: SBD has more than three disks, which pcs does not set up.
+    failed: SBD has more than three disks, which pcs cannot configure.
     fix: Specify one, two or three disks in SBD_DEVICE of `/etc/sysconfig/sbd`.
-    why: The manual of the tool that sets up SBD on RHEL names the limit; Red Hat's policy on SBD names no number, and no support level.
+    why: >-
+      The manual of the tool that sets up SBD on RHEL states the limit; Red Hat's policy on SBD gives neither a limit nor a support level.
     asked:
       - Maximum SBD devices in pcs?
       - Can I configure four poison pill LUNs on RHEL?

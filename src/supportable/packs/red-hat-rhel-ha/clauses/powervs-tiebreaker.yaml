@@ -5,7 +5,9 @@ applies: {all: [{cluster.service: pacemaker}, {some: {nodes: {nodes.os.release: 
 clauses:
   - id: powervs-tiebreaker.supported
     kind: statement
-    says: According to IBM, Red Hat supports clusters on Power Virtual Server, also with one node of x86-64 that votes and runs no resources.
+    says: >-
+      According to IBM, Red Hat supports clusters on Power Virtual Server, including clusters with one x86-64 node that only votes and runs
+      no resources.
     section: Introduction
     words: RHEL supports the described configuration
     stance: allowed

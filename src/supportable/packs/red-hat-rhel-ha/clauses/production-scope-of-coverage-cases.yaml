@@ -12,11 +12,13 @@ clauses:
     act: help-troubleshoot
     when: [case-open, issue-related-to-workload]
     until: [incompatibility-believed]
-    says: supports the software that it ships, including diagnosis, until a third party's software or driver is believed to be the cause
+    says: >-
+      supports the software that it ships, including diagnosis, until third-party software or a third-party driver is believed to be the
+      cause
     brief: Red Hat supports what it ships, including diagnosis; it does not support {component}, for which you need {maker}.
     section: Support
     words: "[if Red Hat ships it, it supports it, diagnosis included]"
-    why: The page lists diagnosis under what Red Hat supports, and third-party software under what it does not. It names no referral and no reproduction.
+    why: The page lists diagnosis as supported, and third-party software as not supported. It mentions neither referral nor reproduction.
     asked:
       - Can Red Hat refuse our case because DRBD is installed?
       - Does a third-party kernel module end support for the rest of RHEL?
@@ -31,11 +33,11 @@ clauses:
     act: help-troubleshoot
     when: [case-open, issue-related-to-workload]
     until: [incompatibility-believed]
-    says: supports the software that it ships, including diagnosis, until a third party's cluster software is believed to be the cause
+    says: supports the software that it ships, including diagnosis, until third-party cluster software is believed to be the cause
     brief: Red Hat supports what it ships, including diagnosis; it does not support {component}, for which you need {maker}.
     section: Support
     words: "[if Red Hat ships it, it supports it, diagnosis included]"
-    why: The page lists diagnosis under what Red Hat supports, and third-party software under what it does not. It names no referral and no reproduction.
+    why: The page lists diagnosis as supported, and third-party software as not supported. It mentions neither referral nor reproduction.
     applies: {cluster.service: {present: true, none_of: [pacemaker, red-hat-cluster-suite]}}
     asked:
       - Does Red Hat support RHEL under Veritas InfoScale?

@@ -8,7 +8,7 @@ applies:
 clauses:
   - id: production-scope-of-coverage.third-party-software
     kind: statement
-    says: Red Hat does not support third-party software and drivers, packages that were modified, and hardware or hypervisors that are not certified.
+    says: Red Hat does not support third-party software and drivers, modified packages, or hardware or hypervisors that are not certified.
     section: Do not support
     words: Third-party software/drivers and uncertified hardware/hypervisors
     stance: not-allowed

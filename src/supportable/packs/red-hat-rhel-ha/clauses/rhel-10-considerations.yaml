@@ -15,7 +15,7 @@ clauses:
     caps: not-supported
     failed: The cluster uses Resilient Storage (DLM, GFS2), which was discontinued after RHEL 9.
     fix: Stay on RHEL 9 for as long as it is supported, or move the data to another shared file system.
-    why: The guide says so; on RHEL 7, 8 and 9 the add-on is supported for their life cycles.
+    why: The guide says so; on RHEL 7, 8 and 9 the add-on is supported for the life cycle of each release.
     asked:
       - GFS2 available on RHEL 10?
       - Is the Resilient Storage Add-On discontinued?
@@ -35,7 +35,9 @@ clauses:
 
   - id: rhel-10-considerations.removed
     kind: statement
-    says: RHEL 10 no longer supports rkt bundles, the resource classes upstart and nagios, and several top-level rules in one location constraint.
+    says: >-
+      RHEL 10 no longer supports rkt bundles, the upstart and nagios resource classes, or several top-level rules in one location
+      constraint.
     section: Chapter 12
     words: "[no longer supported]"
     stance: not-allowed

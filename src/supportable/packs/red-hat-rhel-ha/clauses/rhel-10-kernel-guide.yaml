@@ -17,7 +17,9 @@ clauses:
     caps: third-party-part
     failed: A kernel live patch that Red Hat did not ship is loaded[ on {nodes}].
     fix: Remove it and restart the node; use the kpatch modules from Red Hat's repositories instead.
-    why: The guide refuses support for the patch, not for the system. The guides of RHEL 8 and 9 say that Red Hat may ask for a reproduction without it. The rule is read as holding for every release here.
+    why: >-
+      The guide refuses support for the patch, not for the system. The RHEL 8 and 9 guides say that Red Hat may ask for a reproduction
+      without it. The rule is assumed to apply to every release.
     asked:
       - Is KernelCare on RHEL supported?
       - Can I use Ksplice or TuxCare instead of Red Hat's kpatch?

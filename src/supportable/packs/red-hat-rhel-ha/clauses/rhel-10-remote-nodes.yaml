@@ -5,7 +5,7 @@ applies: {all: [{cluster.service: pacemaker}, {some: {nodes: {nodes.os.release: 
 clauses:
   - id: rhel-10-remote-nodes.beyond-32
     kind: statement
-    says: Remote nodes and guest nodes (pacemaker_remote) let a cluster grow beyond the limit of 32 nodes.
+    says: Remote nodes and guest nodes (pacemaker_remote) allow a cluster to scale beyond the limit of 32 nodes.
     section: Chapter 30
     words: scale beyond the Red Hat support limit of 32 nodes
     stance: allowed

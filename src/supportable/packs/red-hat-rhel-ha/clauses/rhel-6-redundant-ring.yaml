@@ -5,7 +5,7 @@ applies: {all: [{cluster.service: [pacemaker, red-hat-cluster-suite]}, {some: {n
 clauses:
   - id: rhel-6-redundant-ring.at-most-two-rings
     kind: requirement
-    says: On RHEL 6 the redundant ring protocol (RRP) has two rings at most.
+    says: On RHEL 6, the redundant ring protocol (RRP) has at most two rings.
     section: 8.6
     words: Do not specify more than two rings
     requires: {cluster.links: {at_most: 2}}

@@ -5,7 +5,7 @@ applies: {all: [{cluster.service: pacemaker}, {some: {nodes: {nodes.os.release: 
 clauses:
   - id: rhel-7-redundant-ring.at-most-two-rings
     kind: requirement
-    says: On RHEL 7 the redundant ring protocol (RRP) of corosync has two rings at most.
+    says: On RHEL 7, corosync's redundant ring protocol (RRP) has at most two rings.
     section: Redundant Ring Protocol support limitations
     words: RRP only supports a maximum of two rings
     requires: {cluster.links: {at_most: 2}}

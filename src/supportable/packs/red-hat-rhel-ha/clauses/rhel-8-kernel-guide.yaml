@@ -13,7 +13,7 @@ clauses:
     modality: should
     act: engage-vendor
     when: [cause-being-determined]
-    says: should open a case with the vendor of the live patch at the outset of any investigation that has to find a cause
+    says: should open a case with the vendor of the live patch at the outset of any investigation that has to determine a cause
     section: 22.2 Support for third-party live patching
     words: "[recommends a case with the live patch vendor at the outset]"
     applies: {some: {nodes: {nodes.third_party_live_patch: true}}}
@@ -38,7 +38,7 @@ clauses:
     act: request-reproduction
     act_aliases: [request-reproduction-with-shipped-software]
     when: [case-open]
-    says: may ask that the issue is reproduced with software that Red Hat ships and supports, where a third-party live patch is loaded
+    says: may ask for the issue to be reproduced with software that Red Hat ships and supports, if a third-party live patch is loaded
     brief: Red Hat does not support third-party live patches, may ask for a reproduction without them, and recommends a case with {maker} at the outset.
     section: 22.2 Support for third-party live patching
     words: "[reserves the right to request reproduction with shipped, supported software]"
@@ -63,7 +63,7 @@ clauses:
     modality: may
     act: request-similar-system-without-the-live-patch
     when: [case-open]
-    says: asks for a similar test system and workload without the live patch, where the issue cannot be reproduced with its own software
+    says: asks for a similar test system and workload without the live patch, if the issue cannot be reproduced with its own software
     section: 22.2 Support for third-party live patching
     words: "[otherwise requests a similar system and workload without live patch]"
     applies: {some: {nodes: {nodes.third_party_live_patch: true}}}
@@ -83,7 +83,7 @@ clauses:
   - id: rhel-8-kernel-guide.third-party-policy
     kind: include
     documents: [article-1409973]
-    says: The policy on third-party software is another article.
+    says: The policy on third-party software is in a separate article.
     section: 22.2 Support for third-party live patching
     words: "[for third-party software see the article on it]"
     applies: {some: {nodes: {nodes.third_party_live_patch: true}}}

@@ -5,7 +5,9 @@ applies: {all: [{cluster.service: pacemaker}, {some: {nodes: {nodes.cloud: aws, 
 clauses:
   - id: rhel-8-on-aws.addresses
     kind: statement
-    says: In AWS an overlay IP address moves between the availability zones of one region by aws-vpc-move-ip; awsvip works within one zone, awseip moves an Elastic IP.
+    says: >-
+      In AWS, aws-vpc-move-ip moves an overlay IP address between the availability zones of one region; awsvip works within one zone, and
+      awseip moves an Elastic IP address.
     section: "4.11"
     words: "[aws-vpc-move-ip for an address that moves between zones of a region]"
     asked:

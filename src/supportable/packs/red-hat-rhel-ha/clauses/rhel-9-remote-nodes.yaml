@@ -5,7 +5,7 @@ applies: {all: [{cluster.service: pacemaker}, {some: {nodes: {nodes.os.release: 
 clauses:
   - id: rhel-9-remote-nodes.limit
     kind: statement
-    says: Red Hat's support limit on RHEL 9 is 32 nodes; remote nodes go beyond it.
+    says: Red Hat's support limit on RHEL 9 is 32 nodes; remote nodes allow a cluster to scale beyond it.
     section: Chapter 30
     words: "[scale beyond the Red Hat support limit of 32 nodes]"
     asked:

@@ -5,7 +5,7 @@ applies: {all: [{cluster.service: pacemaker}, {some: {nodes: {nodes.os.release: 
 clauses:
   - id: rhel-9-virtual-domains.guests
     kind: statement
-    says: Guests of libvirt (KVM) may be resources of the cluster (VirtualDomain); only the cluster should then start, stop and migrate them.
+    says: libvirt (KVM) guests may be cluster resources (VirtualDomain); only the cluster should then start, stop and migrate them.
     section: Chapter 25
     words: You can configure a virtual domain
     asked:

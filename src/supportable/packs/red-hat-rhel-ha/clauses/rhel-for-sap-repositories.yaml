@@ -8,7 +8,9 @@ applies:
 clauses:
   - id: rhel-for-sap-repositories.fixes-come-with-the-next-minor-release
     kind: statement
-    says: Fixes for a minor release may come only with the next one, half a year later; staying longer on one needs Extended Update Support or the Update Services for SAP.
+    says: >-
+      Fixes for a minor release may be delivered only in the next minor release, six months later; staying on one for longer requires
+      Extended Update Support or Update Services for SAP.
     section: Chapter 1, Overview
     words: Red Hat offers a new RHEL minor release every 6 months
     asked:

@@ -11,7 +11,7 @@ clauses:
     says: Where a third-party component that is certified or partner-validated for RHEL is involved in an issue, Red Hat works with its vendor to resolve it.
     section: 1.2 Support responsibilities
     words: Red Hat collaborates with you to resolve it
-    why: No fact shows whether a component is certified, so this is no duty of a case. "You" is the vendor.
+    why: No fact shows whether a component is certified, so this is not tracked as a duty in a case. "You" refers to the vendor.
     asked:
       - Will Red Hat work with the vendor of certified software on our case?
       - What does a listing in the Red Hat Ecosystem Catalog mean for support?

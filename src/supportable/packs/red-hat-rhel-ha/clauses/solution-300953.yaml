@@ -3,7 +3,7 @@ document: solution-300953
 clauses:
   - id: solution-300953.corosync-only-with-pacemaker
     kind: requirement
-    says: Corosync runs beneath Pacemaker, as Red Hat supports it starting with RHEL 7.
+    says: Pacemaker runs on top of corosync, which is the stack that Red Hat supports starting with RHEL 7.
     section: Policies, Usage outside of a RHEL High Availability cluster
     words: use corosync in a stand-alone manner will not receive support
     applies:
@@ -41,7 +41,7 @@ clauses:
 
   - id: solution-300953.rhel-6-needs-cman
     kind: requirement
-    says: On RHEL 6 Pacemaker runs on cman.
+    says: On RHEL 6, Pacemaker runs on cman.
     section: Policies, Usage outside of a RHEL High Availability cluster
     words: cman is required in RHEL 6 for support from Red Hat
     applies:
@@ -84,7 +84,7 @@ clauses:
     caps: not-supported
     failed: The token timeout is {cluster.token_timeout_ms}; the supported maximum is 300,000 ms.
     fix: "Lower it, for example to 10 seconds: `pcs cluster config update totem token=10000`, or before RHEL 8.4 with `token` in `/etc/corosync/corosync.conf`."
-    why: The article calls it a supported limit. It names RHEL 6 to 9, so a longer timeout on a later release is not covered.
+    why: The article calls it a supported limit. It covers RHEL 6 to 9, so a longer timeout on a later release is not covered.
     asked:
       - Maximum corosync token on RHEL?
       - Can I set the heartbeat timeout to ten minutes?
@@ -111,7 +111,7 @@ clauses:
 
   - id: solution-300953.token-at-least-5-seconds-on-rhel-6
     kind: requirement
-    says: On RHEL 6 the totem token timeout may not be below 5000 milliseconds.
+    says: On RHEL 6, the totem token timeout may not be below 5000 milliseconds.
     section: Policies, totem token limits
     words: "RHEL 6: Maximum 300000 ms (300 s), minimum 5000 ms"
     level_words: Red Hat places the following supported limits on the totem token

@@ -5,7 +5,9 @@ applies: {all: [{cluster.service: pacemaker}, {some: {nodes: {nodes.os.release: 
 clauses:
   - id: solution-875343.any-type
     kind: statement
-    says: The Filesystem resource agent may mount any type of file system (XFS, ext4, NFS); help with the file system itself follows the policy for its type.
+    says: >-
+      The Filesystem resource agent may mount any type of file system (XFS, ext4, NFS); support for the file system itself follows the
+      policy for its type.
     section: Policies, Supported filesystems
     words: not limited by any static list of filesystem types
     asked:

@@ -4,7 +4,7 @@ document: article-2800691
 section: Policies, Available/Supported Releases
 words: Supported by Red Hat with RHEL 6.8 or later
 unlisted: unknown
-unlisted_why: The copies that were read name RHEL 6 to 9; look up later releases in the article.
+unlisted_why: The copies that were read cover RHEL 6 to 9; look up later releases in the article.
 columns: [nodes.os.release, nodes.os.minor_release, nodes.cluster_stack_version]
 rows:
   - {id: rhel-6-to-9, nodes.os.release: [rhel-6, rhel-7, rhel-8, rhel-9]}

@@ -4,7 +4,9 @@ document: article-3069031
 section: Policies, Maximum cluster size
 words: "RHEL 8.1 and later: Support for up to 32 nodes"
 unlisted: unknown
-unlisted_why: The copies that were read name RHEL 7 and 8 and refer to older releases, and the guides of RHEL 9 and 10 have the same number (rhel-9-remote-nodes, rhel-10-remote-nodes); look up later releases in the article.
+unlisted_why: >-
+  The copies that were read cover RHEL 7 and 8 and refer to older releases, and the RHEL 9 and 10 guides state the same limit
+  (rhel-9-remote-nodes, rhel-10-remote-nodes); look up later releases in the article.
 columns: [nodes.os.release, nodes.os.minor_release]
 rows:
   - {id: rhel-7-8-and-10, nodes.os.release: [rhel-7, rhel-8, rhel-10]}

@@ -4,7 +4,7 @@ document: article-3071021
 section: Policies, knet transport and udpu transport
 words: transport protocol is supported on all RHEL 8, 9 package releases
 unlisted: unknown
-unlisted_why: What the article says of udp with multicast, and of udpu on RHEL 9 and 10, was not read; look it up there.
+unlisted_why: The article's statements on udp with multicast, and on udpu on RHEL 9 and 10, were not read; look them up in the article.
 columns: [cluster.transport, nodes.os.release, nodes.corosync_version, nodes.cman_version]
 rows:
   - {id: knet-from-rhel-8, cluster.transport: knet, nodes.os.release: [rhel-8, rhel-9, rhel-10]}

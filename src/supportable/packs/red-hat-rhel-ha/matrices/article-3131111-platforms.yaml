@@ -4,7 +4,8 @@ document: article-3131111
 section: Policies, Supported virtualization platforms
 words: specific policies covering various individual architectures, platforms, and virtualization products
 unlisted: unknown
-unlisted_why: The article calls every platform without a policy not supported, but the list of policies was not read; look up the platform there.
+unlisted_why: >-
+  The article says that every platform without a policy is not supported, but the list of policies was not read; look up the platform there.
 columns: [nodes.hypervisor, nodes.hypervisor_version, nodes.cloud, nodes.os.release]
 rows:
   # Articles 3131271, 3069031 and 1543363 (z/VM; the last names RHEL 7 to 9) and 3131311.

@@ -4,7 +4,9 @@ document: article-3131271
 section: Policies, Supported VMware products/releases
 words: All 5.x, 6.x, and 7.x releases
 unlisted: unknown
-unlisted_why: The undated copy calls what it does not list not supported, and ends at 7.x; look up releases 8 and later in the current article.
+unlisted_why: >-
+  The undated copy says that anything it does not list is not supported, and ends at 7.x; look up releases 8 and later in the current
+  article.
 columns: [nodes.hypervisor_version]
 rows:
   - {id: 5-to-7, nodes.hypervisor_version: {below: "8"}}

@@ -4,7 +4,7 @@ document: article-3131311
 section: Policies, Support for OpenStack VMs as RHEL High Availability members
 words: RHBA-2022:7573 for pacemaker-2.1.4-5.el8 or later
 unlisted: unknown
-unlisted_why: The copy that was read names RHEL 8.7 and 9; look up later releases in the article.
+unlisted_why: The copy that was read covers RHEL 8.7 and 9; look up later releases in the article.
 columns: [nodes.os.release, nodes.os.minor_release, nodes.cluster_stack_version]
 rows:
   - {id: rhel-8-and-9, nodes.os.release: [rhel-8, rhel-9]}

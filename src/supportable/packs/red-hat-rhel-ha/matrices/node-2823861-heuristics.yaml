@@ -4,7 +4,7 @@ document: node-2823861
 section: Policies, Quorum device heuristics
 words: Heuristics functionality is provided as a Technology Preview
 unlisted: unknown
-unlisted_why: The copy that names RHEL 9 ends before the heuristics; look up later releases in the document.
+unlisted_why: The copy that covers RHEL 9 ends before the section on heuristics; look up later releases in the document.
 columns: [nodes.os.release]
 rows:
   - {id: rhel-7-and-8, nodes.os.release: [rhel-7, rhel-8], listed: false}

@@ -4,7 +4,7 @@ document: node-2823861
 section: Policies, Available/Supported Releases
 words: using releases corosync-qdevice-2.4.0-9.el7 and corosync-qnetd-2.4.0-9.el7 or later
 unlisted: unknown
-unlisted_why: The copies that were read name RHEL 7, 8 and 9; look up other releases in the document.
+unlisted_why: The copies that were read cover RHEL 7, 8 and 9; look up other releases in the document.
 columns: [nodes.os.release, nodes.os.minor_release, nodes.qdevice_version]
 rows:
   - {id: rhel-7-to-9, nodes.os.release: [rhel-7, rhel-8, rhel-9]}

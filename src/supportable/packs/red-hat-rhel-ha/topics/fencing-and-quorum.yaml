@@ -12,7 +12,7 @@ parts:
         - {cluster: {service: pacemaker, sbd: true}, nodes: [{os: {release: "windows-nt-4.0"}}]}
         - {cluster: {service: pacemaker, sbd: true}, nodes: [{os: {release: rhel-7}}]}
     rules:
-      - {uses: softdog, provided: you accept that softdog may not reset a starved node}
+      - {uses: softdog, provided: you accept that softdog may not reset a resource-starved node}
   - of: article-3099231.disk-is-optional
     example: {cluster: {service: pacemaker, sbd: true}, nodes: [{os: {release: rhel-7}}]}
     examples:
@@ -120,7 +120,7 @@ parts:
     rules:
       - uses: adding-nodes-online
         caps: requirement-not-met
-        failed: With udpu no node can be added while the cluster runs.
+        failed: With udpu, a node cannot be added while the cluster is running.
         fix: Stop the whole cluster, and start it with the new list of members.
   - of: article-3068841.no-dedicated-network
     example: {cluster: {service: pacemaker}, nodes: [{os: {release: rhel-6}}]}

@@ -10,8 +10,8 @@ parts:
       - uses: podman-agent
         requires: {not: {some: {nodes: {nodes.os.release: rhel-7}}}}
         caps: not-supported
-        failed: The agent podman is not supported on RHEL 7.
-        fix: Use the agent docker.
+        failed: The podman agent is not supported on RHEL 7.
+        fix: Use the docker agent.
         examples:
           holds: [{nodes: [{os: {release: rhel-8}}]}]
           fails: [{}, {nodes: [{os: {release: "windows-nt-4.0"}}, {}]}]
@@ -30,20 +30,20 @@ parts:
       - uses: container-bundles
         caps: technology-preview
         failed: Bundles are only a Technology Preview on RHEL 7, except for Red Hat OpenStack Platform.
-        fix: Manage the containers with the resource agent `docker`.
+        fix: Manage the containers with the `docker` resource agent.
   - of: rhel-10-considerations.removed
     example: {cluster: {service: pacemaker}, nodes: [{os: {release: rhel-10}}]}
     rules:
-      - {uses: several-location-rules, caps: not-supported, failed: A location constraint has several top-level rules., fix: Make one constraint for each rule.}
-      - {uses: rkt-bundles, caps: not-supported, failed: RHEL 10 has no rkt bundles., fix: Replace these resources before the move to RHEL 10.}
+      - {uses: several-location-rules, caps: not-supported, failed: A location constraint has several top-level rules., fix: Create one constraint for each rule.}
+      - {uses: rkt-bundles, caps: not-supported, failed: RHEL 10 does not support rkt bundles., fix: Replace these resources before the move to RHEL 10.}
       - uses: upstart-or-nagios-resources
         caps: not-supported
-        failed: RHEL 10 has no resources of the classes upstart and nagios.
+        failed: RHEL 10 does not support the upstart and nagios resource classes.
         fix: Replace these resources before the move to RHEL 10.
   - of: solution-300953.corosync-only-with-pacemaker
     example: {cluster: {stack: corosync, service: pacemaker}, nodes: [{os: {release: rhel-7}}]}
     rules:
-      - {uses: corosync-without-pacemaker, caps: not-supported, failed: Corosync runs without Pacemaker., fix: Use the whole High Availability Add-On.}
+      - {uses: corosync-without-pacemaker, caps: not-supported, failed: Corosync runs without Pacemaker., fix: Use the complete High Availability Add-On.}
   - of: production-scope-of-coverage.third-party-software
     example: {cluster: {service: pacemaker}, nodes: [{os: {release: rhel-6}}]}
     rules:

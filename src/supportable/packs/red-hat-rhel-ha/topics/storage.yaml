@@ -24,8 +24,8 @@ parts:
     rules:
       - {uses: lvm-activate}
       - {uses: lvmlockd}
-      - {uses: clvmd, caps: not-supported, failed: Shared LVM is locked by clvmd., fix: "Use lvmlockd with DLM, and the agent LVM-activate."}
-      - {uses: sanlock, caps: not-supported, failed: Shared LVM is locked by sanlock., fix: "Use lvmlockd with DLM, and the agent LVM-activate."}
+      - {uses: clvmd, caps: not-supported, failed: Shared LVM uses clvmd for locking., fix: "Use lvmlockd with DLM, and the LVM-activate agent."}
+      - {uses: sanlock, caps: not-supported, failed: Shared LVM uses sanlock for locking., fix: "Use lvmlockd with DLM, and the LVM-activate agent."}
   - of: article-3071171.previews-on-rhel-7
     example: {cluster: {service: pacemaker}, nodes: [{os: {release: rhel-7}}]}
     examples:
@@ -34,8 +34,8 @@ parts:
         - {cluster: {service: mscs}, nodes: [{os: {release: rhel-7}}]}
         - {cluster: {service: pacemaker}, nodes: [{os: {release: rhel-8}}]}
     rules:
-      - {uses: lvmlockd, caps: technology-preview, failed: lvmlockd is only a Technology Preview on RHEL 7., fix: Use the agents LVM or clvm.}
-      - {uses: lvm-activate, caps: technology-preview, failed: LVM-activate is only a Technology Preview on RHEL 7., fix: Use the agents LVM or clvm.}
+      - {uses: lvmlockd, caps: technology-preview, failed: lvmlockd is only a Technology Preview on RHEL 7., fix: Use the LVM or clvm agents.}
+      - {uses: lvm-activate, caps: technology-preview, failed: LVM-activate is only a Technology Preview on RHEL 7., fix: Use the LVM or clvm agents.}
   - of: solution-875343.any-type
     example: {cluster: {service: pacemaker}, nodes: [{os: {release: rhel-7}}]}
     rules:
@@ -62,7 +62,7 @@ parts:
       - uses: gfs2-by-nfs
         applies: {any: [{uses: gfs2-by-samba}, {uses: ctdb}]}
         caps: not-supported
-        failed: One GFS2 file system is exported by both NFS and Samba.
+        failed: One GFS2 file system is exported over both NFS and Samba.
         fix: Export each file system over one protocol only.
         examples:
           fails: [{uses: {gfs2-by-samba: true}}, {uses: {ctdb: true}}]

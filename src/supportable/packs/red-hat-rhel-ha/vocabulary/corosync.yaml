@@ -22,7 +22,8 @@ topics:
     also: ["(lan|traffic|nic|heartbeat)"]
     matches: [RHEL 9 cluster with the heartbeat on the production network]
   adding-nodes-online:
-    name: adding a node while the cluster runs
+    name: adding a node while the cluster is running
+    formerly: adding a node while the cluster runs
     phrases: ["to running!", on fly, "<no> (stopping|downtime)", online]
     near: [add]
     when: {cluster.transport: udpu, nodes.os.release: {family: rhel}}

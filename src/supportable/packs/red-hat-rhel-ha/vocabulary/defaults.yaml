@@ -4,14 +4,14 @@ defaults:
   - says: SBD replaces the missing fencing device
     when: {cluster.service: pacemaker, nodes.os.release: {family: rhel}, cluster.fencing_devices: 0}
     assume: {cluster.sbd: [true, false]}
-    why: Whether its watchdog fences is asked.
+    why: You are asked whether its watchdog fences the nodes.
     source: our estimate
     rank: 240
 
   - says: SBD replaces the missing fencing device
     when: {cluster.service: pacemaker, nodes.os.release: {family: rhel}, nodes.fencing_device: false}
     assume: {cluster.sbd: [true, false]}
-    why: Whether its watchdog fences is asked.
+    why: You are asked whether its watchdog fences the nodes.
     source: our estimate
     rank: 240
 
@@ -35,7 +35,7 @@ defaults:
   - says: at most 300 ms between the nodes
     when: {cluster.service: pacemaker, cluster.round_trip_ms: {present: true}, nodes.os.release: {family: rhel}}
     assume: {cluster.round_trip_ms: {from: 0, to: 300}}
-    why: Above this Red Hat may be unable to help, whether or not there are several sites.
+    why: Above this latency, Red Hat may be unable to help, whether the cluster has one site or several.
     source: Red Hat, article 2823721
     rank: 280
 
@@ -49,7 +49,7 @@ defaults:
   - says: the distribution's default corosync configuration
     when: {cluster.service: pacemaker, nodes.os.release: rhel-7}
     assume: {cluster.transport: udpu}
-    why: "`pcs cluster setup` of this release writes udpu; knet is not supported there, so the newer default would be wrong."
+    why: In this release, `pcs cluster setup` configures udpu; knet is not supported there, so the newer default would be wrong.
     source: product default (pcs(8) 0.9, --transport)
     rank: 350
 
@@ -76,7 +76,7 @@ defaults:
     source: our estimate
     rank: 440
 
-  - says: hardware that Red Hat certified
+  - says: hardware certified by Red Hat
     when: {nodes.os.release: {family: rhel}}
     assume: {hardware.rhel_certified: true}
     why: Servers from the major vendors are certified.

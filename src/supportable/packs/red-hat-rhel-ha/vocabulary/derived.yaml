@@ -3,7 +3,8 @@
 derived:
   - when: {cluster.service: pacemaker, nodes.os.release: {at_least: rhel-7}}
     then: {cluster.stack: corosync}
-    why: since RHEL 7 Pacemaker has only Corosync below it
+    why: in RHEL 7 and later, Pacemaker runs only on Corosync
+    formerly: since RHEL 7 Pacemaker has only Corosync below it
     rank: 260
 
   - when:

@@ -19,7 +19,8 @@ terms:
 
 topics:
   softdog:
-    name: the software watchdog softdog
+    name: the softdog software watchdog
+    formerly: the software watchdog softdog
     phrases: ["softdog [watchdog]", "software [emulated] watchdog [softdog]"]
     sets: {nodes.watchdog: softdog}
     implies: {cluster.sbd: true}
@@ -33,7 +34,8 @@ topics:
     unless: [vmdk]
     also: ["(persistent|reservation|scsi [3]|multipath|lun|san|fence)"]
   fencing-only-disk:
-    name: a disk that serves fencing alone
+    name: a disk used only for fencing
+    formerly: a disk that serves fencing alone
     phrases: ["dedicated [(small|shared!)] (lun|disk|device) [(just|only)] for fencing", "dedicated fencing (lun|disk)"]
     near: [<scsi>]
     matches: [RHEL 9 cluster with fence_mpath and a dedicated fencing LUN]
@@ -57,7 +59,8 @@ topics:
     unless: ["(<no>|instead of) sbd"]
     when: {nodes.os.release: {family: sles}}
   fencing-delay:
-    name: a delay of fencing
+    name: a fencing delay
+    formerly: a delay of fencing
     phrases: ["priority fencing [delay]", "pcmk delay (max|base)", fencing delay]
     implies: {cluster.service: pacemaker}
   sbd-disk-not-shared:

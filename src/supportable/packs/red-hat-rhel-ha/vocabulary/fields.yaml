@@ -6,7 +6,7 @@ fields:
     collect: ask the administrator for the vendor's review
   cluster.broadcast_over_ipv6:
     kind: boolean
-    meaning: whether corosync broadcasts its messages and its networks are IPv6
+    meaning: whether corosync uses broadcast over IPv6
     collect: {how: "`broadcast` and the addresses in `/etc/corosync/corosync.conf`", platform: linux, read_by: corosync-conf}
   cluster.disaster_recovery_site:
     kind: boolean

@@ -14,13 +14,15 @@ topics:
     when: {cluster.service: pacemaker, nodes.cloud: aws}
     also: ["(vpc|route table|private subnet)"]
   powervs-workspaces:
-    name: nodes in several workspaces of Power Virtual Server
+    name: nodes in several Power Virtual Server workspaces
+    formerly: nodes in several workspaces of Power Virtual Server
     phrases: ["[(two|different|separate)] (zones!|workspaces!)", "multi-zone [region]", "powervs (move ip|subnet)"]
     unless: ["(regions!|cross-region)"]
     when: {cluster.service: pacemaker, nodes.cloud: ibm-power-virtual-server}
     also: ["((same|one|single) region|(virtual|service) ip|vip|workspace|[resource] agent)"]
   x86-quorum-node:
-    name: a node of x86-64 that only votes
+    name: a quorum-only x86-64 node
+    formerly: a node of x86-64 that only votes
     phrases: ["({nodes.os.architecture=x64}|{nodes.os.architecture=x86})"]
     near: ["(quorum|tie-breaker|majority [maker])"]
     when: {nodes.cloud: ibm-power-virtual-server}

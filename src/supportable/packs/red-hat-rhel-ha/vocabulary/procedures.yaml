@@ -3,7 +3,7 @@
 procedures:
   - field: nodes.os.release
     before: {nodes.os.release: {family: rhel}, cluster.service: [pacemaker, red-hat-cluster-suite]}
-    how: With few exceptions, Red Hat supports no upgrade of cluster members to another major release, in place or node by node.
+    how: With few exceptions, Red Hat does not support upgrading cluster members to another major release, either in place or node by node.
     beside: true
     source: Red Hat, Recommended Practices for Applying Software Updates to a RHEL High Availability or Resilient Storage Cluster; undated
     address: https://access.redhat.com/articles/2059253

@@ -13,11 +13,13 @@ terms:
 
 topics:
   auto-tie-breaker:
-    name: the quorum option auto_tie_breaker
+    name: the auto_tie_breaker quorum option
+    formerly: the quorum option auto_tie_breaker
     phrases: [<tie-breaker>]
     implies: {cluster.service: pacemaker}
   wait-for-all:
-    name: the quorum option wait_for_all
+    name: the wait_for_all quorum option
+    formerly: the quorum option wait_for_all
     phrases: ["wait for all [1]"]
     when: {cluster.service: pacemaker}
   shared-quorum-server:
@@ -28,11 +30,13 @@ topics:
     also: ["(single|same|common|central|serve|arbitrate|share|re-use|vote|(different|unique|distinct) [cluster] name|differently named)"]
     matches: ["Can three RHEL 9 clusters share a quorum device?"]
   same-cluster-name:
-    name: clusters of the same name
+    name: clusters with the same name
+    formerly: clusters of the same name
     phrases: ["(same|identical) [cluster] name"]
     near: [<qnetd>, clusters!]
   quorum-algorithm:
-    name: the algorithm ffsplit or lms of a quorum device
+    name: the ffsplit or lms quorum device algorithm
+    formerly: the algorithm ffsplit or lms of a quorum device
     phrases: ["(ffsplit|lms) [algorithm]", "algorithm (ffsplit|lms)"]
     when: {cluster.service: pacemaker}
   virtual-quorum-server:

@@ -12,23 +12,27 @@ topics:
     implies: {cluster.service: pacemaker}
     also: ["(scale|grow|extend|beyond|past|limit|more|capacity|attach|count [(against|towards)])"]
   guests-as-resources:
-    name: virtual machines as resources of the cluster
+    name: virtual machines as cluster resources
+    formerly: virtual machines as resources of the cluster
     phrases: ["[manage] [({nodes.hypervisor=kvm}|libvirt)] [<vm>] as [cluster] resource {!agent}", virtualdomain]
     near: ["{=(<vm>|virtualdomain)}"]
     unless: [xen]
     when: {cluster.service: pacemaker}
     matches: [RHEL 9 cluster with VMs as cluster resources]
   podman-agent:
-    name: the resource agent podman
+    name: the podman resource agent
+    formerly: the resource agent podman
     phrases: ["podman [container] [resource] [agent]"]
     unless: ["(in|inside) podman"]
     when: {cluster.service: pacemaker, workload.product: {is_not: sql-server}}
   docker-agent:
-    name: the resource agent docker
+    name: the docker resource agent
+    formerly: the resource agent docker
     phrases: ["docker [container] [resource] agent"]
     when: {cluster.service: pacemaker, workload.product: {is_not: sql-server}}
   container-bundles:
-    name: container bundles of Pacemaker
+    name: Pacemaker container bundles
+    formerly: container bundles of Pacemaker
     phrases: ["[(container|docker)] bundle"]
     unless: [openstack]
     when: {cluster.service: pacemaker}
@@ -38,7 +42,8 @@ topics:
     when: {nodes.os.release: {family: rhel}}
     implies: {cluster.service: pacemaker}
   upstart-or-nagios-resources:
-    name: resources of the classes upstart or nagios
+    name: upstart or nagios class resources
+    formerly: resources of the classes upstart or nagios
     phrases: ["(upstart|nagios) [(or|and) (upstart|nagios)] (class [resource]|resource [class])", "[resource] class (upstart|nagios)"]
     when: {nodes.os.release: {family: rhel}}
     implies: {cluster.service: pacemaker}
@@ -51,7 +56,8 @@ topics:
     phrases: ["(compiled|built) from [upstream] source", self-compiled]
     when: {cluster.service: pacemaker}
   second-cluster-software:
-    name: a second cluster software beside Pacemaker
+    name: other cluster software alongside Pacemaker
+    formerly: a second cluster software beside Pacemaker
     phrases: [<other-stack>, "(two|second|another) [different] (cluster|ha) (stack|manager|software|product)"]
     near: ["{=(pacemaker|ha add-on|cluster (stack|manager))}", "(same {names} (node|host|server|machine|box)|alongside|side by side|co-exist|in parallel|beside|next to|at same time)"]
     unless: ["(replace|instead|to pacemaker|(different|separate|other) (node|host|server))"]

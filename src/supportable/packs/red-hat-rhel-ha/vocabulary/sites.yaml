@@ -9,13 +9,15 @@ terms:
 
 topics:
   booth:
-    name: a cluster at each site, joined by the ticket manager booth
+    name: a cluster at each site, coordinated by the Booth ticket manager
+    formerly: a cluster at each site, joined by the ticket manager booth
     phrases: ["booth [[cluster] ticket manager|ticket]"]
     unless: [gfs]
     implies: {cluster.service: pacemaker}
     also: ["(<beside-sites>|arbitrator|automatic|automatically)"]
   manual-site-failover:
-    name: a cluster at each site, with failover by hand
+    name: a cluster at each site, with manual failover
+    formerly: a cluster at each site, with failover by hand
     phrases: [<by-hand>, <sites>, "two [(separate|independent)] {=...} clusters!"]
     near: [clusters!, <by-hand>, "(<site>|dr)"]
     unless: ["(booth|geo|stretch|automatic|gfs|fence|stonith)"]

@@ -25,7 +25,8 @@ topics:
     when: {cluster.service: pacemaker, workload.product: {is_not: sql-server}}
     also: ["(logical|volume|group|exclusive|exclusively|activate|activation|san|lun|[application] data)"]
   lvm-activate:
-    name: the resource agent LVM-activate
+    name: the LVM-activate resource agent
+    formerly: the resource agent LVM-activate
     phrases: ["lvm-activate [resource] [agent]"]
     implies: {cluster.service: pacemaker}
   lvmlockd:
@@ -60,17 +61,20 @@ topics:
     phrases: ["<no> shared! (storage|disk)"]
     when: {cluster.service: pacemaker}
   gfs2-by-nfs:
-    name: exporting GFS2 by NFS
+    name: exporting GFS2 over NFS
+    formerly: exporting GFS2 by NFS
     phrases: ["<exported> nfs [(export|server)]"]
     near: [export]
     when: {cluster.resilient_storage: true, nodes.os.release: {family: rhel}}
   gfs2-by-nfs-on-several-nodes:
-    name: exporting GFS2 by NFS from several nodes at once
+    name: exporting GFS2 over NFS from several nodes at once
+    formerly: exporting GFS2 by NFS from several nodes at once
     phrases: ["active active nfs [(export|server)]", "<exported> nfs [(server|export)] [,] [(from|on)] <on-all>"]
     when: {cluster.resilient_storage: true, nodes.os.release: {family: rhel}}
     also: [export]
   gfs2-by-samba:
-    name: exporting GFS2 by Samba
+    name: exporting GFS2 with Samba
+    formerly: exporting GFS2 by Samba
     phrases: ["<exported> <samba> [export]"]
     near: [export]
     unless: ["(ctdb|active active)"]
@@ -95,11 +99,13 @@ topics:
     near: ["{=gfs}"]
     unless: [file-system resource]
   gfs2-as-resource:
-    name: mounting GFS2 by a Filesystem resource
+    name: mounting GFS2 with a Filesystem resource
+    formerly: mounting GFS2 by a Filesystem resource
     phrases: ["file-system resource [agent]"]
     near: ["{=gfs}"]
   gfs2-size-gb:
-    name: size of a GFS2 file system in GB
+    name: GFS2 file system size in GB
+    formerly: size of a GFS2 file system in GB
     kind: integer
     phrases: ["{gb}"]
     near: ["{=gfs}"]

@@ -7,6 +7,6 @@ implied:
     unless: ["(rocky|alma|almalinux|centos|debian|fedora|opensuse|amazon linux|aix|solaris|freebsd|{=paf})"]
     tries: {nodes.os.release: [rhel, sles]}
   - {when: {nodes.os.release: {family: [rhel, sles, ubuntu]}, nodes.virtual: true}, tries: {nodes.hypervisor: [vmware, kvm]}}
-  - {when: {any: [{cluster.sbd: true}, {cluster.no_quorum_policy: {present: true}}, {cluster.startup_fencing: {present: true}}]}, sets: {cluster.service: pacemaker}, because: a part of Pacemaker}
-  - {when: {cluster.service: pacemaker, nodes.os.release: {family: rhel}, cluster.round_trip_ms: {above: 300}}, sets: {cluster.geographically_dispersed: true}, because: so long a round trip}
+  - {when: {any: [{cluster.sbd: true}, {cluster.no_quorum_policy: {present: true}}, {cluster.startup_fencing: {present: true}}]}, sets: {cluster.service: pacemaker}, because: a Pacemaker component}
+  - {when: {cluster.service: pacemaker, nodes.os.release: {family: rhel}, cluster.round_trip_ms: {above: 300}}, sets: {cluster.geographically_dispersed: true}, because: the high round-trip latency}
   - {when: {nodes.hypervisor: z-vm}, sets: {nodes.os.architecture: s390x}, because: z/VM}

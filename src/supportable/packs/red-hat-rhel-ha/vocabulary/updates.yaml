@@ -12,7 +12,8 @@ terms:
 
 topics:
   updating-active-nodes:
-    name: updating packages on a node while the cluster runs on it
+    name: updating packages on an active cluster node
+    formerly: updating packages on a node while the cluster runs on it
     phrases:
       - "(is|are|being|as|while) [still] (active [cluster]|cluster) member"
       - "without (<stop>|stopping! [anything])"

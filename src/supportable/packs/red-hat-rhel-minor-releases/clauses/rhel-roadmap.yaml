@@ -5,11 +5,13 @@ applies: {all: [{cluster.service: none}, {some: {nodes: {nodes.os.release: [rhel
 clauses:
   - id: rhel-roadmap.fixes
     kind: statement
-    says: 'This minor release still gets fixes: by itself, with Extended Update Support (EUS), or with the Update Services for SAP (E4S).'
+    says: >-
+      This minor release still receives fixes: with a standard subscription, with Extended Update Support (EUS), or with Update Services for
+      SAP (E4S).
     section: OS_LIFECYCLE_DATES
     words: '[the last days of each minor release]'
     applies: {some: {nodes: {any: [{in_matrix: rhel-roadmap.standard}, {in_matrix: rhel-roadmap.eus}, {in_matrix: rhel-roadmap.update-services-for-sap}]}}}
-    why: It answers questions about a release alone. Clusters are evaluated by the life cycle of their major release.
+    why: It answers questions that are only about a release. Clusters are evaluated against the life cycle of their major release.
     asked:
       - RHEL minor version EOL date?
       - Does RHEL 9.4 still get security patches?

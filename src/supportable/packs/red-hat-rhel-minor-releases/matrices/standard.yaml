@@ -3,7 +3,7 @@ document: rhel-roadmap
 section: OS_LIFECYCLE_DATES, end_date
 words: "[the last day of each minor release]"
 unlisted: unknown
-unlisted_why: Minor releases that were planned for 2027 and later are left out.
+unlisted_why: Minor releases that were planned for 2027 and later are omitted.
 columns: [nodes.os.release, nodes.os.minor_release]
 rows:
   - {id: "8.0", nodes.os.release: rhel-8, nodes.os.minor_release: 0, until: "2019-11-05"}

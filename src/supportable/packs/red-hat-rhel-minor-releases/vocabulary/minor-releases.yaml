@@ -15,5 +15,5 @@ implied:
     uses: minor-release-fixes
     because: only a minor release named
   # Whatever runs on it, a question whether such an offer still lasts is about the minor release.
-  - {near: ["{=<ending>}"], when: {nodes.os.extended_support: [eus, update-services-for-sap]}, uses: minor-release-fixes, because: the end of an offer}
-  - {when: {uses: minor-release-fixes, nodes.os.edition: for-sap}, sets: {nodes.os.extended_support: update-services-for-sap}, because: the edition for SAP}
+  - {near: ["{=<ending>}"], when: {nodes.os.extended_support: [eus, update-services-for-sap]}, uses: minor-release-fixes, because: the end of a support offering}
+  - {when: {uses: minor-release-fixes, nodes.os.edition: for-sap}, sets: {nodes.os.extended_support: update-services-for-sap}, because: the SAP edition}

@@ -38,7 +38,7 @@ clauses:
 
   - id: article-3397471.scope
     kind: statement
-    says: Red Hat's help may be limited to the cluster software and the resource agents for SAP; SAP may have to be involved.
+    says: Red Hat's support may be limited to the cluster software and the resource agents for SAP; SAP may have to be involved.
     section: Policies, Scope of Red Hat support
     words: may be limited to functionality of the High Availability software
     stance: process

@@ -38,7 +38,7 @@ clauses:
 
   - id: article-4016901.scope
     kind: statement
-    says: Red Hat's help may be limited to the cluster software and the resource agents for SAP; SAP may have to be involved.
+    says: Red Hat's support may be limited to the cluster software and the resource agents for SAP; SAP may have to be involved.
     section: Scope of Red Hat support
     words: may be limited to the functionality of the High Availability software
     stance: process

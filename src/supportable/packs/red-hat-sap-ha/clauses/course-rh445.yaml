@@ -26,7 +26,8 @@ clauses:
     caps: no-assistance
     failed: The SAP HANA scale-up cluster has more than two nodes.
     fix: Use two nodes, or ask Red Hat.
-    why: The course is for RHEL 8.4. The later guide has no such row in its table, so more nodes stay unknown on later releases.
+    why: >-
+      The course is for RHEL 8.4. The later guide has no such row in its table, so the result for more nodes on later releases is unknown.
     asked:
       - HANA scale-up node count on RHEL?
       - Can a Red Hat HSR cluster have three nodes?

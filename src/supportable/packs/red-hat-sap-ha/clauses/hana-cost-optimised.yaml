@@ -5,7 +5,7 @@ applies: {cluster.service: pacemaker, workload.product: sap-hana}
 clauses:
   - id: hana-cost-optimised.from-8.2
     kind: requirement
-    says: A cost-optimised SAP HANA system, scaled up, is supported starting with RHEL 8.2.
+    says: A cost-optimised scale-up SAP HANA system is supported starting with RHEL 8.2.
     section: Introduction
     words: supported with RHEL 8.2 and higher releases for SAP HANA
     applies: {all: [{workload.hana_scenario: cost-optimised, workload.topology: scale-up-system-replication}, {some: {nodes: {nodes.os.release: {at_least: rhel-8}}}}]}
@@ -13,7 +13,7 @@ clauses:
     caps: no-assistance
     failed: A cost-optimised SAP HANA system runs on RHEL 8.0 or 8.1.
     fix: Update to RHEL 8.2 or later.
-    why: The post says from which release on it is supported, and nothing of RHEL 7.
+    why: The post states the first supported release, and does not mention RHEL 7.
     stance: allowed
     asked:
       - Cost-optimized HANA supported on RHEL?

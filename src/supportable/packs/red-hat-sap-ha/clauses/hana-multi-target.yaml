@@ -5,7 +5,7 @@ applies: {all: [{cluster.service: pacemaker, workload.product: sap-hana}, {some:
 clauses:
   - id: hana-multi-target.scale-out
     kind: statement
-    says: The High Availability Add-On serves SAP HANA scale-out, starting with RHEL 8.4 with multi-target replication.
+    says: The High Availability Add-On can manage SAP HANA scale-out, including multi-target replication starting with RHEL 8.4.
     section: What's covered in this post; Background
     words: Support for scale out with RHEL 8.4 batch-update 2 is available
     applies: {workload.topology: scale-out-system-replication}

@@ -5,7 +5,7 @@ applies: {all: [{cluster.service: pacemaker, workload.product: sap-hana}, {some:
 clauses:
   - id: powervs-sap-hana-ha.angi
     kind: requirement
-    says: Starting with RHEL 9.4, the High Availability Add-On has the agents of SAPHanaSR-angi, in the package sap-hana-ha.
+    says: Starting with RHEL 9.4, the High Availability Add-On includes the SAPHanaSR-angi agents, in the sap-hana-ha package.
     section: Prerequisites
     words: minimum supported Red Hat Enterprise Linux (RHEL) version is RHEL 9.4
     applies: {workload.hana_agents: sap-hana-sr-angi}

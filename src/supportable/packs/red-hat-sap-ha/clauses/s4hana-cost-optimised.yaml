@@ -5,7 +5,7 @@ applies: {all: [{cluster.service: pacemaker, workload.topology: scale-up-system-
 clauses:
   - id: s4hana-cost-optimised.one-cluster
     kind: statement
-    says: One cluster of two nodes may hold a scale-up SAP HANA system and the central services (ASCS, ERS) with ENSA2.
+    says: A two-node cluster may host both a scale-up SAP HANA system and the central services (ASCS, ERS) with ENSA2.
     section: 1.3 Concepts
     words: how to set up a Cost-Optimized, two-node cluster solution
     stance: allowed

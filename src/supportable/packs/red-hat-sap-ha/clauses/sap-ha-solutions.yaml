@@ -13,7 +13,7 @@ clauses:
     caps: other-scenario
     failed: Red Hat has no solution for {workload.product} in a cluster on {nodes.os.release}.
     fix: Use RHEL 8 or 9.
-    why: The guide has an edition for each release of RHEL, and rules none out.
+    why: The guide has an edition for each release of RHEL, and does not rule out any release.
     asked:
       - RHEL versions for ASCS/ERS clusters?
       - Is NetWeaver HA supported on RHEL 10?
@@ -42,7 +42,9 @@ clauses:
     caps: other-scenario
     failed: The cluster for the central services of SAP NetWeaver has more than two nodes, which needs ENSA2.
     fix: Use two nodes, or Standalone Enqueue Server 2 (ENSA2), which is evaluated as S/4HANA.
-    why: The guide treats NetWeaver in its chapter on ENSA1. Starting with 7.51, NetWeaver can also use ENSA2, which no fact shows, so more nodes do not end support here.
+    why: >-
+      The guide covers NetWeaver in its chapter on ENSA1. Starting with 7.51, NetWeaver can also use ENSA2, which no fact shows, so a larger
+      cluster is not reported as unsupported.
     asked:
       - ENSA1 cluster with three nodes?
       - Can a NetWeaver ASCS/ERS cluster on RHEL have more than two servers?
@@ -65,7 +67,7 @@ clauses:
 
   - id: sap-ha-solutions.ensa2
     kind: statement
-    says: The central services of S/4HANA (ENSA2) run on two nodes or more.
+    says: The central services of S/4HANA (ENSA2) run on two or more nodes.
     section: 3.2 Supported Scenarios
     words: that makes a multi-node cluster possible
     applies: {all: [{workload.product: sap-s4hana}, {some: {nodes: {nodes.os.release: [rhel-8, rhel-9]}}}]}
@@ -78,7 +80,7 @@ clauses:
 
   - id: sap-ha-solutions.further-sites
     kind: statement
-    says: A scale-up SAP HANA system may replicate to further sites (multi-tier, multi-target), which the cluster does not manage.
+    says: A scale-up SAP HANA system may replicate to additional sites (multi-tier, multi-target), which the cluster does not manage.
     section: 2.2 Supported Scenarios
     words: the tertiary site cannot be managed by the cluster
     applies: {all: [{workload.topology: scale-up-system-replication}, {some: {nodes: {nodes.os.release: [rhel-8, rhel-9]}}}]}

@@ -17,7 +17,9 @@ clauses:
     answers: [product-on-system]
     failed: Red Hat has no solution for SAP HANA in a cluster on {nodes.os.release}.
     fix: Use a release of RHEL that Red Hat's article 3397471 lists for SAP HANA.
-    why: The guides of RHEL 8 and 9 come with packages for it. Which minor releases SAP has certified is in SAP's notes, which are not public.
+    why: >-
+      The RHEL 8 and 9 guides come with packages for it. The minor releases that SAP has certified are listed in SAP's notes, which are not
+      public.
     asked:
       - RHEL versions for HANA HA?
       - Is HANA system replication with Pacemaker supported on RHEL 10?

@@ -4,7 +4,7 @@ document: course-rh445
 section: Supported scenario
 words: Two-node cluster only
 unlisted: unknown
-unlisted_why: The course is for RHEL 8.4 and names a package of RHEL 7; look up later releases in Red Hat's article 3397471.
+unlisted_why: The course is for RHEL 8.4 and mentions a RHEL 7 package; look up later releases in Red Hat's article 3397471.
 columns: [nodes.os.release, nodes.os.minor_release]
 rows:
   - {id: rhel-7, nodes.os.release: rhel-7, listed: false}

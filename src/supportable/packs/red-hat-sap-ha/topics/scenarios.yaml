@@ -12,7 +12,7 @@ parts:
     rules:
       - uses: hana-third-site-in-cluster
         caps: no-assistance
-        failed: A third site of SAP HANA is in the cluster.
+        failed: A third SAP HANA site is in the cluster.
         fix: Keep the third site outside the cluster.
       - {uses: hana-multi-target, applies: {workload.hana_scenario: performance-optimised}, provided: the third site stays outside the cluster,
          examples: {holds: [{workload: {hana_scenario: performance-optimised}}]}}

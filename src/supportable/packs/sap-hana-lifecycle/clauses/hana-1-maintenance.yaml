@@ -12,7 +12,7 @@ clauses:
     caps: customer-specific
     failed: Mainstream maintenance for SAP HANA 1.0 ended[ on {end}].
     fix: Upgrade to SAP HANA 2.0.
-    why: After that date there are no fixes.
+    why: No fixes are released after that date.
     asked:
       - HANA 1.0 end of life
       - Is SAP HANA 1.0 SPS 12 still supported?

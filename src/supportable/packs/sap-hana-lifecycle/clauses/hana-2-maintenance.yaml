@@ -12,7 +12,7 @@ clauses:
     caps: customer-specific
     failed: Maintenance for this support package stack of SAP HANA 2.0 ended[ on {end}].
     fix: Update to SPS 07 or SPS 08.
-    why: After that date the stack gets no revisions. Of a month the last date is taken.
+    why: After that date, the stack receives no more revisions. Where only a month is given, its last day is used.
     asked:
       - HANA 2.0 SPS end of maintenance dates
       - Is SAP HANA SPS 05 still supported?

@@ -13,7 +13,7 @@ clauses:
     caps: not-supported
     failed: SAP HANA is not supported on IBM Z.
     fix: Run it on x86-64 or on Power.
-    why: The page says so. It is silent about x86-64 alongside Power.
+    why: The page says so. It does not mention mixing x86-64 and Power.
     asked:
       - SAP HANA CPU architectures
       - Can HANA run on s390x or LinuxONE?

@@ -5,7 +5,7 @@ applies: {workload.product: sap-hana}
 clauses:
   - id: hana-sps-and-systems.unmaintained-software
     kind: statement
-    says: SAP cannot support a third party's software, the operating system included, that its vendor no longer maintains.
+    says: SAP cannot support third-party software, including the operating system, that its vendor no longer maintains.
     section: Supported Operating Systems
     words: "[no support for third-party software that is no longer maintained]"
     stance: not-allowed

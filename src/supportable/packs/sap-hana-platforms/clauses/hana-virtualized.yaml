@@ -20,7 +20,9 @@ clauses:
     caps: not-supported
     failed: SAP HANA is not supported on {nodes.hypervisor}.
     fix: Run it on a platform from the SAP HANA Hardware Directory.
-    why: That the system's vendor supports its guests somewhere says nothing about SAP HANA. Processor generations and instance types are not evaluated.
+    why: >-
+      Support for the guest operating system on a platform does not imply support for SAP HANA there. Processor generations and instance
+      types are not evaluated.
     asked:
       - What are the SAP HANA certified hypervisors?
       - Can HANA run on Proxmox or Hyper-V?

@@ -9,7 +9,8 @@ terms:
 
 topics:
   sap-servers-beside-central-services:
-    name: application servers or the Web Dispatcher in the cluster of the central services
+    name: application servers or the Web Dispatcher in the central services cluster
+    formerly: application servers or the Web Dispatcher in the cluster of the central services
     phrases: [web-dispatcher, application server, dialog instance]
     when: {workload.product: [sap-s4hana, sap-netweaver], cluster.service: pacemaker}
 

@@ -4,21 +4,21 @@ defaults:
   - says: one scale-out SAP HANA system
     when: {workload.topology: scale-out-system-replication, workload.instances: {present: true}}
     assume: {workload.instances: 1}
-    why: SUSE does not support several SIDs there, and gives no number of instances.
+    why: SUSE does not support several SIDs with scale-out, and does not specify a number of instances.
     source: Supported High Availability Solutions by SLES for SAP Applications, 2026-08-07
     rank: 300
 
   - says: SAP HANA replicates synchronously within the cluster
     when: {workload.product: sap-hana, cluster.service: pacemaker}
     assume: {replication.timing: synchronous}
-    why: An automatic takeover would lose data otherwise.
+    why: Otherwise an automatic takeover would lose data.
     source: our estimate
     rank: 450
 
   - says: SAP HANA scale-up system replication, with the release's resource agents
     when: {workload.product: sap-hana, cluster.service: pacemaker}
     assume: {workload.hana_agents: as-required, workload.topology: scale-up-system-replication}
-    why: The first configuration in each guide; users of scale-out usually say so.
+    why: This is the first configuration in each guide; users of scale-out usually say so.
     source: our estimate
     rank: 530
 
@@ -42,7 +42,7 @@ defaults:
     assume: {workload.hana_scenario: performance-optimised}
     question: Does the secondary SAP HANA site also run other systems (cost-optimised)?
     if_so: the secondary SAP HANA site is used only for takeover
-    why: The first scenario in each guide. The other one is supported only in part, so it is asked.
+    why: This is the first scenario in each guide. The other one is only partly supported, so you are asked to confirm this.
     source: our estimate
     rank: 530
 

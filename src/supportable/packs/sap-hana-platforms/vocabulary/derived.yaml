@@ -8,6 +8,7 @@ derived:
 
   - when: {workload.release: {family: sap-hana}}
     then: {workload.product: sap-hana}
-    why: the release is one of it
+    why: the release belongs to this product
+    formerly: the release is one of it
     usual: true
     rank: 100

@@ -9,7 +9,7 @@ fields:
   workload.hana_scenario:
     kind: name
     meaning: the purpose of the secondary SAP HANA site
-    question: Is SAP HANA set up performance-optimised or cost-optimised?
+    question: Is SAP HANA set up as performance-optimised or cost-optimised?
     collect: ask the administrator what the other systems in `/usr/sap/sapservices` on the secondary site are for
     values: [performance-optimised, cost-optimised]
   nodes.hana_systems:

@@ -16,36 +16,43 @@ topics:
     implies: {workload.product: sap-hana, cluster.service: pacemaker}
     matches: [HANA cluster on SLES 15 SP7 whose provider hook is not configured]
   no-suscostopt-hook:
-    name: SAP HANA without the hook susCostOpt.py
+    name: SAP HANA without the susCostOpt.py hook
+    formerly: SAP HANA without the hook susCostOpt.py
     phrases: ["<lacking> suscostopt <hook>", "suscostopt <hook> <missing>"]
     implies: {workload.product: sap-hana, cluster.service: pacemaker}
   suschksrv-hook:
-    name: the hook susChkSrv.py
+    name: the susChkSrv.py hook
+    formerly: the hook susChkSrv.py
     phrases: [suschksrv <hook>]
     implies: {workload.product: sap-hana, cluster.service: pacemaker}
     also: [<beside-hooks>, "(indexserver|crash)"]
   sustkover-hook:
-    name: the hook susTkOver.py
+    name: the susTkOver.py hook
+    formerly: the hook susTkOver.py
     phrases: [sustkover <hook>]
     implies: {workload.product: sap-hana, cluster.service: pacemaker}
     also: [<beside-hooks>, "(block|manual)"]
   suscostopt-hook:
-    name: the hook susCostOpt.py
+    name: the susCostOpt.py hook
+    formerly: the hook susCostOpt.py
     phrases: [suscostopt <hook>]
     implies: {workload.product: sap-hana, cluster.service: pacemaker}
     also: [<beside-hooks>]
   sushanasr-hook:
-    name: the hook susHanaSR.py
+    name: the susHanaSR.py hook
+    formerly: the hook susHanaSR.py
     phrases: [sushanasr <hook>]
     implies: {workload.product: sap-hana, cluster.service: pacemaker}
     also: [<beside-hooks>]
   saphanasr-hook:
-    name: the hook SAPHanaSR.py
+    name: the SAPHanaSR.py hook
+    formerly: the hook SAPHanaSR.py
     phrases: ["saphanasr py [hook]"]
     implies: {workload.product: sap-hana, cluster.service: pacemaker}
     also: [<beside-hooks>]
   saphanasr-multi-target-hook:
-    name: the hook SAPHanaSrMultiTarget.py
+    name: the SAPHanaSrMultiTarget.py hook
+    formerly: the hook SAPHanaSrMultiTarget.py
     phrases: [saphanasrmultitarget <hook>]
     implies: {workload.product: sap-hana, cluster.service: pacemaker}
     also: [<beside-hooks>]

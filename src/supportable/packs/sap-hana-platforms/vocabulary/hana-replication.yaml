@@ -29,7 +29,8 @@ topics:
     unless: [<async-within>]
     also: [<replicating>]
   hana-third-site-in-cluster:
-    name: a third site of SAP HANA inside the cluster
+    name: a third SAP HANA site inside the cluster
+    formerly: a third site of SAP HANA inside the cluster
     phrases:
       - "(third|tertiary) [(dr|hana|replication)] (site|system) [hana] [node] [(be|is)] (in|into|inside|within|join|[as] (part|member) of|(managed|controlled) by) {=<the-cluster>}"
       - "[all] three [(hana|replication)] sites! (in|with|by|under) [(one|same)] [single] {={names} (cluster|pacemaker)}"
@@ -37,7 +38,8 @@ topics:
     implies: {cluster.service: pacemaker}
     matches: [HANA on SLES 15 SP7 with the third site as part of the same cluster]
   hana-connected-clusters:
-    name: two clusters connected by the system replication of SAP HANA
+    name: two clusters connected by SAP HANA system replication
+    formerly: two clusters connected by the system replication of SAP HANA
     phrases: ["two [(separate|different|connected|linked)] {names} clusters!"]
     near: ["(connected|linked|chained|(replicate|replication) between [two] {names} clusters!)"]
     unless: ["(qnetd|q-device|sbd|ascs|passive)"]
@@ -48,10 +50,12 @@ topics:
     near: ["{=(hana|hsr|saphanasr|angi)}"]
     also: ["(report|query|read-only|offload)"]
   hana-read-access-mode:
-    name: the operation mode logreplay_readaccess
+    name: the logreplay_readaccess operation mode
+    formerly: the operation mode logreplay_readaccess
     phrases: ["[operation mode] logreplay read-access"]
   hana-operation-modes:
-    name: the operation modes logreplay and delta_datashipping
+    name: the logreplay and delta_datashipping operation modes
+    formerly: the operation modes logreplay and delta_datashipping
     phrases: ["[operation mode] (logreplay|delta data-shipping)"]
   hana-automated-register:
     name: AUTOMATED_REGISTER, true or false
@@ -78,12 +82,13 @@ topics:
     near: ["{=(instance number|primary|secondary|(two|both) hana)}"]
     unless: [<of-other-systems>]
   hana-autostart:
-    name: SAP HANA starting by itself at boot
+    name: SAP HANA starting automatically at boot
+    formerly: SAP HANA starting by itself at boot
     phrases: ["auto-start [(1|true|yes|enabled)]", "start automatically (at|on|after|with) (boot|reboot)"]
     unless: ["(cluster|pacemaker) auto-start"]
     when: {cluster.service: [pacemaker, autostart]}
   hana-time-travel: {name: Secondary Time Travel, phrases: ["[secondary] time travel"]}
-  hana-extension-nodes: {name: extension nodes of SAP HANA, phrases: [extension node]}
+  hana-extension-nodes: {name: SAP HANA extension nodes, formerly: extension nodes of SAP HANA, phrases: [extension node]}
   hana-memory-options:
     name: Native Storage Extension, Fast Restart or virtual persistent memory
     phrases: ["(nse|native storage extension|fast restart [option]|vpmem)"]
@@ -94,7 +99,8 @@ topics:
     when: {nodes.os.release: {family: sles}}
     also: ["(vpc|route table|private subnet|vip|virtual ip)"]
   central-services-beside-hana:
-    name: the central services (ASCS, ERS) in the cluster of SAP HANA
+    name: the central services (ASCS, ERS) in the SAP HANA cluster
+    formerly: the central services (ASCS, ERS) in the cluster of SAP HANA
     phrases: ["ascs [[and] ers]"]
     near: ["{=hana}"]
     unless: ["(s 4|netweaver|azure)"]

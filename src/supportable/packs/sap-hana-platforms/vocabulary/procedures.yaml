@@ -6,16 +6,18 @@ procedures:
     title: Update to {value}
     how: "With the cluster's SAP HANA resource in maintenance mode, update the secondary site first (`hdblcm`), take over, then update the former primary: replication works only from a lower revision to a higher one."
     order: Update the secondary site first.
-    source: SAP Note 1999880, which needs a login, as SAP Community quotes it; SUSE, SAPHanaSR_maintenance_examples(7), 2026-06-17; a secondary source
+    source: >-
+      SAP Note 1999880, which requires a login, as quoted by SAP Community; SUSE, SAPHanaSR_maintenance_examples(7), 2026-06-17; a secondary
+      source
     address: https://answers.sap.com/questions/410457/upgrade-hana-database-to-20-in-system-replication.html
     no_vendor_document: true
     rank: 10
 
   - field: workload.service_pack
     before: {workload.product: sap-hana}
-    how: Replicate to it from the old cluster, which works from a lower revision to a higher one, and take over.
+    how: Replicate from the old cluster to the new one, and take over. Replication works from a lower revision to a higher one.
     beside: true
-    source: SAP Note 1999880, which needs a login, as SAP Community quotes it; a secondary source
+    source: SAP Note 1999880, which requires a login, as quoted by SAP Community; a secondary source
     address: https://answers.sap.com/questions/410457/upgrade-hana-database-to-20-in-system-replication.html
     no_vendor_document: true
     rank: 10
@@ -23,7 +25,9 @@ procedures:
   - field: workload.release
     before: {workload.release: sap-hana-1.0}
     title: Upgrade to {value}
-    how: It needs revision 122.04 or later (SAP Notes 2372809 and 1948334), and converts the database to tenants. Upgrade the secondary site first.
+    how: >-
+      The upgrade requires revision 122.04 or later (SAP Notes 2372809 and 1948334), and converts the database to tenants. Upgrade the
+      secondary site first.
     order: Upgrade the secondary site first.
     source: SAP Community, HANA 1.0 upgrade scenarios, 2019-01-20; a secondary source
     address: https://blogs.sap.com/2019/01/20/hana-1.0-upgrade-scenarios/
@@ -45,7 +49,7 @@ upgrade_paths:
     after: {nodes.os.release: sles-15}
     via: {nodes.os.release: sles-15, nodes.os.service_pack: 6}
     why: SLES 15 SP6 supports both the old and the new SAP HANA (SPS 05 from revision 59.12, SPS 07 from 77, SPS 08 from 80).
-    source: SAP Note 2235581, version 91, which needs a login, as a blog quotes it for SLES 15 SP6, April 2026; a secondary source
+    source: SAP Note 2235581, version 91, which requires a login, as quoted by a blog for SLES 15 SP6, April 2026; a secondary source
     address: https://sapbasisticks.blogspot.com/2026/04/27-how-to-perform-hana-db-upgrade.html
     no_vendor_document: true
 
@@ -54,38 +58,38 @@ upgrade_paths:
     after: {nodes.os.service_pack: {at_least: 6}}
     via: {nodes.os.service_pack: 6}
     why: SLES 15 SP6 supports both the old and the new SAP HANA (SPS 05 from revision 59.12, SPS 07 from 77, SPS 08 from 80).
-    source: SAP Note 2235581, version 91, which needs a login, as a blog quotes it for SLES 15 SP6, April 2026; a secondary source
+    source: SAP Note 2235581, version 91, which requires a login, as quoted by a blog for SLES 15 SP6, April 2026; a secondary source
     address: https://sapbasisticks.blogspot.com/2026/04/27-how-to-perform-hana-db-upgrade.html
     no_vendor_document: true
 
 procedure_notes:
   - field: workload.service_pack
     before: {workload.product: sap-hana}
-    says: Look up the combination of revision and operating system in SAP Note 2235581, which needs a login and was not read.
+    says: Look up the combination of revision and operating system in SAP Note 2235581, which requires a login and was not read.
     source: SAP, Understand HANA SPS and supported Operating Systems; undated
     address: https://wiki.scn.sap.com/wiki/display/SAPHANA/Understand+HANA+SPS+and+supported+Operating+Systems
 
   - field: nodes.os.release
     before: {workload.product: sap-hana}
-    says: Look up the combination of revision and operating system in SAP Note 2235581, which needs a login and was not read.
+    says: Look up the combination of revision and operating system in SAP Note 2235581, which requires a login and was not read.
     source: SAP, Understand HANA SPS and supported Operating Systems; undated
     address: https://wiki.scn.sap.com/wiki/display/SAPHANA/Understand+HANA+SPS+and+supported+Operating+Systems
 
   - field: nodes.os.release
     before: {workload.product: sap-hana}
     beside: true
-    says: Look up the combination of revision and operating system in SAP Note 2235581, which needs a login and was not read.
+    says: Look up the combination of revision and operating system in SAP Note 2235581, which requires a login and was not read.
     source: SAP, Understand HANA SPS and supported Operating Systems; undated
     address: https://wiki.scn.sap.com/wiki/display/SAPHANA/Understand+HANA+SPS+and+supported+Operating+Systems
 
   - field: nodes.os.service_pack
     before: {workload.product: sap-hana}
-    says: Look up the combination of revision and operating system in SAP Note 2235581, which needs a login and was not read.
+    says: Look up the combination of revision and operating system in SAP Note 2235581, which requires a login and was not read.
     source: SAP, Understand HANA SPS and supported Operating Systems; undated
     address: https://wiki.scn.sap.com/wiki/display/SAPHANA/Understand+HANA+SPS+and+supported+Operating+Systems
 
   - field: nodes.os.minor_release
     before: {workload.product: sap-hana}
-    says: Look up the combination of revision and operating system in SAP Note 2235581, which needs a login and was not read.
+    says: Look up the combination of revision and operating system in SAP Note 2235581, which requires a login and was not read.
     source: SAP, Understand HANA SPS and supported Operating Systems; undated
     address: https://wiki.scn.sap.com/wiki/display/SAPHANA/Understand+HANA+SPS+and+supported+Operating+Systems

@@ -59,7 +59,7 @@ clauses:
 
   - id: lifekeeper-linux.default-installation
     kind: statement
-    says: LifeKeeper for Linux needs the default installation of the operating system; a minimal one lacks packages.
+    says: LifeKeeper for Linux needs the default installation of the operating system; a minimal installation lacks required packages.
     section: Operating System
     words: does not contain all of the required packages
     level_words: cannot be used with LifeKeeper

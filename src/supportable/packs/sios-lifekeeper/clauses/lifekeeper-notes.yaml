@@ -5,7 +5,7 @@ applies: {cluster.service: lifekeeper, cluster.version: {at_least: "9.3", below:
 clauses:
   - id: lifekeeper-notes.nodes
     kind: requirement
-    says: A cluster of LifeKeeper for Linux 9.3 has at most 32 servers.
+    says: A LifeKeeper for Linux 9.3 cluster has at most 32 servers.
     section: LifeKeeper Features, Large Cluster Support
     words: supports large cluster configurations, up to 32 servers
     applies: {count: {nodes: {above: 32}}}

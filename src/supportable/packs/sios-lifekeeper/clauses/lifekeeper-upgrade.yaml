@@ -18,7 +18,7 @@ clauses:
 
   - id: lifekeeper-upgrade.one-version-installed
     kind: requirement
-    says: One version of LifeKeeper is installed on all nodes.
+    says: The same version of LifeKeeper is installed on all nodes.
     section: Upgrading SPS
     words: The same version and release of SPS must be installed
     applies: {some: {nodes: {not: {nodes.os.release: {family: windows}}}}}

@@ -3,7 +3,7 @@ document: lifekeeper-linux
 section: Kernel updates
 words: lists each supported distribution and version
 unlisted: unknown
-unlisted_why: Only the beginning of the table of 9.9.0 was read; see the support matrix of your version.
+unlisted_why: Only the beginning of the table for 9.9.0 was read; see the support matrix for your version.
 columns: [cluster.version, nodes.os.release, nodes.os.minor_release]
 rows:
   - {id: rhel-7-and-8, cluster.version: ["9.9", "9.9.0"], nodes.os.release: [rhel-7, rhel-8]}

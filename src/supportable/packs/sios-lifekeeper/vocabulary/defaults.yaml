@@ -13,6 +13,6 @@ defaults:
     assume: {cluster.version: "9.9"}
     question: Which version of LifeKeeper is it?
     if_so: it is LifeKeeper 9.9
-    why: It is the latest version whose list of operating systems could be read.
+    why: It is the latest version for which we could obtain the list of operating systems.
     source: our estimate
     rank: 490

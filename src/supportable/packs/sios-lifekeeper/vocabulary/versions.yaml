@@ -4,11 +4,13 @@ context: {cluster.service: lifekeeper}
 
 topics:
   different-lifekeeper-versions:
-    name: nodes with different versions of LifeKeeper
+    name: nodes with different LifeKeeper versions
+    formerly: nodes with different versions of LifeKeeper
     phrases: ["<different> {names} version"]
     unless: ["(windows|upgrade|kernel|(rhel|sles|os) version)"]
   minimal-system-under-lifekeeper:
-    name: a minimal installation of Linux under LifeKeeper
+    name: LifeKeeper on a minimal Linux installation
+    formerly: a minimal installation of Linux under LifeKeeper
     phrases: ["minimal [(os|operating system)] (install|installation)", "minimal {={nodes.os.release}} [(install|installation)]"]
     unless: [windows]
     matches: [LifeKeeper on a minimal install of RHEL 8]
@@ -21,4 +23,4 @@ implied:
   - when: {nodes.os.release: {none_of: [rhel-7, rhel-8, rhel-9, centos-7, centos-8, oracle-linux-7]}, not: {cluster.version: {at_least: "9.2", below: "9.3"}}}
     near: ["((does|will|would|did) sios [officially] (support|allow)|(supported by|(ok|okay|fine) (with|for|by)|according to) sios)"]
     uses: support-by-the-platform-maker
-    because: SIOS is asked
+    because: the question is about SIOS

@@ -5,7 +5,7 @@ applies: {all: [{cluster.service: pacemaker, workload.topology: scale-up-system-
 clauses:
   - id: hana-12-aws-guide.two-zones
     kind: statement
-    says: In AWS a scale-up SAP HANA system on SLES 12 has two nodes in different availability zones of one region.
+    says: In AWS, a scale-up SAP HANA system on SLES 12 has two nodes in different availability zones of one region.
     section: Supported Scenarios and Prerequisites
     words: Each cluster node is in a different Availability Zone
     applies: {count: {nodes: {at_most: 2}}}
@@ -18,7 +18,7 @@ clauses:
 
   - id: hana-12-aws-guide.two-nodes
     kind: requirement
-    says: In AWS a scale-up SAP HANA cluster on SLES 12 has two nodes.
+    says: In AWS, a scale-up SAP HANA cluster on SLES 12 has two nodes.
     section: Supported Scenarios and Prerequisites
     words: Two-node cluster
     level_words: define a Proof of Concept (PoC) with SUSE
@@ -27,7 +27,7 @@ clauses:
     caps: with-a-proof
     failed: An SAP HANA scale-up cluster in AWS has more than two nodes.
     fix: Use two nodes, or agree on a proof of concept with SUSE.
-    why: Unlike the general guide it has no third node. The date is that of its first commit.
+    why: Unlike the general guide, it has no third node. The date is that of its first commit.
     asked:
       - A third node for HANA on SLES 12 in AWS?
       - Decision maker for scale-up on EC2 with SUSE 12

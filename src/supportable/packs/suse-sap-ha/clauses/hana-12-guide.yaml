@@ -5,7 +5,7 @@ applies: {all: [{cluster.service: pacemaker, workload.product: sap-hana}, {some:
 clauses:
   - id: hana-12-guide.scale-up
     kind: requirement
-    says: On SLES 12 a scale-up SAP HANA cluster uses SAPHanaSR and has two nodes, or three with a decision maker.
+    says: On SLES 12, a scale-up SAP HANA cluster uses SAPHanaSR and has two nodes, or three with a decision maker.
     section: Supported Scenarios and Prerequisites
     words: Two-node clusters are standard. Three node clusters are fine
     applies: {workload.topology: scale-up-system-replication}
@@ -36,7 +36,7 @@ clauses:
 
   - id: hana-12-guide.scenarios
     kind: statement
-    says: On SLES 12 a scale-up SAP HANA system may be cost-optimised, have several tenants (MDC), or begin a multi-tier chain.
+    says: On SLES 12, a scale-up SAP HANA system may be cost-optimised, have several tenants (MDC), or be the start of a multi-tier chain.
     section: Supported Scenarios and Prerequisites
     words: Multi-tenancy (MDC) databases are supported
     applies: {workload.topology: scale-up-system-replication, workload.hana_scenario: {present: true}}
@@ -49,14 +49,14 @@ clauses:
 
   - id: hana-12-guide.sles-for-sap
     kind: requirement
-    says: Every node of a cluster of SAP HANA runs SLES for SAP Applications, with a subscription.
+    says: Every node of an SAP HANA cluster runs SLES for SAP Applications, with a subscription.
     section: Planning the Installation
     words: installation media, a valid subscription, and access to update channels
     requires: {every: {nodes: {nodes.os.edition: for-sap}}}
     caps: requirement-not-met
     failed: SAP HANA is clustered on plain SLES, not on SLES for SAP Applications.
     fix: Subscribe every node to SLES for SAP Applications.
-    why: The guide says that it is needed, and SUSE's support statement is about this product alone.
+    why: The guide says that it is needed, and SUSE's support statement covers only this product.
     asked:
       - SLES4SAP 12 needed for HANA clustering?
       - Is standard SLES 12 with the HA extension enough for HSR automation?
@@ -77,13 +77,13 @@ clauses:
 
   - id: hana-12-guide.synchronous
     kind: requirement
-    says: The replication that the cluster controls runs in mode sync or syncmem, not async.
+    says: The replication that the cluster controls runs in sync or syncmem mode, not async.
     section: Register the Secondary Node
     words: not supported with automated cluster takeover
     requires: {replication.timing: {is_not: asynchronous}}
     caps: non-supported
     failed: The cluster controls asynchronous SAP HANA replication.
-    fix: Use the mode `sync` or `syncmem` within the cluster.
+    fix: Use `sync` or `syncmem` mode within the cluster.
     why: The guide says so.
     asked:
       - Async HSR with Pacemaker on SLES 12?

@@ -19,7 +19,7 @@ clauses:
 
   - id: hana-12-scale-out-guide.agents-and-service-pack
     kind: requirement
-    says: On SLES 12 a scale-out SAP HANA system needs SAPHanaSR-ScaleOut and SP2 or later.
+    says: On SLES 12, a scale-out SAP HANA system needs SAPHanaSR-ScaleOut and SP2 or later.
     section: Important prerequisites
     words: You need at least SAPHanaSR-ScaleOut version 0.161
     requires: {all: [{workload.hana_agents: sap-hana-sr}, {every: {nodes: {nodes.os.service_pack: {at_least: 2}}}}]}
@@ -45,13 +45,13 @@ clauses:
 
   - id: hana-12-scale-out-guide.performance-optimised
     kind: requirement
-    says: On SLES 12 the second site of a scale-out SAP HANA system is used only for takeover (performance-optimised).
+    says: On SLES 12, the secondary site of a scale-out SAP HANA system is used only for takeover (performance-optimised).
     section: Important prerequisites
     words: performance optimized setup as it is the only supported scenario
     requires: {workload.hana_scenario: {is_not: cost-optimised}}
     caps: non-supported
     failed: The scale-out SAP HANA system on SLES 12 is cost-optimised.
-    fix: Run no other system on the second site.
+    fix: Do not run other systems on the secondary site.
     why: The guide supports no other scenario. Its edition for AWS says the same.
     asked:
       - Cost-optimized HANA scale-out on SLES 12?

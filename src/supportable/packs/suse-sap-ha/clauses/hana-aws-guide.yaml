@@ -5,7 +5,7 @@ applies: {all: [{cluster.service: pacemaker, workload.product: sap-hana, workloa
 clauses:
   - id: hana-aws-guide.two-nodes
     kind: requirement
-    says: In AWS a scale-up SAP HANA cluster with the classic agents has two nodes.
+    says: In AWS, a scale-up SAP HANA cluster with the classic agents has two nodes.
     section: Supported scenarios and prerequisites
     words: Two-node clusters
     level_words: define a Proof of Concept (PoC) with SUSE
@@ -14,7 +14,9 @@ clauses:
     caps: with-a-proof
     failed: An SAP HANA scale-up cluster in AWS has more than two nodes.
     fix: Use two nodes, or agree on a proof of concept with SUSE.
-    why: The guide limits support to what it lists, and offers a proof of concept for other scenarios. Unlike the general guide it has no third node.
+    why: >-
+      The guide limits support to what it lists, and offers a proof of concept for other scenarios. Unlike the general guide, it has no
+      third node.
     asked:
       - A third node for HANA on SLES in AWS?
       - Majority maker for scale-up on EC2
@@ -36,7 +38,8 @@ clauses:
 
   - id: hana-aws-guide.network
     kind: statement
-    says: In AWS the two nodes are in different availability zones of one region, and the overlay IP address is outside the range of the VPC.
+    says: >-
+      In AWS, the two nodes are in different availability zones of one region, and the overlay IP address is outside the VPC's CIDR range.
     section: Supported scenarios and prerequisites
     words: Each cluster node is in a different Availability Zone (AZ)
     level_words: we limit the support to scale-up (single-box to single-box) system replication

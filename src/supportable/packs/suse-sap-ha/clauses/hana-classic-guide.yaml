@@ -18,7 +18,7 @@ clauses:
 
   - id: hana-classic-guide.monitoring
     kind: statement
-    says: The monitor operations of the resource agents for SAP HANA are active.
+    says: The monitor operations of the SAP HANA resource agents are active.
     section: Supported scenarios and prerequisites
     words: The RA's monitoring operations need to be active
     effective: {from: "2022-03-17"}
@@ -42,7 +42,7 @@ clauses:
 
   - id: hana-classic-guide.one-init-style
     kind: statement
-    says: All nodes start SAP in the same style, by systemd or by SystemV (sapinit).
+    says: All nodes start SAP in the same way, either with systemd or with SystemV (sapinit).
     section: Supported scenarios and prerequisites
     words: all nodes in one Linux cluster need to use the same style
     effective: {from: "2023-04-06"}
@@ -54,7 +54,7 @@ clauses:
 
   - id: hana-classic-guide.one-outside-replication
     kind: statement
-    says: At most one system replication leads to an SAP HANA outside the cluster.
+    says: At most one system replication connection goes to an SAP HANA system outside the cluster.
     section: Supported scenarios and prerequisites
     words: Maximum one system replication
     effective: {from: "2022-03-17"}

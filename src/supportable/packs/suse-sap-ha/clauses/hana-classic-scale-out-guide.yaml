@@ -5,7 +5,7 @@ applies: {all: [{cluster.service: pacemaker, workload.product: sap-hana, workloa
 clauses:
   - id: hana-classic-scale-out-guide.one-generation-of-hooks
     kind: statement
-    says: Old and new hook scripts or cluster attributes of SAPHanaSR-ScaleOut are not mixed in one cluster.
+    says: Old and new SAPHanaSR-ScaleOut hook scripts or cluster attributes are not mixed in one cluster.
     section: Important prerequisites
     words: Not allowed is mixing old and new cluster attributes or hook scripts
     stance: not-allowed

@@ -37,7 +37,8 @@ clauses:
 
   - id: hana-cost-guide.one-replicated-system
     kind: statement
-    says: A cost-optimised cluster holds one replicated pair of SAP HANA and one database that is not replicated; several SIDs (MCOS) are not supported.
+    says: >-
+      A cost-optimised cluster hosts one replicated SAP HANA pair and one non-replicated database; several SIDs (MCOS) are not supported.
     section: Supported scenarios and prerequisites
     words: Multi-SID (MCOS) is not supported together with the cost optimized scenario
     stance: not-allowed

@@ -42,7 +42,9 @@ clauses:
 
   - id: hana-scale-out-guide.as-for-scale-up
     kind: statement
-    says: A scale-out SAP HANA system does not start at boot, starts in one style on all nodes (systemd or SystemV), and replicates to one site outside the cluster at most.
+    says: >-
+      A scale-out SAP HANA system does not start at boot, starts in the same way on all nodes (systemd or SystemV), and replicates to at
+      most one site outside the cluster.
     section: Important prerequisites
     words: instances during system boot must be switched off
     level_words: supports scale-out (multiple-box to multiple-box) system replication with the following configurations

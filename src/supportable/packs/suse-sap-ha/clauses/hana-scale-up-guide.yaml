@@ -5,14 +5,14 @@ applies: {all: [{cluster.service: pacemaker, workload.product: sap-hana}, {some:
 clauses:
   - id: hana-scale-up-guide.synchronous
     kind: requirement
-    says: The replication that the cluster controls runs in mode sync or syncmem, not async.
+    says: The replication that the cluster controls runs in sync or syncmem mode, not async.
     section: Supported scenarios and prerequisites
     words: Replication mode async is not supported
     requires: {replication.timing: {is_not: asynchronous}}
     caps: non-supported
     failed: The cluster controls asynchronous SAP HANA replication.
-    fix: Use the mode `sync` or `syncmem` within the cluster.
-    why: The guide says so. A replication to a third site outside the cluster is not meant.
+    fix: Use `sync` or `syncmem` mode within the cluster.
+    why: The guide says so. This does not apply to replication to a third site outside the cluster.
     asked:
       - Async HANA replication in a SUSE cluster?
       - Is SYNCMEM supported with SAPHanaSR?
@@ -34,7 +34,7 @@ clauses:
 
   - id: hana-scale-up-guide.diskless-with-three-nodes
     kind: requirement
-    says: Under SAP HANA, SBD without a disk (diskless) has at least three nodes.
+    says: An SAP HANA cluster with diskless SBD has at least three nodes.
     section: Supported scenarios and prerequisites
     words: For diskless SBD, you need at least three cluster nodes
     applies: {cluster.sbd: true, cluster.sbd_devices: 0}
@@ -106,7 +106,7 @@ clauses:
 
   - id: hana-scale-up-guide.no-time-travel
     kind: statement
-    says: Secondary Time Travel of SAP HANA is not supported in a cluster.
+    says: SAP HANA Secondary Time Travel is not supported in a cluster.
     section: Supported scenarios and prerequisites
     words: Secondary Time Travel is not supported
     applies: {workload.topology: scale-up-system-replication}
@@ -163,7 +163,7 @@ clauses:
 
   - id: hana-scale-up-guide.overlay-addresses
     kind: statement
-    says: In clouds an overlay IP address or a load balancer may replace one network segment.
+    says: In public clouds, an overlay IP address or a load balancer may replace one network segment.
     section: Supported scenarios and prerequisites
     words: overlay IP addresses and load balancer functionality are also fine
     stance: allowed
@@ -189,14 +189,14 @@ clauses:
 
   - id: hana-scale-up-guide.sles-for-sap
     kind: requirement
-    says: Every node of a cluster of SAP HANA runs SLES for SAP Applications, with a subscription.
+    says: Every node of an SAP HANA cluster runs SLES for SAP Applications, with a subscription.
     section: Planning the installation
     words: installation media, a valid subscription, and access to update channels
     requires: {every: {nodes: {nodes.os.edition: for-sap}}}
     caps: requirement-not-met
     failed: SAP HANA is clustered on plain SLES, not on SLES for SAP Applications.
     fix: Subscribe every node to SLES for SAP Applications.
-    why: The guide says that it is needed, and SUSE's support statement is about this product alone.
+    why: The guide says that it is needed, and SUSE's support statement covers only this product.
     asked:
       - SLES4SAP required for HANA HA?
       - Can I cluster HANA on regular SLES 15 with the HA extension?

@@ -5,7 +5,7 @@ applies: {all: [{cluster.service: pacemaker, workload.product: sap-s4hana}, {eve
 clauses:
   - id: s4hana-12-guide.central-services
     kind: statement
-    says: On SLES for SAP 12 SP5 a cluster of two nodes may hold the central services of S/4HANA (ENSA2).
+    says: On SLES for SAP 12 SP5, a two-node cluster may host the central services of S/4HANA (ENSA2).
     section: Scope of this document
     words: implements the cluster architecture for enqueue replication version 2
     applies: {count: {nodes: {at_most: 2}}}

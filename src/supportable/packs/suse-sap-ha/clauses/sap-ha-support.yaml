@@ -44,7 +44,7 @@ clauses:
 
   - id: sap-ha-support.agents
     kind: requirement
-    says: The resource agents for SAP HANA are those that SUSE supports on this release.
+    says: The SAP HANA resource agents are the ones that SUSE supports on this release.
     section: Supported resource agents for each operating system release
     words: SAPHanaSR-angi only
     applies: {workload.product: sap-hana}
@@ -52,7 +52,9 @@ clauses:
     caps: non-supported
     failed: "The resource agents for SAP HANA[ ({workload.hana_agents})] are not supported on {nodes.os.release}[ {nodes.os.service_pack}]."
     fix: Use SAPHanaSR-angi on SLES 16 and SAPHanaSR before SLES 15 SP4; on SP4 and later, the agents can be replaced while SAP HANA runs.
-    why: On 16 the table has SAPHanaSR-angi only, on 15 it has it starting with SP4. The classic agents stay supported for the life of 15.
+    why: >-
+      For SLES 16, the table lists only SAPHanaSR-angi; for SLES 15, it lists it starting with SP4. The classic agents remain supported for
+      the life cycle of SLES 15.
     asked:
       - SAPHanaSR classic or angi on which SLES?
       - Is the old SAPHanaSR package supported on SLES 16?
@@ -78,15 +80,15 @@ clauses:
 
   - id: sap-ha-support.no-cost-optimised-scale-out
     kind: requirement
-    says: Where SAP HANA is scaled out, the second site is used only for takeover (performance-optimised).
+    says: With SAP HANA scale-out, the secondary site is used only for takeover (performance-optimised).
     section: Automated HANA SR in HANA scale-out
     words: "[cost-optimised: non-supported]"
     applies: {workload.product: sap-hana, workload.topology: scale-out-system-replication}
     requires: {workload.hana_scenario: {is_not: cost-optimised}}
     caps: non-supported
     failed: The secondary site of a scale-out SAP HANA system also runs other systems (cost-optimised).
-    fix: Keep the second site free for the takeover, and run test systems elsewhere.
-    why: The table for SAPHanaSR-angi says so; that for the classic agents has performance-optimised configurations only.
+    fix: Reserve the secondary site for takeover, and run test systems elsewhere.
+    why: The table for SAPHanaSR-angi says so; the table for the classic agents lists only performance-optimised configurations.
     asked:
       - Cost-optimized HANA scale-out on SUSE?
       - Can QAS run on the secondary site of a scale-out cluster?
@@ -109,7 +111,7 @@ clauses:
 
   - id: sap-ha-support.cost-optimised-with-angi
     kind: requirement
-    says: With SAPHanaSR-angi there is a configuration guide for a performance-optimised SAP HANA only.
+    says: With SAPHanaSR-angi, a configuration guide exists only for the performance-optimised scenario.
     section: Automated HANA SR in HANA scale-up
     words: "[cost-optimised: supported, but undocumented]"
     applies: {workload.product: sap-hana, workload.topology: scale-up-system-replication, workload.hana_agents: sap-hana-sr-angi}
@@ -142,16 +144,18 @@ clauses:
 
   - id: sap-ha-support.simple-mount-on-16
     kind: requirement
-    says: On SLES 16 the system mounts SAP's file systems, not the cluster ("simple mount").
+    says: On SLES 16, SAP's file systems are mounted by the operating system, not by the cluster ("simple mount").
     section: OS support for HA solutions for S/4HANA and NetWeaver
     words: Mandatory
     level_words: Supportability definition
     applies: {workload.product: sap-s4hana}
     requires: {any: [{workload.simple_mount: true}, {every: {nodes: {nodes.os.release: {is_not: sles-16}}}}]}
     caps: non-supported
-    failed: On SLES 16 the cluster mounts SAP's file systems.
+    failed: On SLES 16, the cluster mounts SAP's file systems.
     fix: Mount them through `/etc/fstab` on every node, and remove the Filesystem resources from the cluster ("simple mount").
-    why: "\"Mandatory\" is one of the categories of support that the document defines. Its table gives it to the simple mount structure on 16; on 15 both structures are supported."
+    why: >-
+      "Mandatory" is one of the support categories that the document defines. Its table assigns it to the simple mount structure on SLES 16;
+      on SLES 15, both structures are supported.
     asked:
       - Simple mount mandatory on SLES 16?
       - Can I keep Filesystem resources for ASCS and ERS on SLES 16?
@@ -173,7 +177,7 @@ clauses:
 
   - id: sap-ha-support.two-or-three-nodes
     kind: requirement
-    says: The central services of SAP run on two or three nodes.
+    says: SAP central services run on two or three nodes.
     section: Support matrix for S/4HANA based on ABAP Platform 1809 or newer
     words: 3-node cluster
     level_words: is not supported on
@@ -182,7 +186,9 @@ clauses:
     caps: non-supported
     failed: A cluster of this size for NetWeaver is not supported on SLES 16 either.
     fix: Use two or three nodes with SLES 15.
-    why: The tables have clusters of two and of three nodes. They rule out no other size, and the offer of a proof of concept is made for SAP HANA alone.
+    why: >-
+      The tables list clusters with two and three nodes. They do not rule out other sizes, and a proof of concept is offered only for SAP
+      HANA.
     asked:
       - ASCS/ERS node count on SUSE?
       - Can an ENSA2 cluster on SLES have four nodes?
@@ -238,7 +244,9 @@ clauses:
 
   - id: sap-ha-support.not-supported-scenarios
     kind: statement
-    says: Not supported are a third site in the same cluster, two connected clusters, cost-optimised with multi-target replication, and scale-out with several SIDs; scale-out has at most 12 nodes, or 30 with standby nodes.
+    says: >-
+      The following are not supported: a third site in the same cluster, two connected clusters, cost-optimised with multi-target
+      replication, and scale-out with several SIDs. Scale-out has at most 12 nodes, or 30 with standby nodes.
     section: Support matrices
     words: "[the rows marked Non-supported]"
     applies: {workload.product: sap-hana}
@@ -252,7 +260,7 @@ clauses:
 
   - id: sap-ha-support.scale-out-size
     kind: requirement
-    says: SAP HANA scale-out has at most 30 nodes, standby nodes included (12 without them), and a majority maker.
+    says: SAP HANA scale-out has at most 30 nodes, including standby nodes (12 without them), and a majority maker.
     section: Automated HANA SR in HANA scale-out
     words: up to 30 nodes including standby
     applies: {workload.product: sap-hana, workload.topology: scale-out-system-replication}
@@ -260,7 +268,7 @@ clauses:
     caps: with-a-proof
     failed: "The scale-out cluster has too many SAP HANA nodes: more than 12 without standby nodes, or more than 30 with them."
     fix: Use fewer nodes, or define a proof of concept with SUSE.
-    why: The tables count nodes of SAP HANA, so one more is allowed for the vote.
+    why: The tables count SAP HANA nodes, so one more node is allowed as the majority maker.
     asked:
       - HANA scale-out maximum nodes on SUSE?
       - Can SAPHanaSR-ScaleOut manage sixteen workers without standby hosts?
@@ -286,7 +294,9 @@ clauses:
 
   - id: sap-ha-support.hana-scenarios
     kind: statement
-    says: Supported are a read-enabled secondary (Active/Active), several tenants (MDC), and multi-target or multi-tier replication to a third site outside the cluster.
+    says: >-
+      The following are supported: a read-enabled secondary (Active/Active), several tenants (MDC), and multi-target or multi-tier
+      replication to a third site outside the cluster.
     section: Support matrices
     words: "[the rows marked Supported]"
     applies: {workload.product: sap-hana}
@@ -313,7 +323,9 @@ clauses:
 
   - id: sap-ha-support.memory
     kind: statement
-    says: Native Storage Extension (NSE), Fast Restart and persistent memory may be used; physical persistent memory (Optane) not on SLES 16.
+    says: >-
+      Native Storage Extension (NSE), Fast Restart and persistent memory may be used; physical persistent memory (Optane) may not be used on
+      SLES 16.
     section: Overview of SAP HANA system replication
     words: "[NSE is supported; on 16 physical PMEM is not]"
     applies: {workload.product: sap-hana}
@@ -325,7 +337,7 @@ clauses:
 
   - id: sap-ha-support.no-extension-nodes
     kind: statement
-    says: Extension nodes of SAP HANA are not supported in a cluster.
+    says: SAP HANA extension nodes are not supported in a cluster.
     section: Overview of SAP HANA system replication
     words: do change the topology and are therefore not currently supported
     applies: {workload.product: sap-hana}
@@ -338,7 +350,7 @@ clauses:
 
   - id: sap-ha-support.central-services
     kind: statement
-    says: The cluster of ASCS and ERS may hold several SIDs (multi-SID), application servers and the Web Dispatcher.
+    says: The ASCS and ERS cluster may host several SIDs (multi-SID), application servers and the Web Dispatcher.
     section: Support matrices for S/4HANA and NetWeaver
     words: ASCS/ERS clustered instances are supported in the same cluster
     applies: {workload.product: [sap-s4hana, sap-netweaver]}
@@ -354,7 +366,7 @@ clauses:
     says: A cost-optimised SAP HANA system has neither a read-enabled secondary (Active/Active, logreplay_readaccess) nor several replicated SIDs (MCOS).
     section: Scale-up, cost-optimized
     words: read-enabled must not be used in this scenario
-    why: The page says "must not" of both. The guide to this scenario calls several SIDs not supported.
+    why: The page says "must not" about both. The guide for this scenario says that several SIDs are not supported.
     applies: {workload.product: sap-hana, workload.hana_scenario: cost-optimised}
     stance: not-allowed
     asked:
@@ -365,7 +377,7 @@ clauses:
 
   - id: sap-ha-support.cost-optimised
     kind: statement
-    says: In a scale-up cluster the secondary may run a QA or test system (cost-optimised).
+    says: In a scale-up cluster, the secondary may run a QA or test system (cost-optimised).
     section: Automated HANA SR in HANA scale-up
     words: Q is a QA instance running on the secondary site
     applies: {workload.product: sap-hana, workload.topology: scale-up-system-replication, workload.hana_scenario: cost-optimised}
@@ -378,7 +390,7 @@ clauses:
 
   - id: sap-ha-support.further-hooks
     kind: statement
-    says: The hooks susTkOver.py and susChkSrv.py are supported; a cost-optimised system needs susCostOpt.py and does not use susChkSrv.py.
+    says: The susTkOver.py and susChkSrv.py hooks are supported; a cost-optimised system needs susCostOpt.py and does not use susChkSrv.py.
     section: Supported scenarios for HA/DR provider hook scripts
     words: '[susChkSrv.py, scale-up cost-optimized: non-supported]'
     applies: {workload.product: sap-hana}
@@ -390,7 +402,7 @@ clauses:
 
   - id: sap-ha-support.scale-out-layout
     kind: statement
-    says: SAP HANA scale-out needs a majority maker at a third site; with a read-enabled secondary it has at most four nodes of SAP HANA.
+    says: SAP HANA scale-out needs a majority maker at a third site; with a read-enabled secondary, it has at most four SAP HANA nodes.
     section: Scale-out, performance-optimized
     words: An auxiliary third site is needed for the decision-maker node
     applies: {workload.topology: scale-out-system-replication}
@@ -403,7 +415,9 @@ clauses:
 
   - id: sap-ha-support.passive-cluster
     kind: statement
-    says: With SAPHanaSR-angi the third site of a performance-optimised scale-up may be in a passive cluster, as a technology preview without a guide.
+    says: >-
+      With SAPHanaSR-angi, the third site of a performance-optimised scale-up system may be in a passive cluster, as a technology preview
+      without a guide.
     section: Support matrix for automated SAP HANA system replication
     words: third site in passive cluster (Tech Preview)
     applies: {workload.topology: scale-up-system-replication, workload.hana_scenario: performance-optimised, workload.hana_agents: sap-hana-sr-angi}

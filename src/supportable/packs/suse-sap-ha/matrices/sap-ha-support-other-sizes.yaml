@@ -4,7 +4,7 @@ document: sap-ha-support
 section: Support matrix for S/4HANA based on ABAP Platform 1809 or newer
 words: The support details are for a high-level overview only
 unlisted: unknown
-unlisted_why: The tables have clusters of two and of three nodes, and rule out no other size; ask SUSE.
+unlisted_why: The tables list clusters with two and three nodes, and do not rule out other sizes; ask SUSE.
 columns: [workload.product, nodes.os.release]
 rows:
   - {id: netweaver-on-16, workload.product: sap-netweaver, nodes.os.release: sles-16, listed: false}

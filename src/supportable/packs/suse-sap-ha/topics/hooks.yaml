@@ -5,7 +5,7 @@ parts:
       - uses: no-hana-provider-hook
         caps: non-supported
         failed: The HA/DR provider hook is missing.
-        fix: Configure the hook of the resource agents in SAP HANA.
+        fix: Configure the resource agents' hook in SAP HANA.
       - {uses: sushanasr-hook, applies: {workload.hana_agents: sap-hana-sr-angi},
          examples: {holds: [{workload: {hana_agents: sap-hana-sr-angi}}]}}
       - {uses: saphanasr-hook, applies: {workload.hana_agents: sap-hana-sr, workload.topology: scale-up-system-replication},
@@ -18,14 +18,14 @@ parts:
       - uses: no-suscostopt-hook
         applies: {workload.hana_scenario: cost-optimised}
         caps: non-supported
-        failed: A cost-optimised system lacks the hook susCostOpt.py.
+        failed: A cost-optimised system lacks the susCostOpt.py hook.
         fix: Configure this hook on the secondary.
         examples:
           fails: [{workload: {hana_scenario: cost-optimised}}]
       - uses: suschksrv-hook
         requires: {workload.hana_scenario: performance-optimised}
         caps: non-supported
-        failed: A cost-optimised system uses the hook susChkSrv.py.
+        failed: A cost-optimised system uses the susChkSrv.py hook.
         fix: Do not use this hook.
         examples:
           holds: [{workload: {hana_scenario: performance-optimised}}]
@@ -47,5 +47,5 @@ parts:
     rules:
       - uses: hana-before-sps05
         caps: non-supported
-        failed: SAPHanaSR-angi manages an SAP HANA before 2.0 SPS05.
+        failed: SAPHanaSR-angi manages an SAP HANA version earlier than 2.0 SPS05.
         fix: Update SAP HANA to revision 59.04 or later.

@@ -13,7 +13,7 @@ parts:
       - uses: hana-manual-actions
         caps: non-supported
         failed: SAP HANA is operated manually while the cluster controls it.
-        fix: Follow the maintenance procedures of the guide.
+        fix: Follow the maintenance procedures in the guide.
   - of: hana-classic-guide.monitoring
     example: {workload: {product: sap-hana, topology: scale-up-system-replication}, cluster: {service: pacemaker}, nodes: [{os: {release: sles-15}}]}
     rules:
@@ -27,14 +27,14 @@ parts:
       - uses: hana-follows-another-resource
         caps: non-supported
         failed: A constraint makes the primary SAP HANA follow another resource.
-        fix: Let the other resource follow SAP HANA.
+        fix: Make the other resource follow SAP HANA.
   - of: hana-classic-guide.one-init-style
     example: {workload: {product: sap-hana, topology: scale-up-system-replication}, cluster: {service: pacemaker}, nodes: [{os: {release: sles-15}}]}
     rules:
       - uses: mixed-sap-init-styles
         caps: non-supported
         failed: Some nodes start SAP with systemd and others with SystemV.
-        fix: Use one style on all nodes.
+        fix: Use the same method on all nodes.
   - of: hana-classic-guide.one-outside-replication
     example: {workload: {product: sap-hana, topology: scale-up-system-replication}, cluster: {service: pacemaker}, nodes: [{os: {release: sles-15}}]}
     rules:
@@ -55,7 +55,7 @@ parts:
     rules:
       - uses: hana-several-test-systems
         caps: non-supported
-        failed: The secondary site runs more than one database that is not replicated.
+        failed: The secondary site runs more than one non-replicated database.
         fix: Keep one, and move the others out of the cluster.
   - of: hana-scale-out-guide.one-failover-group
     example: {workload: {product: sap-hana, topology: scale-out-system-replication}, cluster: {service: pacemaker}, nodes: [{os: {release: sles-15}}]}
@@ -74,7 +74,7 @@ parts:
       - uses: mixed-sap-init-styles
         caps: non-supported
         failed: Some nodes start SAP with systemd and others with SystemV.
-        fix: Use one style on all nodes.
+        fix: Use the same method on all nodes.
       - uses: hana-several-outside-sites
         caps: with-a-proof
         failed: SAP HANA replicates to more than one site outside the cluster.
@@ -104,7 +104,7 @@ parts:
         fix: Put each node into its own zone.
       - uses: overlay-address-inside-vpc
         caps: non-supported
-        failed: The overlay IP address is within the range of the VPC.
+        failed: The overlay IP address is within the VPC's CIDR range.
         fix: Choose an address outside it.
   - of: hana-aws-guide.one-account
     example: {workload: {product: sap-hana, topology: scale-up-system-replication}, cluster: {service: pacemaker}, nodes: [{os: {release: sles-15}, cloud: aws}]}

@@ -8,7 +8,7 @@ parts:
         fix: Keep the additional site outside any cluster.
       - uses: hana-third-site-in-cluster
         caps: non-supported
-        failed: A third site of SAP HANA is in the cluster.
+        failed: A third SAP HANA site is in the cluster.
         fix: Keep the third site outside the cluster.
       - uses: several-sids
         applies: {workload.topology: scale-out-system-replication}
@@ -42,8 +42,8 @@ parts:
         fix: Use the performance-optimised scenario.
       - uses: hana-read-access-mode
         caps: requirement-not-met
-        failed: A cost-optimised system replicates in the mode logreplay_readaccess.
-        fix: Use the mode logreplay, or the performance-optimised scenario.
+        failed: A cost-optimised system replicates in logreplay_readaccess mode.
+        fix: Use logreplay mode, or the performance-optimised scenario.
       - uses: several-sids
         caps: non-supported
         failed: A cost-optimised system replicates several SIDs.
@@ -70,7 +70,7 @@ parts:
       - uses: hana-read-enabled-secondary
         requires: {count: {nodes: {at_most: 5}}}
         caps: with-a-proof
-        failed: A scale-out system with a read-enabled secondary has more than four nodes of SAP HANA.
+        failed: A scale-out system with a read-enabled secondary has more than four SAP HANA nodes.
         fix: Do not read from the secondary, or define a proof of concept with SUSE.
         examples:
           holds: [{}, {nodes: [{}, {}, {}, {}, {}]}]
@@ -105,7 +105,7 @@ parts:
       - uses: optane
         requires: {every: {nodes: {nodes.os.release: {is_not: sles-16}}}}
         caps: non-supported
-        failed: SLES 16 supports no physical persistent memory under SAP HANA.
+        failed: SLES 16 does not support physical persistent memory for SAP HANA.
         fix: Stay on SLES 15, or use Fast Restart.
         examples:
           holds: [{}]

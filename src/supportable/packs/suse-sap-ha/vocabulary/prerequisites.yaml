@@ -4,7 +4,8 @@ context: {workload.product: sap-hana, nodes.os.release: {family: sles}}
 
 topics:
   hana-manual-actions:
-    name: operating SAP HANA by hand while the cluster controls it
+    name: operating SAP HANA manually while the cluster controls it
+    formerly: operating SAP HANA by hand while the cluster controls it
     phrases: ["(manual|manually) (take-over|hdb stop|hdb start) (while|with) (cluster|pacemaker) [is] (active|running)"]
     matches: ["HANA on SLES 15 SP7, manual takeover while Pacemaker is active"]
   hana-monitoring-off:
@@ -24,16 +25,19 @@ topics:
     phrases: ["(two|three|several|multiple) dr sites! [outside [of] cluster]"]
     matches: [HANA cluster on SLES 15 SP7 with two DR sites]
   hana-passive-cluster:
-    name: a passive cluster at the third site of SAP HANA
+    name: a passive cluster at the third SAP HANA site
+    formerly: a passive cluster at the third site of SAP HANA
     phrases: ["passive [dr] {=cluster} (at|in|on|for) (third|dr) (site|region)"]
     matches: [HANA on SLES 16 with angi and a passive cluster in the DR region]
   hana-several-test-systems:
-    name: several databases that are not replicated on the secondary site
+    name: several non-replicated databases on the secondary site
+    formerly: several databases that are not replicated on the secondary site
     phrases: ["(two|three|several|multiple) (qa|qas|test|non-replicated) (system|database|instance)"]
     when: {workload.hana_scenario: cost-optimised}
     matches: [cost-optimized HANA cluster on SLES 15 SP7 with two non-replicated databases]
   hana-several-failover-groups:
-    name: several failover groups of SAP HANA
+    name: several SAP HANA failover groups
+    formerly: several failover groups of SAP HANA
     phrases: ["<several> fail-over groups!"]
     matches: [HANA scale-out cluster on SLES 15 SP7 with two failover groups]
   hana-mixed-hooks:
@@ -41,7 +45,8 @@ topics:
     phrases: ["[(mix [of]|mixed)] old and new hook [script]"]
     matches: [HANA scale-out cluster on SLES 15 SP7 with old and new hook scripts]
   hana-in-one-zone:
-    name: both nodes of SAP HANA in one availability zone
+    name: both SAP HANA nodes in one availability zone
+    formerly: both nodes of SAP HANA in one availability zone
     phrases: ["(same|single) (availability zone|az)"]
     when: {nodes.cloud: aws}
     matches: ["HANA cluster on SLES 15 SP7 in AWS, both nodes in the same availability zone"]

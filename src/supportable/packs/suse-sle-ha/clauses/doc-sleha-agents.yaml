@@ -5,7 +5,7 @@ applies: {all: [{cluster.service: pacemaker}, {some: {nodes: {nodes.os.release: 
 clauses:
   - id: doc-sleha-agents.your-own
     kind: statement
-    says: You may add resource agents and fencing agents of your own.
+    says: You may add your own resource agents and fencing agents.
     section: Abstract
     words: you can add your own agents
     stance: allowed

@@ -5,7 +5,7 @@ applies: {all: [{cluster.service: pacemaker}, {some: {nodes: {nodes.os.release: 
 clauses:
   - id: doc-sleha-bonding.modes
     kind: statement
-    says: All seven bonding modes are available, 802.3ad (LACP) if the switch supports it; active-backup is the default.
+    says: All seven bonding modes are available (802.3ad, or LACP, only if the switch supports it); active-backup is the default.
     section: Configuring bonding devices with YaST
     words: The following modes are available
     applies: {cluster.bonding_mode: {present: true}}

@@ -5,7 +5,7 @@ applies: {all: [{cluster.service: pacemaker}, {some: {nodes: {nodes.os.release: 
 clauses:
   - id: doc-sleha-channels.unicast-in-clouds
     kind: requirement
-    says: In public clouds corosync uses unicast, not multicast.
+    says: In public clouds, corosync uses unicast, not multicast.
     section: "Public clouds: use unicast"
     words: use unicast as the transport protocol
     applies: {some: {nodes: {nodes.cloud: [azure, aws, google-cloud, alibaba-cloud, ibm-cloud, ibm-power-virtual-server, oracle-cloud, other]}}}
@@ -14,7 +14,9 @@ clauses:
     caps: requirement-not-met
     failed: Corosync uses multicast in a public cloud.
     fix: "Use unicast: `transport: udpu` in `/etc/corosync/corosync.conf`."
-    why: The guide gives the instruction and gives no support level. The clouds themselves generally have no multicast. The note came with commit 8df82f7d.
+    why: >-
+      The guide gives the instruction but no support level. Public clouds generally do not support multicast. The note was added in commit
+      8df82f7d.
     asked:
       - Corosync multicast in Azure or AWS?
       - Do I need udpu for a SUSE cluster in the cloud?

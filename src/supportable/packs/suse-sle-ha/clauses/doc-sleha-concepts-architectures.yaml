@@ -5,14 +5,14 @@ applies: {all: [{cluster.service: pacemaker}, {every: {nodes: {nodes.os.release:
 clauses:
   - id: doc-sleha-concepts.named-architecture
     kind: requirement
-    says: The nodes have a processor architecture that the guide names (x86-64, IBM Z or Power).
+    says: The nodes have a processor architecture that the guide lists (x86-64, IBM Z or Power).
     section: No support for mixed architectures
     words: "[the processor platforms x86, IBM Z and POWER]"
     requires: {every: {nodes: {in_matrix: doc-sleha-concepts.architectures}}}
     caps: requirement-not-met
     failed: SUSE does not list {nodes.os.architecture} for clusters.
     fix: Use x86-64, IBM Z or Power.
-    why: That all nodes are alike does not show that their architecture is supported.
+    why: Having the same architecture on all nodes does not show that this architecture is supported.
     asked:
       - SLE HA supported on ARM?
       - Does SUSE clustering support s390x and ppc64le?

@@ -8,11 +8,15 @@ applies:
 clauses:
   - id: doc-sleha-concepts.one-cluster-over-several-sites
     kind: statement
-    says: Between the sites of one cluster the latency is usually below 5 milliseconds; sites farther apart have a cluster each, joined as a Geo cluster.
+    says: >-
+      The latency between the sites of one cluster is usually below 5 milliseconds; sites that are farther apart each have their own
+      cluster, combined into a Geo cluster.
     section: Support of local, metro, and Geo clusters
     words: Network latency is usually low
     applies: {cluster.geographically_dispersed: true, cluster.round_trip_ms: {below: 5}}
-    why: The chapter supports one cluster stretched over several sites (a metro cluster) and describes it by this latency and by Fibre Channel between the sites; it does not say how this affects support beyond it.
+    why: >-
+      The chapter supports a single cluster stretched across several sites (a metro cluster) and describes it by this latency and by Fibre
+      Channel between the sites; it does not say how a higher latency affects support.
     asked:
       - SUSE stretch cluster latency limit?
       - Is 20 ms ping too much for a SLES metro cluster?
@@ -33,7 +37,8 @@ clauses:
 
   - id: doc-sleha-concepts.metro-clusters
     kind: statement
-    says: SUSE supports one cluster that is stretched over several sites (a metro cluster), and clusters of their own joined as a Geo cluster.
+    says: >-
+      SUSE supports a single cluster stretched across several sites (a metro cluster), and separate clusters combined into a Geo cluster.
     section: Support of local, metro, and Geo clusters
     words: A single cluster that can stretch over multiple buildings or data centers
     applies: {cluster.geographically_dispersed: true}
@@ -72,7 +77,7 @@ clauses:
 
   - id: doc-sleha-concepts.cluster-file-system
     kind: statement
-    says: The nodes may share data by OCFS2 and Cluster LVM, which rely on DLM.
+    says: The nodes may share data through OCFS2 and Cluster LVM, which rely on DLM.
     section: Storage and data replication
     words: comes with a cluster-aware file system (OCFS2)
     applies: {cluster.resilient_storage: true}
@@ -85,7 +90,9 @@ clauses:
 
   - id: doc-sleha-concepts.scenarios
     kind: statement
-    says: Supported are active/active and active/passive clusters (N+1, N+M), physical and virtual nodes in one cluster, and Geo clusters.
+    says: >-
+      The following are supported: active/active and active/passive clusters (N+1, N+M), physical and virtual nodes in one cluster, and Geo
+      clusters.
     section: Wide range of clustering scenarios
     words: allowing virtual servers to be clustered with physical servers
     applies: {some: {nodes: {nodes.os.release: sles-15}}}
@@ -110,7 +117,7 @@ clauses:
 
   - id: doc-sleha-concepts.guests
     kind: statement
-    says: Guests of KVM and Xen may be resources of the cluster.
+    says: KVM and Xen guests may be cluster resources.
     section: Support for virtualized environments
     words: Guest systems can be managed as services by the cluster
     applies: {some: {nodes: {nodes.os.release: sles-15}}}
@@ -136,7 +143,7 @@ clauses:
 
   - id: doc-sleha-concepts.agents
     kind: statement
-    says: Resource agents are included for Apache, for addresses of IPv4 and IPv6, and many more.
+    says: Resource agents are included for Apache, IPv4 and IPv6 addresses, and many more.
     section: Resource agents
     words: includes many resource agents to manage resources such as Apache
     applies: {some: {nodes: {nodes.os.release: sles-15}}}

@@ -5,7 +5,9 @@ applies: {all: [{cluster.service: pacemaker}, {some: {nodes: {nodes.os.release: 
 clauses:
   - id: doc-sleha-dlm.fencing
     kind: statement
-    says: Clusters without fencing are not supported; DLM, and with it Cluster LVM, GFS2 and OCFS2, does not start there.
+    says: >-
+      Clusters without fencing are not supported; without fencing, DLM does not start, and neither do Cluster LVM, GFS2 and OCFS2, which
+      depend on it.
     section: Configuring DLM cluster resources
     words: Clusters without STONITH are not supported
     applies: {cluster.resilient_storage: true}

@@ -5,7 +5,9 @@ applies: {all: [{cluster.service: pacemaker}, {some: {nodes: {nodes.os.release: 
 clauses:
   - id: doc-sleha-geo.arbitrator
     kind: statement
-    says: A Geo cluster with an even number of sites needs an arbitrator for automatic failover, or its tickets are moved manually; each site and the arbitrator may have another architecture.
+    says: >-
+      A Geo cluster with an even number of sites needs an arbitrator for automatic failover, otherwise its tickets are moved manually; each
+      site and the arbitrator may have a different architecture.
     section: Other requirements and recommendations
     words: use an arbitrator for handling automatic failover of tickets
     asked:

@@ -5,7 +5,7 @@ applies: {all: [{cluster.service: pacemaker}, {every: {nodes: {nodes.os.release:
 clauses:
   - id: doc-sleha-gfs2.shared
     kind: statement
-    says: On SLE HA 15 SP7 up to 32 nodes may share a GFS2 file system, for reading and writing.
+    says: On SLE HA 15 SP7, up to 32 nodes may share a GFS2 file system, for reading and writing.
     section: Abstract
     words: GFS2 supports up to 32 cluster nodes
     stance: allowed

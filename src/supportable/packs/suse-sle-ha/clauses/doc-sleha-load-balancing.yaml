@@ -5,7 +5,7 @@ applies: {all: [{cluster.service: pacemaker}, {some: {nodes: {nodes.os.release: 
 clauses:
   - id: doc-sleha-load-balancing.technologies
     kind: statement
-    says: Load is balanced by Linux Virtual Server (LVS) or HAProxy.
+    says: Load balancing is provided by Linux Virtual Server (LVS) or HAProxy.
     section: Conceptual overview
     words: supports two technologies for load balancing
     stance: allowed

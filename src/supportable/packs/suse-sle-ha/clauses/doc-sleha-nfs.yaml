@@ -5,7 +5,7 @@ applies: {all: [{cluster.service: pacemaker}, {some: {nodes: {nodes.os.release: 
 clauses:
   - id: doc-sleha-nfs.server
     kind: statement
-    says: A cluster of two nodes may be a highly available NFS server.
+    says: A two-node cluster may serve as a highly available NFS server.
     section: Usage scenario
     words: This document helps you set up a highly available NFS server
     stance: allowed

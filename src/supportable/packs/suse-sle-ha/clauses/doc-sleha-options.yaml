@@ -5,14 +5,14 @@ applies: {all: [{cluster.service: pacemaker}, {some: {nodes: {nodes.os.release: 
 clauses:
   - id: doc-sleha-options.quorum-is-not-ignored
     kind: requirement
-    says: The cluster option no-quorum-policy is not ignore, even with two nodes.
+    says: The no-quorum-policy cluster option is not set to ignore, even with two nodes.
     section: Global option no-quorum-policy
     words: the value ignore is obsolete and must not be used
     requires: {cluster.no_quorum_policy: {is_not: ignore}}
     caps: requirement-not-met
     failed: The cluster ignores the loss of quorum (no-quorum-policy=ignore).
     fix: "Return to the default: `crm configure property no-quorum-policy=stop`. Two nodes get their quorum from corosync."
-    why: The guide says "must not" starting with SLES 12, and gives no support level. The sentence came with commit 640cfbfb.
+    why: The guide says "must not" starting with SLES 12, and gives no support level. The sentence was added in commit 640cfbfb.
     effective: {from: "2018-06-15"}
     asked:
       - no-quorum-policy=ignore supported on SLES 15?

@@ -18,7 +18,7 @@ clauses:
 
   - id: doc-sleha-qdevice.heuristics
     kind: statement
-    says: Scripts of your own (heuristics) may affect the vote of the quorum device.
+    says: Custom scripts (heuristics) may affect the vote of the quorum device.
     section: Conceptual overview
     words: You can write your own heuristics scripts to affect votes
     applies: {cluster.quorum_device_heuristics: true}

@@ -8,7 +8,7 @@ applies:
 clauses:
   - id: doc-sleha-requirements.fencing-mechanism
     kind: requirement
-    says: The cluster can fence nodes, by a device or by SBD with a watchdog.
+    says: The cluster can fence nodes, with a fencing device or with SBD and a watchdog.
     section: Hardware Requirements, No Support Without STONITH
     words: You must have a node fencing mechanism for your cluster
     sentences: [1b12eea31696957e, 5f1542255a899532, 57690fcac0b44b80, 71365ec3b3428b03, 11c639398e6d9a05]
@@ -17,7 +17,7 @@ clauses:
     caps: not-supported
     failed: The cluster has no fencing device and does not use SBD with a watchdog.
     fix: "Set up SBD with `crm cluster init sbd`, or add a fencing device with `crm configure primitive`."
-    why: The paragraph is called "No Support Without STONITH". The guide of 12 SP5 has it, too.
+    why: The paragraph is called "No Support Without STONITH". It is also in the 12 SP5 guide.
     asked:
       - Is STONITH mandatory on SLES?
       - Will SUSE support a cluster without fencing?
@@ -39,7 +39,7 @@ clauses:
 
   - id: doc-sleha-requirements.every-node-has-a-fencing-device
     kind: requirement
-    says: Every node can be fenced, by a device or by SBD.
+    says: Every node can be fenced, by a fencing device or by SBD.
     section: Hardware Requirements, Node Fencing/STONITH
     words: must have at least one STONITH device
     sentences: [99474df7794cfcfa]
@@ -48,7 +48,7 @@ clauses:
     caps: requirement-not-met
     failed: "Not every node can be fenced, and SBD is not used[: {nodes} has no device]."
     fix: Set up SBD with `crm cluster init sbd`, or add a fencing device with `crm configure primitive`.
-    why: The chapter says "must". A cluster without any device fails the clause before.
+    why: The chapter says "must". A cluster without any device fails the preceding rule.
     asked:
       - STONITH for each SLES node?
       - Is it OK if one SUSE member cannot be fenced?
@@ -92,7 +92,7 @@ clauses:
 
   - id: doc-sleha-requirements.startup-fencing
     kind: requirement
-    says: The cluster option startup-fencing is true, which is the default.
+    says: The startup-fencing cluster option is true, which is the default.
     section: Hardware requirements, No Support Without STONITH
     words: When you change them, you lose support
     sentences: [f48ad054f59f3530, 8a895d302061463f]
@@ -100,7 +100,7 @@ clauses:
     caps: not-supported
     failed: Fencing at cluster startup (startup-fencing) is disabled.
     fix: "Enable it: `crm configure property startup-fencing=true`."
-    why: The guide says this about stonith-enabled and of startup-fencing.
+    why: The guide says this about stonith-enabled and startup-fencing.
     asked:
       - Is startup-fencing=false supported on SLES?
       - Can I stop SUSE Pacemaker from fencing unseen nodes at boot?
@@ -172,7 +172,7 @@ clauses:
 
   - id: doc-sleha-requirements.nfs
     kind: statement
-    says: An external NFS share may hold the data if all nodes reach it by redundant paths.
+    says: An external NFS share may hold the data if all nodes can access it over redundant paths.
     section: Storage requirements
     words: reliably accessible from all cluster nodes via redundant communication paths
     sentences: [4f8a02763b52132f]
@@ -185,7 +185,7 @@ clauses:
 
   - id: doc-sleha-requirements.sudo
     kind: statement
-    says: Where root may not log in over SSH, a user with sudo may set up and run the cluster, with forwarded SSH keys if necessary.
+    says: If root is not allowed to log in over SSH, a user with sudo may set up and run the cluster, with forwarded SSH keys if necessary.
     section: Regulatory requirements
     words: set up the cluster as a user with sudo privileges instead
     sentences: [5366bdacd1dcd81a, eed4f8aa85f6fb7d, 9f8ed432cd26f78c]
@@ -211,7 +211,7 @@ clauses:
 
   - id: doc-sleha-requirements.bonding
     kind: recommendation
-    says: Of the two options for redundant communication, a network bond is preferred to a second channel of corosync.
+    says: Of the two options for redundant communication, a network bond is preferred to a second corosync channel.
     section: Hardware requirements, Communication channels
     words: Network Device Bonding (preferred)
     sentences: [a3d6cf6715256a94]
@@ -230,7 +230,7 @@ clauses:
 
   - id: doc-sleha-requirements.redundant-paths
     kind: statement
-    says: Each node has two network connections or more for the cluster, as a bond or as a second channel of corosync.
+    says: Each node has at least two network connections for the cluster, as a bond or as a second corosync channel.
     section: Hardware requirements, Communication channels
     words: At least two TCP/IP communication media per cluster node
     sentences: [f26120b4d67ad7b6, 532144191995494a, 9060bec100dc4c33, d8e43aba5051daeb]
@@ -242,7 +242,7 @@ clauses:
 
   - id: doc-sleha-requirements.network-equipment
     kind: statement
-    says: The network equipment carries the transport that corosync uses, multicast or unicast.
+    says: The network equipment supports the transport that corosync uses, multicast or unicast.
     section: Hardware requirements, Communication channels
     words: The network equipment must support the communication means you want to use
     sentences: [e4b73e4380c25f12]
@@ -254,7 +254,7 @@ clauses:
 
   - id: doc-sleha-requirements.data-rate
     kind: statement
-    says: The network of the cluster should carry 100 Mbit/s or more.
+    says: The cluster network should provide at least 100 Mbit/s.
     section: Hardware requirements, Communication channels
     words: should support a data rate of 100 Mbit/s or higher
     sentences: [6e6d84769b6b8da4]
@@ -303,7 +303,7 @@ clauses:
 
   - id: doc-sleha-requirements.storage-setup
     kind: statement
-    says: Shared disks are set up by their manufacturer's instructions, and iSCSI initiators and targets are configured properly.
+    says: Shared disks are set up according to the manufacturer's instructions, and iSCSI initiators and targets are configured properly.
     section: Storage requirements
     words: The shared disk system is properly set up and functional
     sentences: [0bd57c639d9cead1, 11d5990f91656e0b, c70721b00ba9fd4b]
@@ -372,7 +372,7 @@ clauses:
 
   - id: doc-sleha-requirements.names
     kind: statement
-    says: The nodes find each other by name; list them all in /etc/hosts, with their full and short names.
+    says: The nodes can resolve each other's names; list them all in /etc/hosts, with their fully qualified and short names.
     section: Other requirements and recommendations, Host name and IP address
     words: members of the cluster can find each other by name
     sentences: [59283aaaa30ad517, bcb8f69f4a7ce7ee]
@@ -384,7 +384,8 @@ clauses:
 
   - id: doc-sleha-requirements.ssh
     kind: statement
-    says: The nodes reach each other over SSH. Without passwordless SSH, crm report and Hawk's History Explorer see the current node only.
+    says: >-
+      The nodes can reach each other over SSH. Without passwordless SSH, crm report and Hawk's History Explorer see the current node only.
     section: Other requirements and recommendations, SSH
     words: All cluster nodes must be able to access each other via SSH
     sentences: [23867976193e067d, 32ec085e96858f2d, 195d14222928eb79]

@@ -5,7 +5,7 @@ applies: {all: [{cluster.service: pacemaker}, {some: {nodes: {nodes.os.release: 
 clauses:
   - id: doc-sleha-resources.systemd
     kind: statement
-    says: The cluster may manage services of systemd, which nothing else may then start or stop.
+    says: The cluster may manage systemd services, which may then not be started or stopped by anything else.
     section: Supported resource agent classes
     words: can manage systemd services if they are present
     asked:

@@ -5,7 +5,7 @@ applies: {all: [{cluster.service: pacemaker}, {some: {nodes: {nodes.os.release: 
 clauses:
   - id: doc-sleha-samba.homogeneous
     kind: statement
-    says: Samba with CTDB is supported on homogeneous clusters only; for example, all nodes have one architecture.
+    says: Samba with CTDB is supported on homogeneous clusters only; for example, all nodes have the same architecture.
     section: Conceptual overview
     words: CTDB is only supported for homogeneous clusters
     stance: required

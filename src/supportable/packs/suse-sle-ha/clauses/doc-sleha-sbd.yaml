@@ -8,7 +8,7 @@ applies:
 clauses:
   - id: doc-sleha-sbd.diskless-with-three-nodes-or-a-quorum-device
     kind: requirement
-    says: SBD without a disk is used with three nodes or more, or with a quorum device.
+    says: Diskless SBD is used only with three or more nodes, or with a quorum device.
     section: Requirements and restrictions
     words: you can only use diskless SBD if you also configure QDevice
     applies:
@@ -21,9 +21,11 @@ clauses:
         - {count: {nodes: {at_least: 3}}}
         - {cluster.quorum_devices: {at_least: 1}}
     caps: not-supported
-    failed: SBD runs without a disk on fewer than three nodes, and there is no quorum device.
+    failed: Diskless SBD runs on fewer than three nodes, and there is no quorum device.
     fix: "Add a quorum device with `crm cluster init qdevice`, a third node, or a shared disk for SBD."
-    why: The chapter allows nothing else; without a third vote neither node can tell which of them is cut off. The sentence came with the edition of 15 SP7.
+    why: >-
+      The chapter allows nothing else; without a third vote, neither node can tell which of them is isolated. The sentence was added in the
+      15 SP7 edition.
     asked:
       - Two-node diskless SBD on SLES 15?
       - Does watchdog-only fencing need QDevice on SUSE?
@@ -51,7 +53,7 @@ clauses:
 
   - id: doc-sleha-sbd.no-diskless-pair
     kind: requirement
-    says: On every service pack of SLES 15, a pair of nodes does not use SBD without a disk unless it has a quorum device.
+    says: On every service pack of SLES 15, a two-node cluster does not use diskless SBD unless it has a quorum device.
     section: Setting up diskless SBD
     words: Do not use diskless SBD as a fencing mechanism for two-node clusters
     applies:
@@ -63,9 +65,9 @@ clauses:
         - {count: {nodes: {at_least: 3}}}
         - {cluster.quorum_devices: {at_least: 1}}
     caps: requirement-not-met
-    failed: SBD runs without a disk on fewer than three nodes, and there is no quorum device.
+    failed: Diskless SBD runs on fewer than three nodes, and there is no quorum device.
     fix: "Add a quorum device with `crm cluster init qdevice`, a third node, or a shared disk for SBD."
-    why: Every edition says "do not" and excepts clusters with QDevice; only that of SP7 rules it out.
+    why: Every edition says "do not" and makes an exception for clusters with QDevice; only the SP7 edition rules it out.
     asked:
       - Diskless SBD with two nodes on SLES 15 SP5?
       - Is a watchdog alone enough for a pair on an older service pack of SLE HA 15?
@@ -91,14 +93,14 @@ clauses:
 
   - id: doc-sleha-sbd.plain-disk
     kind: requirement
-    says: The SBD disks are outside LVM, DRBD and RAID that the nodes run.
+    says: The SBD disks are not on LVM, DRBD or RAID that is managed by the nodes.
     section: Requirements and restrictions
     words: must not use host-based RAID, LVM, or DRBD
     applies: {cluster.sbd: true}
     requires: {any: [{cluster.sbd_devices: 0}, {cluster.sbd_disk_plain: true}]}
     caps: requirement-not-met
     why: The guide says "must not" and gives no support level.
-    failed: "An SBD disk is not a plain shared disk: LVM, DRBD and RAID run by the nodes are ruled out."
+    failed: "An SBD disk is not a plain shared disk: LVM, DRBD and RAID managed by the nodes are ruled out."
     fix: Give SBD a small dedicated LUN that every node can access directly.
     asked:
       - SBD on DRBD in SLES 15?
@@ -126,7 +128,7 @@ clauses:
     applies: {cluster.sbd: true}
     requires: {cluster.sbd_devices: {at_most: 3}}
     caps: not-supported
-    why: The number is the maximum of the product.
+    why: This number is the product limit.
     failed: SBD has more than three disks.
     fix: Specify one, two or three disks in SBD_DEVICE of `/etc/sysconfig/sbd`.
     asked:
@@ -149,7 +151,7 @@ clauses:
 
   - id: doc-sleha-sbd.softdog
     kind: statement
-    says: The software watchdog softdog may be used where no driver matches the hardware; for production a hardware watchdog is recommended.
+    says: The softdog software watchdog may be used if no driver matches the hardware; for production a hardware watchdog is recommended.
     section: Using the software watchdog (softdog)
     words: if no watchdog matches your hardware, softdog can be used
     applies: {cluster.sbd: true}
@@ -161,7 +163,7 @@ clauses:
 
   - id: doc-sleha-sbd.shared-between-clusters
     kind: statement
-    says: Several clusters may share an SBD device, up to 255 nodes together.
+    says: Several clusters may share an SBD device, up to a total of 255 nodes.
     section: Requirements and restrictions
     words: An SBD device can be shared between different clusters
     stance: allowed
@@ -226,7 +228,7 @@ clauses:
 
   - id: doc-sleha-sbd.delays
     kind: statement
-    says: priority-fencing-delay, pcmk_delay_base and pcmk_delay_max keep two nodes from fencing each other.
+    says: priority-fencing-delay, pcmk_delay_base and pcmk_delay_max prevent two nodes from fencing each other.
     section: Configuring the cluster to use SBD
     words: we still recommend also using pcmk_delay_base or pcmk_delay_max
     asked:
@@ -237,7 +239,7 @@ clauses:
 
   - id: doc-sleha-sbd.reachable-disks
     kind: statement
-    says: Every node reaches all SBD disks.
+    says: Every node can access all SBD disks.
     section: Requirements and restrictions
     words: the shared storage must be accessible from all nodes
     stance: required

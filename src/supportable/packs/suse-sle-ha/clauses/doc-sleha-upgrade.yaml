@@ -91,7 +91,7 @@ clauses:
 
   - id: doc-sleha-upgrade.offline
     kind: statement
-    says: From SLE HA 12 to 15 the whole cluster is stopped for the upgrade (cluster offline upgrade).
+    says: For an upgrade from SLE HA 12 to 15, the whole cluster is stopped (cluster offline upgrade).
     section: Supported upgrade paths
     words: A cluster offline upgrade is required to upgrade from one major release
     applies: {some: {nodes: {nodes.os.release: sles-15}}}
@@ -104,7 +104,7 @@ clauses:
 
   - id: doc-sleha-upgrade.no-way-back
     kind: statement
-    says: After the upgrade to SLE HA 15 there is no supported downgrade (rollback) to 12.
+    says: After the upgrade to SLE HA 15, there is no supported downgrade (rollback) to 12.
     section: No support for mixed clusters and reversion after upgrade
     words: reverting back to product version 12 is not supported
     stance: not-allowed
@@ -116,7 +116,9 @@ clauses:
 
   - id: doc-sleha-upgrade.skipping
     kind: statement
-    says: An upgrade within SLE HA 15 may skip up to two service packs, while the old one is supported; a rolling upgrade skips none.
+    says: >-
+      An upgrade within SLE HA 15 may skip up to two service packs, as long as the old service pack is supported; a rolling upgrade skips
+      none.
     section: Skipping service packs
     words: skipping up to two service packs is also supported when upgrading
     applies: {some: {nodes: {nodes.os.release: sles-15}}}
@@ -130,7 +132,8 @@ clauses:
 
   - id: doc-sleha-upgrade.package-updates
     kind: statement
-    says: Packages are updated in maintenance mode; for those of the cluster, or before a reboot, the cluster is stopped on the node.
+    says: >-
+      Packages are updated in maintenance mode; before cluster packages are updated, or before a reboot, the cluster is stopped on the node.
     section: Updating software packages on cluster nodes
     words: stop the cluster stack on the node before starting the software update
     applies: {some: {nodes: {nodes.os.release: sles-15}}}
@@ -143,7 +146,7 @@ clauses:
 
   - id: doc-sleha-upgrade.lvmlockd
     kind: statement
-    says: SLE HA 15 locks Cluster LVM by lvmlockd, no longer by clvmd.
+    says: SLE HA 15 uses lvmlockd for Cluster LVM locking, and no longer uses clvmd.
     section: Cluster offline upgrade
     words: you need to migrate from clvmd to lvmlockd
     applies: {some: {nodes: {nodes.os.release: sles-15}}}

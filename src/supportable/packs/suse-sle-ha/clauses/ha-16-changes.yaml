@@ -5,11 +5,11 @@ applies: {all: [{cluster.service: pacemaker}, {some: {nodes: {nodes.os.release: 
 clauses:
   - id: ha-16-changes.file-systems
     kind: statement
-    says: SLE HA 16 has GFS2 for reading and writing, and no OCFS2; SLE HA 15 has OCFS2, and GFS2 read-only.
+    says: SLE HA 16 has read-write GFS2 and no OCFS2; SLE HA 15 has OCFS2 and read-only GFS2.
     section: Changes in the stack
     words: "[distributed file system, by release]"
     yields_to:
-      - {clause: doc-sleha-gfs2.shared, rule: narrower-subject, why: The table refers to 15 as a whole; the guide of SP7 has GFS2 take the place of OCFS2.}
+      - {clause: doc-sleha-gfs2.shared, rule: narrower-subject, why: "The table refers to 15 as a whole; in the SP7 guide, GFS2 replaces OCFS2."}
     asked:
       - OCFS2 available on SLES 16?
       - Is GFS2 writable on SUSE 16?

@@ -10,7 +10,7 @@ clauses:
     words: supports clusters with up to 32 nodes
     requires: {count: {nodes: {at_most: 32}}}
     caps: not-supported
-    why: The topic gives the number as the limit of what is supported.
+    why: The topic states this number as the supported limit.
     failed: The cluster has more than 32 nodes.
     fix: Reduce the cluster to 32 nodes.
     asked:

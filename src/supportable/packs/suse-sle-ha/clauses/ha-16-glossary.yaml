@@ -41,7 +41,7 @@ clauses:
     caps: requirement-not-met
     failed: The quorum server runs on a node of the cluster.
     fix: Run qnetd on a machine outside the cluster.
-    why: The guides describe no other place for it, and give no support level.
+    why: The guides describe no other location for it, and give no support level.
     asked:
       - QNetd placement on SLES 16?
       - Can a SUSE 16 cluster member host the witness?

@@ -29,7 +29,7 @@ clauses:
 
   - id: ha-16-overview.agents
     kind: statement
-    says: Resource agents are included for Apache, NFS, addresses of IPv4 and IPv6, and many more.
+    says: Resource agents are included for Apache, NFS, IPv4 and IPv6 addresses, and many more.
     section: Wide range of resource agents
     words: including Apache, IPv4, IPv6, NFS and many more
     asked:
@@ -40,7 +40,7 @@ clauses:
 
   - id: ha-16-overview.metro-clusters
     kind: statement
-    says: One cluster may be stretched over several sites (a metro cluster).
+    says: A cluster may be stretched across several sites (a metro cluster).
     section: Capabilities and benefits
     words: a single cluster that can stretch over multiple buildings or data centers
     applies: {cluster.geographically_dispersed: true}
@@ -53,7 +53,7 @@ clauses:
 
   - id: ha-16-overview.cluster-file-system
     kind: statement
-    says: The nodes may share data by GFS2 and Cluster LVM, which rely on DLM.
+    says: The nodes may share data through GFS2 and Cluster LVM, which rely on DLM.
     section: Storage and data replication
     words: the cluster Logical Volume Manager
     applies: {cluster.resilient_storage: true}

@@ -14,7 +14,7 @@ clauses:
     requires: {same: nodes.os.architecture}
     caps: not-supported
     failed: "The nodes have different processor architectures[: {nodes.os.architecture}]."
-    fix: Use machines of one architecture in a cluster.
+    fix: Use machines with the same architecture in a cluster.
     why: The guide says so.
     asked:
       - Mixed CPU architectures in SLE HA 16?
@@ -35,7 +35,7 @@ clauses:
 
   - id: ha-16-requirements.two-communication-paths
     kind: requirement
-    says: The nodes are connected by two paths or more.
+    says: The nodes are connected by at least two paths.
     section: Hardware requirements, Network Interface Cards (NICs)
     words: This allows you to configure two or more communication channels
     requires:
@@ -45,7 +45,7 @@ clauses:
     caps: requirement-not-met
     failed: The nodes are connected by one path only.
     fix: Bond two network interfaces, or add a second ring to `/etc/corosync/corosync.conf`.
-    why: The topic requires two network cards per node, for this purpose; it does not say how this affects support with one.
+    why: The topic requires two network cards per node, for this purpose; it does not say how a single card affects support.
     asked:
       - Redundant heartbeat on SLES 16?
       - Is one NIC enough for SUSE HA 16?
@@ -70,7 +70,7 @@ clauses:
 
   - id: ha-16-requirements.hardware-watchdog
     kind: statement
-    says: The software watchdog softdog should be replaced by a hardware watchdog before the cluster is used in production.
+    says: The softdog software watchdog should be replaced by a hardware watchdog before the cluster is used in production.
     section: Hardware requirements
     words: "[replace the software watchdog before production]"
     applies: {cluster.sbd: true}
@@ -94,7 +94,7 @@ clauses:
 
   - id: ha-16-requirements.different-subnets
     kind: requirement
-    says: A second channel of corosync is on another subnet.
+    says: A second corosync channel is on a different subnet.
     section: Network Interface Cards (NICs)
     words: the two NICs must be on different subnets
     applies: {cluster.links: {at_least: 2}}
@@ -143,7 +143,7 @@ clauses:
 
   - id: ha-16-requirements.ssh
     kind: statement
-    says: The nodes reach each other and the QNetd server over SSH, as root or as a user with sudo.
+    says: The nodes can reach each other and the QNetd server over SSH, as root or as a user with sudo.
     section: Network requirements
     words: All cluster nodes must be able to access each other
     stance: required

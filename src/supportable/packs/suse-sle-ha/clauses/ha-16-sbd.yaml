@@ -8,7 +8,9 @@ applies:
 clauses:
   - id: ha-16-sbd.diskless-with-three-nodes-or-a-quorum-device
     kind: recommendation
-    says: SBD without a disk should be used only with three nodes or more, or with a quorum device; it cannot handle a split brain of two nodes.
+    says: >-
+      Diskless SBD should be used only with three or more nodes, or with a quorum device; it cannot handle a split brain in a two-node
+      cluster.
     section: Limitations and recommendations, Diskless SBD
     words: should only be used for clusters with more than two nodes
     applies:
@@ -19,7 +21,7 @@ clauses:
       any:
         - {count: {nodes: {at_least: 3}}}
         - {cluster.quorum_devices: {at_least: 1}}
-    why: The topic says "should" and gives no support level, unlike the guides of SLE HA 12 and 15.
+    why: The topic says "should" and gives no support level, unlike the SLE HA 12 and 15 guides.
     asked:
       - Two-node diskless SBD on SLES 16?
       - Does watchdog-only fencing on SUSE 16 need QDevice?
@@ -45,14 +47,14 @@ clauses:
 
   - id: ha-16-sbd.plain-disk
     kind: requirement
-    says: The SBD disks are outside LVM, DRBD and RAID that the nodes run.
+    says: The SBD disks are not on LVM, DRBD or RAID that is managed by the nodes.
     section: Limitations and recommendations
     words: The shared storage must not use host-based RAID, LVM
     applies: {cluster.sbd: true}
     requires: {any: [{cluster.sbd_devices: 0}, {cluster.sbd_disk_plain: true}]}
     caps: requirement-not-met
     why: The guide says "must not" and gives no support level.
-    failed: "An SBD disk is not a plain shared disk: LVM, DRBD and RAID run by the nodes are ruled out."
+    failed: "An SBD disk is not a plain shared disk: LVM, DRBD and RAID managed by the nodes are ruled out."
     fix: Give SBD a small dedicated LUN that every node can access directly.
     asked:
       - SBD on a logical volume in SLES 16?
@@ -81,7 +83,7 @@ clauses:
     level_words: You can configure up to three
     requires: {cluster.sbd_devices: {at_most: 3}}
     caps: not-supported
-    why: The number is the maximum of the product.
+    why: This number is the product limit.
     failed: SBD has more than three disks.
     fix: Specify one, two or three disks in SBD_DEVICE of `/etc/sysconfig/sbd`.
     asked:
@@ -104,7 +106,7 @@ clauses:
 
   - id: ha-16-sbd.shared-between-clusters
     kind: statement
-    says: Several clusters may share an SBD device, up to 255 nodes together.
+    says: Several clusters may share an SBD device, up to a total of 255 nodes.
     section: Limitations and recommendations
     words: device can be shared between different clusters
     stance: allowed
@@ -116,7 +118,7 @@ clauses:
 
   - id: ha-16-sbd.diskless
     kind: statement
-    says: SBD may fence by the watchdog alone, without a disk.
+    says: SBD may run diskless, and fence with the watchdog alone.
     section: What is SBD?
     words: fences nodes by using only the watchdog
     applies: {cluster.sbd: true, cluster.sbd_devices: 0, cluster.watchdog_fencing: true}

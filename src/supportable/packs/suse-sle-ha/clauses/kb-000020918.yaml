@@ -9,15 +9,15 @@ applies:
 clauses:
   - id: kb-000020918.no-live-migration
     kind: requirement
-    says: No virtual machine is migrated live while it is an active node.
+    says: No virtual machine is live-migrated while it is an active node.
     section: Resolution
     words: SUSE doesn't provide support for incidents or issues that may arise
     level_words: incidents or issues that may arise from the live migration of nodes
     requires: {every: {nodes: {any: [{nodes.virtual: false}, {nodes.live_migration: false}]}}}
     caps: nothing-after-live-migration
-    failed: "Virtual machines are migrated live while they are active nodes[: {nodes}]."
+    failed: "Virtual machines are live-migrated while they are active nodes[: {nodes}]."
     fix: "First take the node out of service: `crm maintenance on`, then `crm cluster stop` on the node. Migrate it, then run `crm cluster start` and `crm maintenance off`. Keep automatic migration disabled for it."
-    why: What may come from the migration gets no support; the rest of the cluster does.
+    why: Issues that may result from the migration are not supported; the rest of the cluster is.
     asked:
       - vMotion supported with SUSE HA?
       - Can DRS move running SLES Pacemaker VMs?

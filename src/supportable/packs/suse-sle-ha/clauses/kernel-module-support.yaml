@@ -16,7 +16,7 @@ clauses:
     caps: not-supported
     failed: A kernel module that SUSE does not support is loaded[ on {nodes}].
     fix: Find it with `modinfo -F supported MODULE`; remove it, or get the supported one from its vendor.
-    why: The topic says so. Modules under a licence that is not compatible taint the kernel, too; that is not evaluated here.
+    why: The topic says so. Modules with an incompatible licence also taint the kernel; that is not evaluated here.
     asked:
       - Tainted kernel support on SLES?
       - Does setting allow_unsupported_modules affect SUSE support?

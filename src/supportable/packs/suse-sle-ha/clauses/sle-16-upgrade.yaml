@@ -5,7 +5,7 @@ applies: {all: [{cluster.service: pacemaker}, {some: {nodes: {nodes.os.release: 
 clauses:
   - id: sle-16-upgrade.from-15-sp7
     kind: statement
-    says: An upgrade to SLES 16.0 starts from 15 SP7 only.
+    says: An upgrade to SLES 16.0 is possible only from 15 SP7.
     section: Supported upgrade and migration paths
     words: '[only upgrades from 15 SP7 are allowed]'
     stance: required

@@ -15,7 +15,9 @@ clauses:
     caps: requirement-not-met
     failed: The cluster has more than 32 nodes.
     fix: Reduce the cluster to 32 nodes, or make the rest remote nodes, which do not count.
-    why: The guide gives the number among its requirements and does not say how this affects support beyond it. Remote nodes do not count, and readers do not list them as nodes.
+    why: >-
+      The guide states this number among its requirements, and does not say how exceeding it affects support. Remote nodes do not count, and
+      are not listed as nodes when evidence is read.
     asked:
       - SLE HA 11 node limit?
       - Can a SLES 11 cluster have forty servers?
@@ -41,7 +43,7 @@ clauses:
     requires: {same: nodes.os.architecture}
     caps: not-supported
     failed: "The nodes have different processor architectures[: {nodes.os.architecture}]."
-    fix: Use machines of one architecture in a cluster.
+    fix: Use machines with the same architecture in a cluster.
     why: The guide says so.
     asked:
       - Mixed architectures on SLE HA 11?
@@ -94,7 +96,7 @@ clauses:
 
   - id: sle-ha-11-requirements.bonding
     kind: recommendation
-    says: Bond the network devices that carry the cluster's messages.
+    says: Bond the network devices that carry cluster communication.
     section: Hardware Requirements
     words: Preferably, the Ethernet channels should be bonded
     requires: {cluster.link_redundancy: bonding}

@@ -5,7 +5,7 @@ applies: {all: [{cluster.service: pacemaker}, {some: {nodes: {nodes.os.release: 
 clauses:
   - id: sle-ha-12-concepts.geo-extension
     kind: statement
-    says: On SLE HA 12 Geo clusters (booth) need their own extension.
+    says: On SLE HA 12, Geo clusters (booth) need a separate extension.
     section: Availability as a Module or Extension
     words: is available as a separate extension
     stance: required

@@ -16,7 +16,9 @@ clauses:
     caps: not-supported
     failed: The cluster has more than 32 nodes.
     fix: Reduce the cluster to 32 nodes, or make the rest remote nodes, which do not count.
-    why: The number is the maximum of the product. This chapter calls it "the 32-node limit"; the words for the level are from the guide's Product Overview. Remote nodes do not count, and readers do not list them as nodes.
+    why: >-
+      This number is the product limit. This chapter calls it "the 32-node limit"; the wording for the support level is from the guide's
+      Product Overview. Remote nodes do not count, and are not listed as nodes when evidence is read.
     asked:
       - SLE HA 12 node limit?
       - Can a SLES 12 cluster have forty servers?
@@ -42,7 +44,7 @@ clauses:
     requires: {same: nodes.os.architecture}
     caps: not-supported
     failed: "The nodes have different processor architectures[: {nodes.os.architecture}]."
-    fix: Use machines of one architecture in a cluster.
+    fix: Use machines with the same architecture in a cluster.
     why: The guide says so.
     asked:
       - Mixed CPU architectures in SLE HA 12?
@@ -63,7 +65,7 @@ clauses:
 
   - id: sle-ha-12-requirements.two-communication-paths
     kind: requirement
-    says: The nodes are connected by two paths or more.
+    says: The nodes are connected by at least two paths.
     section: 2.1 Hardware Requirements, Communication Channels
     words: two or more redundant communication paths are required
     level_words: For a supported cluster setup
@@ -99,7 +101,8 @@ clauses:
 
   - id: sle-ha-12-requirements.two-paths-of-its-own
     kind: requirement
-    says: Until September 2018 the two paths were a bond or a second channel of Corosync; a redundant infrastructure did not count.
+    says: >-
+      Until September 2018, the two paths had to be a bond or a second Corosync channel; a redundant network infrastructure did not count.
     section: Other Requirements and Recommendations, Redundant Communication Paths (the editions up to 12 SP3)
     words: two or more redundant communication paths are required
     level_words: For a supported cluster setup
@@ -108,7 +111,7 @@ clauses:
     caps: not-supported
     failed: The nodes are connected by one path, and only the underlying infrastructure is redundant.
     fix: Bond two network interfaces, or add a second ring to `/etc/corosync/corosync.conf`.
-    why: Fault tolerance of the infrastructure was added to the guide's source as a third way on 2018-09-27.
+    why: A fault-tolerant infrastructure was added to the guide's source as a third option on 2018-09-27.
     asked:
       - Since when does SLE HA 12 accept NIC teaming in the hypervisor?
       - Was one virtual NIC enough for SLES 12 SP2?

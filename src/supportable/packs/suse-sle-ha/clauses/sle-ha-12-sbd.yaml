@@ -8,7 +8,7 @@ applies:
 clauses:
   - id: sle-ha-12-sbd.diskless-with-three-nodes
     kind: requirement
-    says: SBD without a disk is used with three nodes or more.
+    says: Diskless SBD is used only with three or more nodes.
     section: Setting Up Diskless SBD
     words: Do not use diskless SBD as a fencing mechanism for two-node clusters
     applies:
@@ -17,9 +17,9 @@ clauses:
         - {cluster.sbd_devices: 0}
     requires: {count: {nodes: {at_least: 3}}}
     caps: requirement-not-met
-    failed: SBD runs without a disk on fewer than three nodes.
+    failed: Diskless SBD runs on fewer than three nodes.
     fix: Give SBD a shared disk, or add a third node.
-    why: The guide of 12 SP5 says "do not" and gives no support level. It has no exception for a quorum device.
+    why: The 12 SP5 guide says "do not" and gives no support level. It has no exception for a quorum device.
     asked:
       - Two-node diskless SBD on SLES 12?
       - Can a SUSE 12 pair use watchdog-only fencing?
@@ -42,14 +42,14 @@ clauses:
 
   - id: sle-ha-12-sbd.plain-disk
     kind: requirement
-    says: The SBD disks are outside LVM, DRBD and RAID that the nodes run.
+    says: The SBD disks are not on LVM, DRBD or RAID that is managed by the nodes.
     section: Requirements
     words: must not use host-based RAID, LVM2, or DRBD
     applies: {cluster.sbd: true}
     requires: {any: [{cluster.sbd_devices: 0}, {cluster.sbd_disk_plain: true}]}
     caps: requirement-not-met
     why: The guide says "must not" and gives no support level.
-    failed: "An SBD disk is not a plain shared disk: LVM, DRBD and RAID run by the nodes are ruled out."
+    failed: "An SBD disk is not a plain shared disk: LVM, DRBD and RAID managed by the nodes are ruled out."
     fix: Give SBD a small dedicated LUN that every node can access directly.
     asked:
       - SBD on DRBD in SLES 12?
@@ -77,7 +77,7 @@ clauses:
     applies: {cluster.sbd: true}
     requires: {cluster.sbd_devices: {at_most: 3}}
     caps: not-supported
-    why: The number is the maximum of the product.
+    why: This number is the product limit.
     failed: SBD has more than three disks.
     fix: Specify one, two or three disks in SBD_DEVICE of `/etc/sysconfig/sbd`.
     asked:
@@ -100,7 +100,7 @@ clauses:
 
   - id: sle-ha-12-sbd.softdog
     kind: statement
-    says: The software watchdog softdog may be used where no driver matches the hardware; for production a hardware watchdog is recommended.
+    says: The softdog software watchdog may be used if no driver matches the hardware; for production a hardware watchdog is recommended.
     section: Setting Up the Watchdog
     words: if no watchdog matches your hardware, softdog can be used
     applies: {cluster.sbd: true}
@@ -140,7 +140,7 @@ clauses:
 
   - id: sle-ha-12-sbd.diskless
     kind: statement
-    says: SBD may fence by the watchdog alone, without a disk.
+    says: SBD may run diskless, and fence with the watchdog alone.
     section: Setting Up Diskless SBD
     words: SBD can be operated in a diskless mode
     applies: {cluster.sbd: true, cluster.sbd_devices: 0, cluster.watchdog_fencing: true}

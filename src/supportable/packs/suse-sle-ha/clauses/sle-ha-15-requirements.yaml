@@ -16,7 +16,7 @@ clauses:
     caps: not-supported
     failed: The cluster has more than 32 nodes.
     fix: Reduce the cluster to 32 nodes, or make the rest remote nodes, which do not count.
-    why: The number is the maximum of the product. Remote nodes do not count, and readers do not list them as nodes.
+    why: This number is the product limit. Remote nodes do not count, and are not listed as nodes when evidence is read.
     asked:
       - SLE HA 15 node limit?
       - Can a SLES 15 cluster have forty servers?
@@ -42,7 +42,7 @@ clauses:
     requires: {same: nodes.os.architecture}
     caps: not-supported
     failed: "The nodes have different processor architectures[: {nodes.os.architecture}]."
-    fix: Use machines of one architecture in a cluster.
+    fix: Use machines with the same architecture in a cluster.
     why: The guide says so.
     asked:
       - Mixed CPU architectures in SLE HA 15?
@@ -63,7 +63,7 @@ clauses:
 
   - id: sle-ha-15-requirements.two-communication-paths
     kind: requirement
-    says: The nodes are connected by two paths or more.
+    says: The nodes are connected by at least two paths.
     section: 2.1 Hardware requirements, Communication channels
     words: two or more redundant communication paths are required
     level_words: For a supported cluster setup

@@ -5,7 +5,7 @@ applies: {all: [{cluster.service: pacemaker}, {some: {nodes: {any: [{nodes.os.re
 clauses:
   - id: sle-ha-15-sp6-gfs2.read-only
     kind: statement
-    says: Up to SLE HA 15 SP6 GFS2 is supported for reading only.
+    says: Up to SLE HA 15 SP6, GFS2 is supported only for read-only access.
     section: GFS2 support
     words: Write operations are not supported
     stance: limited

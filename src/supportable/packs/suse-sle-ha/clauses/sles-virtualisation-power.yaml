@@ -10,7 +10,7 @@ clauses:
     applies: {some: {nodes: {nodes.os.release: [sles-15, sles-16], nodes.hypervisor: [kvm, xen], nodes.os.architecture: ppc64le}}}
     requires: never
     caps: not-supported
-    failed: The nodes are guests of KVM or Xen on Power.
+    failed: The nodes are KVM or Xen guests on Power.
     fix: Use another hypervisor, or another architecture.
     why: The guide says this about SUSE's own hosts, and lists no others for Power. The topic on SLES 16 says the same (sles-16-virtualization).
     stance: not-allowed

@@ -25,9 +25,13 @@ clauses:
                   - {nodes.cloud: none, nodes.hypervisor: oracle-linux-kvm, nodes.hypervisor_version: {below: "7"}}
     requires: {every: {nodes: {in_matrix: sles-15-virtualisation.hosts}}}
     caps: requirement-not-met
-    failed: "{nodes.os.release} is not listed as a guest of this release of the hypervisor[ ({nodes.hypervisor} {nodes.hypervisor_version})]."
+    failed: >-
+      {nodes.os.release} is not listed as a guest on this release of the hypervisor[ ({nodes.hypervisor} {nodes.hypervisor_version})].
     fix: Upgrade the hosts to a release that SUSE lists, or look up the combination in SUSE's YES certification database.
-    why: The guide lists what is supported and says of nothing that it is not; for other hosts, older releases included, it points to the YES certification database. KVM and Xen are listed with SLES as the host. The High Availability guide requires no more of virtual nodes than of physical ones.
+    why: >-
+      The guide lists what is supported and does not describe anything as unsupported; for other hosts, including older releases, it points
+      to the YES certification database. KVM and Xen are listed with SLES as the host. The High Availability guide has no additional
+      requirements for virtual nodes.
     asked:
       - Supported hypervisors for SLES 15?
       - Does SUSE support SLES guests on Proxmox or Nutanix AHV?
@@ -95,15 +99,16 @@ clauses:
 
   - id: sles-15-virtualisation.oldest-hosts
     kind: requirement
-    says: SUSE lists VMware ESXi from 6.5 (from 6.7 for SLES 16) and Oracle Linux KVM from 7 as hosts.
+    says: SUSE lists VMware ESXi 6.5 and later (6.7 and later for SLES 16) and Oracle Linux KVM 7 and later as hosts.
     section: Supported host environments (hypervisors)
     words: The following third-party host environments are supported
     applies: {some: {nodes: {nodes.hypervisor: [vmware, oracle-linux-kvm]}}}
     requires: {every: {nodes: {in_matrix: sles-15-virtualisation.oldest-hosts}}}
     caps: not-supported
-    failed: "{nodes.os.release} is not listed as a guest of this release of the hypervisor[ ({nodes.hypervisor} {nodes.hypervisor_version})]."
+    failed: >-
+      {nodes.os.release} is not listed as a guest on this release of the hypervisor[ ({nodes.hypervisor} {nodes.hypervisor_version})].
     fix: Upgrade the hosts to a release that SUSE lists, or look up the combination in SUSE's YES certification database.
-    why: The guide rules out no older release; it points to the YES certification database.
+    why: The guide does not rule out older releases; it points to the YES certification database.
     asked:
       - Oldest ESXi for SLES 15?
       - Can SLES 16 run on ESXi 6.5?

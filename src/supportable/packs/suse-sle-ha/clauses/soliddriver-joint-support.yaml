@@ -14,8 +14,10 @@ clauses:
     modality: may
     act: help-troubleshoot
     when: [case-open]
-    says: can do the first triage and collect data where a joint support agreement exists with the module's vendor
-    brief: Under a joint support agreement SUSE can do the first triage, and will involve {maker} once {component} is suspected or cannot be ruled out.
+    says: can perform initial triage and collect data if a joint support agreement exists with the module's vendor
+    brief: >-
+      Under a joint support agreement, SUSE can perform initial triage, and will involve {maker} once {component} is suspected or cannot be
+      ruled out.
     section: Process Agreement
     words: can handle initial triage and data collection from the customer
     applies: {some: {nodes: {nodes.kernel_module_support: external}}}
@@ -61,7 +63,8 @@ clauses:
 
   - id: soliddriver-joint-support.no-root-cause-analysis
     kind: statement
-    says: Without a joint support agreement, SUSE cannot find the cause of kernel issues once a third party's kernel module has been loaded.
+    says: >-
+      Without a joint support agreement, SUSE cannot determine the cause of kernel issues once a third-party kernel module has been loaded.
     section: Without a Joint Support Agreement
     words: SUSE can't do root-cause analysis of kernel issues
     applies: {some: {nodes: {nodes.kernel_module_support: not-set}}}
@@ -88,8 +91,12 @@ clauses:
     act_aliases: [refer-to-kernel-module-vendor]
     when: [case-open]
     until: [component-ruled-out]
-    says: tells the customer to contact the vendor of the kernel module about a kernel issue, where it has no joint support agreement with that vendor
-    brief: Without a joint support agreement SUSE cannot find the cause of kernel issues once {component} has been loaded, and will tell you to contact {maker}.
+    says: >-
+      tells the customer to contact the vendor of the kernel module about a kernel issue, if it has no joint support agreement with that
+      vendor
+    brief: >-
+      Without a joint support agreement, SUSE cannot determine the cause of kernel issues once {component} has been loaded, and will tell
+      you to contact {maker}.
     section: Without a Joint Support Agreement
     words: Customers will be instructed to contact the vendor
     applies: {some: {nodes: {nodes.kernel_module_support: not-set}}}
@@ -113,7 +120,7 @@ clauses:
     modality: must
     act: fix-the-module-or-prove-a-kernel-bug
     when: [vendor-involved]
-    says: must either fix the issue in the module, or find the cause and give evidence of a bug in SUSE's kernel
+    says: must either fix the issue in the module, or find the cause and provide evidence of a bug in SUSE's kernel
     section: Without a Joint Support Agreement
     words: root cause and provide evidence of a valid bug
     applies: {some: {nodes: {nodes.kernel_module_support: not-set}}}

@@ -16,7 +16,7 @@ clauses:
     caps: not-supported
     failed: Fencing (STONITH) is disabled.
     fix: "Enable it: `crm configure property stonith-enabled=true`."
-    why: The check says so. It is written for SAP clusters and refers for the rule to the guide of SLE HA, which is for all.
+    why: The check says so. It is written for SAP clusters and takes the rule from the SLE HA guide, which applies to all clusters.
     asked:
       - Why is Trento check 205AF7 failing?
       - Must stonith-enabled be true on a SUSE SAP cluster?

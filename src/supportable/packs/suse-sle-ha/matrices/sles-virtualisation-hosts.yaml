@@ -4,7 +4,7 @@ document: sles-15-virtualisation
 section: Supported host environments (hypervisors)
 words: The following third-party host environments are supported
 unlisted: unknown
-unlisted_why: The lists name what is supported and point to SUSE's YES certification database for the rest; look up the combination there.
+unlisted_why: The lists show what is supported and point to SUSE's YES certification database for the rest; look up the combination there.
 columns: [nodes.os.release, nodes.hypervisor, nodes.hypervisor_version, nodes.cloud, nodes.guest_listed, nodes.virtual]
 rows:
   - {id: physical, nodes.virtual: false}

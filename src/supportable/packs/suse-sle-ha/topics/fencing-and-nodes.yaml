@@ -52,7 +52,7 @@ parts:
       - uses: stonith-watchdog-timeout-seconds
         applies: {uses.stonith-watchdog-timeout-seconds: 0}
         caps: requirement-not-met
-        failed: SBD runs without a disk, and stonith-watchdog-timeout is 0.
+        failed: SBD is diskless, and stonith-watchdog-timeout is 0.
         fix: Set it to at least twice SBD_WATCHDOG_TIMEOUT.
         examples:
           fails: [{uses: {stonith-watchdog-timeout-seconds: 0}}]
@@ -81,13 +81,13 @@ parts:
         fix: Add a power device such as IPMI as the second level of fencing.
       - uses: fence-kdump-alone
         caps: requirement-not-met
-        failed: fence_kdump has no real fencing device behind it.
+        failed: fence_kdump is not backed by a real fencing device.
         fix: Add a power device such as IPMI as the second level of fencing.
   - of: doc-sleha-qdevice.server
     example: {cluster: {service: pacemaker}, nodes: [{os: {release: sles-15}}]}
     rules:
       - {uses: shared-quorum-server, provided: each cluster has its own name}
-      - {uses: same-cluster-name, caps: requirement-not-met, failed: Clusters of the same name share a QNetd server., fix: Give each cluster a unique name.}
+      - {uses: same-cluster-name, caps: requirement-not-met, failed: Clusters with the same name share a QNetd server., fix: Give each cluster a unique name.}
   - of: ha-16-qdevice.server
     example: {cluster: {service: pacemaker}, nodes: [{os: {release: sles-16}}]}
     rules:
@@ -114,7 +114,7 @@ parts:
   - of: sle-ha-12-concepts.geo-extension
     example: {cluster: {service: pacemaker}, nodes: [{os: {release: sles-12}}]}
     rules:
-      - {uses: booth, provided: you have the extension for Geo clustering}
+      - {uses: booth, provided: you have the Geo clustering extension}
   - of: doc-sleha-geo.arbitrator
     example: {cluster: {service: pacemaker}, nodes: [{os: {release: sles-15}}]}
     rules:

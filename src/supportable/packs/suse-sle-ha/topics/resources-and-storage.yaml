@@ -56,7 +56,7 @@ parts:
         - {cluster: {service: mscs}, nodes: [{os: {release: sles-15}}]}
         - {cluster: {service: pacemaker}, nodes: [{os: {release: "windows-nt-4.0"}}]}
     rules:
-      - {uses: ocfs2, applies: {some: {nodes: {nodes.os.release: sles-16}}}, caps: not-supported, failed: SLE HA 16 has no OCFS2., fix: Move the data to GFS2.,
+      - {uses: ocfs2, applies: {some: {nodes: {nodes.os.release: sles-16}}}, caps: not-supported, failed: SLE HA 16 does not include OCFS2., fix: Move the data to GFS2.,
          examples: {fails: [{nodes: [{os: {release: sles-16}}]}, {nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: sles-16}}]}]}}
       - {uses: gfs2, applies: {some: {nodes: {nodes.os.release: sles-16}}},
          examples: {holds: [{nodes: [{os: {release: sles-16}}]}, {nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: sles-16}}]}]}}
@@ -90,7 +90,7 @@ parts:
       - uses: gfs2
         requires: {uses: read-only-gfs2}
         caps: not-supported
-        failed: Up to SLE HA 15 SP6 writing to GFS2 is not supported.
+        failed: Up to SLE HA 15 SP6, writing to GFS2 is not supported.
         fix: Use OCFS2, or move to SLE HA 15 SP7 or 16.
         examples:
           holds: [{uses: {read-only-gfs2: true}}]
@@ -106,11 +106,11 @@ parts:
     example: {cluster: {service: pacemaker}, nodes: [{os: {release: sles-15}}]}
     rules:
       - {uses: cluster-md}
-      - {uses: cluster-md-raid-10, caps: requirement-not-met, failed: RAID 10 of Cluster MD is only a technology preview., fix: Use RAID 1.}
+      - {uses: cluster-md-raid-10, caps: requirement-not-met, failed: Cluster MD RAID 10 is only a technology preview., fix: Use RAID 1.}
   - of: doc-sleha-upgrade.lvmlockd
     example: {cluster: {service: pacemaker}, nodes: [{os: {release: sles-15}}]}
     rules:
-      - {uses: clvmd, caps: requirement-not-met, failed: Cluster LVM is locked by clvmd., fix: Change to lvmlockd.}
+      - {uses: clvmd, caps: requirement-not-met, failed: Cluster LVM uses clvmd for locking., fix: Change to lvmlockd.}
       - {uses: lvmlockd}
   - of: doc-sleha-concepts.samba
     example: {cluster: {service: pacemaker}, nodes: [{os: {release: sles-12}}]}

@@ -16,4 +16,4 @@ parts:
       - uses: booth
         caps: not-supported
         failed: Geo clusters do not support SAP replication.
-        fix: Use one cluster that is stretched over the sites.
+        fix: Use a single cluster stretched across the sites.

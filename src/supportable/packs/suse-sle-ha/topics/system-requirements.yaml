@@ -43,25 +43,25 @@ parts:
   - of: doc-sleha-requirements.nfs
     example: {cluster: {service: pacemaker}, nodes: [{os: {release: sles-12}}]}
     rules:
-      - {uses: external-nfs-share, provided: all nodes reach it by redundant paths}
-      - {uses: one-path-to-nfs, caps: requirement-not-met, failed: The NFS share is reached by one path only., fix: Give every node a redundant path to it.}
+      - {uses: external-nfs-share, provided: all nodes can access it over redundant paths}
+      - {uses: one-path-to-nfs, caps: requirement-not-met, failed: The NFS share is accessed over a single path., fix: Give every node a redundant path to it.}
   - of: doc-sleha-requirements.shared-disks
     example: {cluster: {service: pacemaker}, nodes: [{os: {release: sles-12}}]}
     rules:
       - {uses: cluster-without-shared-disks}
-      - {uses: shared-disks-without-raid, provided: you accept that the shared disks tolerate no fault}
+      - {uses: shared-disks-without-raid, provided: you accept that the shared disks are not fault-tolerant}
   - of: doc-sleha-requirements.storage-setup
     example: {cluster: {service: pacemaker}, nodes: [{os: {release: sles-12}}]}
     rules:
       - {uses: iscsi, provided: the initiators and targets are configured properly}
       - uses: storage-against-its-instructions
         caps: requirement-not-met
-        failed: The shared disks are not set up as their manufacturer instructs.
+        failed: The shared disks are not set up according to the manufacturer's instructions.
         fix: Follow the manufacturer's instructions.
   - of: doc-sleha-requirements.drbd-device
     example: {cluster: {service: pacemaker}, nodes: [{os: {release: sles-12}}]}
     rules:
-      - {uses: drbd-backing-device-access, caps: requirement-not-met, failed: The backing device of DRBD is accessed directly., fix: Use the DRBD device only.}
+      - {uses: drbd-backing-device-access, caps: requirement-not-met, failed: The DRBD backing device is accessed directly., fix: Use the DRBD device only.}
   - of: doc-sleha-requirements.time
     example: {cluster: {service: pacemaker}, nodes: [{os: {release: sles-12}}]}
     rules:

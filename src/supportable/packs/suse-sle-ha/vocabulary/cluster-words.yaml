@@ -37,19 +37,23 @@ topics:
     unless: ["(xfs|ext4|nfs)"]
     when: {cluster.service: pacemaker, workload.product: [none, other, file-server]}
   xen-guests-as-resources:
-    name: guests of Xen as resources of the cluster
+    name: Xen guests as cluster resources
+    formerly: guests of Xen as resources of the cluster
     phrases: ["[manage] xen <vm> as [cluster] resource"]
     when: {cluster.service: pacemaker}
   own-resource-agents:
-    name: resource agents of your own
+    name: custom resource agents
+    formerly: resource agents of your own
     phrases: ["(own|custom|self-written|home-grown) [ocf] [resource] (agent|ra)"]
     when: {cluster.service: pacemaker, workload.product: {is_not: [sap-hana, sap-s4hana, sap-netweaver]}}
   systemd-resources:
-    name: services of systemd as resources
+    name: systemd services as resources
+    formerly: services of systemd as resources
     phrases: ["systemd (service|unit|resource)"]
     when: {cluster.service: pacemaker, workload.product: {is_not: [sap-hana, sap-s4hana, sap-netweaver]}}
   haproxy-or-lvs:
-    name: load balancing by HAProxy or LVS
+    name: load balancing with HAProxy or LVS
+    formerly: load balancing by HAProxy or LVS
     phrases: ["(haproxy|lvs!|linux virtual server)"]
     when: {cluster.service: pacemaker}
   clustered-nfs-server:
@@ -76,7 +80,8 @@ topics:
     sets: {cluster.resilient_storage: true}
     also: [<mounted>]
   o2cb:
-    name: the o2cb stack of OCFS2
+    name: the OCFS2 o2cb stack
+    formerly: the o2cb stack of OCFS2
     phrases: ["o2cb [stack]"]
   read-only-gfs2:
     name: mounting GFS2 read-only
@@ -89,7 +94,8 @@ topics:
     unless: [sbd]
     implies: {cluster.service: pacemaker}
   cluster-md-raid-10:
-    name: RAID 10 of Cluster MD
+    name: Cluster MD RAID 10
+    formerly: RAID 10 of Cluster MD
     phrases: [cluster-md ~ raid 10, raid 10 ~ cluster-md]
     implies: {cluster.service: pacemaker}
 

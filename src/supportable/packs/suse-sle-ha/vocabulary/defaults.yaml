@@ -6,8 +6,8 @@ defaults:
     assume: {nodes.guest_listed: true}
     question: Do the hosts run SUSE Linux Enterprise Server, or does SUSE's YES database list them?
     if_so: SUSE lists the hosts
-    why: SUSE lists KVM and Xen on its own hosts; Proxmox VE guests and others also report KVM, so this is asked.
-    source: SLES 15, Virtualization Guide, Supported host environments; that hosts are listed is our estimate
+    why: SUSE lists KVM and Xen on its own hosts; Proxmox VE guests and others also report KVM, so you are asked to confirm this.
+    source: SLES 15, Virtualization Guide, Supported host environments; it is our estimate that the hosts are listed
     rank: 60
 
   - says: less than 5 ms between the nodes
@@ -51,8 +51,8 @@ defaults:
     when: {nodes.os.release: {family: sles}, nodes.third_party_kernel_module: true}
     ask_for: [nodes.kernel_module_support]
     question: Does the third-party kernel module have SUSE's support flag?
-    why: A module from outside the distribution is supported only where its vendor has marked it.
-    source: the clause on kernel module support in this pack
+    why: A module from outside the distribution is supported only if its vendor has flagged it as supported.
+    source: the rule on kernel module support in this pack
 
   - says: a Pacemaker version older than that in the last service pack of SLES 15
     when: {nodes.os.release: sles-15, cluster.service: pacemaker, cluster.version: {below: "2.1.8"}}

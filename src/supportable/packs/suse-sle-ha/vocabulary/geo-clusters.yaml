@@ -10,7 +10,8 @@ terms:
 
 topics:
   booth-arbitrator:
-    name: an arbitrator of a Geo cluster
+    name: a Geo cluster arbitrator
+    formerly: an arbitrator of a Geo cluster
     phrases: [<arbitrator>]
     near: [<geo>]
     implies: {cluster.service: pacemaker}
@@ -28,7 +29,8 @@ topics:
     unless: [<by-hand>, "(three|five) <site>"]
     matches: [SLES 15 SP7 Geo cluster with unattended failover and no arbitrator]
   architecture-per-site:
-    name: another processor architecture at each site or on the arbitrator
+    name: a different processor architecture at each site or on the arbitrator
+    formerly: another processor architecture at each site or on the arbitrator
     phrases: ["<different> [<cpu>] architecture", "{nodes.os.architecture}"]
     near: ["{=(arbitrator|geo)}", "{=(architecture|site)}"]
     unless: ["((within|inside|in) (one|same|single|each) (site|cluster)|same site|<node> (is|are|on|of)|mix)"]

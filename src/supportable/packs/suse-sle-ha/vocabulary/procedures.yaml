@@ -5,7 +5,9 @@ procedures:
     before: {nodes.os.release: [sles-11, sles-12], cluster.service: pacemaker}
     after: {nodes.os.release: sles-15}
     title: Upgrade {nodes} to {value}
-    how: From the last service pack of the old release, back up, and upgrade the CIB syntax. The whole cluster is stopped for the upgrade (`crm cluster stop` on each node), and it cannot be rolled back.
+    how: >-
+      Start from the last service pack of the old release. Back up, and upgrade the CIB syntax. The whole cluster is stopped for the upgrade
+      (`crm cluster stop` on each node), and it cannot be rolled back.
     order: "Stop the cluster, upgrade all nodes, and start it again: SUSE does not support a cluster with both releases."
     work: offline-upgrade
     source: SUSE, SLE High Availability Administration Guide, on upgrading a cluster, 2026-07-17

@@ -8,7 +8,8 @@ terms:
 
 topics:
   network-without-multicast:
-    name: a network that does not carry multicast
+    name: a network without multicast
+    formerly: a network that does not carry multicast
     phrases: ["(switch|network) (block|drop|filter) multicast"]
     matches: [SLES 15 SP7 Pacemaker cluster whose switches block multicast]
   slow-cluster-network:
@@ -25,7 +26,8 @@ topics:
     phrases: ["<no> (basesystem|server application) module", "<no> (ha|high availability) extension"]
     matches: [SLES 15 SP7 Pacemaker cluster without the Server Applications Module]
   one-path-to-nfs:
-    name: an NFS share that is reached by one path
+    name: an NFS share with a single network path
+    formerly: an NFS share that is reached by one path
     phrases: ["(single|one|non-redundant) [network] path to {=nfs}"]
     matches: [SLES 15 SP7 Pacemaker cluster with a single path to the NFS share]
   shared-disks-without-raid:
@@ -34,11 +36,13 @@ topics:
     unless: [sbd]
     matches: [SLES 15 SP7 Pacemaker cluster on shared disks without RAID]
   storage-against-its-instructions:
-    name: shared disks that are not set up as their manufacturer instructs
+    name: shared disks that are not set up according to the manufacturer's instructions
+    formerly: shared disks that are not set up as their manufacturer instructs
     phrases: ["(storage|array|san) [is] [(set up|configured)] (against|contrary to) (manufacturer|vendor) instruction"]
     matches: [SLES 15 SP7 Pacemaker cluster with the array configured against the vendor instructions]
   drbd-backing-device-access:
-    name: direct access to the backing device of DRBD
+    name: direct access to the DRBD backing device
+    formerly: direct access to the backing device of DRBD
     phrases: ["(mount|access|write to|read from) [drbd] backing (device|disk) [directly]"]
     near: ["{=drbd}"]
     matches: ["SLES 15 SP7 Pacemaker cluster with DRBD, can I mount the backing device?"]
@@ -51,7 +55,8 @@ topics:
     phrases: ["<different> time-zone"]
     matches: [SLES 15 SP7 Pacemaker nodes in different time zones]
   secondary-node-address:
-    name: a secondary IP address as the address of a node
+    name: a secondary IP address as the node address
+    formerly: a secondary IP address as the address of a node
     phrases: ["(corosync|heartbeat|ring|node address) ~ [(bound|run|use)] [to] <secondary-address>", "<secondary-address> for (corosync|heartbeat)"]
     matches: [SLES 15 SP7 Pacemaker cluster with corosync on a secondary IP address]
     not: [SLES 15 SP7 Pacemaker cluster that moves a secondary IP address]
@@ -61,7 +66,8 @@ topics:
     also: ["(dns|only)"]
     matches: [SLES 15 SP7 Pacemaker cluster without /etc/hosts entries]
   no-ssh-between-nodes:
-    name: nodes that cannot reach each other by SSH
+    name: nodes that cannot reach each other over SSH
+    formerly: nodes that cannot reach each other by SSH
     phrases: ["<no> ssh [access] between [cluster] <node>", "ssh [is] (blocked|disabled) between [cluster] <node>"]
     matches: [SLES 15 SP7 Pacemaker cluster without SSH between the nodes]
   ssh-with-passwords:
@@ -69,6 +75,7 @@ topics:
     phrases: ["<no> passwordless ssh"]
     matches: [SLES 15 SP7 Pacemaker cluster without passwordless SSH]
   ssh-agent-forwarding:
-    name: SSH agent forwarding in place of keys on the nodes
+    name: SSH agent forwarding instead of keys on the nodes
+    formerly: SSH agent forwarding in place of keys on the nodes
     phrases: ["[ssh] agent forwarding"]
     matches: [SLES 15 SP7 Pacemaker cluster with SSH agent forwarding]

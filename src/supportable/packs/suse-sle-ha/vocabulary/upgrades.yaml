@@ -13,7 +13,8 @@ topics:
     name: downgrade of the operating system to
     like: nodes.os.release
   skipped-service-packs:
-    name: service packs that an upgrade skips
+    name: service packs skipped in an upgrade
+    formerly: service packs that an upgrade skips
     kind: integer
     phrases: ["skip {number} (service pack|sp)"]
     unless: [<rolling>]
@@ -26,7 +27,8 @@ topics:
     implies: {cluster.service: pacemaker}
     also: ["(<no> (reboot|restart)|package|non (ha|cluster))"]
   cluster-package-update:
-    name: updating the kernel or the packages of the cluster
+    name: updating the kernel or the cluster packages
+    formerly: updating the kernel or the packages of the cluster
     phrases: ["(update|patch) [(of|including)] (pacemaker|corosync|kernel) {!(cluster|<node>)}", "(pacemaker|corosync|kernel) [package] (update|patch)"]
     near: ["{=(maintenance mode|without stopping|while|active|online|running!)}"]
     unless: ["no (pacemaker|corosync|kernel)", "(i|we|after|first) stop", crm cluster stop]

@@ -5,7 +5,9 @@ applies: {cluster.service: veritas-cluster-server, cluster.version: {at_least: "
 clauses:
   - id: infoscale-7.1-fencing.without-reservations
     kind: statement
-    says: In virtual machines without SCSI-3 persistent reservations, the cluster file system of InfoScale 7.1 needs fencing by coordination point servers or by majority.
+    says: >-
+      In virtual machines without SCSI-3 persistent reservations, the InfoScale 7.1 cluster file system needs fencing by coordination point
+      servers or by majority.
     section: About I/O fencing for SFCFSHA in virtual machines that do not support SCSI-3 PR
     words: requires you to configure non-SCSI-3 I/O fencing in such environments
     stance: required

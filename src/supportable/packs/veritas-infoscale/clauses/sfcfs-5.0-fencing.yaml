@@ -5,7 +5,7 @@ applies: {cluster.service: veritas-cluster-server, cluster.version: {at_least: "
 clauses:
   - id: sfcfs-5.0-fencing.optional
     kind: statement
-    says: The Veritas cluster file system 5.0 is supported without I/O fencing, at the risk of corrupt data; fencing is recommended.
+    says: The Veritas cluster file system 5.0 is supported without I/O fencing, at the risk of data corruption; fencing is recommended.
     section: I/O fencing
     words: is supported without I/O fencing enabled
     stance: allowed

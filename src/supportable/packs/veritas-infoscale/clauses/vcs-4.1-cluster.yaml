@@ -5,7 +5,7 @@ applies: {cluster.service: veritas-cluster-server, cluster.version: {at_least: "
 clauses:
   - id: vcs-4.1-cluster.nodes
     kind: requirement
-    says: A cluster of Veritas Cluster Server 4.1 has at most 32 nodes.
+    says: A Veritas Cluster Server 4.1 cluster has at most 32 nodes.
     section: What is a VCS Cluster?
     words: Clusters can have from 1 to 32 member systems
     applies: {count: {nodes: {above: 32}}}

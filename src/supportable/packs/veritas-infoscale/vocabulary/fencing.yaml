@@ -3,7 +3,8 @@ context: {cluster.service: veritas-cluster-server}
 
 topics:
   veritas-cluster-file-system:
-    name: the cluster file system of Veritas
+    name: the Veritas cluster file system
+    formerly: the cluster file system of Veritas
     phrases: ["(cfs!|sfcfs!|sfcfsha)", cluster file system]
     matches: [InfoScale 7.1 with CFS]
   no-veritas-fencing:

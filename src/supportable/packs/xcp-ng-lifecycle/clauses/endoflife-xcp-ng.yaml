@@ -12,7 +12,7 @@ clauses:
     caps: ended
     failed: "Support for XCP-ng {nodes.hypervisor_version} ended[ on {end}]."
     fix: Upgrade the hosts to a supported release.
-    why: After that date there are no updates.
+    why: No updates are released after that date.
     asked:
       - What are the XCP-ng EOL dates?
       - Is XCP-ng 8.2 LTS still supported?

@@ -3,7 +3,7 @@ document: endoflife-xcp-ng
 section: releases
 words: "[the last day of support in the table of releases]"
 unlisted: unknown
-unlisted_why: The source names no later release.
+unlisted_why: The source lists no later release.
 columns: [nodes.hypervisor_version]
 rows:
   - {id: "7.4", nodes.hypervisor_version: {below: "7.5"}, until: "2018-10-31"}

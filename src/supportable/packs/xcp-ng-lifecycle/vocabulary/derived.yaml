@@ -3,8 +3,10 @@
 derived:
   - when: {nodes.hypervisor_host: true, nodes.hypervisor: xcp-ng}
     then: {nodes.os.release: none}
-    why: hosts of XCP-ng have no other operating system
+    why: XCP-ng hosts have no other operating system
+    formerly: hosts of XCP-ng have no other operating system
 
   - when: {nodes.hypervisor_host: true, nodes.hypervisor: xenserver}
     then: {nodes.os.release: none}
-    why: hosts of XenServer have no other operating system
+    why: XenServer hosts have no other operating system
+    formerly: hosts of XenServer have no other operating system

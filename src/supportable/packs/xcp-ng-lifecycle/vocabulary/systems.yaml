@@ -10,4 +10,4 @@ implied:
   - when: {nodes.hypervisor_version: none}
     near: ["((does|will|would|did) vates [officially] (support|allow)|(supported by|(ok|okay|fine) (with|for|by)|according to) vates)"]
     uses: support-by-the-platform-maker
-    because: Vates is asked
+    because: the question is about Vates
