@@ -79,7 +79,7 @@ documents:
     revision: undated copy
     retrieved: "2026-11-23"
     confidence: excerpt
-    note: The copy is truncated after the first step for unlisted clusters. KB 810986 is later; it knows Exchange 2007 SP1.
+    note: The copy is truncated after the first step for unlisted clusters. KB 810986 is later; it mentions Exchange 2007 SP1.
   - id: KB943984
     title: The Microsoft support policy for Windows Server 2008 or 2008 R2 failover clusters
     procedure: What Microsoft support may ask of a Windows Server 2008 failover cluster
@@ -88,7 +88,7 @@ documents:
     published: "2007-11-09"
     retrieved: "2026-11-23"
     confidence: excerpt
-    note: Revision 1.5 names Windows Server 2008 only; the later copy, which is undated, adds 2008 R2. Both have lost lists.
+    note: Revision 1.5 names Windows Server 2008 only; the later copy, which is undated, adds 2008 R2. Lists are missing from both copies.
   - id: KB2775067
     title: The Microsoft support policy for Windows Server failover clusters
     procedure: What Microsoft support may ask of a Windows Server failover cluster
@@ -112,7 +112,7 @@ documents:
     published: "2015-01-16"
     retrieved: "2026-11-23"
     confidence: full
-    note: Archived by its vendor.
+    note: Archived by Microsoft.
   - id: KB281662
     title: How to use Windows Server cluster nodes as domain controllers
     address: https://learn.microsoft.com/troubleshoot/windows-server/high-availability/use-cluster-nodes-as-domain-controllers
@@ -273,7 +273,7 @@ documents:
     published: "2014-08-01"
     retrieved: "2026-11-23"
     confidence: excerpt
-    note: Quotes the vendor's help of Exchange 2010.
+    note: Quotes the Exchange 2010 help.
   - id: exchange-high-availability
     title: High availability and site resilience in Exchange Server
     address: https://learn.microsoft.com/exchange/high-availability/high-availability
@@ -337,7 +337,7 @@ documents:
     published: "2021-07-14"
     retrieved: "2026-12-18"
     confidence: part
-    note: The 2021 text says of Exchange 2019 and all earlier versions what that of 2025 says of Exchange Server.
+    note: The 2021 text says the same about Exchange 2019 and all earlier versions as the 2025 text says about Exchange Server.
   - id: exchange-azure-witness
     title: Using a Microsoft Azure VM as a DAG witness server
     address: https://github.com/MicrosoftDocs/OfficeDocs-Exchange/blob/52e8b70f9b7aa92a24a4cb16b70229c1b45d583a/Exchange/ExchangeServer/high-availability/manage-ha/azure-vms-as-dag-witness-servers.md
@@ -353,7 +353,7 @@ documents:
     published: "2021-07-14"
     retrieved: "2026-12-25"
     confidence: part
-    note: The page of Exchange 2013 says the same.
+    note: The Exchange 2013 page says the same.
   - id: exchange-2010-dag-questions
     title: Day to day questions about database availability groups in Exchange 2010 (blog)
     address: https://fazalmkhan.wordpress.com/2010/03/27/day-to-day-questions-about-database-availablity-group-in-exchange-2010/
@@ -361,7 +361,7 @@ documents:
     published: "2010-03-27"
     retrieved: "2026-12-25"
     confidence: secondary
-    note: Its opening has the sentences that the vendor's page "Database availability groups" still has; that page of Exchange 2010 was not found.
+    note: Its opening contains the sentences that Microsoft's page "Database availability groups" still has; the Exchange 2010 version of that page was not found.
   - id: exchange-2010-add-dag-server
     title: Add-DatabaseAvailabilityGroupServer
     address: https://github.com/MicrosoftDocs/office-docs-powershell/blob/93336da2bca96c31c0fc8acc52658a30ef8a6c94/exchange/exchange-ps/ExchangePowerShell/Add-DatabaseAvailabilityGroupServer.md

@@ -56,17 +56,17 @@ kept_in:
 
 # What was looked for and not found, and the facts that it would be about.
 looked_for:
-  - text: the page "Managing Database Availability Groups" of Exchange 2010, beyond its opening
+  - text: the page "Managing Database Availability Groups" for Exchange 2010, beyond its opening
     day: "2026-12-26"
     about: {workload.release: "2010", cluster.used_only_by_dag: false}
-  - text: the page "Planning for High Availability and Site Resilience" of Exchange 2010
+  - text: the page "Planning for High Availability and Site Resilience" for Exchange 2010
     day: "2026-12-25"
     about: {workload.release: "2010"}
     differs: nodes.os.release
-  - text: the page "Planning for High Availability and Site Resilience" of Exchange 2010
+  - text: the page "Planning for High Availability and Site Resilience" for Exchange 2010
     day: "2026-12-25"
     about: {workload.release: "2010", cluster.round_trip_ms: {above: 5}}
-  - text: the page "Planning for High Availability and Site Resilience" of Exchange 2010
+  - text: the page "Planning for High Availability and Site Resilience" for Exchange 2010
     day: "2026-12-25"
     about: {workload.release: "2010", cluster.geographically_dispersed: true}
   - text: the Exchange 2010 page on editions and their database limits
@@ -113,16 +113,16 @@ looked_for:
   - text: the full text of the cluster guides for Exchange 2007 and earlier (only their beginnings were found)
     day: "2026-12-25"
     about: {workload.release: ["5.5", "2000", "2003", "2007"], cluster.workgroup: true}
-  - text: the page "Managing Database Availability Groups" of Exchange 2010
+  - text: the page "Managing Database Availability Groups" for Exchange 2010
     day: "2026-12-25"
     about: {workload.release: "2010", cluster.witness.on_dfs: true}
-  - text: the page "Managing Database Availability Groups" of Exchange 2010
+  - text: the page "Managing Database Availability Groups" for Exchange 2010
     day: "2026-12-25"
     about: {workload.release: "2010", cluster.witness.in_domain: false}
-  - text: the page "Managing Database Availability Groups" of Exchange 2010
+  - text: the page "Managing Database Availability Groups" for Exchange 2010
     day: "2026-12-25"
     about: {workload.release: "2010", cluster.witness.same_forest: false}
-  - text: the page "Managing Database Availability Groups" of Exchange 2010
+  - text: the page "Managing Database Availability Groups" for Exchange 2010
     day: "2026-12-25"
     about: {workload.release: "2010", cluster.witness.os.release: {present: true}}
   - text: a statement on this in "Plan for high availability and site resilience", which requires member servers of one domain and no cluster storage

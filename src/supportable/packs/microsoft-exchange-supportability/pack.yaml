@@ -30,7 +30,7 @@ documents:
     published: "2025-11-12"
     retrieved: "2026-12-26"
     confidence: full
-    note: Read in a text copy of the PDF of the whole documentation; the row of .NET Framework for Subscription Edition on Windows Server 2019 is not in it.
+    note: Read in a text copy of the PDF of the whole documentation; the .NET Framework row for Subscription Edition on Windows Server 2019 is not in it.
   - id: exchange-supportability-matrix-2022
     title: Exchange Server supportability matrix, the revision up to Exchange 2019 CU12 and 2016 CU23
     address: https://learn.microsoft.com/exchange/plan-and-deploy/supportability-matrix
@@ -45,7 +45,7 @@ documents:
     revision: commit 00e3e644
     retrieved: "2026-11-25"
     confidence: code
-    note: What the vendor's own tool checks, not policy prose.
+    note: Describes what Microsoft's own tool checks; it is not a policy document.
   - id: exchange-roadmap-2024
     title: Exchange Server roadmap update (team blog)
     address: https://techcommunity.microsoft.com/t5/exchange-team-blog/exchange-server-roadmap-update/ba-p/4132742
@@ -60,7 +60,7 @@ documents:
     published: "2021-07-14"
     retrieved: "2026-11-23"
     confidence: part
-    note: Its table of .NET Framework disagrees with the supportability matrix for CU15, CU19 and CU20 and looks shifted.
+    note: Its .NET Framework table disagrees with the supportability matrix for CU15, CU19 and CU20 and appears to be shifted.
   - id: exchange-system-requirements
     title: Exchange Server system requirements
     address: https://learn.microsoft.com/exchange/plan-and-deploy/system-requirements
@@ -71,7 +71,7 @@ documents:
   - id: exchange-credential-guard
     title: Credential Guard check (Exchange Health Checker)
     address: https://github.com/microsoft/CSS-Exchange/blob/main/docs/Diagnostics/HealthChecker/CredentialGuardCheck.md
-    revision: undated; its note on Windows Server 2025 makes it not older than November 2024
+    revision: undated; its note on Windows Server 2025 dates it to no earlier than November 2024
     not_before: "2024-11"
     retrieved: "2026-11-25"
     confidence: part
@@ -82,7 +82,7 @@ documents:
     published: "2021-07-14"
     retrieved: "2026-12-26"
     confidence: full
-    note: The 2025-04-30 text is marked as applying to Subscription Edition, too, and continues naming 2016 and 2019.
+    note: The 2025-04-30 text is marked as applying to Subscription Edition, too, and still names 2016 and 2019.
   - id: exchange-storage-configuration
     title: Exchange Server storage configuration options
     address: https://learn.microsoft.com/exchange/plan-and-deploy/deployment-ref/storage-configuration
@@ -132,7 +132,7 @@ documents:
     not_before: "2009-11"
     retrieved: "2026-11-25"
     confidence: secondary
-    note: The rule itself was not read; the report calls it a change that the role is now supported on virtual servers.
+    note: The rule itself was not read; the report describes it as a change that the role is now supported on virtual servers.
   - id: exchange-2010-sp1-virtualization
     title: Demystifying Exchange 2010 SP1 Virtualization (team blog)
     address: https://techcommunity.microsoft.com/t5/exchange-team-blog/demystifying-exchange-2010-sp1-virtualization/ba-p/603007
@@ -156,7 +156,7 @@ documents:
     effective: {from: "2025-07-04"}
     retrieved: "2026-12-18"
     confidence: part
-    note: Read in the translation by the vendor's support team in Japan, which abridges. The first edition still counted 2019 CU13 as supported.
+    note: Read in the translation by Microsoft's support team in Japan, which is abridged. The first edition still counted 2019 CU13 as supported.
   - id: exchange-upgrading-to-subscription-edition
     title: Upgrading to Exchange Server Subscription Edition (SE)
     address: https://learn.microsoft.com/exchange/plan-and-deploy/deploy-new-installations/upgrade-to-exchange-server-se
@@ -171,7 +171,7 @@ documents:
     published: "2025-02-13"
     retrieved: "2026-12-25"
     confidence: part
-    note: Read in the translation by the vendor's support team in Japan, which abridges. The dates on which updates were released are those of the vendor's page of build numbers; those after June 2021, and the end of 2016 CU22, of its Health Checker.
+    note: Read in the translation by Microsoft's support team in Japan, which is abridged. The release dates of updates come from Microsoft's page of build numbers; those after June 2021, and the end of support for 2016 CU22, come from its Health Checker.
   - id: exchange-install-mailbox-role
     title: Install Exchange Mailbox servers using the Setup wizard
     address: https://github.com/MicrosoftDocs/OfficeDocs-Exchange/blob/52e8b70f9b7aa92a24a4cb16b70229c1b45d583a/Exchange/ExchangeServer/plan-and-deploy/deploy-new-installations/install-mailbox-role.md
@@ -179,7 +179,7 @@ documents:
     published: "2021-07-14"
     retrieved: "2026-12-25"
     confidence: part
-    note: The page of Exchange 2013 says the same about renaming.
+    note: The Exchange 2013 page says the same about renaming.
   - id: exchange-network-ports
     title: Network ports for clients and mail flow in Exchange
     address: https://github.com/MicrosoftDocs/OfficeDocs-Exchange/blob/52e8b70f9b7aa92a24a4cb16b70229c1b45d583a/Exchange/ExchangeServer/plan-and-deploy/deployment-ref/network-ports.md
@@ -187,7 +187,7 @@ documents:
     published: "2021-07-14"
     retrieved: "2026-12-25"
     confidence: part
-    note: The page of Exchange 2013 says the same.
+    note: The Exchange 2013 page says the same.
   - id: exchange-install-updates
     title: Upgrade Exchange to the latest Cumulative Update
     address: https://github.com/MicrosoftDocs/OfficeDocs-Exchange/blob/52e8b70f9b7aa92a24a4cb16b70229c1b45d583a/Exchange/ExchangeServer/plan-and-deploy/install-cumulative-updates.md
@@ -195,7 +195,7 @@ documents:
     published: "2021-07-14"
     retrieved: "2026-12-25"
     confidence: part
-    note: The page of Exchange 2013 says the same.
+    note: The Exchange 2013 page says the same.
   - id: exchange-planning
     title: Planning and deployment for Exchange Server
     address: https://github.com/MicrosoftDocs/OfficeDocs-Exchange/blob/52e8b70f9b7aa92a24a4cb16b70229c1b45d583a/Exchange/ExchangeServer/plan-and-deploy/plan-and-deploy.md
@@ -218,7 +218,7 @@ documents:
     published: "2023-10-23"
     retrieved: "2026-12-25"
     confidence: part
-    note: Read at commit ef12467c0941 of microsoft/CSS-Exchange. The page has moved into the documentation of Exchange, where it says the same.
+    note: Read at commit ef12467c0941 of microsoft/CSS-Exchange. The page has moved into the Exchange documentation, where it says the same.
   - id: exchange-install-edge-role
     title: Install Exchange Edge Transport servers using the Setup wizard
     address: https://github.com/MicrosoftDocs/OfficeDocs-Exchange/blob/52e8b70f9b7aa92a24a4cb16b70229c1b45d583a/Exchange/ExchangeServer/plan-and-deploy/deploy-new-installations/install-edge-transport-role.md
@@ -233,7 +233,7 @@ documents:
     published: "2021-07-14"
     retrieved: "2026-12-25"
     confidence: part
-    note: The pages of later releases have no such sentence.
+    note: The pages for later releases have no such sentence.
   - id: exchange-backups
     title: Backup, restore, and disaster recovery
     address: https://github.com/MicrosoftDocs/OfficeDocs-Exchange/blob/52e8b70f9b7aa92a24a4cb16b70229c1b45d583a/Exchange/ExchangeServer/high-availability/disaster-recovery/disaster-recovery.md

@@ -28,8 +28,8 @@ documents:
     retrieved: "2026-12-26"
     confidence: full
     note: >-
-      The 2019 revision asks the same, except that no node may be a domain controller and that the nodes share its time zone; both came with
-      the 2025 revision.
+      The 2019 revision has the same requirements, except that no node may be a domain controller and that the nodes share its time zone;
+      both were added in the 2025 revision.
   - id: failover-cluster-support-policy
     title: The Microsoft support policy for Windows Server failover clusters (KB 2775067)
     procedure: What Microsoft support may ask of a Windows Server failover cluster
@@ -38,7 +38,7 @@ documents:
     published: "2023-12-26"
     retrieved: "2026-12-18"
     confidence: full
-    note: The 2023 revision names Windows Server 2012 and 2012 R2, that of 2025 names 2016, 2019 and 2022, and neither names 2025.
+    note: The 2023 revision names Windows Server 2012 and 2012 R2, the 2025 revision names 2016, 2019 and 2022, and neither names 2025.
   - id: cluster-rolling-upgrade
     title: Upgrade the OS of a Windows Server failover cluster by performing a cluster OS rolling upgrade
     address: https://learn.microsoft.com/windows-server/failover-clustering/cluster-operating-system-rolling-upgrade
@@ -61,7 +61,7 @@ documents:
     retrieved: "2026-12-18"
     confidence: full
     note: >-
-      Since 2018-04-13 the clustering team has said the same of shares on DFS ("Failover Cluster File Share Witness and DFS"), and has
+      Since 2018-04-13 the clustering team has said the same about shares on DFS ("Failover Cluster File Share Witness and DFS"), and has
       announced witnesses outside the domain for Windows Server 2019.
   - id: cluster-quorum
     title: Understand cluster and pool quorum on Azure Local and Windows Server clusters
@@ -152,7 +152,7 @@ documents:
     effective: {from: "2020-12-10"}
     retrieved: "2026-12-26"
     confidence: part
-    note: The earlier revision allows 16 machines and no SAN; the later text is about disaggregated deployments, and allows them 64.
+    note: The earlier revision allows 16 machines and no SAN; the later text is about disaggregated deployments, and allows 64 machines for them.
   - id: azure-virtual-machines
     title: Microsoft server software support for Microsoft Azure Virtual Machines (KB 2721672)
     address: https://learn.microsoft.com/troubleshoot/azure/virtual-machines/windows/server-software-support
@@ -195,7 +195,7 @@ documents:
     published: "2025-06-16"
     retrieved: "2026-12-26"
     confidence: part
-    note: With "What is a failover cluster quorum witness" it has taken the place of "Configure and manage quorum" and "Deploy a Cloud Witness" (2021-10-20). The first said "must" of a share on a separate site; it says "should".
+    note: Together with "What is a failover cluster quorum witness" it replaces "Configure and manage quorum" and "Deploy a Cloud Witness" (2021-10-20). The first said "must" about a share on a separate site; this page says "should".
   - id: new-in-failover-clustering
     title: What's new in Failover Clustering
     address: https://learn.microsoft.com/windows-server/failover-clustering/whats-new-in-failover-clustering
@@ -379,7 +379,7 @@ documents:
     revision: "undated copy"
     retrieved: "2026-12-25"
     confidence: part
-    note: Read in the source of the page; the address is made from its asset id.
+    note: Read in the source of the page; the address is derived from its asset id.
   - id: azure-local-comparison
     title: Compare Azure Local to Windows Server
     address: https://learn.microsoft.com/azure/azure-local/concepts/compare-windows-server
@@ -411,7 +411,7 @@ documents:
     effective: {from: "2020-12-10"}
     retrieved: "2026-12-25"
     confidence: part
-    note: Microsoft's reference architecture, seen in an excerpt, also has four switchless machines; so four are left open.
+    note: Microsoft's reference architecture, seen in an excerpt, also has four switchless machines; so the rule is undecided for four.
   - id: azure-local-faq
     title: Azure Local FAQ
     address: https://learn.microsoft.com/azure/azure-local/faq
@@ -514,7 +514,7 @@ documents:
     published: "2023-12-26"
     retrieved: "2026-12-25"
     confidence: excerpt
-    note: Its rule refers to any Windows server; the newest release in its head is Windows Server 2012 R2.
+    note: Its rule refers to any Windows server; the newest release in its header is Windows Server 2012 R2.
   - id: ipv6
     title: Guidance for configuring IPv6 in Windows for advanced users (KB 929852)
     address: https://learn.microsoft.com/troubleshoot/windows-server/networking/configure-ipv6-in-windows
@@ -589,7 +589,7 @@ documents:
     revision: "undated copies, for Windows Server 2008 and for 2008 R2"
     retrieved: "2026-12-25"
     confidence: excerpt
-    note: That for 2008 R2 has no test of versions, and ends before the test of architectures.
+    note: The page for 2008 R2 has no version test, and ends before the architecture test.
   - id: clustering-overview-of-2008
     title: Overview of Failover Clusters (Windows Server 2008)
     address: https://technet.microsoft.com/library/cc730692(v=ws.10).aspx
@@ -609,7 +609,7 @@ documents:
     published: "2010-08-02"
     retrieved: "2026-12-25"
     confidence: excerpt
-    note: It refers to hosts with Windows Server 2008 and 2008 R2; the list of guests of current hosts begins with 2008.
+    note: It refers to hosts with Windows Server 2008 and 2008 R2; the guest list for current hosts begins with 2008.
   - id: azure-local-validation
     title: Validate an Azure Stack HCI cluster
     address: https://learn.microsoft.com/azure/azure-local/deploy/validate

@@ -300,16 +300,16 @@ looked_for:
   - text: Microsoft documentation on Azure Local without a writable domain controller; "Prepare Active Directory for Azure Local" does not mention it
     day: "2026-12-25"
     about: {nodes.os.release: azure-local, cluster.writable_domain_controller: false}
-  - text: Microsoft documentation on the server of a witness share for Azure Local; "Configure a file share witness for Failover Clustering" names Windows Server only
+  - text: Microsoft documentation on the server that hosts a witness share for Azure Local; "Configure a file share witness for Failover Clustering" names Windows Server only
     day: "2026-12-25"
     about: {nodes.os.release: azure-local, cluster.witness.is_member: true}
-  - text: Microsoft documentation on the server of a witness share for Azure Local; "Configure a file share witness for Failover Clustering" names Windows Server only
+  - text: Microsoft documentation on the server that hosts a witness share for Azure Local; "Configure a file share witness for Failover Clustering" names Windows Server only
     day: "2026-12-25"
     about: {nodes.os.release: azure-local, cluster.witness.in_domain: false}
-  - text: Microsoft documentation on the server of a witness share for Azure Local; "Configure a file share witness for Failover Clustering" names Windows Server only
+  - text: Microsoft documentation on the server that hosts a witness share for Azure Local; "Configure a file share witness for Failover Clustering" names Windows Server only
     day: "2026-12-25"
     about: {nodes.os.release: azure-local, cluster.witness.same_forest: false}
-  - text: Microsoft documentation on the server of a witness share for Azure Local; "Configure a file share witness for Failover Clustering" names Windows Server only
+  - text: Microsoft documentation on the server that hosts a witness share for Azure Local; "Configure a file share witness for Failover Clustering" names Windows Server only
     day: "2026-12-25"
     about: {nodes.os.release: azure-local, cluster.witness.os.release: {present: true}}
   - text: Microsoft documentation on dynamic disks in Azure Local; "System requirements for Azure Local" does not mention them

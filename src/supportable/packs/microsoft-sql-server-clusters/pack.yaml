@@ -16,11 +16,11 @@ tiers:
   - id: commercially-reasonable
     label: commercially reasonable support, as for a stand-alone SQL Server
     level: limited
-    why: KB 327518 uses these words for clusters of other providers, whose provider is the primary contact.
+    why: KB 327518 uses these words for third-party clusters, whose provider is the primary contact.
   - id: limited-or-none
     label: limited or no technical support
     level: limited
-    why: KB 956893 and KB 4047326 use these words. The better of the two is used, because both documents go on to say how such issues are investigated.
+    why: KB 956893 and KB 4047326 use these words. The higher of the two is used, because both documents go on to say how such issues are investigated.
   - id: not-supported
     label: not supported
     level: unsupported
@@ -33,7 +33,7 @@ documents:
     revision: "2026-08-05"
     published: "2022-05-30"
     confidence: full
-    note: Also read in the 2022-05-30 revision, whose cells say the same about all releases that it has; Windows Server 2025 and SQL Server 2025 came later.
+    note: Also read in the 2022-05-30 revision, whose cells say the same about all releases that it lists; Windows Server 2025 and SQL Server 2025 came later.
     retrieved: "2026-12-18"
   - id: KB327518
     title: The Microsoft support policy for clustered configurations of SQL Server with Windows Server
@@ -42,7 +42,7 @@ documents:
     revision: "2023-04-27"
     published: "2023-04-27"
     confidence: full
-    note: Like the other documents of this pack read in the vendor's own repository; also in the 2020-11-09 revision, which says the same except for the wording on other providers.
+    note: Read in Microsoft's own repository, like the other documents in this pack; also read in the 2020-11-09 revision, which says the same except for the wording on other providers.
     retrieved: "2026-11-25"
   - id: KB281662-for-sql-server
     title: How to use Windows Server cluster nodes as domain controllers
@@ -82,7 +82,7 @@ documents:
     revision: "2025-08-21"
     published: "2020-07-22"
     confidence: full
-    note: Read in a public copy of the vendor's repository (Lall-091/sql-docs, commit 1427888fcc77). What the 2020-07-22 revision lacks has its own date.
+    note: Read in a public copy of the vendor's repository (Lall-091/sql-docs, commit 1427888fcc77). Rules that are not in the 2020-07-22 revision have their own effective date.
     retrieved: "2026-12-18"
   - id: domain-independent-availability-groups
     title: Create a domain-independent availability group
@@ -105,7 +105,7 @@ documents:
     revision: "2025-11-19"
     published: "2019-05-29"
     confidence: full
-    note: The pages of SQL Server 2016 to 2022 say the same about what is encoded; that of 2016 was read in its revision of 2019-05-29, that of 2022 in the one of 2025-11-27.
+    note: The pages for SQL Server 2016 to 2022 say the same about the encoded rules; the 2016 page was read in its 2019-05-29 revision, and the 2022 page in its 2025-11-27 revision.
     retrieved: "2026-12-18"
   - id: sql-server-2022-editions
     title: Editions and supported features of SQL Server 2022
@@ -114,9 +114,9 @@ documents:
     published: "2022-10-13"
     confidence: full
     note: >-
-      Read in a public copy of the vendor's repository (Lall-091/sql-docs, commit 3b188389eee8). The 2022-10-13 revision allowed an instance
-      as many nodes as Windows has, and Standard and Web edition a contained group of one database; both are gone. SQL Server 2025 has no
-      Web edition, so its own page is silent about it.
+      Read in a public copy of the vendor's repository (Lall-091/sql-docs, commit 3b188389eee8). The 2022-10-13 revision allowed as many
+      nodes per instance as Windows supports, and a contained availability group with one database on Standard and Web editions; both were
+      removed. SQL Server 2025 has no Web edition, so its own page is silent about it.
     retrieved: "2026-12-25"
   - id: KB956893
     title: Support policy for Microsoft SQL Server products that are running in a hardware virtualization environment
@@ -125,7 +125,7 @@ documents:
     revision: "2023-07-24"
     published: "2020-11-09"
     confidence: full
-    note: Also read in the 2020-11-09 revision, which says the same except for releases before 2008. A text of the same policy on Linux is KB 4047326.
+    note: Also read in the 2020-11-09 revision, which says the same except for releases before 2008. KB 4047326 states the same policy for Linux.
     retrieved: "2026-12-18"
   - id: KB4047326
     title: Technical support policy for Microsoft SQL Server
@@ -134,7 +134,7 @@ documents:
     revision: "2023-06-30"
     published: "2021-12-09"
     confidence: full
-    note: Also read in the 2021-12-09 revision, which says the same about what is encoded.
+    note: Also read in the 2021-12-09 revision, which says the same about the encoded rules.
     retrieved: "2026-12-18"
   - id: sql-linux-pacemaker-basics
     title: Pacemaker for availability groups and failover cluster instances on Linux
@@ -142,7 +142,7 @@ documents:
     revision: "2026-09-14"
     published: "2022-12-29"
     confidence: full
-    note: A text of 2022-12-29 says the same about nodes, fencing, hosts and distributions; the note on SLES is new.
+    note: The 2022-12-29 revision says the same about nodes, fencing, hosts and distributions; the note on SLES is new.
     retrieved: "2026-11-25"
   - id: sql-linux-failover-cluster-instances
     title: Failover cluster instances on Linux
@@ -165,9 +165,9 @@ documents:
     published: "2026-05-07"
     confidence: part
     note: >-
-      Its tables of platforms are in files of their own. That of 2025 was read in the 2026-01-27 revision; for 2017, 2019 and 2022 the
-      tables of "Release information for SQL Server on Linux" (2026-09-15) were taken, which agree with the included files of 2022 and 2023
-      and with those of 2026-10-08 on updates.
+      Its platform tables are in separate files. The table for 2025 was read in the 2026-01-27 revision; for 2017, 2019 and 2022 the tables
+      in "Release information for SQL Server on Linux" (2026-09-15) were used, which agree with the included files from 2022 and 2023 and,
+      on updates, with those from 2026-10-08.
     retrieved: "2026-11-25"
   - id: sql-linux-serviceguard
     title: Set up a three node Always On availability group with HPE Serviceguard for Linux
@@ -184,7 +184,7 @@ documents:
     published: "2025-03-28"
     retrieved: "2026-12-24"
     confidence: full
-    note: The pages of SQL Server 2016 to 2022 say the same about domain controllers and of tempdb; that of 2022 in its revision of 2025-03-28.
+    note: The pages for SQL Server 2016 to 2022 say the same about domain controllers and tempdb; the 2022 page was read in its 2025-03-28 revision.
   - id: basic-availability-groups
     title: Basic Availability Groups
     address: https://github.com/MicrosoftDocs/sql-docs/blob/0012fba8a0bfa66945bf77c1329dde07e9e582e3/docs/database-engine/availability-groups/windows/basic-availability-groups-always-on-availability-groups.md
@@ -192,7 +192,7 @@ documents:
     published: "2018-02-01"
     retrieved: "2026-12-24"
     confidence: full
-    note: It names SQL Server 2016 and 2017; the page on the editions of 2025 still points to it.
+    note: It names SQL Server 2016 and 2017; the page on the 2025 editions still points to it.
   - id: availability-groups-interoperability
     title: "Always On availability groups: interoperability"
     address: https://github.com/MicrosoftDocs/sql-docs/blob/02d7f50dea000c65eb707d4dacd21836e2e61fc8/docs/database-engine/availability-groups/windows/always-on-availability-groups-interoperability-sql-server.md
@@ -284,7 +284,7 @@ documents:
     published: "2026-07-20"
     retrieved: "2026-12-25"
     confidence: part
-    note: The pages of later releases ask for no less.
+    note: The pages for later releases have requirements that are at least as high.
   - id: sql-server-2014-requirements
     title: "SQL Server 2014: Hardware and Software Requirements"
     address: https://github.com/MicrosoftDocs/sql-docs/blob/0aa9f2ded97692e170f91d0ff7766ca0d9492236/docs/2014/sql-server/install/hardware-and-software-requirements-for-installing-sql-server.md
@@ -320,7 +320,7 @@ documents:
     published: "2022-12-01"
     retrieved: "2026-12-25"
     confidence: part
-    note: The tables after that on high availability were read in a later public copy (Lall-091/sql-docs, commit 3b188389eee8).
+    note: The tables after the one on high availability were read in a later public copy (Lall-091/sql-docs, commit 3b188389eee8).
   - id: sql-server-2016-upgrades
     title: Supported version and edition upgrades (SQL Server 2016)
     address: https://github.com/MicrosoftDocs/sql-docs/blob/0c2e7449b4b410b8432bc450f01962d88d73568e/docs/database-engine/install-windows/supported-version-and-edition-upgrades.md
@@ -421,7 +421,7 @@ documents:
     published: "2019-12-13"
     retrieved: "2026-12-25"
     confidence: full
-    note: What is said of clusters is from "Rename a SQL Server Failover Cluster Instance" of 2017-03-14.
+    note: The rules on clusters are from "Rename a SQL Server Failover Cluster Instance" of 2017-03-14.
   - id: sql-server-tls
     title: TLS 1.3 support
     address: https://github.com/MicrosoftDocs/sql-docs/blob/3a31e68b2f58ab9db384632010efd91baa2a9d39/docs/relational-databases/security/networking/tls-1-3.md
@@ -485,7 +485,7 @@ documents:
     published: "2026-08-11"
     retrieved: "2026-12-25"
     confidence: part
-    note: The tutorial for virtual machines in Azure divides the work in the same way.
+    note: The tutorial for virtual machines in Azure divides the responsibilities in the same way.
   - id: sql-server-attaching
     title: Database Detach and Attach (SQL Server)
     address: https://github.com/MicrosoftDocs/sql-docs/blob/0d90917d7fb598acdd9e4e9c510ce909f48a2afe/docs/relational-databases/databases/database-detach-and-attach-sql-server.md
@@ -500,7 +500,7 @@ documents:
     published: "2026-01-29"
     retrieved: "2026-12-25"
     confidence: full
-    note: Before this article each release had its own history; the last date that is encoded is in that of SQL Server 2025 of 2026-01-29.
+    note: Before this article each release had its own history; the last encoded date comes from the SQL Server 2025 history of 2026-01-29.
   - id: sql-linux-basics
     title: SQL Server availability basics for Linux deployments
     address: https://github.com/MicrosoftDocs/sql-docs/blob/2a2cbfde667ab30fbcfe5e1bc23d9322afe74722/docs/linux/business-continuity/high-availability-basics.md

@@ -77,13 +77,13 @@ looked_for:
   - text: Microsoft documentation on who supports a failover cluster instance under DxEnterprise or Serviceguard (its tutorials are about availability groups)
     day: "2026-12-25"
     about: {workload.topology: failover-cluster-instance, cluster.service: [dxenterprise, serviceguard]}
-  - text: Windows Server Essentials in the table of systems of "Before Installing Failover Clustering"
+  - text: Windows Server Essentials in the operating system table in "Before Installing Failover Clustering"
     day: "2026-12-25"
     about: {workload.topology: [failover-cluster-instance, availability-group], nodes.os.edition: essentials}
   - text: this cloud in "Technical support policy for Microsoft SQL Server", which names Azure, Amazon EC2 and Google Cloud
     day: "2026-12-25"
     about: {workload.product: sql-server, nodes.cloud: [openstack, alibaba-cloud, ibm-cloud, ibm-power-virtual-server, oracle-cloud, other]}
-  - text: '"Hardware and Software Requirements for Installing SQL Server 2012", and the same page of earlier releases'
+  - text: '"Hardware and Software Requirements for Installing SQL Server 2012", and the same page for earlier releases'
     day: "2026-12-25"
     about: {workload.release: [sql-server-2005, sql-server-2008, sql-server-2008-r2, sql-server-2012], nodes.os.release: {below: windows-server-2012}}
   - text: SQL Server 2005 in "Version requirements for SQL Server in Windows operating system", whose table begins with 2008
@@ -119,7 +119,7 @@ looked_for:
   - text: a witness in "Pacemaker for availability groups and failover cluster instances on Linux", which says that Pacemaker has none
     day: "2026-12-25"
     about: {cluster.service: pacemaker, cluster.witness.kind: [disk, file-share, cloud]}
-  - text: '"Features Supported by the Editions of SQL Server 2012", and the same page of earlier releases'
+  - text: '"Features Supported by the Editions of SQL Server 2012", and the same page for earlier releases'
     day: "2026-12-25"
     about: {workload.release: [sql-server-2005, sql-server-2008, sql-server-2008-r2, sql-server-2012], workload.edition: [standard, web, express]}
   - text: a revision of "The Microsoft support policy for clustered configurations of SQL Server" that covers Windows Server 2008 or 2008 R2

@@ -24,7 +24,7 @@ tiers:
   - id: will-investigate
     label: will investigate potential issues
     level: limited
-    why: KB 897615 promises an investigation to customers with Premier support, and support only where the hypervisor is shown not to matter.
+    why: KB 897615 promises an investigation to customers with Premier support, and support only where the hypervisor is shown to be unrelated.
   - id: commercially-reasonable-efforts
     label: commercially reasonable efforts
     level: limited
@@ -49,7 +49,7 @@ documents:
     revision: undated copy
     retrieved: "2026-11-23"
     confidence: excerpt
-    note: "Only the beginning was read: which kinds of components it covers, not the rule for each."
+    note: "Only the beginning was read, which says which kinds of components it covers, not the rule for each."
   - id: KB841696
     title: Overview of the Microsoft third-party storage software solutions support policy
     procedure: What Microsoft support does when third-party storage software is installed

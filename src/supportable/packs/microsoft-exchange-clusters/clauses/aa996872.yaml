@@ -35,7 +35,7 @@ clauses:
 
   - id: aa996872.active-active-within-limits
     kind: requirement
-    says: An active/active Exchange cluster is supported only within the scaling limits of this document.
+    says: An active/active Exchange cluster is supported only within the scaling limits in this document.
     section: opening
     words: only supports Active/Active Exchange clusters that adhere to the following scaling limits
     applies: {workload.cluster_mode: active-active}
@@ -43,7 +43,7 @@ clauses:
     caps: not-supported
     failed: The active/active cluster carries more load than Microsoft supports.
     fix: Make it active/passive, or move mailboxes to other servers until each node is within the limits.
-    why: The sentence supports only clusters within the limits. The limits themselves are missing from the copies that were read, so the comparison is left to whoever reports the fact.
+    why: The sentence supports only clusters within the limits. The limits themselves are missing from the copies that were read, so the comparison is left to the user.
     asked:
       - Exchange active/active scalability limits per node
       - Is there a cap on concurrent users per node in active/active?

@@ -5,7 +5,7 @@ applies: {workload.product: exchange-server, workload.release: "2003", cluster.s
 clauses:
   - id: aa998107.no-failback
     kind: recommendation
-    says: Groups should not fail back automatically.
+    says: Cluster groups should not fail back automatically.
     section: recommended settings
     words: "[paraphrase: Prevent Failback is the recommended setting]"
     requires: {cluster.failback: false}
@@ -28,7 +28,7 @@ clauses:
 
   - id: aa998107.four-nodes-one-passive
     kind: statement
-    says: The recommended shape is four nodes, three active and one passive, with the Enterprise Editions of Windows Server 2003 and Exchange 2003.
+    says: The recommended configuration is four nodes, three active and one passive, with the Enterprise Editions of Windows Server 2003 and Exchange 2003.
     section: opening
     words: "[paraphrase: four nodes, three active and one passive, are recommended]"
     stance: advice

@@ -5,7 +5,7 @@ applies: {workload.product: exchange-server, workload.release: "2007", workload.
 clauses:
   - id: bb124521.no-special-hardware
     kind: statement
-    says: Cluster continuous replication requires no special hardware and no shared storage; KB 810986 makes no such exception for the hardware of the cluster.
+    says: Cluster continuous replication requires no special hardware and no shared storage; KB 810986 makes no such exception for the cluster hardware.
     section: opening
     words: Has no special hardware requirements
     asked:

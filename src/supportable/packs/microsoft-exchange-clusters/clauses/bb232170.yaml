@@ -5,7 +5,7 @@ applies: {workload.product: exchange-server, workload.release: "2007"}
 clauses:
   - id: bb232170.enterprise-edition
     kind: requirement
-    says: In production only the Enterprise Edition is supported in a Windows failover cluster; single copy clusters and cluster continuous replication both need it.
+    says: In production, only the Enterprise Edition is supported in a Windows failover cluster; single copy clusters and cluster continuous replication both need it.
     section: opening
     words: only Enterprise Edition is supported in a Microsoft Windows failover cluster
     applies: {cluster.service: mscs}
@@ -13,7 +13,7 @@ clauses:
     caps: not-supported
     failed: "{workload.release} is not the Enterprise Edition, which a cluster needs."
     fix: Enter an Enterprise Edition product key on every node.
-    why: The document says of the Standard Edition that it is not supported in a failover cluster in production.
+    why: The document says that the Standard Edition is not supported in a production failover cluster.
     asked:
       - Exchange 2007 edition for clustering
       - Can I use Exchange 2007 Standard for CCR?
@@ -33,7 +33,7 @@ clauses:
 
   - id: bb232170.databases-per-server
     kind: requirement
-    says: A server with the Enterprise Edition has at most 50 databases, one with the Standard Edition at most 5.
+    says: A server with the Enterprise Edition has at most 50 databases, and one with the Standard Edition at most 5.
     section: opening
     words: Only Enterprise Edition can scale to 50 databases per server
     level_words: "[a maximum of databases for each edition]"
@@ -46,7 +46,7 @@ clauses:
     caps: not-supported
     failed: "A server has more databases than its edition of Exchange supports[: {nodes}]."
     fix: Use at most 5 databases per server with the Standard Edition and 50 with the Enterprise Edition.
-    why: It is a maximum of the product.
+    why: This is a product limit.
     asked:
       - Exchange 2007 maximum databases per edition
       - Can Exchange 2007 Standard have more than five mailbox stores?

@@ -13,7 +13,7 @@ clauses:
     applies: {some: {nodes: {nodes.os.release: {at_least: windows-server-2008}}}}
     requires: {count: {nodes: {at_most: 8}}}
     caps: not-supported
-    why: It is a maximum of the product.
+    why: This is a product limit.
     failed: The Exchange 2007 cluster has more than eight nodes.
     fix: Split the nodes between two clusters.
     asked:
@@ -37,13 +37,13 @@ clauses:
 
   - id: bb676571.two-nodes-of-ccr
     kind: requirement
-    says: Cluster continuous replication has two nodes, and at most a third that only votes.
+    says: A cluster continuous replication (CCR) cluster has two nodes, and at most a third that is only a voter.
     section: Failover cluster features supported by Exchange 2007 SP1
     words: CCR is a 2-node cluster
     applies: {workload.topology: cluster-continuous-replication}
     requires: {count: {nodes: {at_most: 3}}}
     caps: requirement-not-met
-    why: The table gives no support level. It supports a majority of nodes, which takes a third one; no field says which nodes run Exchange.
+    why: The table gives no support level. It supports node majority, which requires a third node; no field says which nodes run Exchange.
     failed: Cluster continuous replication supports two nodes, and this cluster has more.
     fix: Create a cluster for each pair of nodes.
     asked:

@@ -6,7 +6,7 @@ applies: {workload.product: exchange-server, workload.release: "2007", workload.
 clauses:
   - id: bb676571.no-disk-only-quorum
     kind: recommendation
-    says: On Windows Server 2008 a quorum on the shared disk alone is supported but not recommended.
+    says: On Windows Server 2008, a disk-only quorum is supported but not recommended.
     section: Failover cluster features supported by Exchange 2007 SP1
     words: Supported, but not recommended on Windows
     applies: {some: {nodes: {nodes.os.release: windows-server-2008}}}
@@ -47,7 +47,7 @@ clauses:
 
   - id: bb676571.sites-on-windows-2008
     kind: statement
-    says: With SP1 and Windows Server 2008 the nodes may be in the subnets of different sites.
+    says: With SP1 and Windows Server 2008 the nodes may be in subnets at different sites.
     section: opening
     words: Multiple subnet failover clusters
     applies: {cluster.geographically_dispersed: true, some: {nodes: {nodes.os.release: windows-server-2008}}}
@@ -60,7 +60,7 @@ clauses:
 
   - id: bb676571.witnesses-on-windows-2008
     kind: statement
-    says: On Windows Server 2008 both witnesses are supported; a disk is recommended for a single copy cluster, a file share for CCR.
+    says: On Windows Server 2008, both witness types are supported; a disk is recommended for a single copy cluster, a file share for CCR.
     section: Failover cluster features supported by Exchange 2007 SP1
     words: Supported, and recommended for single copy clusters (SCCs)
     applies: {cluster.witness.kind: [disk, file-share], some: {nodes: {nodes.os.release: windows-server-2008}}}

@@ -5,15 +5,15 @@ applies: {workload.product: exchange-server, cluster.service: mscs}
 clauses:
   - id: cc787244.two-nodes
     kind: requirement
-    says: A cluster of Windows NT 4.0 Enterprise Edition or of Windows 2000 Advanced Server has at most two nodes.
+    says: A cluster on Windows NT 4.0 Enterprise Edition or Windows 2000 Advanced Server has at most two nodes.
     section: How many servers can be clustered?
     words: Maximum number of servers
     applies: {some: {nodes: {any: [{nodes.os.release: windows-nt-4.0}, {nodes.os.release: windows-2000, nodes.os.edition: advanced-server}]}}}
     requires: {count: {nodes: {at_most: 2}}}
     caps: not-supported
-    failed: The cluster has more than the two nodes that this Windows supports.
-    fix: Reduce the cluster to two nodes, or use an edition of Windows for larger clusters.
-    why: It is a maximum of the product.
+    failed: The cluster has more than the two nodes that this Windows edition supports.
+    fix: Reduce the cluster to two nodes, or use a Windows edition that supports larger clusters.
+    why: This is a product limit.
     asked:
       - Windows 2000 Advanced Server node limit
       - Can an NT4 cluster have three nodes?
@@ -37,7 +37,7 @@ clauses:
 
   - id: cc787244.four-nodes
     kind: requirement
-    says: A cluster of Windows 2000 Datacenter Server has at most four nodes.
+    says: A cluster on Windows 2000 Datacenter Server has at most four nodes.
     section: How many servers can be clustered?
     words: Maximum number of servers
     applies: {some: {nodes: {nodes.os.release: windows-2000, nodes.os.edition: datacenter}}}
@@ -45,7 +45,7 @@ clauses:
     caps: not-supported
     failed: The cluster has more than the four nodes that Windows 2000 Datacenter Server supports.
     fix: Reduce the cluster to four nodes.
-    why: It is a maximum of the product.
+    why: This is a product limit.
     asked:
       - Windows 2000 Datacenter maximum nodes
       - Can Win2k Datacenter cluster more than four servers?
@@ -67,7 +67,7 @@ clauses:
 
   - id: cc787244.eight-nodes
     kind: requirement
-    says: A cluster of Windows Server 2003, Enterprise or Datacenter Edition, has at most eight nodes.
+    says: A cluster on Windows Server 2003, Enterprise or Datacenter Edition, has at most eight nodes.
     section: How many servers can be clustered?
     words: Maximum number of servers
     # "Applies to" names Windows Server 2003 R2, too.
@@ -76,7 +76,7 @@ clauses:
     caps: not-supported
     failed: The cluster has more than the eight nodes that Windows Server 2003 supports.
     fix: Reduce the cluster to eight nodes.
-    why: It is a maximum of the product.
+    why: This is a product limit.
     asked:
       - Windows Server 2003 cluster node limit
       - Can a 2003 Enterprise cluster have ten nodes?
@@ -134,7 +134,7 @@ clauses:
 
   - id: cc787244.nodes-need-not-be-identical
     kind: statement
-    says: The qualification of the hardware does not require identical servers.
+    says: Hardware qualification does not require identical servers.
     section: Is it necessary that the servers in a Server cluster be identical?
     words: does not require that all the servers in a qualified cluster
     applies: {some: {nodes: {nodes.os.release: [windows-server-2003, windows-server-2003-r2]}}}

@@ -12,8 +12,8 @@ clauses:
     requires: {every: {nodes: {any: [{nodes.os.release: {is_not: windows-2000}}, {nodes.os.service_pack: {at_least: 4}}]}}}
     caps: requirement-not-met
     failed: Windows 2000 runs without Service Pack 4[ on {nodes}].
-    fix: Install Service Pack 4 of Windows 2000 on every node.
-    why: The document calls it required and gives no support level; KB 810986 lists the pair without naming a service pack of Windows.
+    fix: Install Windows 2000 Service Pack 4 on every node.
+    why: The document calls it required and gives no support level; KB 810986 lists the combination without naming a Windows service pack.
     asked:
       - Windows 2000 service pack for an Exchange 2003 cluster
       - Is Win2k SP3 enough for clustered Exchange 2003?
@@ -142,12 +142,12 @@ clauses:
 
   - id: exchange-2003-deployment.name-is-no-proxy-domain
     kind: requirement
-    says: The full name of a node cannot be the SMTP domain of a recipient policy.
+    says: The fully qualified domain name (FQDN) of a node cannot be the SMTP domain of a recipient policy.
     section: Table 3, requirements for running Exchange Setup on a cluster server
     words: cannot match the Simple Mail Transfer Protocol (SMTP) proxy domain
     requires: {every: {nodes: {nodes.fqdn_is_proxy_domain: false}}}
     caps: not-supported
-    failed: "The full name of a node is also the SMTP domain of a recipient policy[: {nodes}]."
+    failed: "The fully qualified domain name of a node is also the SMTP domain of a recipient policy[: {nodes}]."
     fix: Change the domain in the recipient policy.
     why: The guide says "cannot".
     stance: not-allowed
@@ -173,7 +173,7 @@ clauses:
     party: customer
     modality: must
     act: run-setup-as-full-administrator
-    says: must run Setup with an account that is Exchange Full Administrator of the organisation, or of the administrative group where the node is an Exchange Domain Server
+    says: must run Setup with an account that has the Exchange Full Administrator role for the organisation, or for the administrative group if the node is an Exchange Domain Server
     section: Table 3, requirements for running Exchange Setup on a cluster server
     words: Exchange Full Administrator role applied at the organization level
     asked:

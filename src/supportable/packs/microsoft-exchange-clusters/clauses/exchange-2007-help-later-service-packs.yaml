@@ -12,7 +12,7 @@ clauses:
     requires: {every: {nodes: {any: [{nodes.os.release: windows-server-2008-r2, in_matrix: exchange-2007-help.later-service-packs-on-2008-r2}, {in_matrix: exchange-2007-help.later-service-packs}]}}}
     answers: [product-on-system]
     caps: requirement-not-met
-    failed: "This edition of {workload.release}, or of the Windows that it runs on, is not the one that a cluster needs[: {nodes.os.release}]."
+    failed: "This edition of {workload.release} or of Windows is not the one that a cluster needs[: {nodes.os.release}]."
     fix: Use the Enterprise Edition of Exchange, on Windows Server 2003 Enterprise or Datacenter Edition or on Windows Server 2008.
     why: KB 810986 is older than these service packs; this page is for SP1 to SP3 and gives no support level for other systems, so the level is limited, not unsupported. Windows Server 2008 R2 is disputed for SP3, and left open.
     stance: information

@@ -5,13 +5,13 @@ applies: {workload.product: exchange-server, workload.release: "2007", workload.
 clauses:
   - id: exchange-2007-ccr.one-database-per-storage-group
     kind: requirement
-    says: With cluster continuous replication a storage group holds a single database.
+    says: With cluster continuous replication, a storage group holds a single database.
     section: General Requirements for Cluster Continuous Replication
     words: A single database per storage group must be used
     requires: {workload.databases_per_storage_group: 1}
     caps: requirement-not-met
     failed: A storage group does not hold exactly one database.
-    fix: Give each database a storage group of its own.
+    fix: Give each database its own storage group.
     why: The document says "must" and gives no support level.
     asked:
       - CCR databases per storage group
@@ -40,7 +40,7 @@ clauses:
     caps: requirement-not-met
     failed: "A node is not a member server of a domain[: {nodes}]."
     fix: Run Exchange on member servers of one domain and keep domain controllers outside the cluster.
-    why: The part that was read says "must" and gives no support level; for domain controllers KB 898634 does.
+    why: The part that was read says "must" and gives no support level; KB 898634 gives one for domain controllers.
     asked:
       - Exchange 2007 CCR nodes domain membership
       - Can an Exchange 2007 CCR node be a DC?
@@ -92,7 +92,7 @@ clauses:
     party: customer
     modality: must
     act: provide-dns
-    says: runs DNS; without dynamic updates, creates a host record for each clustered mailbox server and one for the cluster
+    says: runs DNS and, if it does not accept dynamic updates, creates a host record for each clustered mailbox server and one for the cluster
     section: General Requirements for Cluster Continuous Replication
     words: Domain Name System (DNS) must be running
     asked:

@@ -68,7 +68,7 @@ clauses:
     caps: not-supported
     failed: "The nodes belong to different domains[: {nodes.domain}]."
     fix: Build the cluster from nodes of one domain.
-    why: The document says "not supported" of nodes in different domains.
+    why: The document says "not supported" about nodes in different domains.
     asked:
       - SCC nodes in different AD domains
       - Can an Exchange 2007 single copy cluster span two domains?
@@ -97,7 +97,7 @@ clauses:
     caps: not-supported
     failed: "The nodes are in different Active Directory sites[: {nodes.ad_site}]."
     fix: Assign the subnets of all nodes to one site.
-    why: The document says "not supported" of nodes in different sites. Cluster continuous replication and database availability groups have no such rule.
+    why: The document says "not supported" about nodes in different sites. Cluster continuous replication and database availability groups have no such rule.
     asked:
       - Exchange 2007 SCC across AD sites
       - Can Exchange 2007 single copy cluster nodes be in different Active Directory sites?
@@ -121,7 +121,7 @@ clauses:
     party: customer
     modality: must
     act: form-cluster-first
-    says: forms the cluster, with a physical disk resource in the group that Exchange goes into, before installing Exchange
+    says: creates the cluster before installing Exchange, with a physical disk resource in the cluster group that will contain Exchange
     section: General Requirements for Single Copy Clusters
     words: Make sure the cluster is formed before installing Exchange 2007
     asked:
@@ -136,7 +136,7 @@ clauses:
     party: customer
     modality: must
     act: provide-dns
-    says: runs DNS; without dynamic updates, creates a host record for each clustered mailbox server and one for the cluster
+    says: runs DNS and, if it does not accept dynamic updates, creates a host record for each clustered mailbox server and one for the cluster
     section: General Requirements for Single Copy Clusters
     words: Make sure that you are running Domain Name System (DNS)
     asked:

@@ -14,7 +14,7 @@ clauses:
     caps: not-supported
     failed: "{workload.release} is not supported on Windows Server 2008 R2[ ({nodes})]."
     fix: Set up nodes with Windows Server 2008, or move to a later release of Exchange.
-    why: The document uses these words without qualification. A later troubleshooter (KB 2173280) is made for Exchange 2007 SP3 on Windows Server 2008 R2, so for SP3 the answer stays open.
+    why: The document uses these words without qualification. A later troubleshooter (KB 2173280) is intended for Exchange 2007 SP3 on Windows Server 2008 R2, so for SP3 the answer is undecided.
     stance: information
     asked:
       - Exchange 2007 on Server 2008 R2

@@ -10,7 +10,7 @@ clauses:
     words: in the same Active Directory domain as all other Mailbox servers
     requires: {same: nodes.domain}
     caps: requirement-not-met
-    failed: The members of the DAG belong to different domains.
+    failed: The DAG members belong to different domains.
     fix: Build the DAG from servers of one domain.
     why: The page says "must", and gives no support level.
     asked:
@@ -38,7 +38,7 @@ clauses:
     words: in the same Active Directory domain as all other Mailbox servers
     requires: {every: {nodes: {nodes.domain_role: {is_not: stand-alone-server}}}}
     caps: requirement-not-met
-    failed: A member of the DAG is not in a domain.
+    failed: A DAG member is not in a domain.
     fix: Build the DAG from servers of one domain.
     why: The page says "must", and gives no support level.
     asked:

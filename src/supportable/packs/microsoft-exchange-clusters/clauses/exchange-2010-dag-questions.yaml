@@ -11,8 +11,8 @@ clauses:
     requires: {count: {nodes: {at_most: 16}}}
     caps: not-supported
     failed: The DAG has more than 16 members.
-    fix: Split it into groups of at most 16.
-    why: It is a maximum of the product.
+    fix: Split it into DAGs of at most 16.
+    why: This is a product limit.
     asked:
       - Exchange 2010 DAG maximum size
       - Can a 2010 DAG have more than 16 servers?

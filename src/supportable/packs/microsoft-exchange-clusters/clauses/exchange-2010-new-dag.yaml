@@ -5,7 +5,7 @@ applies: {workload.product: exchange-server, workload.release: "2010", workload.
 clauses:
   - id: exchange-2010-dag.witness-is-no-member
     kind: requirement
-    says: The witness server of an Exchange 2010 group cannot be one of its members.
+    says: The witness server of an Exchange 2010 DAG cannot be a member of that DAG.
     section: Parameters, WitnessServer
     words: The specified server can't be a member of the DAG
     # `none` stands for no witness server.
@@ -36,14 +36,14 @@ clauses:
 
   - id: exchange-2010-dag.witness-server
     kind: requirement
-    says: An Exchange 2010 group with an even number of members has a directory on a witness server as its witness.
+    says: An Exchange 2010 DAG with an even number of members uses a witness directory on a witness server.
     section: Description
     words: each DAG is configured with a witness server and witness directory
     requires: {any: [{cluster.witness.kind: file-share}, {count: {nodes: odd}}]}
     caps: requirement-not-met
     failed: The DAG has an even number of members and no witness server.
     fix: Specify one with `Set-DatabaseAvailabilityGroup`.
-    why: The page says how each group is configured, and gives no support level.
+    why: The page says how each DAG is configured, and gives no support level.
     asked:
       - Exchange 2010 two-node DAG FSW
       - Does a four-member 2010 DAG need a file share witness?

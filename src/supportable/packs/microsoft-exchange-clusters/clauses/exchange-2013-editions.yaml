@@ -17,7 +17,7 @@ clauses:
     caps: not-supported
     failed: "A server mounts more databases than its edition of Exchange allows[: {nodes}]."
     fix: Mount at most 5 databases per server with the Standard Edition and 100 with the Enterprise Edition.
-    why: It is a maximum of the product.
+    why: This is a product limit.
     asked:
       - Exchange 2013 database limit per edition
       - Can Exchange 2013 Standard mount six databases?

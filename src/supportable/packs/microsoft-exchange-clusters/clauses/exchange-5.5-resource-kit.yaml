@@ -10,7 +10,7 @@ clauses:
     words: Clustering is supported only in the Microsoft Exchange Server Enterprise Edition
     requires: {workload.edition: enterprise}
     caps: not-supported
-    failed: Exchange 5.5 is not the Enterprise Edition, which a cluster needs.
+    failed: Exchange 5.5 is not running the Enterprise Edition, which a cluster needs.
     fix: Install the Enterprise Edition of Exchange 5.5.
     why: The sentence supports one edition only. KB 810986 names no edition of Exchange 5.5.
     asked:
@@ -32,7 +32,7 @@ clauses:
 
   - id: exchange-5.5-resource-kit.unsupported-components
     kind: statement
-    says: Some components of Exchange are not supported in a cluster; the list is missing from the copy that was read.
+    says: Some Exchange components are not supported in a cluster; the list is missing from the copy that was read.
     section: Clustering
     words: components are not supported in a cluster environment
     asked:
@@ -43,7 +43,7 @@ clauses:
 
   - id: exchange-5.5-resource-kit.cluster-server-1.0
     kind: statement
-    says: Exchange 5.5 Enterprise Edition is made for version 1.0 of Microsoft Cluster Server.
+    says: Exchange 5.5 Enterprise Edition is designed for Microsoft Cluster Server 1.0.
     section: Clustering
     words: provide support for Microsoft Cluster Server version 1.0
     asked:

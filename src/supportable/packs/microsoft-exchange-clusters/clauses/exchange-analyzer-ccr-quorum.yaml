@@ -8,7 +8,7 @@ applies:
 clauses:
   - id: exchange-analyzer.ccr-quorum
     kind: recommendation
-    says: For cluster continuous replication on Windows Server 2008 the recommended quorum is node and file share majority; a shared disk as quorum triggers a warning from the vendor's tool.
+    says: For cluster continuous replication on Windows Server 2008 the recommended quorum is node and file share majority; a shared disk quorum triggers a warning in Microsoft's analyzer tool.
     section: opening
     words: the recommended quorum is called a Node and File Share Majority
     requires: {cluster.quorum: node-and-file-share-majority}

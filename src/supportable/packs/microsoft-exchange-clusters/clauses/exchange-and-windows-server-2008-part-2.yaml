@@ -8,7 +8,7 @@ applies:
 clauses:
   - id: exchange-and-windows-server-2008.service-pack-1
     kind: requirement
-    says: Of the releases up to Exchange 2007 only Exchange 2007 with SP1 is supported on Windows Server 2008.
+    says: Among the releases up to Exchange 2007, only Exchange 2007 SP1 is supported on Windows Server 2008.
     section: opening
     words: SP1 is the only version of Exchange Server that is supported
     requires: {workload.release: "2007", workload.service_pack: {at_least: 1}}

@@ -5,7 +5,7 @@ applies: {workload.product: exchange-server, workload.release: {at_least: "2016"
 clauses:
   - id: exchange-create-dags.witness-by-name
     kind: statement
-    says: The witness server is given by its host name or FQDN, not by an IP address or a wildcard.
+    says: The witness server is specified by its host name or FQDN, not by an IP address or a wildcard.
     section: Use the EAC to create a database availability group
     words: Using an IP address or a wildcard name isn't supported
     stance: not-allowed

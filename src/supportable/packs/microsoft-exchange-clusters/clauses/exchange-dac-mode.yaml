@@ -5,7 +5,7 @@ applies: {workload.product: exchange-server, workload.release: ["2013", "2016", 
 clauses:
   - id: exchange-dac-mode.enabled
     kind: recommendation
-    says: Datacenter Activation Coordination mode should be on for every group of two or more members that uses continuous replication.
+    says: Datacenter Activation Coordination mode should be enabled for every DAG with two or more members that uses continuous replication.
     section: opening
     words: should be enabled for all DAGs with two or more members
     applies: {count: {nodes: {at_least: 2}}}
@@ -34,7 +34,7 @@ clauses:
 
   - id: exchange-dac-mode.off-with-third-party-replication
     kind: recommendation
-    says: With third-party replication the mode should stay off unless the replication vendor asks for it.
+    says: With third-party replication, Datacenter Activation Coordination mode should stay disabled unless the replication vendor specifies it.
     section: opening
     words: "[paraphrase: not for third-party replication unless its vendor says so]"
     applies: {replication.mechanism: third-party-api}

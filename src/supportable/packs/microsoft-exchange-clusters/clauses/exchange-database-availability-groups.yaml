@@ -5,13 +5,13 @@ applies: {workload.product: exchange-server, workload.release: ["2013", "2016", 
 clauses:
   - id: exchange-dag.same-exchange-release
     kind: requirement
-    says: All members must run the same release of Exchange.
+    says: All DAG members must run the same release of Exchange.
     section: opening
     words: must be running the same version of Exchange
     level_words: you can't mix Exchange 2013 servers and Exchange 2016 servers
     requires: {same: nodes.workload_release}
     caps: not-supported
-    failed: "Different releases of Exchange are members of one DAG[: {nodes.workload_release}]."
+    failed: "The members of one DAG run different Exchange releases[: {nodes.workload_release}]."
     fix: Create a DAG for each release and move the mailboxes to the newer one.
     why: The page says "can't". Its example mixes Exchange 2013 and 2016, so the release is meant and not the build.
     asked:
@@ -37,7 +37,7 @@ clauses:
 
   - id: exchange-dag.loss-of-quorum
     kind: statement
-    says: Without quorum, a majority of the voters, every database of the group is dismounted and an administrator has to act.
+    says: Without quorum (a majority of the voters), all databases in the DAG are dismounted and an administrator has to intervene.
     section: Database availability group quorum models
     words: administrator intervention is required to correct the quorum problem
     asked:
@@ -48,7 +48,7 @@ clauses:
 
   - id: exchange-dag.kinds-of-members
     kind: statement
-    says: A group may mix physical and virtual members; with Exchange 2013 SP1 or later on Windows Server 2012 R2 or later, it needs no IP address or administrative access point.
+    says: A DAG may mix physical and virtual members; with Exchange 2013 SP1 or later on Windows Server 2012 R2 or later, it needs no IP address or administrative access point.
     section: Database availability group lifecycle
     words: contains a combination of physical Mailbox servers and virtualized Mailbox servers
     stance: allowed

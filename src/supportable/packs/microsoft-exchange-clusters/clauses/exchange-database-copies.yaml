@@ -13,7 +13,7 @@ clauses:
     caps: not-supported
     failed: A database has {workload.database_copies} copies; the limit is 16.
     fix: Reduce the number of copies to 16.
-    why: It is a maximum of the product.
+    why: This is a product limit.
     asked:
       - Maximum Exchange database copies per database
       - Can one server hold two copies of the same database?
@@ -38,7 +38,7 @@ clauses:
 
   - id: exchange-database-copies.places
     kind: statement
-    says: The copies of a database are on different members of one DAG, under the same path and drive letter; Active Directory sites and subnets may differ.
+    says: The copies of a database are on different members of one DAG, with the same path and drive letter; Active Directory sites and subnets may differ.
     section: Key characteristics
     words: "[where copies can be created, and their paths]"
     asked:

@@ -5,7 +5,7 @@ applies: {workload.product: exchange-server, workload.release: {at_least: "2016"
 clauses:
   - id: exchange-datacenter-switchovers.three-locations
     kind: statement
-    says: "Automatic failover between datacenters needs three locations: members in two, the witness in a third. With two locations the switchover is manual."
+    says: "Automatic failover between datacenters needs three locations: two for the members and a third for the witness. With two locations the switchover is manual."
     section: opening
     words: This configuration requires at least three locations
     stance: required
@@ -16,7 +16,7 @@ clauses:
 
   - id: exchange-datacenter-switchovers.without-dac-mode
     kind: statement
-    says: Without Datacenter Activation Coordination mode, a switchover is done with the tools of the Windows cluster, and the failed members are evicted by force.
+    says: Without Datacenter Activation Coordination mode, a switchover is done with the Windows cluster tools, and the failed members are forcibly evicted.
     section: opening
     words: you must use the Windows Failover Cluster tools
     stance: process

@@ -6,7 +6,7 @@ applies: {workload.product: exchange-server, workload.release: ["2016", "2019", 
 clauses:
   - id: exchange-editions.mounted-databases
     kind: requirement
-    says: A server mounts at most 100 databases with the Enterprise Edition and 5 with the Standard Edition; active and replaying copies count, the recovery database does not.
+    says: A server mounts at most 100 databases with the Enterprise Edition and 5 with the Standard Edition; active and passive (replaying) copies count, the recovery database does not.
     section: opening
     words: Can scale up to 100 mounted databases per server
     requires:
@@ -18,7 +18,7 @@ clauses:
     caps: not-supported
     failed: "A server mounts more databases than its edition of Exchange allows[: {nodes}]."
     fix: Mount at most 5 databases per server with the Standard Edition and 100 with the Enterprise Edition.
-    why: It is a maximum of the product.
+    why: This is a product limit.
     asked:
       - Exchange Standard vs Enterprise database limit
       - Do passive copies count towards the five-database limit?
@@ -45,7 +45,7 @@ clauses:
 
   - id: exchange-editions.changes
     kind: statement
-    says: A product key turns Trial into Standard or Enterprise Edition, and Standard into Enterprise; a downgrade needs a new installation.
+    says: A product key converts Trial to Standard or Enterprise Edition, and Standard to Enterprise; a downgrade needs a new installation.
     section: Notes
     words: You can't use a valid product key to downgrade from Enterprise Edition
     asked:

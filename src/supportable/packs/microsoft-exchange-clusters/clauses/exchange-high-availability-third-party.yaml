@@ -5,12 +5,12 @@ applies: {workload.product: exchange-server, workload.release: {at_least: "2013"
 clauses:
   - id: exchange-high-availability.no-validation-for-third-party-replication
     kind: requirement
-    says: A solution on the third-party replication API meets the hardware requirements of Windows. Validation is not a condition of its support, unless it uses the resource model of the Windows cluster.
+    says: A solution that uses the third-party replication API meets the Windows hardware requirements. Validation is not a condition of support, unless it uses the Windows cluster resource model.
     section: third-party replication
     words: the solution must meet the applicable Windows hardware support requirements
     requires: {cluster.components_certified: true}
     caps: requirement-not-met
-    failed: The hardware under the third-party replication is not certified for Windows Server.
+    failed: The hardware used for third-party replication is not certified for Windows Server.
     fix: Use components that the Windows Server Catalog lists.
     why: The page says "must" and gives no support level.
     asked:

@@ -12,7 +12,7 @@ clauses:
     caps: requirement-not-met
     failed: Exchange runs on a failover cluster, but not in a database availability group (DAG).
     fix: Create a DAG (`New-DatabaseAvailabilityGroup`) and add the servers to it; it creates its own cluster.
-    why: The document describes the one form that exists and gives no support level for another one.
+    why: The document describes the one form that exists and gives no support level for any other.
     asked:
       - Exchange 2016 traditional failover cluster
       - Are CCR and SCC still available in Exchange 2010 and later?

@@ -16,7 +16,7 @@ clauses:
 
   - id: exchange-load-balancing.round-robin
     kind: statement
-    says: DNS round robin may be used instead of a load balancer; it does not monitor the health of services.
+    says: DNS round robin may be used instead of a load balancer; it does not monitor service health.
     section: Load balancing options in Exchange Server
     words: DNS round robin distributes that traffic to your Mailbox servers
     asked:

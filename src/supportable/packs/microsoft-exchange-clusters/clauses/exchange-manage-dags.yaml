@@ -14,7 +14,7 @@ clauses:
     caps: not-supported
     failed: The DAG has more than 16 members.
     fix: Remove members (`Remove-DatabaseAvailabilityGroupServer`), or create a second DAG.
-    why: It is a maximum of the product.
+    why: This is a product limit.
     asked:
       - Exchange DAG maximum members count
       - Can an Exchange 2019 DAG have more than 16 servers?
@@ -38,7 +38,7 @@ clauses:
 
   - id: exchange-manage-dags.cluster-for-the-dag-alone
     kind: requirement
-    says: The failover cluster under a database availability group is used for nothing else; any other use is not supported.
+    says: The failover cluster of a database availability group is used for nothing else; any other use is not supported.
     section: Creating DAGs
     words: failover cluster for purposes other than the DAG isn't supported
     applies: {workload.release: ["2013", "2016", "2019", subscription-edition]}
@@ -71,7 +71,7 @@ clauses:
 
   - id: exchange-manage-dags.witness-is-no-member
     kind: requirement
-    says: The witness server cannot be a member of the group.
+    says: The witness server cannot be a member of the DAG.
     section: DAG witness server and witness directory
     words: The witness server can't be a member of the DAG
     applies: {workload.release: ["2013", "2016", "2019", subscription-edition]}
@@ -106,7 +106,7 @@ clauses:
 
   - id: exchange-manage-dags.witness-in-same-forest
     kind: requirement
-    says: The witness server must be in the same Active Directory forest as the group.
+    says: The witness server must be in the same Active Directory forest as the DAG.
     section: DAG witness server and witness directory
     words: The witness server must be in the same Active Directory forest
     applies: {workload.release: ["2013", "2016", "2019", subscription-edition]}
@@ -140,7 +140,7 @@ clauses:
 
   - id: exchange-manage-dags.witness-windows
     kind: requirement
-    says: The operating system of the witness server is Windows Server 2008 or any later release.
+    says: The witness server runs Windows Server 2008 or later.
     section: DAG witness server and witness directory
     words: The witness server must be running Windows Server 2008 or later
     # The page of 2013 asks for a supported Windows Server; that of New-DatabaseAvailabilityGroup has this sentence for it.
@@ -149,7 +149,7 @@ clauses:
     requires: {any: [{cluster.witness.os.release: none}, {cluster.witness.os.release: {at_least: windows-server-2008}}]}
     caps: requirement-not-met
     failed: "The witness server does not run Windows Server 2008 or later."
-    fix: "Specify a server with a current Windows Server: `Set-DatabaseAvailabilityGroup DAG -WitnessServer SERVER`."
+    fix: "Specify a server with a current Windows Server release: `Set-DatabaseAvailabilityGroup DAG -WitnessServer SERVER`."
     why: The document calls it a requirement and gives no support level.
     asked:
       - Exchange DAG witness operating system
@@ -228,7 +228,7 @@ clauses:
 
   - id: exchange-manage-dags.two-members-need-a-witness
     kind: requirement
-    says: A group with an even number of members has a witness server.
+    says: A DAG with an even number of members has a witness server.
     section: DAG witness server and witness directory
     words: each DAG is configured with a witness server and witness directory
     applies: {workload.release: ["2013", "2016", "2019", subscription-edition]}
@@ -236,7 +236,7 @@ clauses:
     caps: requirement-not-met
     failed: The DAG has an even number of members and no witness server.
     fix: "Specify a witness server: `Set-DatabaseAvailabilityGroup NAME -WitnessServer SERVER`."
-    why: The page has a witness in every group and uses it where the number of members is even; it gives no support level for a group without one.
+    why: According to the page, every DAG has a witness and uses it if the number of members is even; the page gives no support level for a DAG without one.
     asked:
       - Exchange Two-node DAG without FSW
       - Does a four-member Exchange DAG need a witness?
@@ -263,7 +263,7 @@ clauses:
 
   - id: exchange-manage-dags.quorum-by-member-count
     kind: statement
-    says: With an odd number of members the quorum is node majority without a witness, with an even number node and file share majority with one; Exchange switches automatically.
+    says: A DAG uses Node Majority quorum, without a witness, if it has an odd number of members, and Node and File Share Majority, with a witness, if the number is even; Exchange switches automatically.
     section: Specifying a witness server and witness directory during DAG creation
     words: the quorum is automatically changed to a Node and File Share Majority
     applies: {workload.release: ["2013", "2016", "2019", subscription-edition]}
@@ -275,7 +275,7 @@ clauses:
 
   - id: exchange-manage-dags.one-dag-per-server
     kind: statement
-    says: A server belongs to one database availability group at most.
+    says: A server belongs to at most one database availability group.
     section: DAG membership
     words: a Mailbox server can be a member of only one DAG
     applies: {workload.release: ["2013", "2016", "2019", subscription-edition]}
@@ -288,7 +288,7 @@ clauses:
 
   - id: exchange-manage-dags.same-updates
     kind: statement
-    says: Members have the same cumulative and security update, except briefly during a rolling update.
+    says: DAG members have the same cumulative and security updates, except briefly during a rolling update.
     section: Installing updates on DAG members (the text of 2025-04-30)
     words: "[the same updates on all members, outside a rolling update]"
     applies: {workload.release: ["2016", "2019", subscription-edition]}
@@ -303,7 +303,7 @@ clauses:
 
   - id: exchange-manage-dags.one-witness-for-several
     kind: statement
-    says: One server may be the witness of several DAGs, with a directory for each.
+    says: One server may be the witness for several DAGs, with a directory for each.
     section: DAG witness server and witness directory
     words: A single server can serve as a witness for multiple DAGs
     applies: {workload.release: {at_least: "2013"}}
@@ -350,7 +350,7 @@ clauses:
     caps: requirement-not-met
     failed: The DAG uses a disk witness; Exchange supports only a file share witness.
     fix: Specify a witness server with `Set-DatabaseAvailabilityGroup`, which also corrects the quorum.
-    why: The page calls node majority, with or without a file share, the proper models, and gives no support level for another.
+    why: The page calls node majority, with or without a file share, the proper models, and gives no support level for any other.
     asked:
       - Exchange DAG disk witness support
       - Can an Exchange DAG use a quorum disk instead of an FSW?

@@ -5,7 +5,7 @@ applies: {workload.product: exchange-server, workload.release: {at_least: "2016"
 clauses:
   - id: exchange-manage-database-copies.protect-lagged-copies
     kind: statement
-    says: A lagged copy on which a recovery plan depends should be one of several, or be on RAID.
+    says: A lagged copy that a recovery plan depends on should be one of several lagged copies, or be on RAID.
     section: Using replay lag and truncation lag options
     words: we recommend using multiple lagged copies
     stance: advice
@@ -15,7 +15,7 @@ clauses:
 
   - id: exchange-manage-database-copies.suspend-before-seeding
     kind: statement
-    says: A database copy is suspended before it is seeded again.
+    says: A database copy is suspended before it is reseeded.
     section: Seeding a database copy
     words: you must first suspend the mailbox database copy
     stance: process

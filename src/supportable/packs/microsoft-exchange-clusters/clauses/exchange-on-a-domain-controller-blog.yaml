@@ -10,9 +10,9 @@ clauses:
     words: will be a DAG member, then this is not supported
     requires: {every: {nodes: {nodes.domain_role: {none_of: [domain-controller, read-only-domain-controller]}}}}
     caps: not-supported
-    failed: "A member of the DAG is a domain controller[: {nodes}]."
+    failed: "A DAG member is a domain controller[: {nodes}]."
     fix: Run Exchange on member servers of one domain and keep domain controllers outside the cluster.
-    why: The page uses these words; it is a vendor engineer's page that quotes the help of Add-DatabaseAvailabilityGroupServer.
+    why: The page uses these words; it is a Microsoft engineer's page that quotes the help for Add-DatabaseAvailabilityGroupServer.
     stance: not-allowed
     asked:
       - Exchange 2010 DAG on a DC
@@ -42,9 +42,9 @@ clauses:
     requires: {every: {nodes: {nodes.os.release: [windows-server-2008, windows-server-2008-r2], nodes.os.edition: [enterprise, datacenter]}}}
     answers: [product-on-system]
     caps: requirement-not-met
-    failed: "A member of the DAG does not run the Enterprise or Datacenter Edition of Windows Server 2008 or 2008 R2[: {nodes}]."
+    failed: "A DAG member does not run the Enterprise or Datacenter Edition of Windows Server 2008 or 2008 R2[: {nodes}]."
     fix: Use the Enterprise or Datacenter Edition of Windows Server 2008 or 2008 R2.
-    why: The page says "must" and gives no support level. It is a vendor engineer's page that quotes the vendor's help and says nothing about later releases of Windows.
+    why: The page says "must" and gives no support level. It is a Microsoft engineer's page that quotes the product help and says nothing about later releases of Windows.
     asked:
       - Windows edition for an Exchange 2010 DAG
       - Can a 2010 DAG run on Windows 2008 R2 Standard?

@@ -8,14 +8,14 @@ applies:
 clauses:
   - id: exchange-plan-ha.2012-r2-from-sp1
     kind: requirement
-    says: Members with Exchange 2013 run on Windows Server 2012 R2 only starting with SP1 (CU4).
+    says: Exchange 2013 DAG members run on Windows Server 2012 R2 only with SP1 (CU4) or later.
     section: Software requirements
     words: Windows Server 2012 R2 is supported only for DAG members
     requires: {any: [{workload.cumulative_update: {at_least: 4}}, {workload.service_pack: 1}]}
     caps: not-supported
     failed: Exchange 2013 before SP1 runs on Windows Server 2012 R2.
     fix: Install SP1 or a later cumulative update.
-    why: The sentence is on the page of Exchange 2013.
+    why: The sentence is on the Exchange 2013 page.
     asked:
       - Exchange 2013 CU3 on Windows Server 2012 R2
       - Which Exchange 2013 update does a DAG on 2012 R2 need?

@@ -6,16 +6,16 @@ applies: {workload.product: exchange-server, workload.release: ["2013", "2016", 
 clauses:
   - id: exchange-plan-ha.member-servers
     kind: requirement
-    says: Each member must be a member server; adding a directory server is not supported.
+    says: Each DAG member must be a member server; adding a directory server is not supported.
     section: General requirements
     words: Each Mailbox server in a DAG must be a member server
     level_words: that's also a directory server to a DAG isn't supported
     sentences: [adc109062b2a77a3, c57847e2d76fe5a1]
     requires: {every: {nodes: {nodes.domain_role: member-server}}}
     caps: not-supported
-    failed: "A member of the DAG is not a member server of a domain[: {nodes}]."
+    failed: "A DAG member is not a member server of a domain[: {nodes}]."
     fix: "Replace it with a member server: remove it with `Remove-DatabaseAvailabilityGroupServer`, and do not run Exchange on domain controllers."
-    why: The document says "isn't supported" of a directory server as a member. Outside a domain, Setup cannot install a Mailbox server.
+    why: The document says "isn't supported" about a directory server as a member. Outside a domain, Setup cannot install a Mailbox server.
     asked:
       - DAG member on a domain controller
       - Can I add a DC to an Exchange 2019 DAG?
@@ -39,13 +39,13 @@ clauses:
 
   - id: exchange-plan-ha.same-domain
     kind: requirement
-    says: All members must belong to the same domain.
+    says: All DAG members must belong to the same domain.
     section: General requirements
     words: must be a member server in the same domain
     sentences: [adc109062b2a77a3]
     requires: {same: nodes.domain}
     caps: requirement-not-met
-    failed: "The members of the DAG belong to different domains[: {nodes.domain}]."
+    failed: "The DAG members belong to different domains[: {nodes.domain}]."
     fix: Create a DAG for each domain.
     why: The document says "must" and gives no support level.
     asked:
@@ -71,14 +71,14 @@ clauses:
 
   - id: exchange-plan-ha.same-windows
     kind: requirement
-    says: All members must run the same operating system.
+    says: All DAG members must run the same operating system.
     section: Software requirements
     words: Each member of a DAG must be running the same operating system
     sentences: [3107c041ee6701b0, 4087c66c9bb6bf18]
     requires: {same: nodes.os.release}
     caps: requirement-not-met
-    failed: "The members of the DAG run different releases of Windows[: {nodes.os.release}]."
-    fix: Create a new DAG on one release of Windows and move the mailboxes there. Windows cannot be upgraded under an installed Exchange.
+    failed: "The DAG members run different releases of Windows[: {nodes.os.release}]."
+    fix: Create a new DAG on one release of Windows and move the mailboxes there. Windows cannot be upgraded while Exchange is installed.
     why: The document says "must" and gives no support level.
     asked:
       - Mixed OS versions in a DAG
@@ -103,7 +103,7 @@ clauses:
 
   - id: exchange-plan-ha.windows-release-and-edition
     kind: requirement
-    says: The members run a Windows release and edition that the page lists for their Exchange release.
+    says: The DAG members run a Windows release and edition that the page lists for their Exchange release.
     section: Software requirements
     words: they require the Standard or Datacenter version
     sentences: [ca2468b48f5059f1, c3080b408a0f5500, b04019f77d961ed1]
@@ -112,8 +112,8 @@ clauses:
     requires: {every: {nodes: {in_matrix: exchange-plan-ha.windows}}}
     caps: requirement-not-met
     failed: "{nodes.os.release}[ {nodes.os.edition}] is not listed for a DAG of {workload.release}."
-    fix: Set up new members on a release of Windows that is listed for this Exchange, Standard or Datacenter Edition.
-    why: The document says on what each release is supported and which editions are required; it gives no support level for the rest. Its sister page on membership lists older releases only and is stale.
+    fix: Set up new members on a release of Windows that is listed for this Exchange release, Standard or Datacenter Edition.
+    why: The document says on which operating systems each release is supported and which editions are required; it gives no support level for the rest. The related page on membership lists older releases only and is out of date.
     asked:
       - Supported OS for DAG members
       - Is Windows Server Standard enough for an Exchange DAG?
@@ -146,7 +146,7 @@ clauses:
 
   - id: exchange-plan-ha.round-trip-latency
     kind: requirement
-    says: The round-trip network latency between any two members is at most 500 milliseconds.
+    says: The round-trip network latency between any two DAG members is at most 500 milliseconds.
     section: Network requirements
     words: round trip network latency no greater than 500 milliseconds
     level_words: Database copies aren't supported between Mailbox servers with round trip network latency
@@ -180,7 +180,7 @@ clauses:
 
   - id: exchange-plan-ha.no-special-hardware
     kind: statement
-    says: A database availability group requires no special hardware, only for what Exchange itself needs.
+    says: A database availability group requires no special hardware beyond what Exchange itself needs.
     section: Hardware requirements
     words: there are no special hardware requirements specific to DAGs
     sentences: [0b7974874b729b51, b83722c832760e5b]
@@ -192,7 +192,7 @@ clauses:
 
   - id: exchange-plan-ha.editions-may-differ
     kind: statement
-    says: Standard and Enterprise Edition of Exchange may be members of one group.
+    says: Exchange Standard and Enterprise Edition servers may be members of the same DAG.
     section: Software requirements
     words: "[paraphrase: Exchange editions may be mixed in a DAG]"
     applies: {workload.release: "2013"}
@@ -205,7 +205,7 @@ clauses:
 
   - id: exchange-plan-ha.several-sites
     kind: statement
-    says: A group may extend over several data centres.
+    says: A DAG may span multiple datacenters.
     section: Planning for site resilience
     words: extending a DAG across multiple datacenters
     sentences: [33a70e6e0dbc3114, 0a9060aa811a0e52]
@@ -219,7 +219,7 @@ clauses:
 
   - id: exchange-plan-ha.networks
     kind: statement
-    says: One network for clients and replication is enough; more networks and teamed adapters are allowed, with the same number of networks on every member.
+    says: One network for client and replication traffic is enough; more networks and teamed adapters are allowed, with the same number of networks on every DAG member.
     section: Network requirements
     words: Each DAG member must have the same number of networks
     sentences: [99d0c89971c4ac6c, 98f0c1a43d3afa5f, f691ea8919504d84, a4e19b4ff0720d7e, 36999fca14829696]
@@ -231,7 +231,7 @@ clauses:
 
   - id: exchange-plan-ha.no-self-assigned-addresses
     kind: statement
-    says: The networks of a group have no self-assigned (APIPA) addresses.
+    says: The networks of a DAG have no self-assigned (APIPA) addresses.
     section: Network requirements
     words: aren't supported for use by DAGs or by Exchange Server
     sentences: [33d9256f51495ec3]
@@ -256,15 +256,15 @@ clauses:
 
   - id: exchange-plan-ha.no-shared-disks
     kind: requirement
-    says: Members of a DAG share disks only under a solution that uses the third-party replication API.
+    says: Members of a DAG share disks only with a solution that uses the third-party replication API.
     section: Storage requirements
     words: Cluster-managed shared storage is supported for use in a DAG only when
     sentences: [4c985333ee041b95]
     requires: {any: [{cluster.shared_storage: none}, {replication.mechanism: third-party-api}]}
     caps: not-supported
-    failed: "The members of the DAG share disks[: {cluster.shared_storage}]."
+    failed: "The DAG members share disks[: {cluster.shared_storage}]."
     fix: Give each member its own disks; Exchange replicates the databases itself.
-    why: The page supports shared storage only with that API. A raw device mapping or an iSCSI disk of one member alone is not shared; it belongs in `nodes.data_storage`.
+    why: The page supports shared storage only with that API. A raw device mapping or an iSCSI disk used by only one member is not shared; it belongs in `nodes.data_storage`.
     asked:
       - Shared LUN between DAG members
       - Can two Exchange DAG nodes use the same disk?
@@ -288,7 +288,7 @@ clauses:
 
   - id: exchange-plan-ha.addresses
     kind: statement
-    says: A DAG may have static IP addresses. They are on its MAPI network, one in each subnet of it.
+    says: A DAG may have static IP addresses. They are on its MAPI network, one in each subnet.
     section: DAG name and IP address requirements
     words: assigned to the DAG must be on the MAPI network
     sentences: [c99c8041cde1202e, 6e210e9c6d5f9a51, 2451035fd90c3954, 953a0dff73b8bc26, 93d087d852bf8d9a, 3e0be3d24f5b0cdf]
@@ -300,7 +300,7 @@ clauses:
 
   - id: exchange-plan-ha.own-subnets
     kind: statement
-    says: Each network of a member has its own subnet, and there is one MAPI network; members may be in different subnets.
+    says: Each network of a DAG member is on its own subnet, and there is one MAPI network; members may be in different subnets.
     section: Network requirements
     words: must be on its own network subnet
     sentences: [275859c6d49de7ab, 10a7e598a8d82d2f, 5ce9cbe8457b4298, 595a1e978fbd4a3a]
@@ -312,7 +312,7 @@ clauses:
 
   - id: exchange-plan-ha.users-in-both-sites
     kind: statement
-    says: A DAG over two sites may be active/passive or active/active.
+    says: A DAG across two sites may be active/passive or active/active.
     section: Planning for site resilience
     words: will be an active/passive or active/active configuration
     sentences: [e0332fff29a55941, 2b1e122766b6c52f, 0ac8ca967b3b7ed9]
@@ -338,7 +338,7 @@ clauses:
 
   - id: exchange-plan-ha.dhcp
     kind: statement
-    says: A DAG and the MAPI adapters of its members may have addresses by DHCP; reservations are recommended.
+    says: A DAG and the MAPI adapters of its members may use DHCP addresses; reservations are recommended.
     section: DAG name and IP address requirements
     words: or configured to use DHCP
     sentences: [90e68dab4cdb08ad, e8f4584783536299, 5903875b4a55bfa7, e8f4584783536299-2]
@@ -362,7 +362,7 @@ clauses:
 
   - id: exchange-plan-ha.dns
     kind: statement
-    says: A DAG needs DNS. Where the DNS server does not accept dynamic updates, each Exchange server gets a host (A) record manually.
+    says: A DAG needs DNS. Where the DNS server does not accept dynamic updates, a host (A) record is created manually for each Exchange server.
     section: General requirements
     words: you must create a DNS host (A) record for each Exchange server
     sentences: [f7037cd388b86ea2, 5f681bdc27686220, b63323406aedfcac, 1ab3065d7caa7750]
@@ -386,7 +386,7 @@ clauses:
 
   - id: exchange-plan-ha.connectivity
     kind: statement
-    says: Every member reaches every other on the MAPI network and on each replication network; the MAPI network also reaches Active Directory, DNS and the other Exchange servers.
+    says: Every DAG member can reach every other member on the MAPI network and on each replication network; the MAPI network also reaches Active Directory, DNS and the other Exchange servers.
     section: Network requirements
     words: the MAPI and Replication networks must be routable and provide connectivity
     sentences: [e881091e2aa6ab7e, eb8c843f6c1916a3, 3464e7a159d8ef52, 66eb35aadf7f094c, 28a78e7ac9e66d47]
@@ -398,7 +398,7 @@ clauses:
 
   - id: exchange-plan-ha.no-routing-between-networks
     kind: statement
-    says: No route carries heartbeats between the MAPI network and a replication network, or between two replication networks.
+    says: Heartbeat traffic is not routed between the MAPI network and a replication network, or between two replication networks.
     section: Network requirements
     words: There is no direct routing that allows heartbeat traffic
     sentences: [e0f875a999654d27, a76e1d8baedce9bd, 7c046ba39f00313b]
@@ -410,7 +410,7 @@ clauses:
 
   - id: exchange-plan-ha.bandwidth
     kind: statement
-    says: Where all traffic takes one path, one network of at least 1 Gbit/s is recommended, preferably 10.
+    says: If all traffic uses a single path, one network of at least 1 Gbit/s is recommended, preferably 10 Gbit/s.
     section: Network requirements
     words: we recommend that you use a minimum of 1 gigabit Ethernet
     sentences: [344de5f560bc66d4, f882a70447a1959c]
@@ -422,7 +422,7 @@ clauses:
 
   - id: exchange-plan-ha.ipv6
     kind: statement
-    says: The networks of a DAG may have IPv6, but only alongside IPv4.
+    says: DAG networks may use IPv6, but only together with IPv4.
     section: Network requirements
     words: a pure IPv6 environment isn't supported
     sentences: [8c118edf90789d80, 5652a7246dbdec75, ea29eb5cb381bd7e]
@@ -433,7 +433,7 @@ clauses:
 
   - id: exchange-plan-ha.binding-order
     kind: statement
-    says: The MAPI network is first in the connection order of Windows.
+    says: The MAPI network is first in the Windows network connection order.
     section: Network adapter configuration for DAGs
     words: the MAPI network is at the top of the connection order
     sentences: [232bd4a145da1ab2]
@@ -481,7 +481,7 @@ clauses:
 
   - id: exchange-plan-ha.gateways
     kind: statement
-    says: Where the MAPI network has a default gateway, no other network should; replication networks are joined by persistent static routes.
+    says: Where the MAPI network has a default gateway, no other network should; replication networks are connected by persistent static routes.
     section: Network adapter configuration for DAGs
     words: no other networks should have default gateways
     sentences: [73ff06b22ac904c5, 0c0b06729b3ad4cd, 9153695001bcf708, 45122ec119eef9d4]
@@ -493,7 +493,7 @@ clauses:
 
   - id: exchange-plan-ha.witness-for-even-members
     kind: statement
-    says: A DAG with an even number of members uses a witness server outside it; one with an odd number does not.
+    says: A DAG with an even number of members uses a witness server outside the DAG; one with an odd number does not.
     section: Witness server requirements
     words: with an even number of members must use a witness server
     sentences: [bc019ea9fc76d318, 9569427eabebd6bd, db4129eef28155c5]
@@ -505,7 +505,7 @@ clauses:
 
   - id: exchange-plan-ha.certificate-names
     kind: statement
-    says: Across datacenters, all certificates for Outlook Anywhere have the same principal name, and the certificates of each site carry the names that it serves after a switchover.
+    says: Across datacenters, all certificates for Outlook Anywhere have the same principal name, and the certificates of each site include the names that it serves after a switchover.
     section: Certificate planning
     words: you must use the same Certificate Principal Name on each certificate
     sentences: [c9c0e4c8dc450ea7, b4e4462e791f84c3, 18659aa69beeb8d0, 550914b97913edaf]
@@ -539,7 +539,7 @@ clauses:
 
   - id: exchange-plan-ha.second-datacenter
     kind: statement
-    says: The second datacenter has the capacity for the users of both, and the services, transport servers and network configuration that it needs after a switchover.
+    says: The second datacenter has the capacity for the users of both datacenters, and the services, transport servers and network configuration that it needs after a switchover.
     section: General site resilience planning
     words: The servers in the second datacenter must have sufficient capacity
     sentences: [502e92c751e36f41, 5d108b10a0776deb, 04170bff8dd1a63d, cfec8a4da31e4bb2, 468d5c1cb83c18f8, 55ace572d9bbd38b, ca7564ca41ab9b7d]
@@ -551,7 +551,7 @@ clauses:
 
 no_rule:
   - {sentence: 74f8072ec8a1c437, reason: the title}
-  - {sentence: d53130de5d47f833, reason: work of the planners and no property of a deployment}
+  - {sentence: d53130de5d47f833, reason: "a planning task, not a property of a deployment"}
   - {sentence: 4ae0d1611ab7367f, reason: introduces the rules that follow}
   - {sentence: c089bbeb08db8c3f, reason: a heading}
   - {sentence: e8de20838af97543, reason: introduces the rules that follow}
@@ -565,7 +565,7 @@ no_rule:
   - {sentence: e86d52215ddd35d7, reason: explains}
   - {sentence: 01e8176d33de2bb1, reason: explains}
   - {sentence: 5c1d7e7c78cedbd5, reason: introduces the rules that follow}
-  - {sentence: efc03f75903287bd, reason: work of the planners and no property of a deployment}
+  - {sentence: efc03f75903287bd, reason: "a planning task, not a property of a deployment"}
   - {sentence: 20d78fd9a414bda6, reason: explains}
   - {sentence: a9b7bdf582907992, reason: explains}
   - {sentence: 94bf5d12551eaf3a, reason: explains}
@@ -575,10 +575,10 @@ no_rule:
   - {sentence: f68d734a69613723, reason: explains}
   - {sentence: 7132bf215d53e592, reason: explains}
   - {sentence: bac03bb5be3702ae, reason: explains}
-  - {sentence: 50fb6810965366d8, reason: work of the planners and no property of a deployment}
-  - {sentence: 151d54b5a80265f1, reason: work of the planners and no property of a deployment}
+  - {sentence: 50fb6810965366d8, reason: "a planning task, not a property of a deployment"}
+  - {sentence: 151d54b5a80265f1, reason: "a planning task, not a property of a deployment"}
   - {sentence: e99e87c7af2632d0, reason: explains}
-  - {sentence: 23fdd1a5e3e437ff, reason: work of the planners and no property of a deployment}
+  - {sentence: 23fdd1a5e3e437ff, reason: "a planning task, not a property of a deployment"}
   - {sentence: 04fc5461adfd3b8b, reason: explains}
   - {sentence: 70d444fcc209d838, reason: explains}
   - {sentence: 9245fd10d37907f1, reason: a heading}
@@ -626,24 +626,24 @@ no_rule:
   - {sentence: 856dbed60f4193e9, reason: explains}
   - {sentence: b5f9567fb9bbf647, reason: explains}
   - {sentence: a3093135b00f7f7f, reason: explains}
-  - {sentence: 89b991e115fcfc8e, reason: work of the planners and no property of a deployment}
-  - {sentence: e01d7511a23cbac5, reason: work of the planners and no property of a deployment}
+  - {sentence: 89b991e115fcfc8e, reason: "a planning task, not a property of a deployment"}
+  - {sentence: e01d7511a23cbac5, reason: "a planning task, not a property of a deployment"}
   - {sentence: 4f2b246977ba3540, reason: explains}
   - {sentence: 2a9570c5bc030257, reason: explains}
   - {sentence: 73c02eae62a36cdd, reason: explains}
   - {sentence: 8b954ea9aac202f0, reason: explains}
   - {sentence: 3f81fad5e59f5838, reason: explains}
   - {sentence: fe569937d6f5222b, reason: explains}
-  - {sentence: d424bf03fa1d8ee3, reason: work of the planners and no property of a deployment}
-  - {sentence: 2df0e35a54f45d06, reason: work of the planners and no property of a deployment}
-  - {sentence: 4befcba719e09df1, reason: work of the planners and no property of a deployment}
-  - {sentence: 0ac71d5ac088bda4, reason: work of the planners and no property of a deployment}
-  - {sentence: a6e78f2a7130186a, reason: work of the planners and no property of a deployment}
-  - {sentence: 4e099434529076f4, reason: work of the planners and no property of a deployment}
-  - {sentence: 8eedcd23218fa457, reason: work of the planners and no property of a deployment}
-  - {sentence: a8e219be697e7483, reason: work of the planners and no property of a deployment}
-  - {sentence: ffb9bf0b66b91626, reason: work of the planners and no property of a deployment}
-  - {sentence: 2a8d1e7014cfc454, reason: work of the planners and no property of a deployment}
+  - {sentence: d424bf03fa1d8ee3, reason: "a planning task, not a property of a deployment"}
+  - {sentence: 2df0e35a54f45d06, reason: "a planning task, not a property of a deployment"}
+  - {sentence: 4befcba719e09df1, reason: "a planning task, not a property of a deployment"}
+  - {sentence: 0ac71d5ac088bda4, reason: "a planning task, not a property of a deployment"}
+  - {sentence: a6e78f2a7130186a, reason: "a planning task, not a property of a deployment"}
+  - {sentence: 4e099434529076f4, reason: "a planning task, not a property of a deployment"}
+  - {sentence: 8eedcd23218fa457, reason: "a planning task, not a property of a deployment"}
+  - {sentence: a8e219be697e7483, reason: "a planning task, not a property of a deployment"}
+  - {sentence: ffb9bf0b66b91626, reason: "a planning task, not a property of a deployment"}
+  - {sentence: 2a8d1e7014cfc454, reason: "a planning task, not a property of a deployment"}
   - {sentence: fdc15098f562a5cb, reason: explains}
   - {sentence: 61463ae404053df7, reason: a heading}
   - {sentence: d36fb4dc55f9cb83, reason: explains}
@@ -666,10 +666,10 @@ no_rule:
   - {sentence: af25495378dfe0df, reason: explains}
   - {sentence: a0649cb4ee434c8e, reason: introduces the rules that follow}
   - {sentence: 0db4997c2c7b52a6, reason: introduces the rules that follow}
-  - {sentence: ff014fc699956db2, reason: work of the planners and no property of a deployment}
-  - {sentence: b936f6a581508d6b, reason: work of the planners and no property of a deployment}
-  - {sentence: 372c414095df290c, reason: work of the planners and no property of a deployment}
-  - {sentence: 43739db1462c2bd4, reason: work of the planners and no property of a deployment}
-  - {sentence: 22339636dc6d2693, reason: work of the planners and no property of a deployment}
-  - {sentence: 3e29b8d21c520254, reason: work of the planners and no property of a deployment}
-  - {sentence: 4575b74168f71c4c, reason: work of the planners and no property of a deployment}
+  - {sentence: ff014fc699956db2, reason: "a planning task, not a property of a deployment"}
+  - {sentence: b936f6a581508d6b, reason: "a planning task, not a property of a deployment"}
+  - {sentence: 372c414095df290c, reason: "a planning task, not a property of a deployment"}
+  - {sentence: 43739db1462c2bd4, reason: "a planning task, not a property of a deployment"}
+  - {sentence: 22339636dc6d2693, reason: "a planning task, not a property of a deployment"}
+  - {sentence: 3e29b8d21c520254, reason: "a planning task, not a property of a deployment"}
+  - {sentence: 4575b74168f71c4c, reason: "a planning task, not a property of a deployment"}

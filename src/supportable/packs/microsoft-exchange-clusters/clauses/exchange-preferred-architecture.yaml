@@ -6,7 +6,7 @@ applies: {workload.product: exchange-server, workload.topology: database-availab
 clauses:
   - id: exchange-preferred-architecture.no-cloud-witness
     kind: requirement
-    says: A database availability group does not use the cloud witness of Windows.
+    says: A database availability group does not use a Windows cloud witness.
     section: Witness server placement
     words: Exchange Server doesn't support the use of the Cloud Witness feature
     # `none` stands for no witness.

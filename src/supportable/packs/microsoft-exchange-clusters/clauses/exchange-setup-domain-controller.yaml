@@ -14,7 +14,7 @@ clauses:
     caps: not-supported
     failed: "Exchange runs on a cluster node that is a domain controller[: {nodes}]."
     fix: Move the mailboxes to a member server. The role of a server must not be changed while Exchange is installed.
-    why: The document says "isn't supported" of it. Outside a cluster it only advises against a domain controller.
+    why: The document says "isn't supported" about this. Outside a cluster it only advises against a domain controller.
     stance: not-allowed
     asked:
       - Exchange on a clustered DC

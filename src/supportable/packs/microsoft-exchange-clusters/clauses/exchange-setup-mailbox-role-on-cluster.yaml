@@ -12,7 +12,7 @@ clauses:
     caps: not-supported
     failed: "A cluster node has Exchange roles other than Mailbox[: {nodes}]."
     fix: Move these roles to servers outside the cluster.
-    why: The page is among those of Exchange 2013, but its text is about Exchange 2007 and was not updated.
+    why: The page is part of the Exchange 2013 documentation, but its text is about Exchange 2007 and was not updated.
     asked:
       - Hub Transport or CAS on a cluster node
       - Can I install Client Access on a clustered Exchange server?

@@ -8,7 +8,7 @@ applies:
 clauses:
   - id: kb2173280.made-for-2007-sp3-on-2008-r2
     kind: statement
-    says: A troubleshooter is made for Exchange 2007 SP3 on Windows Server 2008 R2; the article describes the tool, not a policy.
+    says: A troubleshooter exists for Exchange 2007 SP3 on Windows Server 2008 R2; the article describes the tool, not a policy.
     section: opening
     words: was designed to run under Windows 7 / Windows Server 2008 R2
     asked:

@@ -13,15 +13,15 @@ applies:
 clauses:
   - id: kb2775067.components-certified
     kind: requirement
-    says: All hardware and software components qualify for a "Certified for Windows Server" logo of the release, as systems or as devices.
+    says: All hardware and software components qualify for a "Certified for Windows Server" logo for the release, as systems or as devices.
     section: Introduction
     words: All hardware and software components in the failover cluster meet the qualifications
     level_words: Microsoft Customer Service and Support supports
     requires: {cluster.components_certified: true}
     caps: not-supported
-    failed: Not all hardware and software of the cluster is certified for this Windows.
+    failed: Not all hardware and software of the cluster is certified for this Windows release.
     fix: Look up each component in the Windows Server Catalog, and replace any that is not certified.
-    why: The document supports clusters that meet two criteria, of which this is the first. It also says that clusters listed under Cluster Solutions of the catalog are supported, while its companion on validation says that no such list is kept; certified components and validation are the rule here, a listing is no substitute.
+    why: The document supports clusters that meet two criteria, of which this is the first. It also says that clusters listed under Cluster Solutions of the catalog are supported, while the related document on validation says that no such list is maintained; certified components and validation are the rule here, a listing is no substitute.
     asked:
       - Failover cluster certified hardware logo
       - Do all components of a Windows Server 2012 or later cluster need certification?
@@ -57,7 +57,7 @@ clauses:
     caps: not-supported
     failed: The cluster has not passed validation.
     fix: Run `Test-Cluster` on all nodes and fix the failures in its report. The storage tests take disks offline.
-    why: The document supports clusters that meet two criteria, of which this is the second. Its companion on validation wants all tests to run and complete; this document counts a cancelled test as valid.
+    why: The document supports clusters that meet two criteria, of which this is the second. The related document on validation requires all tests to run and complete; this document counts a cancelled test as valid.
     asked:
       - WSFC validation needed for support
       - Is a Windows failover cluster supported if Test-Cluster fails?
@@ -87,7 +87,7 @@ clauses:
 
   - id: kb2775067.warning-is-no-lack-of-support
     kind: statement
-    says: A warning means that something is not in line with best practice and should be looked into; it does not mean unsupported.
+    says: A warning means that something is not in line with best practice and should be investigated; it does not mean unsupported.
     section: Validation tests
     words: not in alignment with Microsoft best practices
     evaluated_by: [kb2775067.passes-validation]
@@ -119,7 +119,7 @@ clauses:
     modality: may
     act: request-validation-run
     when: [case-open]
-    says: may ask for the validation tests to be run on a production cluster, all of them or only a part
+    says: may ask for all or some of the validation tests to be run on a production cluster
     section: Validation tests
     words: request that you run the validation tests against a production cluster
     asked:
@@ -137,7 +137,7 @@ clauses:
 
   - id: kb2775067.storage-tests-take-disks-offline
     kind: statement
-    says: The storage tests take the disks under test, and what depends on them, offline.
+    says: The storage tests take the tested disks, and the resources that depend on them, offline.
     section: Validation tests
     words: taken offline during the test
     asked:
@@ -161,7 +161,7 @@ clauses:
   - id: kb2775067.see-validate-hardware
     kind: include
     documents: [validate-hardware-failover-cluster]
-    says: How to validate, and when to do it again, is covered in another document.
+    says: How to validate, and when to revalidate, is covered in another document.
     section: Validation tests
     words: how to validate hardware for a Windows Server failover cluster
     asked:

@@ -13,7 +13,7 @@ clauses:
     caps: not-supported
     failed: "Exchange runs in a cluster with a domain controller among its nodes[: {nodes}]."
     fix: Run Exchange on member servers of one domain and keep domain controllers outside the cluster.
-    why: The document uses these words without qualification and points to KB 898634. The same article also advises on nodes that are domain controllers; that is for clusters without Exchange and SQL Server.
+    why: The document uses these words without qualification and points to KB 898634. The same article also advises on nodes that are domain controllers; that advice is for clusters without Exchange and SQL Server.
     stance: not-allowed
     asked:
       - Exchange cluster whose nodes are DCs
@@ -34,7 +34,7 @@ clauses:
 
   - id: kb281662.no-domain-controller-on-2012
     kind: requirement
-    says: On Windows Server 2012 a failover cluster on domain controllers is not supported, whatever runs on it.
+    says: On Windows Server 2012, a failover cluster on domain controllers is not supported, regardless of the workload.
     section: More information
     words: not supported to combine the Active Directory Domain Services role
     applies: {some: {nodes: {nodes.os.release: windows-server-2012}}}
@@ -107,7 +107,7 @@ clauses:
     caps: requirement-not-met
     failed: The nodes cannot reach a writable domain controller.
     fix: Allow network access to one, or place one near the cluster.
-    why: The document says "must", and gives no support level for a cluster that reaches none.
+    why: The document says "must", and gives no support level for a cluster that cannot reach one.
     asked:
       - Windows Cluster needs writable DC
       - Can a Windows 2008 R2 cluster work with only an RODC available?
@@ -130,7 +130,7 @@ clauses:
 
   - id: kb281662.nodes-in-a-domain
     kind: requirement
-    says: The nodes of a cluster of Exchange 2003 or earlier belong to a domain.
+    says: The nodes of a cluster that runs Exchange 2003 or earlier belong to a domain.
     section: More information
     words: no link with a domain, you must configure the cluster nodes
     applies: {workload.release: {at_most: "2003"}}
@@ -138,7 +138,7 @@ clauses:
     caps: requirement-not-met
     failed: "A cluster node is not in a domain[: {nodes}]."
     fix: Join all nodes to one domain.
-    why: Without a domain the nodes must be made domain controllers, which the same article rules out under Exchange. It gives no support level. Later releases say it in their own guides.
+    why: Without a domain the nodes must be made domain controllers, which the same article rules out for Exchange. It gives no support level. Later releases state this in their own guides.
     asked:
       - Exchange 2003 cluster in a workgroup
       - Do Exchange 2000 or 5.5 cluster nodes have to be domain-joined?
@@ -159,7 +159,7 @@ clauses:
 
   - id: kb281662.read-only-is-enough-for-2012
     kind: statement
-    says: A cluster on Windows Server 2012 is supported where only a read-only domain controller can be reached; what Exchange itself needs is not said here.
+    says: A cluster on Windows Server 2012 is supported if it can reach only a read-only domain controller; this does not cover what Exchange itself needs.
     section: More information
     words: that only has access to a Read-Only Domain Controller (RODC)
     applies: {some: {nodes: {nodes.os.release: windows-server-2012}}}

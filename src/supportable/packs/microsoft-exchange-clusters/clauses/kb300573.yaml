@@ -16,7 +16,7 @@ clauses:
     caps: not-supported
     failed: This edition or service pack of Exchange 2000 is not supported on Windows 2000 Datacenter Server.
     fix: Use Exchange 2000 Enterprise Server with Service Pack 1 or later.
-    why: The document lists the other editions and service packs as not supported. KB 810986 lists the pair without naming a service pack.
+    why: The document lists the other editions and service packs as not supported. KB 810986 lists the combination without naming a service pack.
     asked:
       - Exchange 2000 on Windows 2000 Datacenter
       - Is Exchange 2000 RTM or Standard supported on Datacenter Server?

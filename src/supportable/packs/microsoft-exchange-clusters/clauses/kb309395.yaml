@@ -17,7 +17,7 @@ clauses:
     caps: not-supported
     failed: The hardware is not listed as a cluster.
     fix: Move to a configuration that is listed as a complete cluster; ask its vendor which ones are.
-    why: The sentence supports only listed clusters, which leaves no support for the others. Only the beginning of the article could be read; a milder rule for unlisted clusters may be in the rest.
+    why: The sentence supports only listed clusters, which leaves no support for the others. Only the beginning of the article could be read; a less strict rule for unlisted clusters may be in the rest.
     asked:
       - MSCS hardware compatibility list requirement
       - Is a Windows 2003 cluster supported on hardware not in the catalog?
@@ -41,7 +41,7 @@ clauses:
 
   - id: kb309395.no-load-balancing
     kind: statement
-    says: Server clusters are computers that run the Microsoft Cluster service; Network Load Balancing is not meant.
+    says: Server clusters are computers that run the Microsoft Cluster service; the term does not include Network Load Balancing.
     section: Summary
     words: not Network Load Balancing (NLB) or Windows Load Balancing Service (WLBS)
     asked:

@@ -132,7 +132,7 @@ clauses:
 
   - id: kb810986.versions-in-table
     kind: requirement
-    says: A cluster built on Microsoft's own service needs a pair of Exchange and Windows versions that is listed in the table, on every node.
+    says: A cluster built on Microsoft's own cluster service needs a combination of Exchange and Windows versions that is listed in the table, on every node.
     section: table of versions
     words: specific versions of Exchange Server and Windows software that are required
     sentences: [32da6649b134200d]
@@ -144,11 +144,11 @@ clauses:
     caps: short-of-fully-supported
     failed: "{workload.release} on {nodes.os.release}, in these editions and service packs, is not a listed combination for a cluster."
     fix: Use a combination of Exchange and Windows that KB 810986 lists.
-    why: The listed pairs are called required; the document does not call the others unsupported.
+    why: The listed combinations are called required; the document does not call the others unsupported.
     yields_to:
       - clause: exchange-2007-help.later-service-packs
         rule: later-document
-        why: The table was written before SP2 and SP3 of Exchange 2007; later pages are for them, too.
+        why: The table was written before Exchange 2007 SP2 and SP3; later pages also cover them.
     asked:
       - Exchange and Windows cluster compatibility matrix
       - Can Exchange 2000 be clustered on Windows Server 2003?
@@ -817,7 +817,7 @@ clauses:
     kind: responsibility
     party: customer
     layer: engaging the support organisation of another vendor
-    says: Engaging another vendor's support organisation is entirely the customer's task.
+    says: Engaging another vendor's support organisation is entirely the customer's responsibility.
     section: More information
     words: completely responsible for engaging a vendor
     sentences: [a487df3b673647c2]
@@ -999,7 +999,7 @@ clauses:
   - id: kb810986.see-server-cluster-policy
     kind: include
     documents: [KB309395]
-    says: The policy on server clusters and hardware listing is another document.
+    says: The support policy for server clusters and hardware listing is in another document.
     section: More information
     words: Microsoft support policy for server clusters and the HCL
     sentences: [eace7e50d38a88df, ba44631c7807a5aa]
@@ -1026,4 +1026,4 @@ no_rule:
   - {sentence: a1260fe992b39a4b, reason: a heading}
   - {sentence: 2778d3044cea6a92, reason: says where the cluster service comes from; nothing follows from it}
   - {sentence: 3626bb942daa0673, reason: the heading of the table}
-  - {sentence: 6a55e73efd75abf5, reason: points to two web pages whose addresses the copy does not hold}
+  - {sentence: 6a55e73efd75abf5, reason: points to two web pages whose addresses are missing from the copy}

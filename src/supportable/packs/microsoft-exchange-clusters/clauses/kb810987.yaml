@@ -18,7 +18,7 @@ clauses:
     caps: unsupported-with-information
     failed: The hardware is not listed in the cluster category of the HCL.
     fix: Ask its vendor first, and move to a listed cluster.
-    why: The document uses the word unsupported for this and adds information on request. Cluster services of other providers have their own sentence in it.
+    why: The document uses the word unsupported for this and adds information on request. It covers third-party cluster services in a separate sentence.
     asked:
       - Exchange cluster not on the HCL
       - Is Exchange on an unlisted NT 4.0 or Windows 2000 cluster supported?
@@ -40,7 +40,7 @@ clauses:
 
   - id: kb810987.own-cluster-service
     kind: requirement
-    says: With another provider's clustering product the customer must contact that provider for support issues about Exchange.
+    says: With a third-party clustering product, the customer must contact its provider for Exchange support issues.
     section: More information
     words: you must contact the third-party provider of those products for support issues
     applies: {cluster.service: {present: true, is_not: mscs}}
@@ -48,11 +48,11 @@ clauses:
     caps: contact-the-provider
     failed: The cluster software is from another provider, and Microsoft refers you to that provider for help.
     fix: Contact that provider, or move Exchange to Microsoft's cluster service.
-    why: The document sends the customer to the other provider and promises no help of its own.
+    why: The document refers the customer to the other provider and promises no help from Microsoft.
     yields_to:
       - clause: kb810986.own-cluster-service
         rule: later-document
-        why: KB 810986 knows Exchange 2007 SP1 and promises to try to help; KB 810987 refers to Windows NT 4.0 and Windows 2000 only.
+        why: KB 810986 mentions Exchange 2007 SP1 and promises to try to help; KB 810987 refers to Windows NT 4.0 and Windows 2000 only.
     asked:
       - Exchange 5.5 or 2000 on non-Microsoft clustering
       - Does Microsoft support Exchange on Legato or Vinca clusters?
@@ -87,7 +87,7 @@ clauses:
     yields_to:
       - clause: kb810986.help-with-exchange-issues
         rule: later-document
-        why: KB 810986 is the later document and has the provider of Exchange try to help first.
+        why: KB 810986 is the later document and says that Microsoft will try to help first.
     asked:
       - Whom to call for Exchange on a third-party cluster
       - Must I phone the clustering vendor even for an Exchange problem?
@@ -170,7 +170,7 @@ clauses:
   - id: kb810987.see-server-cluster-policy
     kind: include
     documents: [KB309395]
-    says: A supported Exchange cluster also follows the policy on server clusters.
+    says: A supported Exchange cluster also meets the support policy for server clusters.
     section: More information
     words: must also follow the Microsoft support policy for server clusters
     applies: {cluster.service: mscs}

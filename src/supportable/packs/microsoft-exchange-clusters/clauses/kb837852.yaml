@@ -5,7 +5,7 @@ applies: {workload.product: exchange-server, workload.release: ["2000", "2003"],
 clauses:
   - id: kb837852.no-front-end-server
     kind: requirement
-    says: A front-end server of Exchange 2000 or 2003 is not supported on a server cluster.
+    says: An Exchange 2000 or 2003 front-end server is not supported on a server cluster.
     section: Introduction
     words: front-end server is not supported on a server cluster
     requires: {every: {nodes: {nodes.front_end_server: false}}}

@@ -6,7 +6,7 @@ applies: {workload.product: exchange-server, workload.release: {at_most: "2007"}
 clauses:
   - id: kb898634.no-domain-controller
     kind: requirement
-    says: Exchange is not supported on a cluster node that is a domain controller, whatever the cluster service.
+    says: Exchange is not supported on a cluster node that is a domain controller, regardless of the cluster service.
     section: Summary
     words: does not support the use of Exchange on cluster node computers
     # A read-only domain controller is a domain controller.

@@ -119,7 +119,7 @@ clauses:
 
   - id: kb943984.four-groups-of-tests
     kind: statement
-    says: Validate inventories hardware and software and tests networks, storage and system configuration; its reports stay in the folder Cluster\Reports of Windows.
+    says: Validate inventories hardware and software and tests networks, storage and system configuration; its reports are saved in the Windows folder Cluster\Reports.
     section: Changes for Windows Server 2008 or Windows Server 2008 R2
     words: Validate runs a focused set of tests on a collection of servers
     asked:

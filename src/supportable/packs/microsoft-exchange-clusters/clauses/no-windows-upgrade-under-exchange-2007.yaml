@@ -8,7 +8,7 @@ clauses:
     party: customer
     modality: must-not
     act: upgrade-windows-in-place
-    says: must not upgrade Windows under an installed Exchange 2007; Windows Server 2008 needs a clean installation first, and clustering rules an upgrade out altogether
+    says: must not upgrade Windows while Exchange 2007 is installed; Windows Server 2008 needs a clean installation first, and a cluster cannot be upgraded at all
     section: opening
     words: "[paraphrase: Windows is not upgraded in place under Exchange 2007]"
     asked:

@@ -78,7 +78,7 @@ clauses:
 
   - id: q224971.most-important-criterion
     kind: statement
-    says: The most important criterion for the hardware of a cluster is that it is on the cluster list.
+    says: The most important criterion for cluster hardware is that it is on the cluster list.
     section: opening
     words: The most important criterion for cluster server hardware
     applies: {some: {nodes: {nodes.os.release: {at_most: windows-2000}}}}

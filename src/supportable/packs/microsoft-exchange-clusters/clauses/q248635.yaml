@@ -8,13 +8,13 @@ applies:
 clauses:
   - id: q248635.later-than-nt-service-pack-3
     kind: requirement
-    says: Under Exchange 5.5 every Windows NT node needs a service pack of Windows NT that is later than SP3.
+    says: With Exchange 5.5, every Windows NT node needs a Windows NT service pack later than SP3.
     section: Summary
     words: You must apply a Windows NT service pack that is later than
     requires: {every: {nodes: {any: [{nodes.os.release: {is_not: windows-nt-4.0}}, {nodes.os.service_pack: {above: 3}}]}}}
     caps: requirement-not-met
     failed: "A node has Windows NT SP3 or earlier[: {nodes}]."
-    fix: Install a later service pack of Windows NT on every node.
+    fix: Install a later Windows NT service pack on every node.
     why: The document says "must", because Exchange needs a later fix to work properly, and gives no support level.
     asked:
       - NT service pack for an Exchange 5.5 cluster

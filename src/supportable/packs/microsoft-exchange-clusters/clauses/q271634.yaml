@@ -5,7 +5,7 @@ applies: {workload.product: exchange-server, workload.release: "5.5", cluster.se
 clauses:
   - id: q271634.fixes-are-not-cluster-aware
     kind: statement
-    says: Fixes in the SMS Installer format are not cluster-aware; they are applied node by node, with the Exchange group stopped and moved manually.
+    says: Fixes in the SMS Installer format are not cluster-aware; they are applied node by node, with the Exchange cluster group stopped and moved manually.
     section: More information
     words: SMS Installer fixes are not cluster aware
     asked:

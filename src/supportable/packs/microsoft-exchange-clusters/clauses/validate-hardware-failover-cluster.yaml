@@ -55,7 +55,7 @@ clauses:
     caps: not-supported
     failed: A validation test failed.
     fix: Fix the problems in the report and validate again. A failed Hyper-V test alone ends support only for clustered virtual machines.
-    why: The document does not consider a cluster with a failed test supported "in most cases". A cancelled test is left to KB 2775067, which counts it as valid; whether there was a run at all is another clause.
+    why: The document does not consider a cluster with a failed test supported "in most cases". A cancelled test is left to KB 2775067, which counts it as valid; whether there was a run at all is a separate rule.
     asked:
       - Failed cluster validation test and supportability
       - Can I skip the storage tests and stay supported?
@@ -117,14 +117,14 @@ clauses:
 
   - id: validate-hardware.restored-from-backup
     kind: requirement
-    says: After a restore from backup the system is not a supported one until validation was completed.
+    says: After a restore from backup, the system is not supported until validation has been completed.
     section: Common validation scenarios
     words: not considered a supported system until the validation tests are completed
     requires: {every: {changes: {any: [{changes.change: {is_not: restored-from-backup}}, {changes.validated_by: full-run}]}, if_empty: holds}}
     caps: not-supported
     failed: The cluster was restored from a backup and not validated since.
     fix: Run `Test-Cluster` with all tests. The storage tests take disks offline.
-    why: The document does not consider such a system a supported one.
+    why: The document does not consider such a system supported.
     asked:
       - Validate a cluster after restore
       - Do I need to rerun Test-Cluster after recovering a node from backup?
@@ -153,7 +153,7 @@ clauses:
 
   - id: validate-hardware.changes-validated
     kind: requirement
-    says: Each change to the cluster since its last complete validation needs the tests that the tables name for it.
+    says: Each change to the cluster since its last complete validation needs the tests that the tables list for it.
     section: Advanced validation scenarios
     words: Validation tests required
     level_words: required by Microsoft as a condition of Microsoft support
@@ -282,7 +282,7 @@ clauses:
     modality: may
     act: request-validation-report
     when: [case-open]
-    says: may ask for the validation report; without a saved one the cluster may have to be taken offline to make it
+    says: may ask for the validation report; without a saved one the cluster may have to be taken offline to create it
     section: Common validation scenarios
     words: you may be required
     asked:
@@ -300,7 +300,7 @@ clauses:
 
   - id: validate-hardware.unchanged-stays-supported
     kind: statement
-    says: A cluster that passed all tests stays supported while hardware and software do not change; a newer version of the wizard may ask for a new pass.
+    says: A cluster that passed all tests stays supported while hardware and software do not change; a newer version of the wizard may require a new validation.
     section: Including storage tests
     words: it will continue to be a supported configuration
     asked:
@@ -322,7 +322,7 @@ clauses:
 
   - id: validate-hardware.storage-of-two-sites
     kind: statement
-    says: Storage that not every node is connected to is recognised; the disks of a site are validated with the nodes of that site only.
+    says: Storage that is not connected to every node is recognised; a site's disks are validated only with that site's nodes.
     section: Including storage tests
     words: Failover cluster detects this asymmetric storage configuration
     applies: {cluster.geographically_dispersed: true}
@@ -346,7 +346,7 @@ clauses:
   - id: validate-hardware.see-support-policy
     kind: include
     documents: [KB2775067]
-    says: The support policy for failover clusters is another document.
+    says: The support policy for failover clusters is in another document.
     section: Supported cluster configurations
     words: Microsoft support policies are also described in
     asked:

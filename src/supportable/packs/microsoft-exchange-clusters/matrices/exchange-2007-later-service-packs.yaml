@@ -5,7 +5,7 @@ document: exchange-2007-help-scc-on-windows-2008
 section: title and "Applies to"
 words: Installing a Single Copy Cluster on Windows Server 2008
 unlisted: fails
-unlisted_why: The page is for Windows Server 2008, and KB 810986 calls its pairs for SP1 required. Windows Server 2008 R2 has its own clause.
+unlisted_why: The page is for Windows Server 2008, and KB 810986 calls its combinations for SP1 required. Windows Server 2008 R2 has its own rule.
 columns: [workload.edition, nodes.os.release, nodes.os.edition]
 rows:
   - {id: on-2003, workload.edition: enterprise, nodes.os.release: windows-server-2003, nodes.os.edition: [enterprise, datacenter]}

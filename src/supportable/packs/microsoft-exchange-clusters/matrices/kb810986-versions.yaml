@@ -5,7 +5,7 @@ document: KB810986
 section: table of versions
 words: specific versions of Exchange Server and Windows software that are required
 unlisted: fails
-unlisted_why: The listed pairs are called required, so a pair that is not listed does not meet the requirement; the document does not call it unsupported.
+unlisted_why: The listed combinations are called required, so a combination that is not listed does not meet the requirement; the document does not call it unsupported.
 columns: [workload.release, workload.edition, workload.service_pack, nodes.os.release, nodes.os.edition]
 rows:
   - {id: 2007-on-2003-enterprise, sentences: [24a9e9f7365a1b96], workload.release: "2007", workload.edition: enterprise, workload.service_pack: 0, nodes.os.release: windows-server-2003, nodes.os.edition: enterprise}

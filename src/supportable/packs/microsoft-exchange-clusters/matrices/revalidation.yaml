@@ -7,7 +7,7 @@ document: validate-hardware-failover-cluster
 section: Advanced validation scenarios
 words: the kinds of changes you might make to a cluster
 unlisted: unknown
-unlisted_why: The tables name the tests for these changes; of another change they do not say which tests it needs.
+unlisted_why: The tables name the tests for these changes; for any other change they do not say which tests it needs.
 columns: [changes.change, changes.validated_by]
 rows:
   - id: named-in-the-tables

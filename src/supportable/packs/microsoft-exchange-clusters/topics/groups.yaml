@@ -11,7 +11,7 @@ parts:
         applies: {some: {nodes: {nodes.os.release: {at_most: windows-server-2012}}}}
         caps: not-supported
         failed: A DAG without an IP address needs Windows Server 2012 R2 or later.
-        fix: Give the DAG an address.
+        fix: Give the DAG an IP address.
         examples:
           fails:
             - {nodes: [{os: {release: "windows-nt-4.0"}}]}
@@ -68,7 +68,7 @@ parts:
       - uses: different-patch-levels
         unless_uses: [rolling-dag-update]
         caps: requirement-not-met
-        failed: The members of the DAG have different updates, which is intended only during a rolling update.
+        failed: The DAG members have different updates, which is intended only during a rolling update.
         fix: Update every member to the same cumulative and security update.
 
   - of: exchange-manage-dags.pre-staged-name-object
@@ -78,7 +78,7 @@ parts:
       - uses: dag-object-not-pre-staged
         applies: {some: {nodes: {nodes.os.release: windows-server-2012}}}
         caps: requirement-not-met
-        failed: On Windows Server 2012 the cluster name object of a DAG has to be pre-staged.
+        failed: On Windows Server 2012, the cluster name object of a DAG has to be pre-staged.
         fix: Create and disable its computer account before the first member is added.
         examples:
           fails:
@@ -104,7 +104,7 @@ parts:
     rules:
       - uses: different-windows-in-dag
         caps: requirement-not-met
-        failed: The members of the DAG run different releases of Windows.
+        failed: The DAG members run different releases of Windows.
         fix: Create a DAG for each release of Windows.
 
   - of: exchange-plan-ha.editions-may-differ

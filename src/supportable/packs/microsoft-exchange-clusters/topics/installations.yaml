@@ -14,7 +14,7 @@ parts:
     rules:
       - uses: split-permissions
         caps: not-supported
-        failed: On a domain controller Exchange has no Active Directory split permissions.
+        failed: On a domain controller, Exchange cannot use Active Directory split permissions.
         fix: Install it on a member server.
 
   - of: no-windows-upgrade-under-exchange-2007.install-anew
@@ -27,13 +27,13 @@ parts:
     rules:
       - uses: exchange-os-upgrade
         caps: not-supported
-        failed: Windows is upgraded in place under Exchange.
-        fix: Install Exchange on a new server with the new Windows, and move the mailboxes.
+        failed: Windows is upgraded in place while Exchange is installed.
+        fix: Install Exchange on a new server with the new Windows release, and move the mailboxes.
       - uses: os-upgrade-from
         unless_uses: [exchange-os-upgrade]
         caps: not-supported
-        failed: Windows is upgraded in place under Exchange.
-        fix: Install Exchange on a new server with the new Windows, and move the mailboxes.
+        failed: Windows is upgraded in place while Exchange is installed.
+        fix: Install Exchange on a new server with the new Windows release, and move the mailboxes.
 
   - of: exchange-5.5-resource-kit.unsupported-components
     example: {workload: {product: exchange-server, release: "5.5"}, cluster: {service: mscs}}

@@ -15,7 +15,7 @@ parts:
       - uses: dag-network-without-connectivity
         caps: requirement-not-met
         failed: A network of the DAG does not connect all members.
-        fix: Route it between the sites, or use the MAPI network alone.
+        fix: Route it between the sites, or use only the MAPI network.
 
   - of: exchange-plan-ha.no-routing-between-networks
     example: {workload: {product: exchange-server, release: "2013", topology: database-availability-group}, cluster: {service: mscs}}
@@ -93,7 +93,7 @@ parts:
     rules:
       - uses: undersized-standby-datacenter
         caps: requirement-not-met
-        failed: The second datacenter cannot serve the users of both.
+        failed: The second datacenter cannot serve the users of both datacenters.
         fix: Size it for all users, with its own Active Directory, DNS, transport and load balancing.
 
   - of: exchange-plan-ha.addresses
@@ -101,12 +101,12 @@ parts:
     rules:
       - uses: dag-address-on-replication-network
         caps: requirement-not-met
-        failed: An IP address of the DAG is not on the MAPI network.
+        failed: A DAG IP address is not on the MAPI network.
         fix: Give the DAG addresses on the MAPI network only.
       - uses: dag-subnet-without-address
         unless_uses: [ip-less-dag]
         caps: requirement-not-met
-        failed: A subnet of the MAPI network has no IP address of the DAG.
+        failed: A subnet of the MAPI network has no DAG IP address.
         fix: Add one for each subnet with `Set-DatabaseAvailabilityGroup -DatabaseAvailabilityGroupIpAddresses`.
 
   - of: exchange-plan-ha.name-object-offline

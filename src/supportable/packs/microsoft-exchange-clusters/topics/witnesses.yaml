@@ -13,7 +13,7 @@ parts:
   - of: exchange-manage-dags.witness-in-same-forest
     example: {workload: {product: exchange-server, topology: database-availability-group, release: "2013"}, cluster: {service: mscs}}
     rules:
-      - {uses: dag-witness-in-other-domain, provided: that domain is in the forest of the DAG}
+      - {uses: dag-witness-in-other-domain, provided: that domain is in the DAG's forest}
 
   - of: exchange-manage-dags.witness-is-no-member
     example: {workload: {product: exchange-server, topology: database-availability-group, release: "2013"}, cluster: {service: mscs}}

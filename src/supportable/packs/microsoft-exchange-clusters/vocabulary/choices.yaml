@@ -5,7 +5,7 @@ choices:
     when: {workload.product: exchange-server, workload.release: {at_least: "2010"}}
     options:
       - {text: a database availability group (DAG), facts: {workload.topology: database-availability-group}}
-      - {text: "not at all: a single server", facts: {cluster.service: none}}
+      - {text: "no high availability: a single server", facts: {cluster.service: none}}
     rank: 10
 
   - field: workload.topology
@@ -13,7 +13,7 @@ choices:
     options:
       - {text: single copy cluster (shared disks), facts: {workload.topology: single-copy-cluster}}
       - {text: cluster continuous replication (CCR), facts: {workload.topology: cluster-continuous-replication}}
-      - {text: "not at all: a single server", facts: {cluster.service: none}}
+      - {text: "no high availability: a single server", facts: {cluster.service: none}}
     rank: 10
 
   - field: workload.extended_support

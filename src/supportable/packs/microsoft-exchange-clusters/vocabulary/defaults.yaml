@@ -6,7 +6,7 @@ defaults:
     assume: {nodes.hypervisor_validated: true}
     question: Is the provider's hypervisor validated by Microsoft (SVVP)?
     if_so: the provider's hypervisor is validated (SVVP)
-    why: Exchange is supported with any provider whose hypervisor is supported; its pages name only Azure.
+    why: Exchange is supported with any provider whose hypervisor is supported; the Exchange pages name only Azure.
     source: Microsoft, Exchange Server virtualization; that both are validated is our estimate
     rank: 30
 
@@ -42,7 +42,7 @@ defaults:
   - says: Exchange is configured as its guides describe
     when: {workload.product: exchange-server, workload.release: {at_most: "2010"}, workload.file_system: {present: true}}
     assume: {workload.file_system: ntfs}
-    why: Only the beginnings of these guides could be read, and later releases restrict it.
+    why: Only the beginnings of these guides could be read, and later releases restrict these settings.
     source: our estimate
     rank: 200
 
@@ -50,70 +50,70 @@ defaults:
     when: {workload.product: exchange-server, workload.release: {at_most: "2010"}, cluster.witness.os.release: {present: true}}
     assume:
       cluster.witness.os.release: [windows-server-2003, windows-server-2003-r2, windows-server-2008, windows-server-2008-r2, windows-server-2012, windows-server-2012-r2, windows-server-2016]
-    why: Only the beginnings of these guides could be read, and later releases restrict it.
+    why: Only the beginnings of these guides could be read, and later releases restrict these settings.
     source: our estimate
     rank: 200
 
   - says: Exchange is configured as its guides describe
     when: {workload.product: exchange-server, workload.release: "2010", workload.edition: {present: true}}
     assume: {workload.edition: [enterprise, standard, enterprise-evaluation, standard-evaluation, coexistence]}
-    why: Only the beginnings of these guides could be read, and later releases restrict it.
+    why: Only the beginnings of these guides could be read, and later releases restrict these settings.
     source: our estimate
     rank: 200
 
   - says: Exchange is configured as its guides describe
     when: {workload.product: exchange-server, workload.release: {at_most: "2007"}, cluster.witness.kind: {present: true}}
     assume: {cluster.witness.kind: [disk, file-share]}
-    why: Only the beginnings of these guides could be read, and later releases restrict it.
+    why: Only the beginnings of these guides could be read, and later releases restrict these settings.
     source: our estimate
     rank: 200
 
   - says: Exchange is configured as its guides describe
     when: {workload.product: exchange-server, workload.release: {at_most: "2007"}, cluster.witness.on_dfs: {present: true}}
     assume: {cluster.witness.on_dfs: false}
-    why: Only the beginnings of these guides could be read, and later releases restrict it.
+    why: Only the beginnings of these guides could be read, and later releases restrict these settings.
     source: our estimate
     rank: 200
 
   - says: Exchange is configured as its guides describe
     when: {workload.product: exchange-server, workload.release: {at_most: "2007"}, cluster.witness.is_member: {present: true}}
     assume: {cluster.witness.is_member: false}
-    why: Only the beginnings of these guides could be read, and later releases restrict it.
+    why: Only the beginnings of these guides could be read, and later releases restrict these settings.
     source: our estimate
     rank: 200
 
   - says: Exchange is configured as its guides describe
     when: {workload.product: exchange-server, workload.release: {at_most: "2007"}, cluster.shared_volumes: {present: true}}
     assume: {cluster.shared_volumes: false}
-    why: Only the beginnings of these guides could be read, and later releases restrict it.
+    why: Only the beginnings of these guides could be read, and later releases restrict these settings.
     source: our estimate
     rank: 200
 
   - says: Exchange is configured as its guides describe
     when: {workload.product: exchange-server, workload.release: {at_most: "2007"}, cluster.round_trip_ms: {present: true}}
     assume: {cluster.round_trip_ms: {from: 0, to: 5}}
-    why: Only the beginnings of these guides could be read, and later releases restrict it.
+    why: Only the beginnings of these guides could be read, and later releases restrict these settings.
     source: our estimate
     rank: 200
 
   - says: Exchange is configured as its guides describe
     when: {workload.product: exchange-server, workload.release: {at_most: "2007"}, nodes.data_compressed: {present: true}}
     assume: {nodes.data_compressed: false}
-    why: Only the beginnings of these guides could be read, and later releases restrict it.
+    why: Only the beginnings of these guides could be read, and later releases restrict these settings.
     source: our estimate
     rank: 200
 
   - says: Exchange is configured as its guides describe
     when: {workload.product: exchange-server, workload.release: {at_most: "2007"}, nodes.data_encrypted_by_efs: {present: true}}
     assume: {nodes.data_encrypted_by_efs: false}
-    why: Only the beginnings of these guides could be read, and later releases restrict it.
+    why: Only the beginnings of these guides could be read, and later releases restrict these settings.
     source: our estimate
     rank: 200
 
   - says: Exchange is configured as its guides describe
     when: {workload.product: exchange-server, workload.release: {at_most: "2007"}, nodes.data_deduplicated: {present: true}}
     assume: {nodes.data_deduplicated: false}
-    why: Only the beginnings of these guides could be read, and later releases restrict it.
+    why: Only the beginnings of these guides could be read, and later releases restrict these settings.
     source: our estimate
     rank: 200
 
@@ -121,7 +121,7 @@ defaults:
     when: {workload.product: exchange-server, workload.release: ["2013", "2016"]}
     assume: {nodes.os.server_core: false}
     why: Exchange 2013 and 2016 are not supported on Server Core, so their guides describe the full installation only.
-    source: Exchange 2013 and 2016 system requirements; that people follow them is our estimate
+    source: Exchange 2013 and 2016 system requirements; that users follow them is our estimate
     rank: 200
 
   - says: at most 5 databases per server and 16 copies of each, and .NET Framework 3.5 to 4.5
@@ -130,8 +130,8 @@ defaults:
       nodes.mounted_databases: {from: 5, to: 0}
       workload.database_copies: {from: 16, to: 1}
       nodes.dotnet: ["3.5", "4.0", "4.5", 4.5.1, 4.5.2]
-    why: The Exchange 2010 pages on editions and copies were not found; every edition of the next release allows this much.
-    source: our estimate; .NET Framework by the Exchange Server supportability matrix
+    why: The Exchange 2010 pages on editions and copies were not found; every edition of the next release allows these numbers.
+    source: our estimate; .NET Framework from the Exchange Server supportability matrix
     rank: 200
 
   - says: .NET Framework, forest and domain controllers meet the requirements of Exchange Setup
@@ -160,13 +160,13 @@ defaults:
       workload.databases_without_raid: false
       workload.copies_on_one_disk_type: true
     why: All are disabled by default.
-    source: product defaults (NTFS compression, EFS, Data Deduplication); storage by our estimate
+    source: product defaults (NTFS compression, EFS, Data Deduplication); storage is our estimate
     rank: 200
 
   - says: Exchange is not on a read-only domain controller
     when: {workload.product: exchange-server, workload.release: {at_least: "2013"}}
     assume: {nodes.domain_role: [member-server, domain-controller, stand-alone-server]}
-    why: The documents speak of member servers, of writable domain controllers, and of Edge Transport servers in a workgroup.
+    why: The documents refer to member servers, writable domain controllers, and Edge Transport servers in a workgroup.
     source: Microsoft, Exchange Server system requirements
     rank: 200
 
@@ -174,13 +174,13 @@ defaults:
     when: {workload.product: exchange-server, workload.release: {at_least: "2013"}, nodes.only_mailbox_role: true}
     assume: {nodes.domain_role: [member-server, domain-controller]}
     why: Setup stops in a workgroup.
-    source: Microsoft, Exchange Setup's check that the computer is joined to a domain
+    source: Microsoft, the Exchange Setup check that the computer is joined to a domain
     rank: 200
 
   - says: Credential Guard is disabled
     when: {workload.product: exchange-server, nodes.os.release: {at_most: windows-server-2022}}
     assume: {nodes.credential_guard: false}
-    why: Disabled by default up to Windows Server 2022. On Windows Server 2025 it is enabled by default for domain members, and Exchange is not supported with it, so there it must be asked.
+    why: Disabled by default up to Windows Server 2022. On Windows Server 2025 it is enabled by default for domain members, and Exchange is not supported with it, so it is not assumed there.
     source: MicrosoftDocs/windows-itpro-docs, windows/security/identity-protection/credential-guard/index.md, Default enablement
     rank: 200
 
@@ -191,7 +191,7 @@ defaults:
     source: Microsoft, High availability and site resilience in Exchange Server; Manage database availability groups
     rank: 200
 
-  - says: a standard database availability group (used only by Exchange, copies and databases within its limits)
+  - says: a standard database availability group (used only by Exchange, with copies and databases within its limits)
     when: {workload.product: exchange-server, workload.release: {at_least: "2010"}}
     assume:
       cluster.used_only_by_dag: true
@@ -201,7 +201,7 @@ defaults:
       workload.edition: as-required
       replication.mechanism: continuous-replication
     why: Exchange creates this cluster and replicates the data itself, and does not mount more databases than its edition allows.
-    source: product behaviour; latency by our estimate
+    source: product behaviour; latency is our estimate
     rank: 200
 
   - says: no shared or pooled disks in the database availability group
@@ -212,7 +212,7 @@ defaults:
     source: Microsoft, Plan for high availability and site resilience, Storage requirements
     rank: 200
 
-  - says: hosts move DAG members only as the service pack allows
+  - says: hosts migrate DAG members only as the service pack allows
     when: {workload.product: exchange-server, workload.release: "2010", nodes.virtual: true}
     assume: {nodes.host_clustering: as-required}
     why: This is allowed from SP1; the original release reached end of support in October 2011.
@@ -229,14 +229,14 @@ defaults:
   - says: no Unified Messaging in virtual machines
     when: {workload.product: exchange-server, workload.release: "2007", nodes.virtual: true}
     assume: {nodes.unified_messaging: false}
-    why: It is the one role that Microsoft did not support there.
+    why: It is the only role that Microsoft did not support in virtual machines.
     source: Microsoft Support Policies and Recommendations for Exchange Servers in Hardware Virtualization Environments
     rank: 200
 
   - says: no Forefront Security for Exchange
     when: {workload.product: exchange-server}
     assume: {workload.forefront_security: false}
-    why: It was sold from 2006 to 2012, so it need not be asked about first.
+    why: It was sold only from 2006 to 2012, so it is not among the first questions.
     source: our estimate
     rank: 200
 
@@ -265,7 +265,7 @@ defaults:
   - says: domain controllers with Windows Server 2003
     when: {workload.product: exchange-server, workload.release: ["2000", "2003", "2007"]}
     assume: {directory.oldest_server_release: windows-server-2003, directory.newest_server_release: windows-server-2003}
-    why: Only they are listed for all three releases.
+    why: Only these are listed for all three releases.
     source: Exchange Server supportability matrix of September 2009
     rank: 200
 
@@ -273,7 +273,7 @@ defaults:
     when: {workload.product: exchange-server, workload.release: {at_most: "2007"}, cluster.service: mscs}
     assume: {workload.edition: enterprise}
     why: No other edition is listed for clusters.
-    source: KB 810986; that people follow it is our estimate
+    source: KB 810986; that users follow it is our estimate
     rank: 200
 
 # The cumulative updates that the defaults above assume.

@@ -1,7 +1,7 @@
 fields:
   workload.cluster_mode:
     kind: name
-    meaning: "active-active: as many Exchange virtual servers as nodes or more; active-passive: fewer"
+    meaning: "the cluster mode: active-active has at least as many Exchange virtual servers as nodes, active-passive has fewer"
     question: Is the cluster active/active or active/passive?
     collect: {how: compare the cluster's Exchange virtual servers with its nodes, when: {workload.product: exchange-server}}
     values:
@@ -17,7 +17,7 @@ fields:
       when: {workload.product: exchange-server}
   workload.database_copies:
     kind: integer
-    meaning: copies of the database with the most copies
+    meaning: copies of the database that has the most copies
     question: What is the highest number of copies that a database has?
     collect:
       how: "Exchange Management Shell: `Get-MailboxDatabaseCopyStatus *`"
@@ -40,34 +40,34 @@ fields:
     values: [in-default-group, in-other-group, not-clustered]
   cluster.failback:
     kind: boolean
-    meaning: whether groups return to their preferred node automatically
+    meaning: whether cluster groups fail back to their preferred node automatically
     collect: Cluster Administrator, group properties, Failback
   cluster.used_only_by_dag:
     kind: boolean
-    meaning: whether the DAG's cluster is used for nothing else
+    meaning: whether the DAG's cluster is dedicated to the DAG
     collect: {how: "`Get-ClusterGroup`", platform: windows}
   cluster.dac_mode:
     kind: boolean
-    meaning: whether Datacenter Activation Coordination mode is on
+    meaning: whether Datacenter Activation Coordination mode is enabled
     collect:
       how: "Exchange Management Shell: `Get-DatabaseAvailabilityGroup`, DatacenterActivationMode"
       platform: windows
       when: {workload.product: exchange-server}
   nodes.ad_site:
     kind: text
-    meaning: the Active Directory site of the machine
+    meaning: the server's Active Directory site
     collect: {how: "`nltest /dsgetsite`", platform: windows}
   nodes.only_mailbox_role:
     kind: boolean
-    meaning: whether the Mailbox role is the only Exchange role on the machine
+    meaning: whether the Mailbox role is the only Exchange role on the server
     collect:
       how: "Exchange Management Shell: `Get-ExchangeServer` (ServerRole)"
       platform: windows
       when: {workload.product: exchange-server}
   nodes.mounted_databases:
     kind: integer
-    meaning: databases that the machine mounts, active and replaying copies together
-    question: How many databases does each server mount, passive copies included?
+    meaning: databases mounted on the server, including active and passive (replaying) copies
+    question: How many databases does each server mount, including passive copies?
     collect:
       how: "Exchange Management Shell: `Get-MailboxDatabaseCopyStatus -Server NAME`"
       platform: windows
@@ -85,9 +85,9 @@ fields:
     collect: compare the drive letter with the disks of the cluster
   nodes.fqdn_is_proxy_domain:
     kind: boolean
-    meaning: whether the machine's full name equals the SMTP domain of a recipient policy
-    collect: compare the machine's full name with the recipient policies
+    meaning: whether the server's fully qualified domain name is the SMTP domain of a recipient policy
+    collect: compare the server's fully qualified domain name with the recipient policies
   nodes.front_end_server:
     kind: boolean
-    meaning: whether the machine is configured as a front-end server
+    meaning: whether the server is configured as a front-end server
     collect: {how: "Exchange System Manager, server properties, General", platform: windows, when: {workload.product: exchange-server}}

@@ -39,4 +39,4 @@ implied:
   - when: {workload.topology: [single-copy-cluster, cluster-continuous-replication]}
     unless: ["(veritas|vcs|infoscale|lifekeeper|steeleye|sios|expresscluster|neverfail|double-take|polyserve|third)"]
     sets: {workload.product: exchange-server, cluster.service: mscs}
-    because: a cluster of Exchange
+    because: an Exchange cluster

@@ -168,7 +168,7 @@ procedures:
 
   - field: nodes.domain_role
     before: {workload.product: exchange-server, nodes.domain_role: [domain-controller, read-only-domain-controller]}
-    title: Replace {nodes} by a member server{each}
+    title: Replace {nodes} with a member server{each}
     how: "Do not demote a domain controller while Exchange is installed on it: add a member server to the cluster, then remove the old node."
     order: Add each new node before you remove an old one.
     work: upgrade

@@ -4,7 +4,7 @@ questions:
   - id: pool-under-exchange
     when: {workload.product: exchange-server, cluster.storage_spaces_direct: true}
     text: Is Storage Spaces Direct supported in a DAG's cluster?
-    why: The Windows rules on pools do not apply to a DAG, which has cluster storage only with third-party replication.
+    why: The Windows rules on storage pools do not apply to a DAG, which has cluster storage only with third-party replication.
     requires: [cluster.storage_spaces_direct, workload.topology]
     rank: 20
 

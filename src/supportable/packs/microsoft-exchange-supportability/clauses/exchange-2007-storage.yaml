@@ -5,7 +5,7 @@ applies: {workload.product: exchange-server, workload.release: "2007"}
 clauses:
   - id: exchange-2007-storage.no-network-attached-storage
     kind: statement
-    says: Exchange 2007 does not store data on network-attached storage; over a network it is reached only by iSCSI.
+    says: Exchange 2007 does not store data on network-attached storage; the only supported network transport is iSCSI.
     section: opening
     words: network-attached storage is not supported in Exchange 2007
     asked:
@@ -16,13 +16,13 @@ clauses:
 
   - id: exchange-2007-storage.block-storage
     kind: requirement
-    says: A single server and cluster continuous replication keep their data on local disks, Fibre Channel or iSCSI.
+    says: A single server and cluster continuous replication store their data on local disks, Fibre Channel or iSCSI.
     section: opening
     words: network-attached storage is not supported in Exchange 2007
     applies: {any: [{cluster.service: none}, {workload.topology: cluster-continuous-replication}]}
     requires: {every: {nodes: {in_matrix: exchange-2007-storage.kinds}}}
     caps: not-supported
-    why: The page says so without qualification. It is not required of a single copy cluster, because that would leave the verdict open for every cluster of KB 810986 whose storage nobody named.
+    why: The page says so without qualification. The rule is not applied to single copy clusters, because the verdict would otherwise be undecided for every KB 810986 cluster whose storage is not stated.
     failed: Exchange data is on network-attached storage.
     fix: "Move it to block storage: direct-attached disks, Fibre Channel or iSCSI."
     asked:

@@ -5,13 +5,13 @@ applies: {all: [{workload.product: exchange-server, workload.release: "2007"}, {
 clauses:
   - id: exchange-2007-virtualization.guest-windows
     kind: requirement
-    says: In a virtual machine Exchange 2007 runs on Windows Server 2008, and on nothing older.
+    says: In a virtual machine, Exchange 2007 runs on Windows Server 2008, not on older releases.
     section: conditions for Exchange 2007
     words: Is deployed on the Windows Server 2008 operating system
     level_words: Microsoft supports Exchange Server 2007 in production
     requires: {every: {nodes: {any: [{nodes.virtual: false}, {nodes.os.release: {at_least: windows-server-2008}}]}}}
     caps: not-supported
-    why: The page supports production only when all its conditions are true. Later releases of Windows are left to the clauses on them.
+    why: The page supports production only when all its conditions are true. Later releases of Windows are covered by separate rules.
     failed: "Exchange 2007 runs in a virtual machine with {nodes.os.release}[: {nodes}]."
     fix: Reinstall it on Windows Server 2008, or run it on physical servers.
     asked:
@@ -34,14 +34,14 @@ clauses:
 
   - id: exchange-2007-virtualization.fixed-disks
     kind: requirement
-    says: The virtual disks of Exchange 2007 do not grow.
+    says: Exchange 2007 does not use dynamically expanding virtual disks.
     section: conditions for Exchange 2007
     words: Virtual disks that dynamically expand are not supported by Exchange
     requires: {every: {nodes: {nodes.data_storage: {none_of: [dynamic-virtual-disk, dynamic-virtual-disk-on-smb-3]}}}}
     caps: not-supported
     why: The page says "not supported".
     failed: "Exchange data is on dynamically expanding virtual disks[: {nodes}]."
-    fix: Use virtual disks of a fixed size, pass-through disks or iSCSI.
+    fix: Use fixed-size virtual disks, pass-through disks or iSCSI.
     asked:
       - Exchange 2007 dynamically expanding VHD
       - Can Exchange 2007 use thin-provisioned VMDKs?
@@ -89,7 +89,7 @@ clauses:
 
   - id: exchange-2007-virtualization.no-unified-messaging
     kind: requirement
-    says: The Unified Messaging role of Exchange 2007 does not run in a virtual machine.
+    says: The Exchange 2007 Unified Messaging role does not run in a virtual machine.
     section: conditions for Exchange 2007
     words: except for the Unified Messaging role, are supported in a virtualization environment
     caps: not-supported

@@ -13,7 +13,7 @@ clauses:
     caps: not-supported
     why: The page says "not supported".
     failed: "Exchange 2010 runs in Azure[: {nodes}]."
-    fix: Run it on Hyper-V or a validated hypervisor of your own, or move to a later release.
+    fix: Run it on your own Hyper-V hosts or validated hypervisor, or move to a later release.
     asked:
       - Exchange 2010 on Azure IaaS
       - Can I run production Exchange 2010 in an Azure VM?

@@ -12,7 +12,7 @@ clauses:
     caps: requirement-not-met
     failed: "A virtual machine with Unified Messaging has fewer than four processors[: {nodes}]."
     fix: Give it four virtual processors.
-    why: The blog says what is required and says nothing about less.
+    why: The blog says what is required and says nothing about smaller configurations.
     asked:
       - Exchange 2010 UM minimum vCPUs
       - Are two vCPUs enough for a virtual Unified Messaging server?
@@ -39,14 +39,14 @@ clauses:
 
   - id: exchange-2010-sp1-virtualization.processors-not-oversubscribed
     kind: requirement
-    says: The host of a virtual machine with the Unified Messaging role gives its guests no more virtual processors than it has cores.
+    says: The host of a virtual machine with the Unified Messaging role allocates no more virtual processors than it has cores.
     section: overview of what was changed
     words: no processor oversubscription can be in use
     requires: {every: {nodes: {any: [{not: {nodes.virtual: true, nodes.unified_messaging: true}}, {nodes.host_virtual_processors_percent: {at_most: 100}}]}}}
     caps: requirement-not-met
     failed: "The host of a virtual machine with Unified Messaging allocates more virtual processors than it has cores[: {nodes}]."
     fix: Move other virtual machines off this host.
-    why: The blog says what is required and says nothing about less.
+    why: The blog says what is required and says nothing about smaller configurations.
     asked:
       - Exchange UM CPU oversubscription
       - Can I overcommit CPUs on the host running Exchange 2010 Unified Messaging?

@@ -5,7 +5,7 @@ applies: {workload.product: exchange-server, workload.release: "2010"}
 clauses:
   - id: exchange-2010-storage.architectures
     kind: requirement
-    says: The data of Exchange 2010 is on direct-attached disks or a SAN (iSCSI, Fibre Channel).
+    says: Exchange 2010 data is on direct-attached disks or a SAN (iSCSI, Fibre Channel).
     section: Storage Architectures
     words: The table below describes supported storage architectures
     requires: {every: {nodes: {in_matrix: exchange-2010-storage.architectures}}}

@@ -12,7 +12,7 @@ clauses:
     caps: not-supported
     failed: "Unified Messaging runs in a virtual machine[: {nodes}]."
     fix: Move the role to a physical server.
-    why: The report says that it was not supported until then, and quotes no word of the rule.
+    why: The report says that it was not supported until then, and does not quote the rule.
     yields_to:
       - clause: exchange-2010-unified-messaging.sp1-in-virtual-machines
         rule: later-document

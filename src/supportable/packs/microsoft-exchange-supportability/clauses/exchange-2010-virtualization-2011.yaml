@@ -11,7 +11,7 @@ clauses:
     requires: {workload.service_pack: {at_least: 1}}
     caps: not-supported
     failed: Clustered hosts move or restart members of the DAG, and Exchange 2010 does not have Service Pack 1.
-    fix: Install Service Pack 1 or later, or keep these virtual machines out of the hosts' clustering.
+    fix: Install Service Pack 1 or later, or exclude these virtual machines from host-based clustering.
     why: The announcement lifts a rule that called this not supported, for SP1 and later.
     stance: allowed
     asked:

@@ -11,7 +11,7 @@ clauses:
     requires: never
     caps: not-supported
     failed: "Clustered hosts move or restart members of the DAG[: {nodes}]."
-    fix: Keep these virtual machines out of the hosts' clustering and migration.
+    fix: Exclude these virtual machines from host-based clustering and migration.
     why: The announcement says that this was not supported until then.
     yields_to:
       - clause: exchange-2010-virtualization.sp1-under-host-clustering

@@ -17,7 +17,7 @@ clauses:
     yields_to:
       - clause: exchange-matrix-2022.dotnet
         rule: later-document
-        why: The supportability matrix is the later text and the place that the issuer points to; this table looks shifted by one update.
+        why: The supportability matrix is more recent and is the source that Microsoft refers to; this table appears to be shifted by one update.
     asked:
       - Exchange 2013 .NET compatibility
       - Can I update .NET on Exchange 2013 CU15?
@@ -61,7 +61,7 @@ clauses:
     caps: not-supported
     failed: "{workload.release} without SP1 is not supported on {nodes.os.release}."
     fix: Install the latest update of Exchange, on Windows Server 2012 R2 or earlier.
-    why: The table lists the supported systems. Starting with SP1, the supportability matrix has them. The service pack of Windows Server 2008 R2 is not checked here.
+    why: The table lists the supported operating systems. Starting with SP1, the supportability matrix lists them. The service pack of Windows Server 2008 R2 is not checked here.
     asked:
       - Which Windows does Exchange 2013 RTM run on?
       - Can Exchange 2013 CU3 be installed on Server 2012 R2?

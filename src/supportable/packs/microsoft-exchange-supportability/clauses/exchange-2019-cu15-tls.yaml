@@ -5,7 +5,7 @@ applies: {workload.product: exchange-server, any: [{workload.release: subscripti
 clauses:
   - id: exchange-2019-cu15.tls
     kind: statement
-    says: Starting with CU15 of Exchange 2019, TLS 1.3 is supported on Windows Server 2022 and later, for all protocols but SMTP.
+    says: Starting with Exchange 2019 CU15, TLS 1.3 is supported on Windows Server 2022 and later, for all protocols except SMTP.
     section: Partial TLS 1.3 support
     words: "[all protocols except SMTP]"
     asked:

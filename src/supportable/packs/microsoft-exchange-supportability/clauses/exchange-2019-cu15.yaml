@@ -5,7 +5,7 @@ applies: {workload.product: exchange-server}
 clauses:
   - id: exchange-2019-cu15.no-2013-beside-it
     kind: statement
-    says: CU15 of Exchange 2019 cannot coexist with Exchange 2013; Setup refuses such an organisation.
+    says: Exchange 2019 CU15 cannot coexist with Exchange 2013; Setup blocks installation in such an organisation.
     section: Coexistence with Exchange Server 2013 is blocked
     words: "[all servers with Exchange 2013 are removed first]"
     applies: {workload.release: "2019", workload.cumulative_update: {at_least: 15}}
@@ -38,7 +38,7 @@ clauses:
     applies: {workload.release: "2016"}
     requires: {in_matrix: exchange-2019-cu15.superseded-2016}
     caps: not-supported
-    why: The post names this as the standing condition for security updates and support cases.
+    why: The post names this as the ongoing condition for security updates and support cases.
     failed: "The installed update of {workload.release} is out of support[: {workload.cumulative_update}]."
     fix: Install the latest cumulative update.
     yields_to:
@@ -112,7 +112,7 @@ clauses:
     applies: {workload.release: "2019"}
     requires: {in_matrix: exchange-2019-cu15.superseded-2019}
     caps: not-supported
-    why: The post names this as the standing condition for security updates and support cases.
+    why: The post names this as the ongoing condition for security updates and support cases.
     failed: "The installed update of {workload.release} is out of support[: {workload.cumulative_update}]."
     fix: Install the latest cumulative update.
     yields_to:
@@ -170,8 +170,8 @@ clauses:
     requires: {every: {nodes: {nodes.os.release: [windows-server-2019, windows-server-2022, windows-server-2025]}}}
     caps: not-supported
     failed: "{workload.release} is not supported on {nodes.os.release}."
-    fix: Move the mailboxes to servers with a supported Windows.
-    why: The post adds Windows Server 2025 to the closed list of the supportability matrix of 2022. The matrix of 12 November 2025 takes over from it.
+    fix: Move the mailboxes to servers with a supported Windows release.
+    why: The post adds Windows Server 2025 to the exhaustive list in the 2022 supportability matrix. The matrix of 12 November 2025 supersedes it.
     answers: [product-on-system]
     stance: allowed
     asked:
@@ -201,7 +201,7 @@ clauses:
     caps: not-supported
     failed: "{workload.release} does not support domain controllers with {directory.oldest_server_release}."
     fix: Replace the domain controllers that are older than Windows Server 2012 R2.
-    why: The post adds Windows Server 2025 to the closed list of the supportability matrix of 2022. The matrix of 12 November 2025 takes over from it.
+    why: The post adds Windows Server 2025 to the exhaustive list in the 2022 supportability matrix. The matrix of 12 November 2025 supersedes it.
     stance: allowed
     asked:
       - Since when does Exchange 2019 CU14 work with domain controllers of 2025?

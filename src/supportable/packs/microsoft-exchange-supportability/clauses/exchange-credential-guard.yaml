@@ -5,7 +5,7 @@ applies: {workload.product: exchange-server, workload.release: {at_least: "2013"
 clauses:
   - id: exchange-credential-guard.off
     kind: requirement
-    says: Credential Guard does not run on an Exchange server; Windows Server 2025 turns it on by default.
+    says: Credential Guard does not run on an Exchange server; Windows Server 2025 enables it by default.
     section: Description
     words: is not supported on an Exchange Server
     # The Health Checker looks at Exchange 2013 and later.
@@ -13,7 +13,7 @@ clauses:
     caps: not-supported
     failed: "Credential Guard is enabled[: {nodes}]."
     fix: Disable it on Exchange servers; Windows Server 2025 enables it by default.
-    why: The page of the vendor's own checking tool uses these words without qualification.
+    why: The documentation of Microsoft's own checking tool uses these words without qualification.
     stance: not-allowed
     asked:
       - Exchange and Credential Guard

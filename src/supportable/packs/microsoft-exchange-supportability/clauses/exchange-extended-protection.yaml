@@ -5,7 +5,7 @@ applies: {workload.product: exchange-server, workload.release: {at_least: "2013"
 clauses:
   - id: exchange-extended-protection.load-balancers
     kind: statement
-    says: Extended Protection is not supported with SSL offloading; with SSL bridging it is, where load balancer and Exchange have the same certificate.
+    says: Extended Protection is not supported with SSL offloading; it is supported with SSL bridging if the load balancer and Exchange use the same certificate.
     section: SSL Offloading and SSL Bridging scenarios
     words: Extended Protection is not supported in environments that use SSL offloading
     asked:

@@ -5,7 +5,7 @@ applies: {workload.product: exchange-server}
 clauses:
   - id: exchange-health-checker.dotnet-subscription-edition-on-2019
     kind: requirement
-    says: Subscription Edition on Windows Server 2019 has .NET Framework 4.8, which the vendor's tool recommends there.
+    says: Subscription Edition on Windows Server 2019 uses .NET Framework 4.8, which the Exchange Health Checker recommends there.
     section: Invoke-AnalyzerOsInformation.ps1
     words: "[code: 4.8.1 from 2019 CU14 on, except on Windows Server 2019]"
     applies: {all: [{workload.release: subscription-edition}, {some: {nodes: {nodes.os.release: windows-server-2019}}}]}
@@ -13,7 +13,7 @@ clauses:
     caps: not-supported
     failed: "{workload.release} on Windows Server 2019 does not support .NET Framework {nodes.dotnet}."
     fix: Install .NET Framework 4.8.
-    why: The matrix of November 2025 says that versions outside its table are not supported, and supports this Windows, but the copy that was read has no row for the pair. For 4.8.1 consult the live page, https://learn.microsoft.com/exchange/plan-and-deploy/supportability-matrix.
+    why: The matrix of November 2025 says that versions outside its table are not supported, and supports this Windows release, but the copy that was read has no row for the combination. For 4.8.1 consult the live page, https://learn.microsoft.com/exchange/plan-and-deploy/supportability-matrix.
     asked:
       - Exchange SE .NET version on Server 2019
       - Is .NET 4.8 right for Exchange SE on Windows 2019?
@@ -43,7 +43,7 @@ clauses:
 
   - id: exchange-health-checker.dotnet-2019-cu13
     kind: requirement
-    says: Exchange 2019 CU13 has .NET Framework 4.8, which the vendor's tool recommends for it.
+    says: Exchange 2019 CU13 uses .NET Framework 4.8, which the Exchange Health Checker recommends for it.
     section: Invoke-AnalyzerOsInformation.ps1
     words: "[code: 4.8 up to 2019 CU13]"
     applies: {workload.release: "2019", workload.cumulative_update: 13}
@@ -51,7 +51,7 @@ clauses:
     caps: requirement-not-met
     failed: ".NET Framework {nodes.dotnet} is older than the version for Exchange 2019 CU13[: {nodes}]."
     fix: Install .NET Framework 4.8.
-    why: No revision of the matrix that was read has CU13; those for CU12 and CU14 list nothing older than 4.8.
+    why: No revision of the matrix that was read lists CU13; those for CU12 and CU14 list nothing older than 4.8.
     asked:
       - Exchange 2019 CU13 .NET prerequisite
       - Does CU13 need .NET 4.8?
@@ -80,7 +80,7 @@ clauses:
 
   - id: exchange-health-checker.newer-dotnet
     kind: statement
-    says: A version of .NET Framework that is newer than the matrix is not to be used until the matrix lists it.
+    says: A .NET Framework version is not to be used until the supportability matrix lists it.
     section: Invoke-AnalyzerOsInformation.ps1
     words: the recommendation is to not use
     evaluated_by: [exchange-matrix.dotnet, exchange-matrix-2022.dotnet]

@@ -20,7 +20,7 @@ clauses:
         why: The announcement of February 2025 adds Windows Server 2025 for CU14 and CU15.
       - clause: exchange-matrix.dotnet
         rule: later-document
-        why: The matrix of November 2025 lists CU14 with Windows Server 2025 in its table of .NET Framework.
+        why: The matrix of November 2025 lists CU14 with Windows Server 2025 in its .NET Framework table.
     stance: allowed
     asked:
       - Exchange 2019 on Server 2025
@@ -42,7 +42,7 @@ clauses:
 
   - id: exchange-roadmap.forest-level-of-subscription-edition
     kind: statement
-    says: Subscription Edition still works with forest functional level Windows Server 2012 R2 and needs no change of Active Directory beyond that of 2019.
+    says: Subscription Edition still works with forest functional level Windows Server 2012 R2 and needs no Active Directory changes beyond those for 2019.
     section: Exchange Server Subscription Edition
     words: continue to support the Windows Server 2012 R2 forest functional level
     applies: {workload.release: subscription-edition}

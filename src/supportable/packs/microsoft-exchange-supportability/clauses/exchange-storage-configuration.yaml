@@ -17,7 +17,7 @@ clauses:
     caps: not-supported
     failed: "Exchange data is on network-attached storage[: {nodes}]."
     fix: "Move it to block storage: direct-attached disks, Fibre Channel or iSCSI."
-    why: The page uses these words of all network-attached storage but the SMB 3.0 shares that hold the disks of virtual servers.
+    why: The page uses these words for all network-attached storage except SMB 3.0 shares that hold the disks of virtual servers.
     asked:
       - Exchange on NFS datastore
       - Can Exchange databases go on a Synology or NetApp NAS share?
@@ -82,7 +82,7 @@ clauses:
     caps: not-supported
     failed: Copies of a database are on disks with different sector sizes.
     fix: "Keep all copies of a database on disks of one type: 512, 512e or 4K."
-    why: The page says of a mix that it is not a supported configuration.
+    why: The page says that a mix is not a supported configuration.
     asked:
       - DAG mixed sector sizes
       - Can one database copy be on 512n and another on 4Kn drives?
@@ -138,7 +138,7 @@ clauses:
 
   - id: exchange-storage.raid-for-stand-alone
     kind: requirement
-    says: A stand-alone server keeps databases and logs on RAID.
+    says: A stand-alone server stores databases and logs on RAID.
     section: Separated mailbox database and log volumes
     words: RAID technology is required for the mailbox database and log volumes
     applies: {workload.topology: none}
@@ -173,7 +173,7 @@ clauses:
     words: Not supported for Exchange database or log files
     requires: {every: {nodes: {nodes.data_compressed: false}}}
     caps: not-supported
-    failed: "NTFS compresses database or log files[: {nodes}]."
+    failed: "Database or log files are compressed with NTFS compression[: {nodes}]."
     fix: Disable compression for these folders.
     why: The page uses these words without qualification.
     asked:
@@ -202,7 +202,7 @@ clauses:
     words: Not supported for Exchange database or log files
     requires: {every: {nodes: {nodes.data_encrypted_by_efs: false}}}
     caps: not-supported
-    failed: "EFS encrypts database or log files[: {nodes}]."
+    failed: "Database or log files are encrypted with EFS[: {nodes}]."
     fix: Decrypt these folders; BitLocker is supported.
     why: The page uses these words without qualification.
     stance: information
@@ -227,12 +227,12 @@ clauses:
 
   - id: exchange-storage.no-deduplication-by-windows
     kind: requirement
-    says: Windows does not deduplicate live databases, transport databases or index files.
+    says: Windows Data Deduplication is not used for live databases, transport databases or index files.
     section: Volume configurations
     words: Not Supported for Exchange mailbox databases, transport databases, or content index files
     requires: {every: {nodes: {nodes.data_deduplicated: false}}}
     caps: not-supported
-    failed: "Windows deduplicates Exchange databases[: {nodes}]."
+    failed: "Windows Data Deduplication is enabled for Exchange databases[: {nodes}]."
     fix: Disable deduplication for these volumes.
     why: The page uses these words without qualification.
     asked:
@@ -256,7 +256,7 @@ clauses:
 
   - id: exchange-storage.program-files-not-on-refs
     kind: requirement
-    says: The program files of Exchange are not on ReFS; databases and logs may.
+    says: Exchange program files are not on ReFS; databases and logs may be.
     section: Volume configurations
     words: Not supported for volumes containing Exchange binaries
     requires: {every: {nodes: {nodes.program_file_system: {is_not: refs}}}}
@@ -307,7 +307,7 @@ clauses:
 
   - id: exchange-storage.volumes
     kind: statement
-    says: Databases and logs may be on direct-attached disks or a SAN (iSCSI, Fibre Channel), on NTFS or ReFS, and under BitLocker.
+    says: Databases and logs may be on direct-attached disks or a SAN (iSCSI, Fibre Channel), on NTFS or ReFS, and on BitLocker-encrypted volumes.
     section: Storage architectures; Best practices for supported storage configurations
     words: "Supported: NTFS and ReFS"
     stance: allowed
@@ -334,7 +334,7 @@ clauses:
 
   - id: exchange-storage.integrity-features
     kind: statement
-    says: On ReFS the data integrity features are disabled for database files, or for their volume.
+    says: On ReFS, the data integrity features are disabled for database files, or for their volume.
     section: Best practices for supported storage configurations
     words: Data integrity features must be disabled for the Exchange database
     stance: required
@@ -369,7 +369,7 @@ clauses:
 
   - id: exchange-storage.dynamic-disks-of-windows
     kind: statement
-    says: Dynamic disks of Windows are supported, with high availability, too; basic disks are the best practice.
+    says: Windows dynamic disks are supported, including with high availability; basic disks are the best practice.
     section: Windows disk types
     words: "[Dynamic disk: Supported, in both columns]"
     applies: {some: {nodes: {nodes.cluster_disks: dynamic}}}
@@ -381,7 +381,7 @@ clauses:
 
   - id: exchange-storage.write-cache
     kind: statement
-    says: The write cache of the physical disks is off unless there is a UPS.
+    says: The write cache of the physical disks is disabled unless there is a UPS.
     section: Best practices for supported storage configurations
     words: Physical disk write caching must be disabled when used without a UPS
     stance: required

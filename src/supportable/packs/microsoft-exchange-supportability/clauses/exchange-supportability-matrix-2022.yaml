@@ -13,15 +13,15 @@ clauses:
     requires: {every: {nodes: {in_matrix: exchange-matrix-2022.windows}}}
     caps: not-supported
     failed: "{workload.release} as installed is not supported on {nodes.os.release}[ ({nodes})]."
-    fix: Install the latest update of Exchange. If that is not enough, move the mailboxes to servers with a supported Windows.
-    why: The page says so in these words of every release of Windows that is not listed.
+    fix: Install the latest update of Exchange. If that is not enough, move the mailboxes to servers with a supported Windows release.
+    why: The page uses these words for every Windows release that is not listed.
     yields_to:
       - clause: exchange-2019-cu15.windows-2025
         rule: supersedes
         why: The announcement of February 2025 adds Windows Server 2025 for CU14 and CU15.
       - clause: exchange-matrix.dotnet
         rule: supersedes
-        why: That clause is for the updates that the revision of November 2025 names; of older ones the 2022 revision still says the most.
+        why: That rule covers the updates that the November 2025 revision lists; for older ones, the 2022 revision is still the most detailed.
     asked:
       - Exchange OS compatibility by CU
       - Can Exchange 2016 be installed on Windows Server 2019?
@@ -77,15 +77,15 @@ clauses:
     requires: {in_matrix: exchange-matrix-2022.directory-servers}
     caps: not-supported
     failed: "{workload.release} as installed does not support all domain controllers of the forest[: {directory.oldest_server_release} to {directory.newest_server_release}]."
-    fix: Install the latest update of Exchange, and replace domain controllers whose Windows is not listed for it.
-    why: The cells say "Not supported". The service packs that the page asks of Windows Server 2003, 2008 and 2008 R2 are not checked here; look them up.
+    fix: Install the latest update of Exchange, and replace domain controllers whose Windows release is not listed for it.
+    why: The cells say "Not supported". The service packs that the page requires for Windows Server 2003, 2008 and 2008 R2 are not checked here; look them up.
     yields_to:
       - clause: exchange-2019-cu15.directory-servers-2025
         rule: supersedes
         why: The announcement of February 2025 adds Windows Server 2025 for CU14 and CU15.
       - clause: exchange-matrix.directory-servers
         rule: supersedes
-        why: The revision of November 2025 of the same page names what is in support; for older updates the 2022 revision still says the most.
+        why: The November 2025 revision of the same page lists what is supported; for older updates, the 2022 revision is still the most detailed.
     asked:
       - Exchange DC compatibility by CU
       - Does Exchange 2013 work with Windows Server 2019 domain controllers?
@@ -167,7 +167,7 @@ clauses:
     yields_to:
       - clause: exchange-matrix.forest-level
         rule: supersedes
-        why: The revision of November 2025 of the same page names what is in support; for older updates the 2022 revision still says the most.
+        why: The November 2025 revision of the same page lists what is supported; for older updates, the 2022 revision is still the most detailed.
     asked:
       - Exchange FFL by cumulative update
       - Can I raise the forest functional level with Exchange 2010 installed?
@@ -242,7 +242,7 @@ clauses:
     yields_to:
       - clause: exchange-matrix.dotnet
         rule: supersedes
-        why: The revision of November 2025 of the same page names what is in support; for older updates the 2022 revision still says the most.
+        why: The November 2025 revision of the same page lists what is supported; for older updates, the 2022 revision is still the most detailed.
     asked:
       - Exchange CU and .NET compatibility table
       - Can I install .NET 4.8 on an older Exchange 2016 CU?
@@ -384,7 +384,7 @@ clauses:
     applies: {workload.release: {at_least: "2010", at_most: "2019"}}
     requires: {every: {nodes: {nodes.windows_management_framework_added: false}}}
     caps: not-supported
-    failed: "A Windows Management Framework was installed over the PowerShell of Windows[: {nodes}]."
+    failed: "A Windows Management Framework was installed over the PowerShell version that comes with Windows[: {nodes}]."
     fix: Uninstall it and use the PowerShell that comes with Windows.
     why: The page uses these words without qualification.
     asked:
@@ -435,7 +435,7 @@ clauses:
     party: customer
     modality: must-not
     act: upgrade-windows-in-place
-    says: must not upgrade Windows Server 2019 to 2022 under an installed Exchange 2019
+    says: must not upgrade Windows Server 2019 to 2022 while Exchange 2019 is installed
     section: Supported operating system platforms, note 1
     words: to Windows Server 2022 are not supported
     applies: {workload.release: "2019", workload.cumulative_update: {at_most: 13}}
@@ -499,7 +499,7 @@ clauses:
 
   - id: exchange-matrix-2022.surroundings-before-their-update
     kind: requirement
-    says: A .NET Framework or domain controllers that need a certain update of Exchange are not supported before that update is released.
+    says: A .NET Framework version or domain controller release that needs a specific Exchange update is not supported before that update is released.
     section: Supported Active Directory environments; Microsoft .NET Framework
     words: that aren't listed in the tables below are not supported
     applies: {some: {nodes: {in_matrix: exchange-matrix-2022.later-surroundings}}}

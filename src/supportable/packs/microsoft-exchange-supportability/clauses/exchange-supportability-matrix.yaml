@@ -15,8 +15,8 @@ clauses:
     requires: {every: {nodes: {in_matrix: exchange-matrix.windows}}}
     caps: not-supported
     failed: "{workload.release} is not supported on {nodes.os.release}[ {nodes.os.edition}]."
-    fix: Move the mailboxes to servers with a supported Windows, Standard or Datacenter Edition. Windows cannot be upgraded under an installed Exchange.
-    why: The table lists what is supported, and the revision before says of releases that are not listed that they are not supported.
+    fix: Move the mailboxes to servers with a supported Windows release, Standard or Datacenter Edition. Windows cannot be upgraded while Exchange is installed.
+    why: The table lists what is supported, and the previous revision says that unlisted releases are not supported.
     asked:
       - Exchange supported operating systems
       - Can Exchange SE be installed on Windows Server 2022 or 2025?
@@ -58,8 +58,8 @@ clauses:
     requires: {in_matrix: exchange-matrix.directory-servers}
     caps: not-supported
     failed: "{workload.release} does not support all domain controllers of the forest[: {directory.oldest_server_release} to {directory.newest_server_release}]."
-    fix: Replace the domain controllers whose Windows is not listed for this release.
-    why: The table lists what is supported; the cells of the revision before say "Not supported" of the rest.
+    fix: Replace the domain controllers whose Windows release is not listed for this Exchange release.
+    why: The table lists what is supported; the previous revision marks the rest "Not supported".
     asked:
       - What are the Exchange supported DC versions?
       - Does Exchange SE work with our older domain controllers?
@@ -106,7 +106,7 @@ clauses:
     caps: not-supported
     failed: "{workload.release} does not support the forest functional level {directory.forest_functional_level}."
     fix: Use the Windows Server 2012 R2 or 2016 level; lower and higher levels are not supported.
-    why: The table lists what is supported; the cells of the revision before say "Not supported" of the rest.
+    why: The table lists what is supported; the previous revision marks the rest "Not supported".
     asked:
       - Exchange supported FFL
       - Can I raise the AD forest functional level with Exchange installed?
@@ -132,14 +132,14 @@ clauses:
 
   - id: exchange-matrix.dotnet
     kind: requirement
-    says: Every server has a version of .NET Framework that is listed for its update of Exchange and its Windows.
+    says: Every server has a version of .NET Framework that is listed for its update of Exchange and its Windows release.
     section: .NET Framework
     words: aren't listed in the table below aren't supported on any
     # Subscription Edition on Windows Server 2019 has a clause of its own (exchange-health-checker).
     applies: {any: [{all: [{workload.release: subscription-edition}, {every: {nodes: {nodes.os.release: {is_not: windows-server-2019}}}}]}, {workload.release: "2019", workload.cumulative_update: {at_least: 14}}, {workload.release: "2016", workload.cumulative_update: {at_least: 23}}]}
     requires: {every: {nodes: {in_matrix: exchange-matrix.dotnet}}}
     caps: not-supported
-    failed: "{workload.release} as installed does not support .NET Framework[ {nodes.dotnet}] on this Windows."
+    failed: "{workload.release} as installed does not support .NET Framework[ {nodes.dotnet}] on this Windows release."
     fix: Install the version that the supportability matrix lists for this update of Exchange; if the update is old, update Exchange first.
     why: The page says this about every version that is not listed, minor and patch-level releases included.
     asked:
@@ -204,7 +204,7 @@ clauses:
     applies: {workload.release: subscription-edition}
     requires: {every: {nodes: {nodes.windows_management_framework_added: false}}}
     caps: not-supported
-    failed: "A Windows Management Framework was installed over the PowerShell of Windows[: {nodes}]."
+    failed: "A Windows Management Framework was installed over the PowerShell version that comes with Windows[: {nodes}]."
     fix: Uninstall it and use the PowerShell that comes with Windows.
     why: The page uses these words without qualification.
     asked:
@@ -228,7 +228,7 @@ clauses:
     party: customer
     modality: must-not
     act: upgrade-windows-in-place
-    says: must not upgrade Windows between major versions under an installed Exchange
+    says: must not upgrade Windows between major versions while Exchange is installed
     section: Supported operating systems
     words: In-place upgrade of the server OS between major versions
     applies: {any: [{workload.release: subscription-edition}, {workload.release: "2019", workload.cumulative_update: {at_least: 14}}, {workload.release: "2016", workload.cumulative_update: {at_least: 23}}]}
@@ -244,7 +244,7 @@ clauses:
     party: customer
     modality: must
     act: update-schema-master
-    says: must have the cumulative update of November 2025 or a later one on a schema master that runs Windows Server 2025 before preparing Active Directory for Exchange
+    says: must have the November 2025 cumulative update or a later one on a schema master that runs Windows Server 2025 before preparing Active Directory for Exchange
     section: Supported Active Directory environments
     words: has the November 2025 or later cumulative update installed
     applies: {all: [{any: [{workload.release: subscription-edition}, {workload.release: "2019", workload.cumulative_update: {at_least: 14}}, {workload.release: "2016", workload.cumulative_update: {at_least: 23}}]}, {directory.newest_server_release: windows-server-2025}]}
@@ -308,7 +308,7 @@ clauses:
 
   - id: exchange-matrix.earlier-releases-ended
     kind: statement
-    says: Subscription Edition is the only release in support; servers with Exchange 2016 or 2019 alongside it are not.
+    says: Subscription Edition is the only supported release; Exchange 2016 or 2019 servers alongside it are not supported.
     section: Supported versions and builds
     words: Exchange Server 2019 have reached end of support
     applies: {workload.release: subscription-edition}

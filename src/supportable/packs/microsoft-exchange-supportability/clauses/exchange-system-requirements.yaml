@@ -38,7 +38,7 @@ clauses:
     party: customer
     modality: must
     act: update-older-exchange-servers
-    says: must have CU23 on every Exchange 2016 server of the organisation, Edge Transport servers included, alongside Exchange 2019 or Subscription Edition
+    says: must have CU23 on every Exchange 2016 server in the organisation, including Edge Transport servers, to coexist with Exchange 2019 or Subscription Edition
     section: Supported coexistence scenarios for Exchange Server
     words: Supported with Exchange 2016 CU23 on all Exchange 2016 servers
     applies: {workload.release: ["2019", subscription-edition]}
@@ -88,7 +88,7 @@ clauses:
 
   - id: exchange-requirements.ipv6-with-ipv4
     kind: statement
-    says: IPv6 is supported where IPv4 is enabled, too.
+    says: IPv6 is supported if IPv4 is also enabled.
     section: Network and directory server requirements
     words: Exchange 2013 and later support IPv6 only when IPv4 is also installed
     applies: {workload.release: {at_least: "2013"}}
@@ -143,7 +143,7 @@ clauses:
 
   - id: exchange-requirements.earlier-releases
     kind: statement
-    says: Exchange 2019 coexists in one organisation with 2016 CU23 (in 2021, CU11) and with 2013 CU21 or later, Exchange 2016 with 2013 CU10 and 2010 SP3 RU11 or later, Subscription Edition with 2019 CU14 or later and 2016 CU23; none with anything older.
+    says: Exchange 2019 coexists in one organisation with 2016 CU23 (in 2021, CU11) and 2013 CU21 or later; Exchange 2016 with 2013 CU10 and 2010 SP3 RU11 or later; Subscription Edition with 2019 CU14 or later and 2016 CU23. None coexists with anything older.
     section: Supported coexistence scenarios
     words: "[table of earlier versions in the same organisation]"
     applies: {workload.release: {at_least: "2016"}}
@@ -184,7 +184,7 @@ clauses:
 
   - id: exchange-requirements.x64
     kind: statement
-    says: Exchange needs a 64-bit processor of Intel or AMD (x64).
+    says: Exchange needs a 64-bit Intel or AMD processor (x64).
     section: Hardware requirements
     words: Either of the following types of 64-bit processors
     applies: {workload.release: {at_least: "2013"}}
@@ -210,7 +210,7 @@ clauses:
 
   - id: exchange-requirements.beside-2016-cu23
     kind: statement
-    says: Alongside Exchange 2019, Exchange 2016 has CU23, which since 11 January 2023 is its only update in support.
+    says: To coexist with Exchange 2019, Exchange 2016 runs CU23, its only supported update since 11 January 2023.
     section: Supported coexistence scenarios for Exchange Server
     words: Supported with Exchange 2016 CU23 on all Exchange 2016 servers
     applies: {workload.release: "2019"}
@@ -256,7 +256,7 @@ clauses:
     section: Hardware requirements
     words: Set the paging file minimum and maximum value to the same size
     applies: {workload.release: {at_least: "2013"}}
-    why: The page of Exchange 2013 says the same as that of 2016.
+    why: The Exchange 2013 page says the same as the 2016 page.
     stance: required
     asked:
       - What is the Exchange pagefile size?

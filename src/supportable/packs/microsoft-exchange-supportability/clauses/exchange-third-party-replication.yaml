@@ -37,16 +37,16 @@ clauses:
 
   - id: exchange-third-party-replication.replaces-native
     kind: requirement
-    says: The solution does everything that continuous replication does and that its API turns off.
+    says: The third-party solution replaces all continuous replication functions that the API disables.
     section: Third-party replication API
     words: the necessary functionality to replace all native continuous replication functionality
     level_words: Microsoft supports third-party solutions that use this API, provided that
     applies: {replication.mechanism: third-party-api}
     requires: {replication.replaces_native: true}
     caps: not-supported
-    failed: The replication software does not do all that Exchange's own replication does.
+    failed: The replication software does not replace all functions of Exchange's own replication.
     fix: Use a product that does, or a new DAG with Exchange's own replication.
-    why: The page supports such solutions provided that this holds, and calls everything outside its boundaries not supported.
+    why: The page supports such solutions on this condition, and calls everything outside its boundaries not supported.
     asked:
       - Exchange TPR replaces log shipping
       - Must a vendor's product cover all native DAG replication features?
@@ -68,7 +68,7 @@ clauses:
 
   - id: exchange-third-party-replication.by-the-api
     kind: requirement
-    says: A group whose databases a third-party solution replicates uses the built-in API.
+    says: A DAG whose databases are replicated by a third-party solution uses the built-in API.
     section: Third-party replication API
     words: Microsoft supports third-party solutions that use this API
     applies: {workload.topology: database-availability-group, replication.mechanism: [third-party, third-party-api]}
@@ -102,7 +102,7 @@ clauses:
     kind: responsibility
     party: storage-vendor
     layer: primary support of the replication solution
-    says: The solution vendor gives the primary support for it.
+    says: The solution vendor provides primary support for the solution.
     section: Third-party replication API
     words: the solution vendor is responsible for primary support of the solution
     applies: {replication.mechanism: third-party-api}
@@ -143,7 +143,7 @@ clauses:
   - id: exchange-third-party-replication.see-data-replication
     kind: include
     documents: [KB895847]
-    says: The policy on data replication applies, too.
+    says: The support policy for data replication also applies.
     section: Third-party replication API
     words: must adhere to the Microsoft support policy for data replication
     applies: {replication.mechanism: third-party-api}
@@ -154,7 +154,7 @@ clauses:
   - id: exchange-third-party-replication.see-failover-clusters
     kind: include
     documents: [KB943984, KB2775067]
-    says: Solutions that use the resource model of failover clusters follow the policy on those, which asks for validation; the sentence before says that validation is not required for support.
+    says: Solutions that use the failover cluster resource model are subject to the failover cluster support policy, which requires validation; the preceding sentence says that validation is not required for support.
     section: Third-party replication API
     words: must meet Windows cluster supportability requirements
     applies: {replication.mechanism: third-party-api}

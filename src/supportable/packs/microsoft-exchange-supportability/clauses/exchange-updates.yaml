@@ -16,7 +16,7 @@ clauses:
 
   - id: exchange-updates.cumulative
     kind: statement
-    says: Each cumulative update (CU) is a full installation, so those between may be skipped.
+    says: Each cumulative update (CU) is a full installation, so intermediate updates may be skipped.
     section: opening
     words: Each CU is a full installation of Exchange
     stance: allowed

@@ -5,7 +5,7 @@ applies: {workload.product: exchange-server}
 clauses:
   - id: exchange-upgrading-blog.updates-in-support
     kind: requirement
-    says: Exchange 2016 has CU23, and Exchange 2019 has CU14 or CU15; no other updates of them are in support.
+    says: Exchange 2016 has CU23, and Exchange 2019 has CU14 or CU15; no other updates are supported.
     section: table of versions and their support
     words: "[paraphrase: all other versions and builds are not supported]"
     applies: {workload.release: ["2016", "2019"]}
@@ -13,7 +13,7 @@ clauses:
     caps: not-supported
     failed: "The installed update of {workload.release} is out of support[: {workload.cumulative_update}]."
     fix: Move to Exchange Server SE. The first step is the last cumulative update of {workload.release}.
-    why: The announcement uses these words of every other update. Of Subscription Edition there is one version so far, so nothing is asked of it.
+    why: The announcement uses these words for all other updates. Subscription Edition has only one version so far, so no update is required for it.
     asked:
       - Currently supported Exchange builds
       - Is Exchange 2019 CU13 still supported?

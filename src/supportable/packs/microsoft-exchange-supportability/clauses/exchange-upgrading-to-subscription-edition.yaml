@@ -5,7 +5,7 @@ applies: {workload.product: exchange-server, workload.release: ["2016", "2019", 
 clauses:
   - id: exchange-upgrading-to-subscription-edition.no-2013-beside-it
     kind: statement
-    says: Setup of Subscription Edition refuses an organisation that still has Exchange 2013.
+    says: Subscription Edition Setup blocks installation in an organisation that still has Exchange 2013.
     section: opening
     words: prevents coexistence with Exchange Server 2013
     stance: not-allowed
@@ -17,7 +17,7 @@ clauses:
 
   - id: exchange-upgrading-to-subscription-edition.second-update-ends-coexistence
     kind: statement
-    says: Setup of CU2 of Subscription Edition will refuse an organisation with any Exchange that is out of support, so 2016 and 2019 have to be gone by then.
+    says: Subscription Edition CU2 Setup will block installation in an organisation with any Exchange release that is out of support, so 2016 and 2019 have to be removed by then.
     section: opening
     words: will prohibit coexistence with any version of Exchange Server that
     stance: not-allowed
@@ -29,7 +29,7 @@ clauses:
 
   - id: exchange-upgrading-to-subscription-edition.in-place
     kind: statement
-    says: Subscription Edition is installed over Exchange 2019 CU14 or CU15 like an update; from 2016, or to another Windows, mailboxes move to new servers.
+    says: Subscription Edition installs over Exchange 2019 CU14 or CU15 like an update; to upgrade from 2016, or to change the Windows release, mailboxes are moved to new servers.
     section: opening
     words: supports an in-place upgrade from Exchange Server 2019 Cumulative Update
     asked:

@@ -6,7 +6,7 @@ applies: {all: [{workload.product: exchange-server, workload.release: ["2013", "
 clauses:
   - id: exchange-virtualization.hypervisor
     kind: requirement
-    says: Virtual servers run on Hyper-V of any Windows Server, or on a hypervisor validated in the Server Virtualization Validation Program.
+    says: Virtual servers run on Hyper-V in any Windows Server release, or on a hypervisor validated in the Server Virtualization Validation Program.
     section: Requirements for hardware virtualization
     words: only when all the following conditions are true
     level_words: Microsoft supports Exchange 2016 and Exchange 2019 in production
@@ -15,7 +15,7 @@ clauses:
     caps: not-supported
     failed: "The hypervisor is not validated for Windows Server[: {nodes.hypervisor}]."
     fix: Move the virtual machines to Hyper-V, or to a hypervisor that the Server Virtualization Validation Program lists.
-    why: The page supports production on virtual machines only when all its conditions hold, of which this is the first.
+    why: The page supports production on virtual machines only when all its conditions are met, of which this is the first.
     asked:
       - Exchange supported hypervisors SVVP
       - Can Exchange run on VMware ESXi or Nutanix AHV?
@@ -105,7 +105,7 @@ clauses:
 
   - id: exchange-virtualization.processor-ratio
     kind: requirement
-    says: The host gives its guests at most two virtual processors for each physical core.
+    says: The host allocates at most two virtual processors for each physical core.
     section: Requirements for hardware virtualization
     words: Exchange supports a virtual processor-to-physical processor core ratio no greater than 2:1
     sentences: [5915fc3ef4b31af6, c44e1727103086a5, b65d790b916a7f88, ef770b25771df9f6, 6f2d37ee7e37973e]
@@ -158,7 +158,7 @@ clauses:
 
   - id: exchange-virtualization.cold-boot
     kind: requirement
-    says: A virtual Exchange server never starts from a state that was saved to disk; after a failure of its host it does a cold boot.
+    says: A virtual Exchange server never starts from a saved state; after a host failure it performs a cold boot.
     section: Requirements for hardware virtualization
     words: won't save and restore state on disk when moved or taken offline
     level_words: Migrations are supported as long as
@@ -167,7 +167,7 @@ clauses:
     caps: not-supported
     failed: "Virtual Exchange servers start from a saved state[: {nodes}]."
     fix: Let the hypervisor shut them down or migrate them live, and never save their state.
-    why: The page supports clustering and migration by the hosts only as long as this holds.
+    why: The page supports host-based clustering and migration only on this condition.
     asked:
       - Exchange Hyper-V Quick Migration
       - Can I suspend and resume an Exchange VM?
@@ -191,7 +191,7 @@ clauses:
 
   - id: exchange-virtualization.migration-supported-by-hypervisor-vendor
     kind: requirement
-    says: Where virtual servers are moved while they run, the hypervisor vendor supports it; Microsoft supports Live Migration of Hyper-V.
+    says: If running virtual servers are migrated, the hypervisor vendor supports this; Microsoft supports Hyper-V Live Migration.
     section: Host-based failover clustering and migration for Exchange
     words: you must ensure that your hypervisor vendor has tested and supports migration
     sentences: [465a3fec1522f016, 9ac0f0e2d1ae59c5, 3dbc4168edc6fe8b, ca720bcf48e2cd77]
@@ -199,7 +199,7 @@ clauses:
     caps: requirement-not-met
     failed: "The hypervisor vendor does not support moving running Exchange servers[: {nodes}]."
     fix: Disable automatic migration for these virtual machines.
-    why: "The page hands the answer to the hypervisor vendor: you must ensure that it supports the combination."
+    why: "The page leaves this to the hypervisor vendor: you must ensure that it supports the combination."
     asked:
       - Exchange vMotion support
       - Can I live migrate Exchange DAG members?
@@ -290,7 +290,7 @@ clauses:
 
   - id: exchange-virtualization.storage
     kind: requirement
-    says: The data of a virtual server is on fixed virtual disks, pass-through or iSCSI disks, or dynamic VHDX disks on Hyper-V; network-attached storage is ruled out except for Hyper-V virtual disks on SMB 3.0 shares.
+    says: Exchange data in a virtual machine is on fixed virtual disks, pass-through or iSCSI disks, or dynamic VHDX disks on Hyper-V; network-attached storage is ruled out except for Hyper-V virtual disks on SMB 3.0 shares.
     section: Exchange storage requirements
     words: doesn't support the use of network attached storage (NAS) volumes
     sentences: [46d269829df8dab6, f09437d80b17d089, 2bb84433cb619d3f, e828b458fb44fc2e, 20b1e2e788103107, 388e366225b538d6]
@@ -304,7 +304,7 @@ clauses:
     caps: not-supported
     failed: "This kind of virtual disk is not supported for Exchange data[: {nodes}]."
     fix: Use fixed virtual disks, pass-through disks or iSCSI.
-    why: The page rules the other uses of network-attached storage out in these words. What it does not name is to be looked up there.
+    why: The page uses these words to rule out other uses of network-attached storage. For anything that it does not list, consult the page.
     asked:
       - Exchange VM supported disk types
       - Can an Exchange VM use RDMs, or thick VMDKs?
@@ -342,14 +342,14 @@ clauses:
 
   - id: exchange-virtualization.dynamic-disks
     kind: requirement
-    says: Dynamically expanding virtual disks hold Exchange data only as Hyper-V VHDX files.
+    says: Dynamically expanding virtual disks are used for Exchange data only as Hyper-V VHDX files.
     section: Exchange storage requirements
     words: dynamic virtual storage when using VHDX files with Hyper-V
     sentences: [46d269829df8dab6]
     requires: {every: {nodes: {any: [{nodes.data_storage: {is_not: dynamic-virtual-disk}}, {nodes.hypervisor: hyper-v}]}}}
     caps: requirement-not-met
     failed: "Exchange data is on thin virtual disks, which are listed only for Hyper-V[: {nodes}]."
-    fix: Use virtual disks of a fixed size (thick), pass-through disks or iSCSI.
+    fix: Use fixed-size (thick) virtual disks, pass-through disks or iSCSI.
     why: The page says which storage can be used, and gives no support level for other disks that expand dynamically.
     stance: limited
     asked:
@@ -376,7 +376,7 @@ clauses:
     kind: responsibility
     party: hypervisor-vendor
     layer: moving virtual machines between hosts, where the hypervisor is not Hyper-V
-    says: The hypervisor vendor supports the migration, Microsoft supports Exchange on it.
+    says: The hypervisor vendor supports the migration, and Microsoft supports Exchange on it.
     section: Host-based failover clustering and migration for Exchange
     words: A third-party hypervisor vendor must provide support for the migration technology
     sentences: [f8a15b295d1afa10, 20a4181db040b9f9]
@@ -396,7 +396,7 @@ clauses:
 
   - id: exchange-virtualization.providers
     kind: statement
-    says: Virtual machines of a hosting provider are supported if all requirements are met, the hypervisor included.
+    says: Virtual machines at a hosting provider are supported if all requirements are met, including those for the hypervisor.
     section: Requirements for hardware virtualization
     words: is supported if all supportability requirements are met
     sentences: [43fffdbec968b7c5, ea0ce215266711c7]
@@ -410,7 +410,7 @@ clauses:
 
   - id: exchange-virtualization.other-clouds
     kind: statement
-    says: Exchange is supported in virtual machines of any provider of infrastructure (IaaS) where all requirements are met, the hypervisor included.
+    says: Exchange is supported in virtual machines at any infrastructure (IaaS) provider if all requirements are met, including those for the hypervisor.
     section: Requirements for hardware virtualization
     words: Infrastructure-as-a-Service (IaaS) providers is supported if all supportability requirements are met
     sentences: [43fffdbec968b7c5]
@@ -425,7 +425,7 @@ clauses:
 
   - id: exchange-virtualization.azure
     kind: statement
-    says: Exchange is supported in Azure virtual machines where all volumes of databases and logs are on Premium Storage.
+    says: Exchange is supported in Azure virtual machines if all database and log volumes are on Premium Storage.
     section: Requirements for hardware virtualization
     words: on Microsoft Azure virtual machines is supported if all storage volumes
     sentences: [462ecf488bccce57]
@@ -453,7 +453,7 @@ clauses:
 
   - id: exchange-virtualization.mail-from-azure
     kind: statement
-    says: From Azure, mail goes to external domains only through an SMTP relay (smart host).
+    says: Mail from Azure to external domains is sent only through an SMTP relay (smart host).
     section: Requirements for hardware virtualization
     words: The only supported way to send emails to external domains from Azure
     sentences: [9e57205e2d919edf]
@@ -465,7 +465,7 @@ clauses:
 
   - id: exchange-virtualization.guest-software
     kind: statement
-    says: The guest runs a release of Windows Server that is supported for its Exchange.
+    says: The guest runs a release of Windows Server that is supported for its Exchange release.
     section: Requirements for hardware virtualization
     words: It's deployed on a supported version of Windows Server for Exchange
     sentences: [d112ea09f7905bf7, 50e20d2a15e634ab]
@@ -477,7 +477,7 @@ clauses:
 
   - id: exchange-virtualization.all-roles
     kind: statement
-    says: Every server role of Exchange is supported in a virtual machine.
+    says: Every Exchange server role is supported in a virtual machine.
     section: Requirements for hardware virtualization
     words: All Exchange server roles are supported in a virtual machine
     sentences: [2dbd5fbbcfccbd17]
@@ -488,7 +488,7 @@ clauses:
 
   - id: exchange-virtualization.sizing
     kind: statement
-    says: Host and guest have enough space for their systems, memory files, queues, databases and logs, and a provider's infrastructure gives the performance that the sizing requires.
+    says: Host and guest have enough space for their operating systems, memory files, queues, databases and logs, and a provider's infrastructure provides the performance that the sizing requires.
     section: Exchange storage requirements
     words: must be allocated sufficient storage space on the host machine
     sentences: [ea0ce215266711c7, 39d5297901ca945c, c61752b5a7f8eba6, c16bb8041fd97001, 9b9790c20df034e8]
@@ -511,7 +511,7 @@ clauses:
 
   - id: exchange-virtualization.hyper-v-2012-clusters
     kind: statement
-    says: For DAG members on a cluster of Windows Server 2012 Hyper-V, the guidance of KB 2872325 is recommended.
+    says: For DAG members on a Windows Server 2012 Hyper-V cluster, the guidance in KB 2872325 is recommended.
     section: Host machine storage requirements
     words: we recommend following the guidance in KB2872325
     sentences: [9d21cb1fc4aea41b]

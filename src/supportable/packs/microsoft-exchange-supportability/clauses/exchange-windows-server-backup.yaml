@@ -5,7 +5,7 @@ applies: {workload.product: exchange-server, workload.release: {at_least: "2016"
 clauses:
   - id: exchange-windows-server-backup.local-only
     kind: statement
-    says: Windows Server Backup runs on the Exchange server itself and takes no remote VSS backups; it may write to a network share.
+    says: Windows Server Backup runs on the Exchange server itself and does not take remote VSS backups; it may write to a network share.
     section: opening
     words: you can't use the plug-in to take remote VSS backups
     stance: not-allowed
@@ -35,7 +35,7 @@ clauses:
 
   - id: exchange-windows-server-backup.bare-metal
     kind: statement
-    says: Bare metal restores by Windows Server Backup are supported; recovering the server and then its data is recommended.
+    says: Bare metal restores with Windows Server Backup are supported; recovering the server and then its data is recommended.
     section: opening
     words: Bare metal restores are supported when using WSB
     stance: allowed

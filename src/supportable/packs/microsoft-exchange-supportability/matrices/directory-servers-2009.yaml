@@ -5,7 +5,7 @@ document: exchange-supportability-matrix-2009
 section: Operating System Environment
 words: "[a cross for each supported pair]"
 unlisted: fails
-unlisted_why: Only a statement reads the table; anything unlisted is not covered, because later revisions were not found.
+unlisted_why: Only a statement uses this table; anything unlisted is not covered, because later revisions were not found.
 columns: [workload.release, workload.service_pack, directory.oldest_server_release, directory.newest_server_release]
 rows:
   - {id: 2007-sp2, workload.release: "2007", workload.service_pack: 2, directory.oldest_server_release: [windows-server-2003, windows-server-2008, windows-server-2008-r2], directory.newest_server_release: [windows-server-2003, windows-server-2008, windows-server-2008-r2]}

@@ -4,7 +4,7 @@ document: exchange-supportability-matrix
 section: Supported Active Directory environments
 words: "[column heading: Forest Functional Levels]"
 unlisted: fails
-unlisted_why: The table lists the supported environments; the cells of the revision before say "Not supported" of the rest.
+unlisted_why: The table lists the supported environments; the previous revision marks the rest "Not supported".
 columns: [workload.release, directory.forest_functional_level]
 rows:
   - {id: all, directory.forest_functional_level: [windows-server-2012-r2, windows-server-2016]}

@@ -5,7 +5,7 @@ document: exchange-health-checker
 section: Invoke-AnalyzerOsInformation.ps1
 words: "[code: 4.8.1 from 2019 CU14 on, except on Windows Server 2019]"
 unlisted: unknown
-unlisted_why: The tool recommends and does not forbid; the live matrix is to be consulted for 4.8.1.
+unlisted_why: The tool only makes recommendations; consult the live supportability matrix for 4.8.1.
 columns: [nodes.dotnet]
 rows:
   - {id: recommended, nodes.dotnet: "4.8"}

@@ -4,7 +4,7 @@ document: exchange-2007-storage
 section: opening
 words: The only network-based storage transport supported for Exchange 2007 is iSCSI
 unlisted: unknown
-unlisted_why: The copy is truncated in the first kind of disk; what follows it was not read.
+unlisted_why: The copy is truncated at the first disk type; what follows it was not read.
 columns: [nodes.data_storage]
 rows:
   - {id: disks-and-san, nodes.data_storage: [direct-attached, iscsi, fibre-channel]}

@@ -6,7 +6,7 @@ document: exchange-virtualization
 section: Exchange storage requirements
 words: doesn't support the use of network attached storage (NAS) volumes
 unlisted: unknown
-unlisted_why: The page names what can be used and rules network-attached storage out; it does not name every way a hypervisor presents a disk.
+unlisted_why: The page names what can be used and rules out network-attached storage; it does not name every way a hypervisor presents a disk.
 columns: [workload.release, nodes.hypervisor, nodes.data_storage]
 rows:
   - {id: fixed-or-direct, nodes.data_storage: [fixed-virtual-disk, pass-through, iscsi]}

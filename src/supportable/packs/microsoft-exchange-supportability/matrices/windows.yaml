@@ -4,7 +4,7 @@ document: exchange-supportability-matrix
 section: Supported operating systems
 words: lists the supported operating systems for Exchange Server
 unlisted: fails
-unlisted_why: The table lists the supported systems; the revision before says of releases that are not listed that they are not supported.
+unlisted_why: The table lists the supported operating systems; the previous revision says that unlisted releases are not supported.
 columns: [workload.release, nodes.os.release, nodes.os.edition]
 rows:
   - {id: 2019-and-subscription-edition, workload.release: ["2019", subscription-edition], nodes.os.release: [windows-server-2019, windows-server-2022, windows-server-2025], nodes.os.edition: [standard, datacenter]}

@@ -10,7 +10,7 @@ parts:
     rules:
       - uses: wsb-remote-backup
         caps: not-supported
-        failed: Windows Server Backup cannot back up Exchange from another machine.
+        failed: Windows Server Backup cannot back up Exchange from another server.
         fix: Run it on the server itself; it may write to a network share.
 
   - of: exchange-windows-server-backup.whole-volumes

@@ -290,7 +290,7 @@ parts:
       - uses: beside-release
         applies: {uses.beside-release: "2013"}
         caps: not-supported
-        failed: CU15 of Exchange 2019 cannot be installed alongside Exchange 2013.
+        failed: Exchange 2019 CU15 cannot be installed alongside Exchange 2013.
         fix: Remove the last server with Exchange 2013 from the organisation first.
         examples:
           fails: [{uses: {beside-release: "2013"}}]

@@ -5,13 +5,13 @@ parts:
     rules:
       - uses: exchange-os-upgrade
         caps: not-supported
-        failed: Windows is upgraded in place under Exchange.
-        fix: Install Exchange on a new server with the new Windows, and move the mailboxes.
+        failed: Windows is upgraded in place while Exchange is installed.
+        fix: Install Exchange on a new server with the new Windows release, and move the mailboxes.
       - uses: os-upgrade-from
         unless_uses: [exchange-os-upgrade]
         caps: not-supported
-        failed: Windows is upgraded in place under Exchange.
-        fix: Install Exchange on a new server with the new Windows, and move the mailboxes.
+        failed: Windows is upgraded in place while Exchange is installed.
+        fix: Install Exchange on a new server with the new Windows release, and move the mailboxes.
 
   - of: exchange-matrix.no-client-windows
     example: {workload: {product: exchange-server, release: "2016"}}
@@ -44,7 +44,7 @@ parts:
   - of: exchange-requirements.x64
     example: {workload: {product: exchange-server, release: "2013"}}
     rules:
-      - {uses: non-x64-processor, caps: not-supported, failed: Exchange runs on x64 processors only., fix: Use a 64-bit Intel or AMD machine.}
+      - {uses: non-x64-processor, caps: not-supported, failed: Exchange runs on x64 processors only., fix: Use a 64-bit Intel or AMD server.}
 
   - of: exchange-discontinued.unified-messaging
     example: {workload: {product: exchange-server, release: "2019"}}
@@ -77,7 +77,7 @@ parts:
     rules:
       - uses: separate-powershell
         caps: requirement-not-met
-        failed: Exchange supports only the PowerShell that comes with its Windows.
+        failed: Exchange supports only the PowerShell version that comes with Windows.
         fix: Do not install another version on the server.
 
   - of: exchange-requirements.no-office
@@ -86,12 +86,12 @@ parts:
       - uses: office-on-exchange-server
         caps: not-supported
         failed: Office software is installed on the Exchange server.
-        fix: Install it on another machine.
+        fix: Install it on another computer.
 
   - of: exchange-antivirus.exclusions
     example: {workload: {product: exchange-server, release: "2016"}}
     rules:
-      - {uses: antivirus, provided: the folders and processes of Exchange are excluded from scanning}
+      - {uses: antivirus, provided: the Exchange folders and processes are excluded from scanning}
 
   - of: exchange-backups.kinds
     example: {workload: {product: exchange-server, release: "2016"}}

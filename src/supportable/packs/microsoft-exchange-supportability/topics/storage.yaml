@@ -26,7 +26,7 @@ parts:
       - {uses: iscsi}
       - {uses: fibre-channel}
       - {uses: exchange-on-ntfs}
-      - {uses: refs, provided: the program files of Exchange are on NTFS}
+      - {uses: refs, provided: the Exchange program files are on NTFS}
       - {uses: bitlocker}
       - uses: exchange-on-fat
         caps: not-supported

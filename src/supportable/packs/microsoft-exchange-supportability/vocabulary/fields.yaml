@@ -11,7 +11,7 @@ fields:
     none_is: 0
   workload.fewest_database_copies:
     kind: integer
-    meaning: copies of the database with the fewest copies
+    meaning: copies of the database that has the fewest copies
     question: What is the lowest number of copies that a database has?
     collect:
       how: "Exchange Management Shell: `Get-MailboxDatabaseCopyStatus *`"
@@ -59,23 +59,23 @@ fields:
     collect: ask the hypervisor administrator
   nodes.host_virtual_processors_percent:
     kind: integer
-    meaning: virtual processors of all guests of the host, in per cent of its physical cores
+    meaning: virtual processors of all guests on the host, in per cent of its physical cores
     question: How many virtual processors does a host run, as a percentage of its physical cores?
     collect: ask the hypervisor administrator
   nodes.unified_messaging:
     kind: boolean
-    meaning: whether the Unified Messaging role of Exchange is on the machine
+    meaning: whether the Exchange Unified Messaging role is installed on the server
     collect:
       how: "Exchange Management Shell: `Get-ExchangeServer` (ServerRole)"
       platform: windows
       when: {workload.product: exchange-server}
   nodes.azure_premium_storage:
     kind: boolean
-    meaning: whether all database and log volumes of an Azure virtual machine are on Premium Storage; `none` for a machine that is not in Azure
+    meaning: whether all database and log volumes of an Azure virtual machine are on Premium Storage; `none` for a server that is not in Azure
     collect: the Azure portal, disks of the virtual machine
   nodes.data_deduplicated:
     kind: boolean
-    meaning: whether Windows deduplicates volumes with live databases
+    meaning: whether Windows Data Deduplication is enabled on volumes with live databases
     collect: {how: "`Get-DedupVolume`", platform: windows}
     feature: true
   nodes.program_file_system:

@@ -3,13 +3,13 @@ document: azure-local-comparison
 clauses:
   - id: azure-local-comparison.workloads-in-guests
     kind: requirement
-    says: On Azure Local all workloads run in virtual machines or containers, not on the machines themselves.
+    says: On Azure Local, all workloads run in virtual machines or containers, not directly on the hosts.
     section: When to use Azure Local
     words: run all of your workloads inside virtual machines or containers
     applies: {some: {nodes: {nodes.os.release: azure-local}}}
     requires: {workload.product: [hyper-v, other]}
     caps: not-as-asked
-    why: The page says to, because clients are not licensed to connect to the machines. The level is limited, because "unsupported" would be our word.
+    why: The page says so, because clients are not licensed to connect to the machines. The level is limited, because Microsoft does not say "unsupported".
     failed: An application runs directly on the Azure Local machines.
     fix: Run it in virtual machines.
     asked:
@@ -30,7 +30,7 @@ clauses:
 
   - id: azure-local-comparison.single-machine
     kind: statement
-    says: Windows Server 2025 has Storage Spaces Direct on a single machine; 2022 does not.
+    says: Windows Server 2025 supports Storage Spaces Direct on a single server; 2022 does not.
     section: Compare technical features
     words: Storage Spaces Direct on a single machine
     applies: {all: [{cluster.service: mscs, cluster.storage_spaces_direct: true}, {count: {nodes: {at_most: 1}}}, {some: {nodes: {nodes.os.release: {at_least: windows-server-2025}}}}]}
@@ -61,7 +61,7 @@ clauses:
     effective: {from: "2026-05-01"}
     requires: {cluster.geographically_dispersed: false}
     caps: not-supported
-    why: The table says no. Stretched clusters of 22H2 could be upgraded to 23H2, whose support ended with April 2026.
+    why: The table says no. Stretched 22H2 clusters could be upgraded to 23H2, whose support ended at the end of April 2026.
     failed: Azure Local no longer supports stretched clusters.
     fix: Build a system in each site and replicate between them, or a rack aware cluster in two rooms at most 1 ms apart.
     asked:

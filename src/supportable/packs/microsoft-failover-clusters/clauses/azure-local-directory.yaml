@@ -3,7 +3,7 @@ document: azure-local-directory
 clauses:
   - id: azure-local-directory.members
     kind: statement
-    says: The Azure Local machines join Active Directory during the deployment, in an organizational unit (OU) of their own.
+    says: The Azure Local machines join Active Directory during the deployment, in a dedicated organizational unit (OU).
     section: opening
     words: Machines must not be joined to Active Directory before deployment
     applies: {every: {nodes: {nodes.os.release: azure-local, nodes.domain_role: member-server}}}
@@ -16,7 +16,7 @@ clauses:
 
   - id: azure-local-directory.one-domain
     kind: requirement
-    says: The Azure Local machines are in one organizational unit, and so in one domain.
+    says: The Azure Local machines are in one organizational unit, and therefore in one domain.
     section: Active Directory preparation module
     words: Organizational Unit (OU) to store all the objects
     applies: {some: {nodes: {nodes.os.release: azure-local}}}

@@ -5,7 +5,7 @@ applies: {some: {nodes: {nodes.os.release: azure-local}}}
 clauses:
   - id: azure-local-host-network.adapters
     kind: statement
-    says: Azure Local supports RDMA by RoCE or iWARP, and teaming only with SET; not LBFO, LACP, InfiniBand, guest RDMA or inbox network drivers.
+    says: Azure Local supports RDMA over RoCE or iWARP, and teaming only with SET; it does not support LBFO, LACP, InfiniBand, guest RDMA or inbox network drivers.
     section: Overview of key network adapter capabilities
     words: SET is the only teaming technology supported by Azure Local
     asked:

@@ -5,7 +5,7 @@ applies: {some: {nodes: {nodes.os.release: azure-local}}}
 clauses:
   - id: azure-local-network-design.storage-network
     kind: statement
-    says: Storage traffic of Azure Local needs 10 Gbit/s, and may be switchless with up to three machines.
+    says: Azure Local storage traffic needs 10 Gbit/s, and may be switchless with up to three machines.
     section: Steps 1 to 3
     words: only supported for 1, 2 or 3 node clusters
     asked:

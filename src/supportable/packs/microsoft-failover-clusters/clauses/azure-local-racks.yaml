@@ -5,7 +5,7 @@ applies: {some: {nodes: {nodes.os.release: azure-local}}}
 clauses:
   - id: azure-local-racks.two-racks
     kind: statement
-    says: "Starting with release 2510, a new system of Azure Local may be rack aware: two racks at most 1 ms apart, up to 4+4 machines, no external SAN."
+    says: "Starting with release 2510, a new Azure Local system may be rack aware: two racks at most 1 ms apart, up to 4+4 machines, no external SAN."
     section: About rack aware cluster
     words: across two physical racks in two different rooms or buildings
     stance: allowed

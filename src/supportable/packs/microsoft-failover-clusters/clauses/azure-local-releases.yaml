@@ -31,7 +31,7 @@ clauses:
 
   - id: azure-local-releases.end-of-23h2
     kind: statement
-    says: Support for version 23H2 of Azure Local ended with April 2026; the releases up to 2509 had left the table of supported ones by then.
+    says: Support for Azure Local version 23H2 ended at the end of April 2026; by then, the releases up to 2509 were no longer listed as supported.
     section: End of support for Azure Local versions
     words: will reach end of support in April 2026
     effective: {from: "2026-05-01"}
@@ -43,14 +43,14 @@ clauses:
 
   - id: azure-local-releases.build-after-23h2
     kind: requirement
-    says: Starting with May 2026, the Azure Local machines run a later system than version 23H2 (build 25398).
+    says: Starting with May 2026, Azure Local machines run an operating system later than version 23H2 (build 25398).
     section: End of support for Azure Local versions
     words: (OS version 25398.xxxx) will reach end of support in April 2026
     effective: {from: "2026-05-01"}
     # The build is written with and without the 10.0 of Windows.
     requires: {every: {nodes: {not: {any: [{nodes.os.build: {below: "10.0.25399"}}, {nodes.os.build: {at_least: "10000", below: "25399"}}]}}}}
     caps: not-supported
-    why: After that month support is given only for the update to a supported release. Earlier builds are past their six months.
+    why: After that month support is given only for the update to a supported release. Earlier builds are past their six months of support.
     failed: "Azure Local[ on {nodes}] is version 23H2 or earlier, which is out of support."
     fix: Update to a current release.
     asked:
@@ -74,7 +74,7 @@ clauses:
 
   - id: azure-local-releases.up-to-2605
     kind: statement
-    says: The releases of Azure Local up to 2602 were released by 2 March 2026, and their six months are over.
+    says: The Azure Local releases up to 2602 were available by 2 March 2026, and their six months of support have ended.
     section: Supported versions of Azure Local
     words: "[the availability dates; each release is supported for six months]"
     effective: {from: "2026-09-03"}
@@ -96,7 +96,7 @@ clauses:
         nodes:
           not: {any: [{nodes.os.build: {above: "26100", at_most: "26100.32370"}}, {nodes.os.build: {above: "10.0.26100", at_most: "10.0.26100.32370"}}]}
     caps: not-supported
-    why: The table that was read ends with 2602. A build without its last number does not tell the release.
+    why: The table that was read ends with 2602. A build without its last number does not identify the release.
     failed: Azure Local[ on {nodes}] has a build that is more than six months old.
     fix: Update to a current release.
     asked:
@@ -120,7 +120,7 @@ clauses:
 
   - id: azure-local-releases.of-march-2026
     kind: statement
-    says: In March 2026 the releases 2510 to 2602 of Azure Local were in support.
+    says: In March 2026, Azure Local releases 2510 to 2602 were supported.
     section: Supported versions of Azure Local
     words: "[the table of supported versions]"
     effective: {from: "2026-03-02", until: "2026-04-23"}
@@ -137,7 +137,7 @@ clauses:
     section: About Azure Local releases
     words: a monthly release train, like 2507 and 2506
     effective: {from: "2026-07-01", until: "2026-12-31"}
-    why: No release in the table was released before the month that it is named for.
+    why: No release in the table was published before the month that it is named for.
     asked:
       - Azure Local 2607 end of support
       - Is Azure Local 2608 supported through December 2026?
@@ -150,7 +150,7 @@ clauses:
     section: About Azure Local releases
     words: a monthly release train, like 2507 and 2506
     effective: {from: "2026-10-01", until: "2027-03-31"}
-    why: No release in the table was released before the month that it is named for.
+    why: No release in the table was published before the month that it is named for.
     asked:
       - Azure Local 2610 EOL
       - Will Azure Local 2611 still be supported in early 2027?

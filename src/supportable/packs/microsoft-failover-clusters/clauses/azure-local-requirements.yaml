@@ -5,12 +5,12 @@ applies: {some: {nodes: {nodes.os.release: azure-local}}}
 clauses:
   - id: azure-local-requirements.at-most-64-machines
     kind: requirement
-    says: An Azure Local system has at most 64 machines, and at most 16 where they pool their own drives.
+    says: An Azure Local system has at most 64 machines, and at most 16 if they pool their local drives.
     section: Machine and storage requirements
     words: 1 to 64 machines are supported
     requires: {any: [{count: {nodes: {at_most: 16}}}, {all: [{count: {nodes: {at_most: 64}}}, {cluster.storage_spaces_direct: false}]}]}
     caps: not-supported
-    why: The page gives these numbers as what a system can have.
+    why: The page gives these numbers as the limits of a system.
     failed: The system has more machines than Azure Local allows.
     fix: Split it into smaller systems.
     asked:
@@ -32,7 +32,7 @@ clauses:
 
   - id: azure-local-requirements.sixteen-before-2026
     kind: requirement
-    says: Before the revision of 30 January 2026 an Azure Local system had at most 16 machines, also without its own pool.
+    says: Before the revision of 30 January 2026 an Azure Local system had at most 16 machines, even without a local storage pool.
     section: Machine and storage requirements
     words: 1 to 16 machines are supported
     effective: {until: "2026-01-29"}
@@ -60,13 +60,13 @@ clauses:
 
   - id: azure-local-requirements.catalogue
     kind: requirement
-    says: Azure Local runs on hardware of the Azure Local catalogue.
+    says: Azure Local runs on hardware from the Azure Local catalogue.
     section: Machine and storage requirements
     words: Support may only be provided for Azure Local running on hardware listed
     requires: {cluster.components_certified: true}
     answers: [hardware]
     caps: not-supported
-    why: The page gives support for listed hardware only.
+    why: The page supports only listed hardware.
     failed: The hardware is not in the Azure Local catalogue.
     fix: Use machines from that catalogue.
     asked:
@@ -86,7 +86,7 @@ clauses:
 
   - id: azure-local-requirements.machines
     kind: statement
-    says: Azure Local has one machine or more, all of the same model, vendor, processors, network adapters and drives, each with at least two network adapters and 32 GB of ECC memory, TPM 2.0 and Secure Boot.
+    says: Azure Local has one or more machines, all of the same model, vendor, processors, network adapters and drives, each with at least two network adapters and 32 GB of ECC memory, TPM 2.0 and Secure Boot.
     section: Machine and storage requirements
     words: "[the table of minimums]"
     stance: required
@@ -118,7 +118,7 @@ clauses:
     yields_to:
       - clause: azure-local-requirements.at-most-64-machines
         rule: narrower-subject
-        why: The 2026 text is about disaggregated deployments alone, and allows them 64.
+        why: The 2026 text covers only disaggregated deployments, and allows 64 machines for them.
     evaluated_by: [azure-local-requirements.at-most-64-machines, azure-local-requirements.sixteen-before-2026]
     stance: required
     asked:
@@ -129,7 +129,7 @@ clauses:
 
   - id: azure-local-requirements.capacity
     kind: statement
-    says: With its own drives Azure Local supports at most 400 TB per machine, and 4 PB and 64 volumes of 64 TB per system.
+    says: With local drives, Azure Local supports at most 400 TB per machine, and 4 PB and 64 volumes of 64 TB per system.
     section: Maximum supported hardware specifications (2025-10-15)
     words: deployments that exceed the following specifications are not supported
     stance: required

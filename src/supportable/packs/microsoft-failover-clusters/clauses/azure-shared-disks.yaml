@@ -17,7 +17,7 @@ clauses:
 
   - id: azure-shared-disks.limitations
     kind: statement
-    says: Azure shared disks cannot be Standard HDDs, and have no host caching, write accelerator or Azure Disk Encryption; across availability zones they need zone-redundant storage (ZRS), so no Ultra Disk or Premium SSD v2.
+    says: Azure shared disks cannot be Standard HDDs, and do not support host caching, write accelerator or Azure Disk Encryption; across availability zones they need zone-redundant storage (ZRS), which excludes Ultra Disks and Premium SSD v2.
     section: Limitations
     words: "[the lists of limitations]"
     asked:

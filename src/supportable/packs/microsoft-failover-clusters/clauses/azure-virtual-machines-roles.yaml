@@ -12,7 +12,7 @@ clauses:
     applies: {workload.product: dhcp-server}
     requires: never
     caps: not-supported
-    why: The page excepts only internal networks of nested virtual machines. Others quote a later Azure Virtual Network FAQ as allowing a server for on-premises clients behind a relay agent; that text was not found.
+    why: The page makes an exception only for internal networks of nested virtual machines. Others quote a later Azure Virtual Network FAQ as allowing a server for on-premises clients behind a relay agent; that text was not found.
     failed: The DHCP Server role is not supported on an Azure virtual network.
     fix: Let the virtual network assign the addresses. Ask Microsoft before you serve on-premises clients from Azure through a relay agent.
     asked:
@@ -37,7 +37,7 @@ clauses:
     says: Azure virtual machines do not support Multipath I/O (MPIO).
     section: Windows Server features
     words: The following significant features are not supported
-    why: The page is of 2023 and does not know Azure Elastic SAN, so clusters on it are left out.
+    why: The page dates from 2023 and does not mention Azure Elastic SAN, so clusters on it are excluded from this rule.
     requires: {every: {nodes: {any: [{nodes.cloud: {is_not: azure}}, {nodes.multipath_software: none}]}}}
     caps: not-supported
     failed: Multipath I/O is used in Azure virtual machines[ ({nodes})].

@@ -35,7 +35,7 @@ clauses:
 
   - id: azure-virtual-machines.storage
     kind: statement
-    says: Failover clusters in Azure keep their data in storage that Azure hosts, replicated by the application or by volume, in Azure Files, or on iSCSI over ExpressRoute. Third-party roles are supported by their vendors.
+    says: Failover clusters in Azure store their data in Azure-hosted storage with application-level or volume-level replication, in Azure Files, or on iSCSI over ExpressRoute. Third-party roles are supported by their vendors.
     section: Requirements for Windows Server Failover Cluster
     words: Must use Azure-hosted storage by using one of the following options
     asked:

@@ -5,7 +5,7 @@ applies: {all: [{cluster.service: mscs, cluster.shared_storage: vsan}, {some: {n
 clauses:
   - id: azure-vmware-clusters.five-nodes
     kind: requirement
-    says: On Azure VMware Solution a cluster with shared disks of vSAN has at most five nodes.
+    says: On Azure VMware Solution, a cluster with shared vSAN disks has at most five nodes.
     section: Supported configurations
     words: Up to five nodes (VMs) per a WSFC instance
     level_words: Currently, the configurations supported are
@@ -33,7 +33,7 @@ clauses:
 
   - id: azure-vmware-clusters.ruled-out
     kind: statement
-    says: On Azure VMware Solution a cluster with shared disks uses no stretched cluster of vSAN, no Enhanced vMotion Compatibility (EVC) and no live Storage vMotion.
+    says: On Azure VMware Solution, a cluster with shared disks does not use a vSAN stretched cluster, Enhanced vMotion Compatibility (EVC) or live Storage vMotion.
     section: Unsupported scenarios
     words: The following functionalities aren't supported for WSFC on Azure VMware Solution
     stance: required

@@ -5,7 +5,7 @@ applies: {all: [{cluster.service: mscs}, {not: {workload.product: exchange-serve
 clauses:
   - id: bitlocker-in-clusters.volumes
     kind: statement
-    says: Cluster disks and Cluster Shared Volumes may be encrypted by BitLocker, installed on all nodes.
+    says: Cluster disks and Cluster Shared Volumes may be encrypted with BitLocker, which is installed on all nodes.
     section: Use BitLocker with Cluster Shared Volumes
     words: the volume can be enabled with BitLocker before its addition
     stance: allowed

@@ -5,7 +5,7 @@ applies: {all: [{workload.product: [file-server, hyper-v, other]}, {some: {nodes
 clauses:
   - id: booting-from-san.by-its-vendor
     kind: statement
-    says: Windows Server may boot from a SAN whose vendor supports that.
+    says: Windows Server may boot from a SAN if the SAN vendor supports it.
     section: More information
     words: Microsoft supports booting from a Storage Area Network (SAN)
     stance: allowed

@@ -8,7 +8,7 @@ clauses:
     says: A campus cluster has exactly two racks, flash drives of one type without HDDs or a cache, and its witness in a third location.
     section: Prerequisites
     words: Don't use HDDs and don't configure a caching tier
-    why: The page on topologies says that campus clusters "only support two rack fault domains". Of drives and the witness this page gives no support level.
+    why: The page on topologies says that campus clusters "only support two rack fault domains". For drives and the witness, this page gives no support level.
     stance: required
     asked:
       - S2D campus cluster prerequisites
@@ -26,7 +26,7 @@ clauses:
     yields_to:
       - clause: cluster-quorum.no-disk-witness-with-storage-spaces-direct
         rule: narrower-subject
-        why: The page on quorum is about this very point and says no; the other lists all kinds of witness in passing.
+        why: The page on quorum addresses this point directly and rules it out; the other lists all kinds of witness in passing.
     stance: allowed
     asked:
       - Campus cluster disk witness

@@ -5,7 +5,7 @@ applies: {all: [{cluster.service: mscs}, {not: {workload.product: exchange-serve
 clauses:
   - id: cluster-aware-updating.one-domain
     kind: statement
-    says: Cluster-Aware Updating (CAU) patches the nodes of one Active Directory domain, from WSUS, Windows Update or Microsoft Update.
+    says: Cluster-Aware Updating (CAU) patches nodes in one Active Directory domain, from WSUS, Windows Update or Microsoft Update.
     section: Verify the cluster configuration
     words: All cluster nodes must be in the same Active Directory domain
     asked:

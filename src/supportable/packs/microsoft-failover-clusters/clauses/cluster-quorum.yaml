@@ -5,7 +5,7 @@ applies: {cluster.service: mscs}
 clauses:
   - id: cluster-quorum.two-nodes-need-a-witness
     kind: requirement
-    says: A cluster of two nodes has a witness; with three or four it is strongly recommended, with five or more it adds nothing.
+    says: A two-node cluster has a witness; with three or four nodes a witness is strongly recommended, and with five or more it adds no resiliency.
     section: Cluster quorum recommendations
     words: If you have two nodes, a witness is required
     applies:
@@ -15,7 +15,8 @@ clauses:
     requires: {any: [{count: {nodes: {at_least: 3}}}, {count: {nodes: {at_most: 1}}}, {cluster.witness.kind: {present: true}}]}
     caps: not-as-asked
     why: >-
-      The page says "required" and says nothing about a cluster without one. The level is limited, because "unsupported" would be our word.
+      The page says "required" and says nothing about a cluster without one. The level is limited, because Microsoft does not say
+      "unsupported".
     failed: The cluster has two nodes and no witness.
     fix: "Add a witness: `Set-ClusterQuorum -CloudWitness -AccountName NAME -AccessKey KEY`, or `-FileShareWitness \\\\SERVER\\SHARE`."
     asked:
@@ -40,13 +41,13 @@ clauses:
 
   - id: cluster-quorum.no-disk-witness-with-storage-spaces-direct
     kind: requirement
-    says: A cluster with Storage Spaces Direct has its witness in the cloud or on a file share, not on a disk.
+    says: A Storage Spaces Direct cluster uses a cloud witness or a file share witness, not a disk witness.
     section: Quorum witness types
     words: A Disk Witness isn't supported with Storage Spaces Direct
     applies: {all: [{cluster.storage_spaces_direct: true}, {any: [{not: {workload.product: exchange-server}}, {some: {nodes: {nodes.os.release: azure-local}}}]}]}
     requires: {cluster.witness.kind: {is_not: disk}}
     caps: not-supported
-    why: The page uses these words without qualification. That on campus clusters lists a disk among the choices; the general rule is kept.
+    why: The page uses these words without qualification. The page on campus clusters lists a disk among the choices; the general rule is kept.
     failed: The witness is a disk, and the cluster uses Storage Spaces Direct.
     fix: "Use a cloud witness or a file share: `Set-ClusterQuorum -CloudWitness -AccountName NAME -AccessKey KEY`, or `-FileShareWitness \\\\SERVER\\SHARE`."
     asked:

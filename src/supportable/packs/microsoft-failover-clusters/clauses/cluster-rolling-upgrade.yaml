@@ -5,7 +5,7 @@ applies: {all: [{cluster.service: mscs}, {not: {workload.product: exchange-serve
 clauses:
   - id: cluster-rolling-upgrade.next-release
     kind: requirement
-    says: A cluster that is upgraded node by node has at most two consecutive releases of Windows Server.
+    says: During a rolling upgrade, a cluster has at most two consecutive releases of Windows Server.
     section: Requirements and limitations
     words: You can upgrade only to the next newer version of OS
     level_words: "[an upgrade across several versions at once is not possible]"
@@ -59,14 +59,14 @@ clauses:
 
   - id: cluster-rolling-upgrade.no-shared-virtual-disks
     kind: requirement
-    says: A cluster whose nodes share VHDX files is not upgraded node by node.
+    says: A cluster whose nodes share VHDX files does not use a rolling upgrade.
     section: opening
     words: doesn't apply to clusters using virtual hard disks (.vhdx files)
     level_words: The following scenario is not supported
     applies: {all: [{cluster.rolling_upgrade: operating-system}, {some: {nodes: {nodes.virtual: true}}}]}
     requires: {any: [{cluster.shared_storage: {none_of: [shared-vhdx, vhd-set]}}, {in_matrix: cluster-rolling-upgrade.shared-disks}]}
     caps: not-supported
-    why: The page excludes these clusters from what it describes. The level is that of its earlier revisions, starting with 2017; none allows such an upgrade.
+    why: The page excludes these clusters from its procedure. The level comes from its earlier revisions, starting with 2017; none allows such an upgrade.
     failed: Nodes that share virtual disk files are in a rolling upgrade.
     fix: Build a separate cluster with the newer release, and move the application.
     asked:
@@ -92,7 +92,7 @@ clauses:
 
   - id: cluster-rolling-upgrade.in-place
     kind: statement
-    says: A node may be upgraded in place or reinstalled, to the next release of Windows Server; Hyper-V and a Scale-Out File Server have no downtime, and other workloads only that of a failover.
+    says: A node may be upgraded in place or reinstalled, to the next release of Windows Server; Hyper-V and a Scale-Out File Server have no downtime, and other workloads are down only for a failover.
     section: Frequently asked questions
     words: you can now perform an in-place upgrade of a cluster node
     asked:

@@ -5,7 +5,7 @@ applies: {all: [{cluster.service: mscs}, {not: {workload.product: exchange-serve
 clauses:
   - id: cluster-set.nodes
     kind: statement
-    says: A cluster set is supported with up to 64 nodes in all.
+    says: A cluster set is supported with up to 64 nodes in total.
     section: opening
     words: tested and supported up to 64 total cluster nodes
     stance: required
@@ -29,7 +29,7 @@ clauses:
 
   - id: cluster-set.limitations
     kind: statement
-    says: Virtual machines do not fail over automatically between the clusters of a cluster set, and no pool of Storage Spaces Direct spans them.
+    says: Virtual machines do not fail over automatically between the clusters of a cluster set, and no Storage Spaces Direct pool spans them.
     section: Requirements and limitations
     words: they can't automatically fail over
     stance: not-allowed

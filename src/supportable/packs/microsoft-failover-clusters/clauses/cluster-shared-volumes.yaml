@@ -5,7 +5,7 @@ applies: {all: [{cluster.service: mscs}, {not: {workload.product: exchange-serve
 clauses:
   - id: cluster-shared-volumes.no-fat
     kind: statement
-    says: A Cluster Shared Volume (CSV) is formatted with NTFS or, starting with Windows Server 2012 R2 (2016 under a Scale-Out File Server), with ReFS, which on a SAN runs in redirected mode; never with FAT or FAT32.
+    says: A Cluster Shared Volume (CSV) is formatted with NTFS or, starting with Windows Server 2012 R2 (2016 for a Scale-Out File Server), with ReFS, which on a SAN runs in redirected mode; never with FAT or FAT32.
     section: Storage and disk configuration requirements
     words: can't use a disk as a CSV formatted as FAT or FAT32
     asked:
@@ -40,7 +40,7 @@ clauses:
 
   - id: cluster-shared-volumes.system-drive
     kind: statement
-    says: With Cluster Shared Volumes the system disk has the same drive letter on all nodes.
+    says: With Cluster Shared Volumes, the system disk has the same drive letter on all nodes.
     section: Node requirements
     words: the drive letter for the system disk must be the same
     stance: required
@@ -52,7 +52,7 @@ clauses:
 
   - id: cluster-shared-volumes.ntlm
     kind: statement
-    says: Before Windows Server 2019 Cluster Shared Volumes need NTLM; later it may be disabled.
+    says: Before Windows Server 2019, Cluster Shared Volumes need NTLM; in later releases it may be disabled.
     section: Node requirements
     words: The NTLM protocol must be enabled on all nodes
     asked:
@@ -63,7 +63,7 @@ clauses:
 
   - id: cluster-shared-volumes.subnets
     kind: statement
-    says: The nodes may be in different subnets, also with Cluster Shared Volumes.
+    says: The nodes may be in different subnets, even with Cluster Shared Volumes.
     section: Network configuration considerations
     words: CSVs can support multi-subnet stretch clusters
     stance: allowed

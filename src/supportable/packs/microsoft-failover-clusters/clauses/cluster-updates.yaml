@@ -5,7 +5,7 @@ applies: {all: [{cluster.service: mscs}, {not: {workload.product: exchange-serve
 clauses:
   - id: cluster-updates.same-on-all
     kind: statement
-    says: All nodes get the same updates, one at a time.
+    says: All nodes get the same updates, one node at a time.
     section: More information
     words: Always install the same service packs or hotfixes on each cluster node
     stance: required

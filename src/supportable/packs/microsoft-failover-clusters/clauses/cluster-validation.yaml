@@ -34,7 +34,7 @@ clauses:
 
   - id: cluster-validation.in-production
     kind: statement
-    says: A cluster in production may be validated without downtime, by leaving the storage tests out or running them on a spare LUN; a new cluster, node or array needs all tests.
+    says: A cluster in production may be validated without downtime, by skipping the storage tests or running them on a spare LUN; a new cluster, node or array needs all tests.
     section: Advanced validation scenarios
     words: You can run these validation tests without causing downtime
     asked:
@@ -45,7 +45,7 @@ clauses:
 
   - id: cluster-validation.minor-changes
     kind: statement
-    says: No new validation is needed after processors or memory were added or removed, the BIOS or the quorum was changed, or a node was removed.
+    says: Revalidation is not needed after adding or removing processors or memory, changing the BIOS or the quorum, or removing a node.
     section: Advanced validation scenarios
     words: No validation tests are needed
     asked:
@@ -56,7 +56,7 @@ clauses:
 
   - id: cluster-validation.enough-tests
     kind: requirement
-    says: After a new server, array, Fibre Channel switch, host bus adapter, multipathing or major version of replication software the validation has all its tests, on all disks.
+    says: After a new server, array, Fibre Channel switch, host bus adapter, multipathing solution or major version of replication software is introduced, all validation tests are run, on all disks.
     section: Advanced validation scenarios
     words: Run the complete set of tests
     # The availability groups of SQL Server have no shared disks to test.
@@ -72,7 +72,7 @@ clauses:
               - {changes.change: [server-replaced, switch-replaced, replication-software-major], changes.validated_by: none}
         if_empty: holds
     caps: not-as-asked
-    why: Its tables name the tests that each change requires, and no support level. The level is limited, because "unsupported" would be our word.
+    why: Its tables name the tests that each change requires, and no support level. The level is limited, because Microsoft does not say "unsupported".
     failed: Validation with all storage tests was not run after a major change.
     fix: Run `Test-Cluster` with all tests. Its storage tests take disks offline.
     asked:
@@ -140,7 +140,7 @@ clauses:
 
   - id: cluster-validation.smaller-changes
     kind: requirement
-    says: After a smaller change to storage, its firmware or drivers the validation tests at least one LUN; after other updates and network changes it may leave the storage tests out.
+    says: After a minor change to storage or to its firmware or drivers, validation tests at least one LUN; after other updates and network changes, the storage tests may be skipped.
     section: Advanced validation scenarios
     words: Key for the required validation tests shown in the following tables
     applies: {any: [{not: {workload.product: sql-server}}, {workload.topology: failover-cluster-instance}]}

@@ -10,7 +10,7 @@ applies:
 clauses:
   - id: create-failover-cluster.roles-of-windows
     kind: requirement
-    says: The workload is a role of Windows that can be clustered.
+    says: The workload is a Windows role that can be clustered.
     section: Create clustered roles in Failover Cluster Manager
     words: clustered roles that you can configure in the High Availability Wizard
     requires: {every: {nodes: {in_matrix: create-failover-cluster.roles}}}

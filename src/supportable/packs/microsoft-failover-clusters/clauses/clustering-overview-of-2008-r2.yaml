@@ -5,7 +5,7 @@ applies: {all: [{cluster.service: mscs}, {not: {workload.product: exchange-serve
 clauses:
   - id: clustering-overview-of-2008-r2.editions
     kind: requirement
-    says: Windows Server 2008 R2 Standard and Web have no Failover Clustering.
+    says: Windows Server 2008 R2 Standard and Web do not include Failover Clustering.
     section: last paragraph
     words: is not included in Windows Server 2008 R2 Standard
     level_words: "[the feature is not available in these editions]"
@@ -13,7 +13,7 @@ clauses:
     requires: {not: {some: {nodes: {nodes.os.release: windows-server-2008-r2, nodes.os.edition: [standard, web]}}}}
     caps: not-supported
     why: These editions do not have the feature.
-    failed: This edition of Windows Server 2008 R2 has no Failover Clustering.
+    failed: This edition of Windows Server 2008 R2 does not include Failover Clustering.
     fix: Use the Enterprise or the Datacenter edition.
     stance: not-allowed
     asked:

@@ -3,7 +3,7 @@ document: clustering-overview-of-2012
 clauses:
   - id: clustering-overview-of-2012.size
     kind: statement
-    says: A failover cluster of Windows Server 2012 or 2012 R2 has up to 64 nodes and 8,000 virtual machines.
+    says: A Windows Server 2012 or 2012 R2 failover cluster has up to 64 nodes and 8,000 virtual machines.
     section: opening
     words: can scale to 64 physical nodes and to 8,000 virtual machines
     applies: {all: [{cluster.service: mscs}, {not: {workload.product: exchange-server}}, {some: {nodes: {nodes.os.release: [windows-server-2012, windows-server-2012-r2]}}}]}

@@ -6,12 +6,12 @@ applies: {all: [{cluster.service: mscs}, {some: {nodes: {nodes.os.release: {at_l
 clauses:
   - id: clustering-requirements.no-dynamic-disks
     kind: recommendation
-    says: The disks that the cluster moves by its native disk support should be basic disks, not dynamic disks.
+    says: Cluster disks that use the native disk support of Failover Clustering should be basic disks, not dynamic disks.
     section: Storage
     words: you should only use basic disks, not dynamic disks
     sentences: [862808910aa2ba83]
     requires: {every: {nodes: {in_matrix: clustering-requirements.kinds-of-disks}}}
-    why: Up to July 2023 the page said this as an instruction; now it says "should".
+    why: Up to July 2023 the page gave this as an instruction; now it says "should".
     failed: The cluster has dynamic disks[ on {nodes}].
     fix: Move the data to basic disks.
     asked:

@@ -18,7 +18,7 @@ clauses:
 
   - id: clustering-requirements.shared-storage
     kind: statement
-    says: A cluster uses Storage Spaces Direct or shared storage, attached by SAS, Fibre Channel or iSCSI, mostly as several LUNs and with multipath I/O; Hyper-V may use shares of SMB 3.0.
+    says: A cluster uses Storage Spaces Direct or shared storage, attached by SAS, Fibre Channel or iSCSI, usually as multiple LUNs and with multipath I/O; Hyper-V may use SMB 3.0 shares.
     section: Device controllers and other adapters for storage; Storage
     words: You can use attached shared storage or use SMB 3.0 file shares
     sentences: [c807d26e04cf47b7, 6206c0d59852aec4, e7bf53725c472143, 5dd396640467d679, f5a00081cf32af2f]
@@ -31,7 +31,7 @@ clauses:
 
   - id: clustering-requirements.servers-and-networks
     kind: statement
-    says: Matching servers, matching network adapters and redundant networks are recommended, not required; adapters may stand alone or be teamed by LBFO or SET.
+    says: Matching servers, matching network adapters and redundant networks are recommended, not required; adapters may be used individually or teamed with LBFO or SET.
     section: Servers; Network adapters and cables; Guidelines for deploying storage area networks
     words: We recommend that you use a set of matching computers
     sentences: [a3fbbe1795c903c9, ecb71c8035dfb22d, 55c390e66da6ab2f, 45c65322beddc7ca, e2bdc0185476da91, 476650c073d5e318, 90075aee4792c044, bd2c41cb63ae2b5f]
@@ -44,7 +44,7 @@ clauses:
 
   - id: clustering-requirements.one-storage-stack
     kind: statement
-    says: Multipath software (MPIO, DSM), host bus adapters (HBA), their drivers and firmware should be identical on all nodes; different HBAs are to be cleared with the storage vendor.
+    says: Multipath software (MPIO, DSM), host bus adapters (HBA), their drivers and firmware should be identical on all nodes; different HBAs are to be verified with the storage vendor.
     section: Device controllers and other adapters for storage
     words: storage stack across all clustered servers should be identical
     sentences: [fc3de278df2952bb, c7e5195642846e4a, 1d930b44b4ab760c, 87f2cb27754c8a3b, 9408480b7e3cf16c, 448e8ce9b3bea8da, 719af0dca7d6b18b, 654ed2ea376d3199]
@@ -57,7 +57,7 @@ clauses:
 
   - id: clustering-requirements.dedicated-iscsi
     kind: statement
-    says: A network adapter (NIC) should serve either iSCSI or other traffic; the iSCSI adapters should be identical on all nodes, and run at 1 Gbit/s or more.
+    says: A network adapter (NIC) should be dedicated to either iSCSI or other traffic; the iSCSI adapters should be identical on all nodes, and run at 1 Gbit/s or more.
     section: Network adapters and cables
     words: should only dedicate each network adapter to either network communication or iSCSI
     sentences: [40b236e0a0968b09, 0adbf4063319b987, a9a049d9861a2b20, aed91d8faaad7333, b529d4756a148112]
@@ -74,7 +74,7 @@ clauses:
     section: Guidelines for deploying storage area networks
     words: Servers from different clusters shouldn't access the same storage devices
     sentences: [e3d828cd27031c67, cec1e8d401a45c1c, 3ada5cc5746bae00]
-    why: Up to July 2023 the page went on with "must not"; now it says "shouldn't".
+    why: Up to July 2023 the page said "must not"; now it says "shouldn't".
     stance: advice
     asked:
       - same LUN in two clusters
@@ -139,7 +139,7 @@ clauses:
 
   - id: clustering-requirements.ask-the-vendors
     kind: statement
-    says: Ask the vendors whether storage, host bus adapters, firmware, drivers and multipath software suit failover clusters on your release of Windows Server.
+    says: Ask the vendors whether storage, host bus adapters, firmware, drivers and multipath software are compatible with failover clusters on your release of Windows Server.
     section: Guidelines for deploying storage area networks
     words: You should confirm with manufacturers and vendors
     sentences: [f11036d814e44388, 2085b357c4266122, 8ceb7ebebd6349dc]

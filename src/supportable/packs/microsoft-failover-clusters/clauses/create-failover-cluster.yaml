@@ -69,14 +69,15 @@ clauses:
 
   - id: create-failover-cluster.one-release
     kind: requirement
-    says: All nodes run the same release of Windows Server, except while the cluster is upgraded node by node.
+    says: All nodes run the same release of Windows Server, except during a rolling upgrade.
     section: Verify the prerequisites
     words: cluster nodes are running the same version of Windows Server
     requires: {any: [{same: nodes.os.release}, {cluster.rolling_upgrade: operating-system}]}
     caps: not-as-asked
     why: >-
-      The exception is that of the page on rolling upgrades. It calls a cluster of two releases transitory and asks to end it within four
-      weeks; no text says that support ends then. The level is limited, because "unsupported" would be our word.
+      The exception comes from the page on rolling upgrades, which calls a mixed-release cluster transitory and asks for the upgrade to be
+      finished within four weeks; no document says that support ends then. The level is limited, because Microsoft does not say
+      "unsupported".
     failed: "The nodes run different releases of Windows Server: {nodes.os.release}."
     fix: "Upgrade every node to the newer release, then run `Update-ClusterFunctionalLevel`."
     asked:
@@ -102,14 +103,14 @@ clauses:
 
   - id: create-failover-cluster.one-domain
     kind: requirement
-    says: All nodes belong to the same Active Directory domain, unless the cluster is made without Active Directory.
+    says: All nodes belong to the same Active Directory domain, unless the cluster is created without Active Directory.
     section: Verify the prerequisites
     words: joined to the same Active Directory domain
     requires: {any: [{same: nodes.domain}, {cluster.workgroup: true, workload.product: {is_not: file-server}}]}
     caps: not-as-asked
     why: >-
-      The exception is that of workgroup clusters, which have their own page; it rules file servers out. The level is limited, because
-      "unsupported" would be our word.
+      The exception is for workgroup clusters, which have their own page; it rules out file servers. The level is limited, because Microsoft
+      does not say "unsupported".
     failed: "The nodes belong to different domains: {nodes.domain}."
     fix: Move all nodes into one domain, and build the cluster there.
     asked:
@@ -145,9 +146,9 @@ clauses:
     caps: not-as-asked
     why: >-
       KB 281662 still describes such nodes, and is silent about Windows Server 2016 and later; so the guide excludes them, and no document
-      calls them unsupported. The level is limited, because "unsupported" would be our word.
+      calls them unsupported. The level is limited, because Microsoft does not say "unsupported".
     failed: "The cluster has domain controllers among its nodes[: {nodes}]."
-    fix: Put the domain controllers on machines outside the cluster, and demote the nodes.
+    fix: Put the domain controllers on servers outside the cluster, and demote the nodes.
     effective: {from: "2025-01-15"}
     asked:
       - DC on a cluster node
@@ -178,7 +179,7 @@ clauses:
     applies: {every: {nodes: {nodes.domain_role: member-server}}}
     effective: {until: "2025-01-14"}
     answers: [domain-role]
-    why: From the 2025 revision on, the rule against domain controllers answers this question.
+    why: Starting with the 2025 revision, the rule against domain controllers answers this question.
     stance: allowed
     asked:
       - member servers as cluster nodes
@@ -224,7 +225,7 @@ clauses:
 
   - id: create-failover-cluster.addresses
     kind: statement
-    says: A cluster has static addresses or gets them by DHCP; starting with Windows Server 2019 a distributed network name (DNN) may replace them, and in Azure for a load balancer.
+    says: A cluster uses static or DHCP addresses; starting with Windows Server 2019, a distributed network name (DNN) may replace them and, in Azure, a load balancer.
     section: Create the failover cluster
     words: you can use a distributed network name for the cluster
     stance: allowed

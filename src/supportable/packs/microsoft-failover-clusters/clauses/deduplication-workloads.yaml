@@ -5,7 +5,7 @@ applies: {all: [{workload.product: [file-server, hyper-v, other]}, {some: {nodes
 clauses:
   - id: deduplication-workloads.any
     kind: statement
-    says: Data Deduplication is recommended for file servers and virtual desktops (VDI); under other virtual machines Microsoft supports the integrity of the data, not the performance.
+    says: Data Deduplication is recommended for file servers and virtual desktops (VDI); for other virtual machines, Microsoft supports data integrity but not performance.
     section: Frequently asked questions
     words: fully support the data integrity of Data Deduplication with any workload
     asked:

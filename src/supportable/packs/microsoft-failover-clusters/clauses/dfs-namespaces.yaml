@@ -5,7 +5,7 @@ applies: {all: [{cluster.service: mscs}, {not: {workload.product: exchange-serve
 clauses:
   - id: dfs-namespaces.stand-alone
     kind: statement
-    says: A stand-alone DFS namespace is made available by a failover cluster, a domain-based one by several namespace servers.
+    says: A stand-alone DFS namespace is made highly available with a failover cluster, and a domain-based namespace with multiple namespace servers.
     section: Comparing namespace types and modes
     words: Create a stand-alone namespace on a failover cluster
     level_words: Supported methods to ensure namespace availability

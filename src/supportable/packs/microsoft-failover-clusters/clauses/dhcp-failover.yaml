@@ -5,7 +5,7 @@ applies: {all: [{workload.product: dhcp-server}, {some: {nodes: {nodes.os.releas
 clauses:
   - id: dhcp-failover.partners
     kind: statement
-    says: DHCP failover joins two partners, for IPv4 scopes only; a clustered DHCP server counts as one, by the name of its cluster.
+    says: A DHCP failover relationship has two partners and covers IPv4 scopes only; a clustered DHCP server counts as one partner, identified by its cluster name.
     section: DHCP failover specifications
     words: "[two servers; DHCPv4 only; clustered DHCP is supported]"
     asked:

@@ -6,7 +6,7 @@ applies: {all: [{cluster.service: mscs}, {not: {workload.product: [exchange-serv
 clauses:
   - id: domain-controllers-as-nodes.not-on-2012
     kind: requirement
-    says: On Windows Server 2012 no node is a domain controller.
+    says: On Windows Server 2012, no node is a domain controller.
     section: More information
     words: not supported to combine the Active Directory Domain Services role
     applies: {some: {nodes: {nodes.os.release: windows-server-2012}}}
@@ -14,7 +14,7 @@ clauses:
     caps: not-supported
     why: The document uses these words without qualification.
     failed: "The cluster has domain controllers among its nodes, on Windows Server 2012[: {nodes}]."
-    fix: Put the domain controllers on machines outside the cluster, and demote the nodes.
+    fix: Put the domain controllers on servers outside the cluster, and demote the nodes.
     asked:
       - Server 2012 DC as cluster node
       - Can Windows Server 2012 run AD DS and failover clustering together?
@@ -36,7 +36,7 @@ clauses:
 
   - id: domain-controllers-as-nodes.not-read-only-before-2012
     kind: requirement
-    says: Before Windows Server 2012 a node may be a domain controller, but not a read-only one.
+    says: Before Windows Server 2012, a node may be a domain controller, but not a read-only one.
     section: More information
     words: node in a Failover Cluster to be a Read-Only Domain Controller (RODC)
     level_words: It is not supported
@@ -68,7 +68,7 @@ clauses:
 
   - id: domain-controllers-as-nodes.better-not-before-2012
     kind: recommendation
-    says: Before Windows Server 2012, it is better if nodes are not domain controllers.
+    says: Before Windows Server 2012, nodes are preferably not domain controllers.
     section: More information
     words: It is not recommended to combine the Active Directory Domain Services role
     applies: {some: {nodes: {nodes.os.release: {at_least: windows-server-2003, at_most: windows-server-2008-r2}}}}
@@ -81,7 +81,7 @@ clauses:
 
   - id: domain-controllers-as-nodes.read-only-nearby
     kind: statement
-    says: A cluster of Windows Server 2012 or 2012 R2 may run where it can reach only a read-only domain controller (RODC).
+    says: A Windows Server 2012 or 2012 R2 cluster may run with access to only a read-only domain controller (RODC).
     section: More information
     words: an environment that only has access to a Read-Only Domain Controller
     applies: {all: [{cluster.writable_domain_controller: false}, {some: {nodes: {nodes.os.release: [windows-server-2012, windows-server-2012-r2]}}}]}
@@ -95,13 +95,13 @@ clauses:
 
   - id: domain-controllers-as-nodes.writable-before-2012
     kind: requirement
-    says: Before Windows Server 2012 the nodes reach a writable domain controller.
+    says: Before Windows Server 2012, the nodes can reach a writable domain controller.
     section: More information
     words: must have access to a Read-Write Domain Controller
     applies: {some: {nodes: {nodes.os.release: {at_least: windows-server-2003, at_most: windows-server-2008-r2}}}}
     requires: {cluster.writable_domain_controller: true}
     caps: not-as-asked
-    why: The article says "must" and gives no support level. The level is limited, because "unsupported" would be our word.
+    why: The article says "must" and gives no support level. The level is limited, because Microsoft does not say "unsupported".
     failed: The nodes cannot reach a writable domain controller.
     fix: Give the nodes access to a writable domain controller.
     asked:

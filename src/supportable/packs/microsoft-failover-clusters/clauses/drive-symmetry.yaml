@@ -5,7 +5,7 @@ applies: {all: [{cluster.service: mscs, cluster.storage_spaces_direct: true}, {s
 clauses:
   - id: drive-symmetry.types-and-numbers
     kind: statement
-    says: Every server of Storage Spaces Direct has the same types of drives, and the same number of each type except while drives fail, are added or are removed.
+    says: Every Storage Spaces Direct server has the same types of drives, and the same number of each type except during drive failures, additions or removals.
     section: Example configurations
     words: "Not supported: different number of each type across servers"
     stance: required
@@ -17,7 +17,7 @@ clauses:
 
   - id: drive-symmetry.models-and-sizes
     kind: statement
-    says: Drives of different models, firmware and sizes may be mixed, also SATA with SAS; this may strand capacity.
+    says: Drives of different models, firmware and sizes may be mixed, including SATA with SAS; this may strand capacity.
     section: Summary
     words: It's supported to mix-and-match drive models and drive sizes as needed
     stance: allowed

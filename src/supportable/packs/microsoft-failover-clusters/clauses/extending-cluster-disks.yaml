@@ -5,7 +5,7 @@ applies: {all: [{cluster.service: mscs}, {not: {workload.product: exchange-serve
 clauses:
   - id: extending-cluster-disks.online
     kind: statement
-    says: A cluster disk may be extended, also online, where the storage can grow its LUN.
+    says: A cluster disk may be extended, even online, if the storage can expand its LUN.
     section: How to extend an existing drive into free space
     words: You can do an online extension or an offline extension
     stance: allowed

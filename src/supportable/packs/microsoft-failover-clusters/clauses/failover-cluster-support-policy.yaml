@@ -29,7 +29,7 @@ clauses:
     modality: may
     act: request-validation-run
     when: [case-open]
-    says: may ask for the validation tests to be run on a production cluster, all of them or a part
+    says: may ask for all or some of the validation tests to be run on a production cluster
     section: Changes in Windows Server
     words: request that you run the validation tests against a production cluster
     asked:

@@ -12,7 +12,7 @@ clauses:
     requires: {cluster.components_certified: true}
     caps: not-supported
     why: The document makes this one of two conditions of being officially supported.
-    failed: Not all cluster components are certified for its release of Windows Server.
+    failed: Not all cluster components are certified for the installed Windows Server release.
     fix: Look up each component in the Windows Server Catalog, and replace any that is not certified.
     asked:
       - 2008 cluster logo requirement

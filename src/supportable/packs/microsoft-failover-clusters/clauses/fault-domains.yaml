@@ -5,7 +5,7 @@ applies: {all: [{cluster.service: mscs}, {not: {workload.product: exchange-serve
 clauses:
   - id: fault-domains.levels
     kind: statement
-    says: "Starting with Windows Server 2016, nodes may be grouped into fault domains: chassis, racks and sites. Define them before you enable Storage Spaces Direct, since data does not follow later changes."
+    says: "Starting with Windows Server 2016, nodes may be grouped into fault domains: chassis, racks and sites. Define them before you enable Storage Spaces Direct, because data is not moved after later changes."
     section: Levels of fault domains; Usage
     words: Specify fault domains before enabling Storage Spaces Direct, if possible
     stance: advice

@@ -4,7 +4,7 @@ document: scale-out-file-server
 clauses:
   - id: scale-out-file-server.under-hyper-v
     kind: statement
-    says: For the files of Hyper-V a Scale-Out File Server is recommended, and a file server for general use is not.
+    says: For Hyper-V files, a Scale-Out File Server is recommended, and a file server for general use is not.
     section: When to use Scale-Out File Server
     words: This is the recommended file server type when deploying either Hyper-V
     applies: {all: [{workload.product: hyper-v}, {some: {nodes: {nodes.os.release: {at_least: windows-server-2016}}}}]}

@@ -34,13 +34,13 @@ clauses:
 
   - id: file-share-witness.same-forest
     kind: requirement
-    says: A witness server that belongs to a domain belongs to the forest of the cluster.
+    says: A domain-joined witness server is in the same forest as the cluster.
     section: Configure the file share
     words: hosted on a Windows server joined to the same Active Directory forest
     requires: {any: [{cluster.witness.same_forest: {is_not: false}}, {cluster.witness.in_domain: false}]}
     caps: not-as-asked
     why: >-
-      The page says "must" and says nothing about other shares. The level is limited, because "unsupported" would be our word.
+      The page says "must" and says nothing about other shares. The level is limited, because Microsoft does not say "unsupported".
     failed: The witness server belongs to another Active Directory forest.
     fix: Put the share on a server in the cluster's own forest, or use a cloud witness.
     asked:
@@ -64,7 +64,7 @@ clauses:
 
   - id: file-share-witness.outside-the-domain
     kind: requirement
-    says: With Windows Server 2019 and later, the share can be on a device without a domain (a NAS, a router with a USB disk).
+    says: With Windows Server 2019 and later, the share can be on a device that is not joined to a domain (a NAS, a router with a USB disk).
     section: Prerequisites
     words: your cluster must be running Windows Server 2019 or later
     level_words: Supported clusters
@@ -73,8 +73,8 @@ clauses:
         - {cluster.witness.in_domain: {is_not: false}}
         - every: {nodes: {nodes.os.release: {at_least: windows-server-2019}}}
     caps: not-supported
-    why: The page says "must" and gives no support level. Unsupported is chosen, because its revision of 2019 lists the supported clusters so.
-    failed: The witness share is on a device without a domain, which {nodes.os.release} cannot use.
+    why: The page says "must" and gives no support level. Unsupported is chosen, because its 2019 revision lists only these clusters as supported.
+    failed: The witness share is on a device that is not joined to a domain, which {nodes.os.release} cannot use.
     fix: Put the share on a Windows server in the cluster's own forest, or upgrade the nodes.
     stance: allowed
     asked:
@@ -104,8 +104,8 @@ clauses:
     requires: {any: [{cluster.witness.os.release: {none_of: [windows-7, windows-8.1, windows-10, windows-11]}}, {cluster.witness.in_domain: false}]}
     caps: not-as-asked
     why: >-
-      The page says "must" and says nothing about other shares. Outside a domain it allows any device, a Windows computer of a workgroup
-      included. The level is limited, because "unsupported" would be our word.
+      The page says "must" and says nothing about other shares. Outside a domain it allows any device, including a Windows computer in a
+      workgroup. The level is limited, because Microsoft does not say "unsupported".
     failed: "The witness share is on {cluster.witness.os.release}, which is not Windows Server."
     fix: Move the share to a Windows server in the cluster's own forest.
     asked:
@@ -132,7 +132,7 @@ clauses:
 
   - id: file-share-witness.one-cluster
     kind: statement
-    says: The share serves one cluster and holds nothing else, has 5 MB free, is reached over SMB 2 or later, and should be separate from the nodes and their sites. One server may hold shares for many clusters.
+    says: The witness share is dedicated to one cluster, has 5 MB free, is accessed over SMB 2 or later, and should be separate from the nodes and their sites. One server may host shares for many clusters.
     section: Configure the file share
     words: Must be dedicated to the single cluster
     asked:
@@ -144,14 +144,14 @@ clauses:
 
   - id: file-share-witness.smb-2
     kind: requirement
-    says: The device with the share of a witness supports SMB 2 or later, which Windows Server does starting with 2008.
+    says: The device that hosts the witness share supports SMB 2 or later, as Windows Server 2008 and later do.
     section: Prerequisites
     words: any device that can host an SMB 2 or later file share
     requires: {cluster.witness.os.release: {none_of: [windows-nt-4.0, windows-2000, windows-server-2003, windows-server-2003-r2]}}
     caps: not-as-asked
-    why: The page gives no support level. That SMB 2 came with Windows Server 2008 is in "Detect, enable, and disable SMBv1, SMBv2, and SMBv3 in Windows".
+    why: The page gives no support level. The introduction of SMB 2 in Windows Server 2008 is documented in "Detect, enable, and disable SMBv1, SMBv2, and SMBv3 in Windows".
     failed: "The witness server runs {cluster.witness.os.release}, which does not support SMB 2."
-    fix: Move the share to a current Windows Server.
+    fix: Move the share to a current Windows Server release.
     asked:
       - FSW minimum server OS
       - Can a Windows Server 2003 machine host the file share witness?

@@ -10,8 +10,8 @@ clauses:
     requires: never
     caps: not-supported
     why: The post says so in these words.
-    failed: "A cluster of {nodes.os.release} is not supported in Hyper-V virtual machines."
-    fix: Use physical machines, or a later Windows Server.
+    failed: "A cluster on {nodes.os.release} is not supported in Hyper-V virtual machines."
+    fix: Use physical servers, or a later Windows Server release.
     asked:
       - Windows 2003 guest cluster on Hyper-V
       - Can I run a Server 2003 MSCS cluster in Hyper-V VMs?

@@ -5,7 +5,7 @@ applies: {all: [{workload.product: hyper-v}, {some: {nodes: {nodes.os.release: {
 clauses:
   - id: hyper-v-devices.limitations
     kind: statement
-    says: A GPU or NVMe drive may be passed through (DDA); the virtual machine then has no live migration, saved state or dynamic memory, and cannot be a highly available role of a cluster.
+    says: A GPU or NVMe drive may be passed through (DDA); the virtual machine then does not support live migration, saved state or dynamic memory, and cannot be a highly available cluster role.
     section: VM limitations
     words: some features of a VM are restricted while a device is attached
     level_words: The following features are not available

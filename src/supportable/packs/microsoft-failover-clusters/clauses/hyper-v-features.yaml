@@ -17,7 +17,7 @@ clauses:
 
   - id: hyper-v-features.of-virtual-machines
     kind: statement
-    says: Hyper-V virtual machines may have dynamic memory, production checkpoints, differencing and pass-through disks, VHDX that are resized online, VLANs, virtual Fibre Channel and SR-IOV, and in generation 2 Secure Boot and a virtual TPM; their applications may allow less.
+    says: Hyper-V virtual machines may have dynamic memory, production checkpoints, differencing and pass-through disks, online VHDX resizing, VLANs, virtual Fibre Channel and SR-IOV, and in generation 2 Secure Boot and a virtual TPM; their applications may allow less.
     section: Memory; Security; Storage; Network; Checkpoints
     words: "[the features of virtual machines]"
     stance: allowed

@@ -8,7 +8,7 @@ clauses:
     says: GPU partitioning (GPU-P) in a cluster needs Windows Server 2025 Datacenter, and the same GPUs in all nodes.
     section: opening; Limitations
     words: you must use Windows Server 2025 Datacenter
-    why: The page says "must" of the edition. It calls mixed GPUs unsupported, and describes the feature for Windows Server 2025 and later only.
+    why: The page says "must" about the edition. It calls mixed GPUs unsupported, and describes the feature for Windows Server 2025 and later only.
     stance: required
     asked:
       - GPU-P cluster requirements

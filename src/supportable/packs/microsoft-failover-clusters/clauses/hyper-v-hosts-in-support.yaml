@@ -3,16 +3,16 @@ document: windows-guests-on-hyper-v
 clauses:
   - id: windows-guests-on-hyper-v.hosts-in-support
     kind: requirement
-    says: The host of a guest is up to date, so its Windows Server is in support.
+    says: The host of a guest is up to date, which requires a supported Windows Server release.
     section: How Microsoft provides support for guest operating systems
     words: all operating systems (guest and host) must be up-to-date
     # SQL Server has a rule of its own. In Azure the hosts are Microsoft's.
     applies: {all: [{not: {workload.product: sql-server}}, {some: {nodes: {nodes.hypervisor: hyper-v, nodes.os.release: {at_least: windows-server-2016}}}}]}
     requires: {every: {nodes: {any: [{nodes.hypervisor: {is_not: hyper-v}}, {nodes.cloud: azure}, {in_matrix: windows-guests-on-hyper-v.hosts-by-life-cycle}]}}}
     caps: not-as-asked
-    why: After the end of its support a host gets paid updates only, for three years, and no field says whether it has them. So the level is limited; hosts that are past those years too fail the next rule.
+    why: After end of support, a host gets only paid updates, for three years, and no field says whether it has them. The level is therefore limited; hosts that are also past those years fail the next rule.
     failed: "Support for the hosts, Hyper-V {nodes.hypervisor_version}, ended[ on {end}]; a guest needs a host that is up to date."
-    fix: Move the virtual machines to newer hosts. Until then only Extended Security Updates, while they are sold, keep the hosts up to date.
+    fix: Move the virtual machines to newer hosts. Without that, only Extended Security Updates, while they are sold, keep the hosts up to date.
     asked:
       - guest support on EOL Hyper-V host
       - Is my VM supported if the host OS is end of life?
@@ -44,7 +44,7 @@ clauses:
 
   - id: windows-guests-on-hyper-v.hosts-past-paid-updates
     kind: requirement
-    says: Windows Server 2016 and later is not supported on hosts of Hyper-V 2012 R2 or earlier, whose paid updates have ended too.
+    says: Windows Server 2016 and later is not supported on Hyper-V 2012 R2 or earlier hosts, whose paid updates have also ended.
     section: How Microsoft provides support for guest operating systems
     words: all operating systems (guest and host) must be up-to-date
     level_words: In order to be supported

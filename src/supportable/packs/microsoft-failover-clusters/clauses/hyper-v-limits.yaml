@@ -17,7 +17,7 @@ clauses:
 
   - id: hyper-v-limits.processors
     kind: statement
-    says: A virtual machine of generation 2 has at most 240 virtual processors (vCPUs) on Windows Server 2016 and 2019, 1,024 on 2022 and 2,048 on 2025; of generation 1, 64.
+    says: A generation 2 virtual machine has at most 240 virtual processors (vCPUs) on Windows Server 2016 and 2019, 1,024 on 2022 and 2,048 on 2025; a generation 1 virtual machine has at most 64.
     section: Maximums for Hyper-V virtual machines
     words: "[virtual processors]"
     stance: required

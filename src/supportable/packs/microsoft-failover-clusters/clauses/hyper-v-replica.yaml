@@ -5,7 +5,7 @@ applies: {all: [{workload.product: hyper-v}, {some: {nodes: {nodes.os.release: {
 clauses:
   - id: hyper-v-replica.hosts-and-clusters
     kind: statement
-    says: Hyper-V Replica copies virtual machines asynchronously between single hosts and clusters (with the Replica Broker), by certificates also without a domain, and from the replica on to a third host.
+    says: Hyper-V Replica replicates virtual machines asynchronously between stand-alone hosts and clusters (with the Replica Broker), including without a domain if certificates are used, and from the replica to a third host.
     section: Key features of Hyper-V Replica
     words: replicate between single hosts, clustered hosts, or a combination of both
     stance: allowed

@@ -5,7 +5,7 @@ applies: {all: [{workload.product: hyper-v}, {some: {nodes: {nodes.os.release: {
 clauses:
   - id: hyper-v-versions.of-hosts
     kind: statement
-    says: Windows Server 2016 runs virtual machines of configuration version 5.0 to 8.0, 2019 of 5.0 to 9.0, 2022 of 8.0 to 10.0 and 2025 of 8.0 to 12.0; a version cannot be lowered.
+    says: Windows Server 2016 runs virtual machine configuration versions 5.0 to 8.0, 2019 runs 5.0 to 9.0, 2022 runs 8.0 to 10.0 and 2025 runs 8.0 to 12.0; a version cannot be downgraded.
     section: Supported virtual machine configuration versions
     words: You can't downgrade a virtual machine configuration version
     asked:

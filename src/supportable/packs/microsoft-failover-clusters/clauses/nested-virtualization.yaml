@@ -3,15 +3,15 @@ document: nested-virtualization
 clauses:
   - id: nested-virtualization.on-hyper-v
     kind: requirement
-    says: Hyper-V runs nested in virtual machines of Hyper-V and Azure, not on VMware, KVM or a third-party hypervisor.
+    says: Hyper-V runs nested in Hyper-V and Azure virtual machines, not on VMware, KVM or another third-party hypervisor.
     section: Hyper-V virtualization on non-Microsoft virtualization
     words: Hyper-V virtualization on non-Microsoft virtualization isn't supported
     applies: {all: [{workload.product: hyper-v}, {some: {nodes: {nodes.virtual: true}}}]}
     requires: {every: {nodes: {nodes.hypervisor: [none, hyper-v, azure-local]}}}
     caps: not-supported
-    why: The page uses these words, and sends the reader to the vendor of that hypervisor.
-    failed: Hyper-V is not supported nested in virtual machines of {nodes.hypervisor}.
-    fix: Run Hyper-V on physical machines.
+    why: The page uses these words, and refers the reader to the vendor of that hypervisor.
+    failed: Hyper-V is not supported nested in virtual machines on {nodes.hypervisor}.
+    fix: Run Hyper-V on physical servers.
     asked:
       - Nested Hyper-V on ESXi
       - Does Microsoft support the Hyper-V role inside a VMware VM?
@@ -48,7 +48,7 @@ clauses:
     applies: {some: {nodes: {nodes.os.release: azure-local}}}
     requires: {every: {nodes: {nodes.virtual: false}}}
     caps: not-supported
-    why: The page lets it run for evaluation, and promises no support for that.
+    why: The page allows it for evaluation, and promises no support for that.
     failed: Azure Local itself runs in virtual machines, which is for evaluation only.
     fix: Use physical machines from the Azure Local catalogue.
     effective: {from: "2020-12-10"}
@@ -89,7 +89,7 @@ clauses:
     applies: {all: [{workload.product: hyper-v, cluster.service: mscs}, {some: {nodes: {nodes.hypervisor: [hyper-v, azure-local]}}}]}
     requires: never
     caps: not-as-asked
-    why: The page calls it not suitable. The level is limited, because "unsupported" would be our word.
+    why: The page calls it not suitable. The level is limited, because Microsoft does not say "unsupported".
     failed: Nested virtualization is not suitable for a failover cluster.
     fix: Use physical hosts for production.
     asked:

@@ -13,7 +13,7 @@ clauses:
     requires: {cluster.witness.kind: {is_not: cloud}}
     caps: not-supported
     why: Earlier releases do not have it.
-    failed: "{nodes.os.release} has no cloud witness."
+    failed: "{nodes.os.release} does not support a cloud witness."
     fix: Use a disk or a file share as witness.
     asked:
       - Cloud witness minimum OS
@@ -55,7 +55,7 @@ clauses:
     yields_to:
       - clause: create-failover-cluster.one-domain
         rule: later-document
-        why: The 2025 guide requires one domain where the cluster has its objects in Active Directory.
+        why: The 2025 guide requires one domain if the cluster's objects are in Active Directory.
     stance: allowed
     asked:
       - multi-domain failover cluster

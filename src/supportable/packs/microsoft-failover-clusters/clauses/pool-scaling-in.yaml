@@ -5,7 +5,7 @@ applies: {cluster.service: mscs, cluster.storage_spaces_direct: true}
 clauses:
   - id: pool-scaling-in.enough-left
     kind: statement
-    says: A server may be removed from Storage Spaces Direct if the others have the capacity, and are enough for the resiliency of the volumes.
+    says: A server may be removed from Storage Spaces Direct if the remaining servers have enough capacity and are enough in number for the volumes' resiliency.
     section: Requirements
     words: you must have enough storage capacity in the remaining servers
     stance: allowed

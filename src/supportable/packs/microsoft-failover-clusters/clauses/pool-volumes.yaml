@@ -3,13 +3,13 @@ document: pool-volumes
 clauses:
   - id: pool-volumes.no-general-file-server
     kind: requirement
-    says: On physical nodes Storage Spaces Direct does not host a file server for general use.
+    says: On physical nodes, Storage Spaces Direct does not host a file server for general use.
     section: opening
     words: Storage Spaces Direct does not support a file server for general use
     applies: {all: [{workload.product: file-server, cluster.storage_spaces_direct: true}, {some: {nodes: {nodes.virtual: false}}}]}
     requires: {workload.topology: {is_not: file-server-for-general-use}}
     caps: not-supported
-    why: The page uses these words, and sends such servers into virtual machines.
+    why: The page uses these words, and says to run such servers in virtual machines.
     failed: A file server for general use runs directly on Storage Spaces Direct.
     fix: Run it in virtual machines.
     asked:

@@ -5,7 +5,7 @@ applies: {all: [{cluster.service: mscs}, {not: {workload.product: exchange-serve
 clauses:
   - id: quorum-modes.modes
     kind: statement
-    says: The quorum is the majority of the nodes, with one witness or none; a disk alone should not be chosen.
+    says: Quorum is a majority of the nodes, with one witness or none; disk-only quorum should not be chosen.
     section: Quorum witness types
     words: this mode isn't recommended, and it shouldn't be selected
     level_words: "[the table of modes lists none with several witnesses]"

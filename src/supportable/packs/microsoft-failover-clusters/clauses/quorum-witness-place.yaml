@@ -6,12 +6,12 @@ applies: {all: [{cluster.service: mscs}, {some: {nodes: {nodes.os.release: {at_l
 clauses:
   - id: quorum-witness.not-on-a-node
     kind: recommendation
-    says: The witness share should not be on its own node cluster.
+    says: The witness share should not be on a node of the same cluster.
     section: Prerequisites
     words: The file share should be physically separate from the cluster nodes
     requires: {cluster.witness.is_member: {is_not: true}}
     failed: The witness share is on a node of the same cluster.
-    fix: Put it on a machine outside the cluster, or use a cloud witness.
+    fix: Put it on a server outside the cluster, or use a cloud witness.
     asked:
       - FSW on cluster node
       - Can I host the file share witness on one of the cluster's own servers?

@@ -5,7 +5,7 @@ applies: {all: [{cluster.service: mscs}, {not: {workload.product: exchange-serve
 clauses:
   - id: quorum-witness.storage-account
     kind: statement
-    says: A cloud witness needs a Standard general-purpose v2 storage account of Azure (LRS, or ZRS where the nodes are in several availability zones); one account may serve several clusters.
+    says: A cloud witness needs a Standard general-purpose v2 Azure storage account (LRS, or ZRS where the nodes are in several availability zones); one account may serve several clusters.
     section: Prerequisites
     words: only this storage account type is supported
     stance: required
@@ -17,7 +17,7 @@ clauses:
 
   - id: quorum-witness.https
     kind: statement
-    says: Every node reaches the cloud witness in Azure over HTTPS, port 443, directly or through the proxy of WinHTTP.
+    says: Every node can reach the cloud witness in Azure over HTTPS, port 443, directly or through the WinHTTP proxy.
     section: Prerequisites
     words: you must have port 443 open on all nodes
     stance: required
@@ -33,7 +33,7 @@ clauses:
     section: Prerequisites
     words: Configured as a basic disk, not a dynamic disk
     level_words: In order to configure a disk witness, the following are required
-    why: The page on what a witness is keeps the disk "solely" for the cluster database and its vote.
+    why: The overview page on witnesses reserves the disk "solely" for the cluster database and its vote.
     stance: required
     asked:
       - Quorum disk size
@@ -43,7 +43,7 @@ clauses:
 
   - id: quorum-witness.apart
     kind: statement
-    says: A file share witness should be physically separate from the nodes; another failover cluster may hold it, and one file server may hold shares for several clusters.
+    says: A file share witness should be physically separate from the nodes; another failover cluster may host it, and one file server may host shares for several clusters.
     section: Prerequisites; Create a file share
     words: The file share should be physically separate from the cluster nodes
     stance: advice
@@ -55,7 +55,7 @@ clauses:
 
   - id: quorum-witness.smb-2
     kind: statement
-    says: The device with a file share witness supports SMB 2 or later.
+    says: The device that hosts a file share witness supports SMB 2 or later.
     section: Prerequisites
     words: host the file share witness supporting SMB 2 or later
     stance: required
@@ -67,7 +67,7 @@ clauses:
 
   - id: quorum-witness.in-public-clouds
     kind: statement
-    says: Failover clusters of virtual machines in other public clouds, such as AWS or Google Cloud, are among the supported scenarios of a cloud witness.
+    says: Failover clusters of virtual machines in other public clouds, such as AWS or Google Cloud, are among the supported scenarios for a cloud witness.
     section: Prerequisites
     words: the Microsoft Azure Virtual Machine role or any other public cloud
     applies: {some: {nodes: {nodes.cloud: [aws, google-cloud]}}}

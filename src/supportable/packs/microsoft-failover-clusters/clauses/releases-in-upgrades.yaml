@@ -3,7 +3,7 @@ document: cluster-rolling-upgrade
 clauses:
   - id: cluster-rolling-upgrade.no-older-node
     kind: requirement
-    says: A node runs the release of the cluster's functional level or the next one, and no earlier release.
+    says: A node runs the release that matches the cluster functional level, or the next one, but no earlier release.
     section: Step 5
     words: you can't add nodes running earlier versions of Windows Server
     # The verdict on a cluster of SQL Server waits for the level only where an upgrade has left two releases in it.
@@ -60,14 +60,14 @@ clauses:
 
   - id: cluster-rolling-upgrade.from-2012-r2
     kind: requirement
-    says: A cluster of Windows Server 2012 or earlier is not upgraded node by node; that begins with 2012 R2.
+    says: Rolling upgrades are not available for clusters on Windows Server 2012 or earlier; they start with 2012 R2.
     section: Requirements and limitations
     words: Start with a Failover Cluster running Windows Server 2012 R2 or newer
     level_words: "[not available before Windows Server 2012 R2]"
     applies: {all: [{cluster.service: mscs}, {not: {workload.product: exchange-server}}, {some: {nodes: {nodes.os.release: [windows-server-2012, windows-server-2012-r2]}}}, {every: {nodes: {nodes.os.release: {below: windows-server-2016}}}}]}
     requires: {same: nodes.os.release}
     caps: not-supported
-    why: As with the step to the next release, no page allows another way to have two releases in a cluster.
+    why: As with the rule on consecutive releases, no page allows another way to have two releases in a cluster.
     failed: There is no rolling upgrade from Windows Server 2012 or earlier, and the nodes run {nodes.os.release}.
     fix: Build a separate cluster with the newer release, and move the application.
     asked:

@@ -5,7 +5,7 @@ applies: {all: [{cluster.service: mscs}, {not: {workload.product: [exchange-serv
 clauses:
   - id: server-cluster-domain-controllers.both-of-two
     kind: requirement
-    says: Of two nodes with Windows Server 2003 both are domain controllers, or neither is.
+    says: In a two-node Windows Server 2003 cluster, either both nodes are domain controllers or neither is.
     section: guidelines
     words: both nodes must be domain controllers
     applies: {count: {nodes: {at_most: 2}}}

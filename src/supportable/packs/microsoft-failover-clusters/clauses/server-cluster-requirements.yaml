@@ -6,7 +6,7 @@ applies: {all: [{cluster.service: mscs}, {not: {workload.product: exchange-serve
 clauses:
   - id: server-cluster-requirements.32-or-64-bit
     kind: requirement
-    says: A cluster of Windows Server 2003 has either 32-bit nodes only or 64-bit nodes only.
+    says: A Windows Server 2003 cluster has either 32-bit nodes only or 64-bit nodes only.
     section: Can 32-bit servers and 64-bit servers be mixed in the same Server cluster?
     words: must contain all 32-bit servers or all 64-bit servers
     requires: {any: [{every: {nodes: {nodes.os.architecture: x86}}}, {every: {nodes: {nodes.os.architecture: [x64, itanium]}}}]}

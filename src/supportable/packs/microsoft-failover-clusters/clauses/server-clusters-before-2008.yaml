@@ -5,12 +5,12 @@ applies: {all: [{cluster.service: mscs}, {not: {workload.product: exchange-serve
 clauses:
   - id: server-clusters-before-2008.listed-as-cluster
     kind: requirement
-    says: Before Windows Server 2008 the hardware is listed as a cluster, on the Cluster HCL or in the cluster part of the Windows Server Catalog.
+    says: Before Windows Server 2008, the hardware is listed as a cluster, on the Cluster HCL or in the cluster part of the Windows Server Catalog.
     section: Summary
     words: supports only server clusters on hardware that is listed
     requires: {hardware.catalog_listing: [cluster-system, geo-cluster-system]}
     caps: not-supported
-    why: The sentence supports only listed clusters. Only the beginning of the article could be read; a milder rule for others may be in the rest.
+    why: The sentence supports only listed clusters. Only the beginning of the article could be read; a less strict rule for others may be in the rest.
     failed: The hardware is not listed as a cluster.
     fix: Move the cluster to hardware that is listed as a complete cluster.
     asked:

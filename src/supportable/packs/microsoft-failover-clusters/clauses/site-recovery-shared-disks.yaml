@@ -5,7 +5,7 @@ applies: {all: [{cluster.service: mscs, cluster.shared_storage: azure-shared-dis
 clauses:
   - id: site-recovery-shared-disks.clusters
     kind: statement
-    says: Azure Site Recovery (ASR) protects active-passive failover clusters on Azure shared disks, with Windows Server 2016 or later and at most four nodes, by crash-consistent recovery points.
+    says: Azure Site Recovery (ASR) protects active-passive failover clusters on Azure shared disks, with Windows Server 2016 or later and at most four nodes, using crash-consistent recovery points.
     section: Supported scenarios; Unsupported scenarios
     words: The following table lists the supported scenarios for shared disk
     stance: limited

@@ -10,7 +10,7 @@ clauses:
     applies: {all: [{cluster.service: mscs}, {any: [{some: {nodes: {nodes.os.release: {at_least: windows-server-2012}}}}, {count: {nodes: {at_least: 65}}}]}]}
     requires: {count: {nodes: {at_most: 64}}}
     caps: not-supported
-    why: The page says up to how many nodes clusters are supported. The limits of Hyper-V are the same. Windows Server 2012 and 2012 R2 have it by clustering-overview-of-2012.
+    why: The page gives the maximum supported number of nodes. The Hyper-V limits are the same. For Windows Server 2012 and 2012 R2, see clustering-overview-of-2012.
     failed: The cluster has more than 64 nodes.
     fix: Split it into clusters of at most 64 nodes.
     asked:
@@ -34,7 +34,7 @@ clauses:
 
   - id: storage-architectures.local-drives
     kind: statement
-    says: With Storage Spaces Direct virtual machines and file shares are on the local drives of the nodes.
+    says: With Storage Spaces Direct, virtual machines and file shares are stored on the nodes' local drives.
     section: Hyperconverged
     words: Storage Spaces Direct pools the local drives in each cluster node
     applies: {all: [{workload.product: [hyper-v, file-server], cluster.storage_spaces_direct: true}, {every: {nodes: {nodes.data_storage: direct-attached}}}]}
@@ -46,7 +46,7 @@ clauses:
 
   - id: storage-architectures.pool-beside-san
     kind: statement
-    says: Starting with Windows Server 2022, one cluster may use Storage Spaces Direct (S2D) and a SAN side by side; disks of the SAN never join the pool, and as Cluster Shared Volumes have NTFS.
+    says: Starting with Windows Server 2022, one cluster may use Storage Spaces Direct (S2D) and a SAN side by side; SAN disks are never added to the pool, and use NTFS as Cluster Shared Volumes.
     section: Hyperconverged with SAN storage
     words: Starting with Windows Server 2022, you can combine hyperconverged Storage Spaces Direct
     applies: {cluster.service: mscs, cluster.storage_spaces_direct: true}
@@ -58,14 +58,14 @@ clauses:
 
   - id: storage-architectures.no-san-before-2022
     kind: requirement
-    says: Before Windows Server 2022 physical nodes with Storage Spaces Direct keep no data on a SAN.
+    says: Before Windows Server 2022, physical nodes with Storage Spaces Direct do not store data on a SAN.
     section: Hyperconverged with SAN storage
     words: Starting with Windows Server 2022, you can combine hyperconverged Storage Spaces Direct
     level_words: "[not available before Windows Server 2022]"
     applies: {all: [{cluster.service: mscs, cluster.storage_spaces_direct: true}, {not: {workload.product: exchange-server}}, {some: {nodes: {nodes.os.release: [windows-server-2016, windows-server-2019]}}}]}
     requires: {every: {nodes: {any: [{nodes.virtual: true}, {nodes.os.release: windows-server-2022}, {nodes.data_storage: {none_of: [iscsi, fibre-channel]}}]}}}
     caps: not-supported
-    why: A SAN alongside the pool came with 2022, and the hardware requirements call one below the pool not supported.
+    why: Using a SAN alongside the pool was introduced in 2022, and the hardware requirements list SAN disks in the pool as not supported.
     failed: "{nodes.os.release} cannot combine Storage Spaces Direct with a SAN."
     fix: Use one of the two, or upgrade to Windows Server 2022 or later and keep the SAN out of the pool.
     asked:
@@ -89,7 +89,7 @@ clauses:
 
   - id: storage-architectures.protocols
     kind: statement
-    says: Hyper-V keeps virtual machines on a SAN (iSCSI, Fibre Channel), or on a NAS or file server by SMB 3; NFS is not among the supported protocols.
+    says: Hyper-V stores virtual machines on a SAN (iSCSI, Fibre Channel), or on a NAS or file server over SMB 3; NFS is not among the supported protocols.
     section: Mixed architecture support; Network storage protocols
     words: Windows Server supports the following network file storage protocols
     applies: {all: [{workload.product: hyper-v}, {some: {nodes: {nodes.os.release: {at_least: windows-server-2016}}}}]}
@@ -108,7 +108,7 @@ clauses:
     yields_to:
       - clause: storage-spaces-direct.two-to-sixteen-servers
         rule: narrower-subject
-        why: The hardware requirements ask for two, and the comparison with Azure Local says no to a single machine on Windows Server 2022.
+        why: The hardware requirements call for two, and the comparison with Azure Local rules out a single server on Windows Server 2022.
     asked:
       - S2D node range
       - Is a one-node Storage Spaces Direct cluster possible?

@@ -3,7 +3,7 @@ document: storage-replica-faq
 clauses:
   - id: storage-replica-faq.one-to-one
     kind: statement
-    says: "Storage Replica replicates one to one: not one-to-many, and not on to a third server."
+    says: "Storage Replica supports only one-to-one replication, not one-to-many or onward replication to a third server."
     section: Can I configure one-to-many replication or transitive replication?
     words: Storage Replica supports only one to one replication
     applies: {all: [{not: {workload.product: exchange-server}}, {some: {nodes: {nodes.os.release: {at_least: windows-server-2016}}}}]}
@@ -21,8 +21,8 @@ clauses:
     applies: {all: [{cluster.service: mscs, cluster.storage_spaces_direct: true}, {not: {workload.product: exchange-server}}, {some: {nodes: {nodes.os.release: {at_least: windows-server-2016}}}}]}
     requires: {any: [{cluster.geographically_dispersed: false}, {every: {nodes: {in_matrix: storage-replica-faq.stretched-pools}}}]}
     caps: not-supported
-    why: The FAQ of 2020 says no, the page on topologies of 2026 describes such clusters. The FAQ is followed for the releases of its time, and the comparison with Azure Local says no for 2022; the other page names Windows Server 2025 for campus clusters only.
-    failed: Storage Spaces Direct is not supported in a stretch cluster of {nodes.os.release}.
+    why: The 2020 FAQ rules it out, while the 2026 page on topologies describes such clusters. The FAQ is followed for the releases current at the time, and the comparison with Azure Local rules it out for 2022; the topologies page names Windows Server 2025 for campus clusters only.
+    failed: Storage Spaces Direct is not supported in a stretch cluster on {nodes.os.release}.
     fix: Build a cluster in each site and replicate between them.
     stance: information
     asked:

@@ -17,7 +17,7 @@ clauses:
 
   - id: storage-replica.standard-edition
     kind: statement
-    says: Windows Server Standard has Storage Replica starting with 2019, for one volume of at most 2 TB.
+    says: Windows Server Standard includes Storage Replica starting with 2019, for one volume of at most 2 TB.
     section: Storage Replica prerequisites
     words: Storage Replica running on Windows Server Standard has the following limitations
     stance: limited

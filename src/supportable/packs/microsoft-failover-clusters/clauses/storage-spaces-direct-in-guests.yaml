@@ -5,14 +5,14 @@ applies: {all: [{cluster.service: mscs, cluster.storage_spaces_direct: true}, {s
 clauses:
   - id: storage-spaces-direct-in-guests.two-or-three-nodes
     kind: requirement
-    says: In virtual machines Storage Spaces Direct runs on two or three nodes.
+    says: In virtual machines, Storage Spaces Direct runs on two or three nodes.
     section: Requirements for guest clusters
     words: Minimum of two nodes and maximum of three nodes
     requires: {all: [{count: {nodes: {at_least: 2}}}, {count: {nodes: {at_most: 3}}}]}
     caps: not-supported
-    why: The page gives these numbers as the minimum and maximum of the product, as that on physical servers does.
+    why: The page gives these numbers as the product's minimum and maximum, as the page on physical servers does.
     failed: Storage Spaces Direct in virtual machines does not run on this number of nodes.
-    fix: Use two or three nodes, or disks that the hypervisor shares between the machines.
+    fix: Use two or three nodes, or disks that the hypervisor shares between the virtual machines.
     asked:
       - Guest S2D node count
       - Can I run a four-node Storage Spaces Direct cluster in VMs?
@@ -34,14 +34,14 @@ clauses:
 
   - id: storage-spaces-direct-in-guests.no-snapshots
     kind: requirement
-    says: The host takes no snapshots of the virtual disks under Storage Spaces Direct, and does not change their size.
+    says: The host does not take snapshots of, or resize, the virtual disks that Storage Spaces Direct uses.
     section: Requirements for guest clusters
     words: Host level virtual disk snapshot/restore
     level_words: The following features aren't supported
     requires: {every: {nodes: {any: [{nodes.virtual: false}, {nodes.virtual_machine_snapshots: {is_not: true}}]}}}
     caps: not-supported
     why: The page lists it among the features that are not supported.
-    failed: "The host takes snapshots of machines that use Storage Spaces Direct[: {nodes}]."
+    failed: "The host takes snapshots of virtual machines that use Storage Spaces Direct[: {nodes}]."
     fix: Back up the data from within the virtual machines, and do not take snapshots of them.
     asked:
       - snapshots of S2D guest cluster
@@ -62,12 +62,12 @@ clauses:
 
   - id: storage-spaces-direct-in-guests.fault-domains
     kind: requirement
-    says: The virtual machines are spread over fault domains, by anti-affinity rules or an availability set.
+    says: The virtual machines are spread across fault domains, using anti-affinity rules or an availability set.
     section: Requirements for guest clusters
     words: Configure the VMs to be deployed across fault domains
     requires: {cluster.nodes_share_host: false}
     caps: not-as-asked
-    why: The page lists it among its requirements, and gives no support level. The level is limited, because "unsupported" would be our word.
+    why: The page lists it among its requirements, and gives no support level. The level is limited, because Microsoft does not say "unsupported".
     failed: The Storage Spaces Direct virtual machines may share a host.
     fix: Separate them with anti-affinity rules.
     asked:
@@ -89,7 +89,7 @@ clauses:
 
   - id: storage-spaces-direct-in-guests.no-resizing
     kind: statement
-    says: The virtual disks under Storage Spaces Direct keep their size; the pool is expanded by more disks.
+    says: The virtual disks that Storage Spaces Direct uses are not resized; the pool is expanded by adding disks.
     section: Requirements for guest clusters
     words: Host level virtual disk size change
     asked:

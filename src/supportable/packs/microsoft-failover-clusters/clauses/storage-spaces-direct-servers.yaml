@@ -5,7 +5,7 @@ applies: {cluster.service: mscs, cluster.storage_spaces_direct: true}
 clauses:
   - id: storage-spaces-direct.base
     kind: statement
-    says: The hardware of Storage Spaces Direct is certified and passes validation, and teamed adapters (SET) match exactly.
+    says: Storage Spaces Direct hardware is certified and passes validation, and teamed adapters (SET) match exactly.
     section: Base requirements
     words: Systems, components, devices, and drivers must be certified
     sentences: [0747ece984038cf2, b0441b173b6afb97, d11e846ebc76ac48]
@@ -46,7 +46,7 @@ clauses:
 
   - id: storage-spaces-direct.memory
     kind: statement
-    says: Besides the memory for Windows and its workloads, each server of Storage Spaces Direct needs 4 GB for each TB of cache drives.
+    says: Besides the memory for Windows and its workloads, each Storage Spaces Direct server needs 4 GB for each TB of cache drives.
     section: Memory
     words: 4 GB of RAM per terabyte (TB) of cache drive capacity
     sentences: [f0ae5dd25ab8457c, 4ef53da7da9463b0]
@@ -59,7 +59,7 @@ clauses:
 
   - id: storage-spaces-direct.nvme-driver
     kind: statement
-    says: NVMe drives of Storage Spaces Direct use Microsoft's own driver, stornvme.sys.
+    says: NVMe drives in Storage Spaces Direct use Microsoft's own driver, stornvme.sys.
     section: Drives
     words: NVMe driver is the Microsoft-provided one included in Windows
     sentences: [ccc1d38ffcb27627]
@@ -85,7 +85,7 @@ clauses:
 
   - id: storage-spaces-direct.cache-advice
     kind: statement
-    says: The capacity drives should be a whole multiple of the cache drives, and these should endure 3 drive writes (DWPD) or 4 TB a day.
+    says: The number of capacity drives should be a whole multiple of the number of cache drives, which should be rated for 3 drive writes (DWPD) or 4 TB per day.
     section: Drives
     words: "Recommended: Cache drives should have high write endurance"
     sentences: [64b0eaf9cce2480e, 52836246a8506019]
@@ -98,7 +98,7 @@ clauses:
 
   - id: storage-spaces-direct.enclosures
     kind: statement
-    says: An external enclosure (JBOD) of Storage Spaces Direct has SCSI Enclosure Services (SES) and a unique identifier.
+    says: An external enclosure (JBOD) for Storage Spaces Direct has SCSI Enclosure Services (SES) and a unique identifier.
     section: Drives
     words: SCSI Enclosure Services (SES) is required for slot mapping and identification
     sentences: [78e70809d00f561e, 55c7c23809252335]
@@ -124,7 +124,7 @@ clauses:
 
   - id: storage-spaces-direct.virtual-disks
     kind: statement
-    says: In virtual machines the Storage Spaces Direct disks serve for capacity only; one tier of fast storage is recommended.
+    says: In virtual machines, Storage Spaces Direct disks are used for capacity only; a single tier of fast storage is recommended.
     section: Virtual deployment
     words: Virtual disks must be used for capacity only
     sentences: [229401396ffacb92, b4c30d765c19b8a2]

@@ -5,14 +5,14 @@ applies: {cluster.service: mscs, cluster.storage_spaces_direct: true}
 clauses:
   - id: storage-spaces-direct.two-to-sixteen-servers
     kind: requirement
-    says: Storage Spaces Direct pools the drives of 2 to 16 servers; Azure Local and Windows Server 2025 may have a single one.
+    says: Storage Spaces Direct pools the drives of 2 to 16 servers; Azure Local and Windows Server 2025 may have a single server.
     section: Server requirements
     words: Minimum of two servers, maximum of 16 servers
     level_words: This article outlines the supported hardware configurations
     sentences: [70f87c727561df44]
     requires: {all: [{any: [{count: {nodes: {at_least: 2}}}, {some: {nodes: {nodes.os.release: [azure-local, windows-server-2025]}}}]}, {count: {nodes: {at_most: 16}}}]}
     caps: not-supported
-    why: The page gives no support level. Unsupported is chosen, because that on storage architectures says how many nodes are supported, up to 16; it counts from one. Which systems may have one is from azure-local-comparison.
+    why: The page gives no support level. Unsupported is chosen, because the page on storage architectures gives the supported number of nodes, from one up to 16. The systems that may have a single node come from azure-local-comparison.
     failed: Storage Spaces Direct does not run on this number of nodes.
     fix: Use 2 to 16 nodes; for more, use a second cluster or SAN storage.
     asked:
@@ -38,7 +38,7 @@ clauses:
 
   - id: storage-spaces-direct.drives
     kind: statement
-    says: Each drive of Storage Spaces Direct is attached to one server by one path; shared SAS enclosures and multipath I/O (MPIO) are not supported.
+    says: Each Storage Spaces Direct drive is attached to one server by one path; shared SAS enclosures and multipath I/O (MPIO) are not supported.
     section: Drives
     words: "NOT SUPPORTED: Shared SAS enclosures connected to multiple servers"
     sentences: [5b1d5f92afbd0e01]
@@ -52,15 +52,15 @@ clauses:
 
   - id: storage-spaces-direct.no-multipath
     kind: requirement
-    says: The Storage Spaces Direct drives are not reached through multipath software (MPIO).
+    says: Storage Spaces Direct drives are not accessed through multipath software (MPIO).
     section: Drives
     words: multi-path IO (MPIO) where drives are accessible by multiple paths
     level_words: NOT SUPPORTED
     sentences: [5b1d5f92afbd0e01]
     requires: {every: {nodes: {any: [{nodes.multipath_software: none}, {nodes.data_storage: [iscsi, fibre-channel]}]}}}
     caps: not-supported
-    why: The page rules out several paths to the drives of the pool. Multipath software for a SAN alongside the pool, or inside a virtual machine, is not about those drives.
-    failed: The Storage Spaces Direct drives are reached through multipath software[ on {nodes}].
+    why: The page rules out multiple paths to the pool's drives. This does not concern multipath software for a SAN alongside the pool, or inside a virtual machine.
+    failed: The Storage Spaces Direct drives are accessed through multipath software[ on {nodes}].
     fix: Connect each drive to one server by one path, and remove the multipath software.
     applies: {some: {nodes: {nodes.virtual: false, nodes.multipath_software: {present: true}}}}
     stance: not-allowed
@@ -98,7 +98,7 @@ clauses:
 
   - id: storage-spaces-direct.no-raid-or-san
     kind: statement
-    says: Storage Spaces Direct (S2D) drives are SATA, SAS, NVMe or persistent memory, 512n, 512e or 4K, in the server or in its own JBOD, attached directly or passed through by their controller, which a RAID controller may do for SAS drives only.
+    says: Storage Spaces Direct (S2D) drives are SATA, SAS, NVMe or persistent memory, with 512n, 512e or 4K sectors, in the server or in its own JBOD. They are attached directly or in pass-through mode; a RAID controller may pass through SAS drives only.
     section: Drives
     words: "NOT SUPPORTED: RAID controller cards that don't support direct pass through"
     sentences: [4d195a8ea2d1b310, cd8d0b4d71996a25, e59f1d43e956cb36, 7c9b4b15edd7ba1b, 49c4b83e2e17af1c, 02d7f48e263614c2, cde2ba23e5eaae5b, ca858191a0679393, feec400331865ed7, a453efed589cf62e, 291cccfff43a9406, ecd1c089f029b352]
@@ -125,7 +125,7 @@ clauses:
 
   - id: storage-spaces-direct.switchless
     kind: statement
-    says: The nodes need no switch if each has a direct connection with every other.
+    says: A switch is not needed if every node is directly connected to every other node.
     section: Network
     words: Nodes can be interconnected using direct connections, avoiding using a switch
     level_words: Every node is required to have a direct connection
@@ -139,7 +139,7 @@ clauses:
 
   - id: storage-spaces-direct.no-san
     kind: statement
-    says: Storage Spaces Direct (S2D) does not pool disks of a SAN, whether by iSCSI, Fibre Channel or FCoE.
+    says: Storage Spaces Direct (S2D) does not pool SAN disks, whether iSCSI, Fibre Channel or FCoE.
     section: Drives
     words: SAN (Fibre Channel, iSCSI, FCoE) storage
     evaluated_by: [storage-architectures.no-san-in-pool]
@@ -152,7 +152,7 @@ clauses:
 
   - id: storage-architectures.no-san-in-pool
     kind: requirement
-    says: Disks of a SAN stay out of the pool of Storage Spaces Direct.
+    says: SAN disks are not added to the Storage Spaces Direct pool.
     section: Drives
     words: SAN (Fibre Channel, iSCSI, FCoE) storage
     level_words: NOT SUPPORTED
@@ -160,7 +160,7 @@ clauses:
     applies: {some: {nodes: {nodes.virtual: false}}}
     requires: {cluster.san_in_pool: false}
     caps: not-supported
-    why: The page on storage architectures allows a SAN alongside the pool, and says that its disks must never join it.
+    why: The page on storage architectures allows a SAN alongside the pool, and says that its disks must never be added to it.
     failed: Storage Spaces Direct pools SAN disks.
     fix: Pool drives that are attached to one server each; use a SAN as regular shared storage.
     asked:
@@ -182,7 +182,7 @@ clauses:
 
   - id: storage-spaces-direct.boot
     kind: statement
-    says: The boot drive may be any that Windows Server supports, a SATADOM or a RAID 1 mirror included; 200 GB or more are recommended.
+    says: The boot drive may be any that Windows Server supports, including a SATADOM or a RAID 1 mirror; 200 GB or more are recommended.
     section: Boot
     words: RAID 1 mirror isn't required, but is supported for boot
     sentences: [af576ae7cf250c47, f708a31db728d1d5, b2961ffe3e6da007]
@@ -231,7 +231,7 @@ clauses:
     yields_to:
       - clause: azure-local-comparison.single-machine
         rule: narrower-subject
-        why: The comparison refers to Windows Server 2025 by name, and the later page on storage architectures counts from one node, too.
+        why: The comparison refers to Windows Server 2025 by name, and the later page on storage architectures also starts at one node.
     evaluated_by: [storage-spaces-direct.two-to-sixteen-servers]
     stance: required
     asked:
@@ -250,7 +250,7 @@ clauses:
     requires: never
     caps: not-supported
     why: Earlier releases do not have it.
-    failed: Windows Server before 2016 has no Storage Spaces Direct.
+    failed: Windows Server before 2016 does not include Storage Spaces Direct.
     fix: Upgrade the nodes, or use shared storage.
     asked:
       - S2D minimum Windows version

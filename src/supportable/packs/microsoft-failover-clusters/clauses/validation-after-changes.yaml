@@ -6,12 +6,12 @@ applies: {all: [{cluster.service: mscs}, {not: {workload.product: exchange-serve
 clauses:
   - id: failover-cluster-support-policy.changes-validated
     kind: requirement
-    says: Cluster validation is run again after a node was added, or storage hardware, a host bus adapter, multipath software or a network adapter was changed or updated.
+    says: Cluster validation is run again after a node is added, or storage hardware, a host bus adapter, multipath software or a network adapter is changed or updated.
     section: Changes in Windows Server
     words: when a major component of the cluster is changed or updated
     requires: {every: {changes: {any: [{changes.change: {none_of: [node-added, storage-array-changed, hba-replaced, hba-added-or-updated, multipath-introduced-or-removed, path-or-dsm-changed, network-adapter-changed, network-adapter-driver-updated]}}, {changes.validated_by: {present: true}}]}, if_empty: holds}}
     caps: not-as-asked
-    why: The article gives these changes as examples, and gives no support level for a cluster that was not validated again. The level is limited, because "unsupported" would be our word.
+    why: The article gives these changes as examples, and gives no support level for a cluster that was not validated again. The level is limited, because Microsoft does not say "unsupported".
     failed: The cluster was not validated again after a major change.
     fix: Run `Test-Cluster` on all nodes. Its storage tests take disks offline.
     asked:

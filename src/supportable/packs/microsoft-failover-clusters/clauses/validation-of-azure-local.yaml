@@ -11,8 +11,8 @@ clauses:
     requires: {cluster.validation: [passed, passed-with-warnings, cancelled]}
     caps: not-as-asked
     why: >-
-      The page refers to Azure Local, says "must", and gives no support level. Its revision of 2023 made support depend on it, for Azure
-      Stack HCI 20H2 and 21H2. A cancelled test counts as on Windows Server.
+      The page refers to Azure Local, says "must", and gives no support level. Its 2023 revision made support depend on it, for Azure Stack
+      HCI 20H2 and 21H2. A cancelled test is treated as on Windows Server.
     failed: The cluster has not passed its validation.
     fix: Run `Test-Cluster`, and fix the failures.
     effective: {from: "2020-12-10"}

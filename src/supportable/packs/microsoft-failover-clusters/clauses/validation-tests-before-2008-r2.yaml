@@ -33,7 +33,7 @@ clauses:
 
   - id: validation-tests-of-2008.32-or-64-bit
     kind: requirement
-    says: A cluster of Windows Server 2008 has either 32-bit nodes only or 64-bit nodes only.
+    says: A Windows Server 2008 cluster has either 32-bit nodes only or 64-bit nodes only.
     section: Validate Same Processor Architecture
     words: all 32-bit systems or all 64-bit systems
     level_words: A failover cluster is supported only if

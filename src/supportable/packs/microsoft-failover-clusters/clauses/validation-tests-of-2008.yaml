@@ -5,7 +5,7 @@ applies: {all: [{cluster.service: mscs}, {not: {workload.product: [exchange-serv
 clauses:
   - id: validation-tests-of-2008.one-domain
     kind: requirement
-    says: All nodes of Windows Server 2008 or 2008 R2 belong to one domain.
+    says: All nodes of a Windows Server 2008 or 2008 R2 cluster belong to one domain.
     section: Validate Active Directory Configuration
     words: validates that each tested server is in the same domain
     requires: {same: nodes.domain}
@@ -33,7 +33,7 @@ clauses:
 
   - id: validation-tests-of-2008.one-domain-role
     kind: requirement
-    says: All nodes of Windows Server 2008 or 2008 R2 are domain controllers, or none is.
+    says: In a Windows Server 2008 or 2008 R2 cluster, either all nodes are domain controllers or none is.
     section: Validate Active Directory Configuration
     words: all tested servers are domain controllers or that all are member servers
     requires: {any: [{every: {nodes: {nodes.domain_role: domain-controller}}}, {every: {nodes: {nodes.domain_role: {is_not: domain-controller}}}}]}

@@ -3,7 +3,7 @@ document: windows-guests-on-hyper-v
 clauses:
   - id: windows-guests-on-hyper-v.releases
     kind: requirement
-    says: Hyper-V supports Windows Server 2008 SP2, 2008 R2 SP1 and every later release as the system of a virtual machine.
+    says: Hyper-V supports Windows Server 2008 SP2, 2008 R2 SP1 and every later release as a guest operating system.
     section: Supported Windows Server guest operating systems
     words: versions of Windows Server that are supported as guest operating systems
     applies: {some: {nodes: {nodes.hypervisor: [hyper-v, azure-local], nodes.os.release: {at_least: windows-server-2008}}}}
@@ -17,7 +17,7 @@ clauses:
             - {nodes.os.release: windows-server-2008, nodes.os.service_pack: 2}
     caps: not-supported
     why: >-
-      The release of the host has its own clause. Older hosts have lists of their own.
+      The host's release has a separate rule. Older hosts have their own lists.
     failed: "{nodes.os.release}[ on {nodes}] is not supported in Hyper-V virtual machines."
     fix: Install the last service pack, or upgrade to a later release of Windows Server.
     asked:
@@ -60,7 +60,7 @@ clauses:
 
   - id: windows-guests-on-hyper-v.hosts
     kind: statement
-    says: As a guest, Windows Server 2025 needs a host of Windows Server 2022 or later (or Azure Local with the Windows Server subscription), and 2022 one of 2019 or later.
+    says: As a guest, Windows Server 2025 needs a host with Windows Server 2022 or later (or Azure Local with the Windows Server subscription), and 2022 needs one with 2019 or later.
     section: Supported Windows Server guest operating systems, Host operating systems
     words: "[the hosts of each guest]"
     applies: {some: {nodes: {nodes.hypervisor: hyper-v, nodes.os.release: {at_least: windows-server-2016}}}}
@@ -74,14 +74,14 @@ clauses:
 
   - id: windows-guests-on-hyper-v.host-new-enough
     kind: requirement
-    says: The host of a guest with Windows Server 2022 or 2025 is at most one release older.
+    says: The host of a Windows Server 2022 or 2025 guest is at most one release older than the guest.
     section: Supported Windows Server guest operating systems, Host operating systems
     words: "[the hosts of each guest]"
     applies: {some: {nodes: {nodes.hypervisor: hyper-v, nodes.os.release: [windows-server-2022, windows-server-2025]}}}
     requires: {every: {nodes: {any: [{not: {nodes.hypervisor: hyper-v, nodes.os.release: [windows-server-2022, windows-server-2025]}}, {nodes.cloud: azure}, {in_matrix: windows-guests-on-hyper-v.hosts-of-guests}]}}}
     caps: not-supported
-    why: The page lists the hosts of each supported guest. The version of Hyper-V is the year of the Windows Server on the host. In Azure the hosts are Microsoft's own, and KB 2721672 names the guests.
-    failed: "{nodes.os.release} is not supported as a guest of Hyper-V {nodes.hypervisor_version}."
+    why: The page lists the hosts for each supported guest. The version of Hyper-V is the year of the Windows Server release on the host. In Azure the hosts are Microsoft's own, and KB 2721672 names the guests.
+    failed: "{nodes.os.release} is not supported as a guest on Hyper-V {nodes.hypervisor_version}."
     fix: Upgrade the hosts first.
     asked:
       - guest newer than Hyper-V host
@@ -111,7 +111,7 @@ clauses:
 
   - id: windows-guests-on-hyper-v.clients
     kind: statement
-    says: Hyper-V supports Windows 7 SP1, 8.1 and 10 as guests, no older client, and Windows 11 as a generation 2 virtual machine on Windows Server 2019 or later.
+    says: Hyper-V supports Windows 7 SP1, 8.1 and 10 as guests, but no older client, and Windows 11 as a generation 2 virtual machine on Windows Server 2019 or later.
     section: Supported Windows client guest operating systems
     words: Generation 2 virtual machine hosted on Windows Server 2019 and later
     applies: {all: [{workload.product: hyper-v}, {some: {nodes: {nodes.os.release: {at_least: windows-server-2016}}}}]}
@@ -123,7 +123,7 @@ clauses:
 
   - id: windows-guests-on-hyper-v.hosts-without-updates
     kind: statement
-    says: A guest is supported only on a host that is up to date, which one of Windows Server 2012 R2 or earlier can no longer be.
+    says: A guest is supported only on a host that is up to date, which is no longer possible for hosts with Windows Server 2012 R2 or earlier.
     section: How Microsoft provides support for guest operating systems
     words: all operating systems (guest and host) must be up-to-date
     applies: {some: {nodes: {nodes.hypervisor: hyper-v}}}

@@ -17,7 +17,7 @@ clauses:
 
   - id: windows-upgrade-paths.restrictions
     kind: statement
-    says: An in-place upgrade changes neither the language nor between Server Core and Desktop Experience, and does not lead from Datacenter to Standard; from Standard to Datacenter it may.
+    says: An in-place upgrade cannot change the language, switch between Server Core and Desktop Experience, or go from Datacenter to Standard; it may go from Standard to Datacenter.
     section: Upgrade restrictions for licensed versions of Windows Server
     words: "[the list of restrictions]"
     asked:

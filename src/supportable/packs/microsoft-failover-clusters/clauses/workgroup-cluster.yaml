@@ -9,7 +9,7 @@ applies:
 clauses:
   - id: workgroup-cluster.workloads
     kind: requirement
-    says: Without Active Directory a cluster can host availability groups of SQL Server, and starting with Windows Server 2025 Hyper-V virtual machines; no file server and no failover cluster instance.
+    says: Without Active Directory, a cluster can host SQL Server availability groups and, starting with Windows Server 2025, Hyper-V virtual machines, but not a file server or a failover cluster instance.
     section: Cluster workloads
     words: Workgroup clusters aren't supported for
     requires: {every: {nodes: {in_matrix: workgroup-cluster.workloads}}}
@@ -47,7 +47,7 @@ clauses:
 
   - id: workgroup-cluster.storage-and-witness
     kind: statement
-    says: Such a cluster stores its data on Storage Spaces Direct, a SAN or shares of SMB 3.0, and has a witness in the cloud, on a disk or on a USB drive.
+    says: A workgroup cluster stores its data on Storage Spaces Direct, a SAN or SMB 3.0 shares, and uses a cloud, disk or USB witness.
     section: Prerequisites
     words: Either a Cloud Witness, Disk Witness, or USB Witness can be used
     asked:
@@ -58,7 +58,7 @@ clauses:
 
   - id: workgroup-cluster.no-domain-members
     kind: requirement
-    says: If some nodes are in a workgroup, no node belongs to a domain.
+    says: If any nodes are in a workgroup, no node belongs to a domain.
     section: Prerequisites
     words: can't be joined to an Active Directory domain
     level_words: to meet the criteria for an officially supported deployment

@@ -3,7 +3,7 @@ document: cluster-rolling-upgrade
 section: Step 5
 words: you can't add nodes running earlier versions of Windows Server
 unlisted: unknown
-unlisted_why: The page has every step end with the new level, and does not mention a level that is two releases behind.
+unlisted_why: The page ends every step with the new level, and does not mention a level that is two releases behind.
 columns: [nodes.os.release, cluster.functional_level]
 rows:
   - {id: level-2012-r2, nodes.os.release: [windows-server-2012-r2, windows-server-2016], cluster.functional_level: windows-server-2012-r2}

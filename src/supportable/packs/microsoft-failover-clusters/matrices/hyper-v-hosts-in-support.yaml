@@ -4,7 +4,7 @@ document: windows-guests-on-hyper-v
 section: How Microsoft provides support for guest operating systems
 words: all operating systems (guest and host) must be up-to-date
 unlisted: unknown
-unlisted_why: The version of Hyper-V is the year of the Windows Server on the host; the page refers to Windows Server 2016 and later.
+unlisted_why: The Hyper-V version is the year of the Windows Server release on the host; the page refers to Windows Server 2016 and later.
 columns: [nodes.hypervisor_version]
 rows:
   - {id: "2008", nodes.hypervisor_version: ["2008", "2008 R2"], listed: false, from: "2020-01-15"}

@@ -3,7 +3,7 @@ document: create-failover-cluster
 section: Create clustered roles in Failover Cluster Manager
 words: clustered roles that you can configure in the High Availability Wizard
 unlisted: unknown
-unlisted_why: The page lists the roles of the wizard, without a print server, and does not say that there are no others.
+unlisted_why: The page lists the roles in the wizard, without a print server, and does not say that there are no others.
 columns: [workload.product, nodes.os.release]
 rows:
   - {id: listed, workload.product: [file-server, hyper-v, dhcp-server]}

@@ -3,7 +3,7 @@ document: windows-guests-on-hyper-v
 section: Supported Windows Server guest operating systems, Host operating systems
 words: "[the hosts of each guest]"
 unlisted: unknown
-unlisted_why: The page names hosts by the year of their Windows Server; another number says nothing.
+unlisted_why: The page identifies hosts by the year of their Windows Server release; any other version number is inconclusive.
 columns: [nodes.os.release, nodes.hypervisor_version]
 rows:
   - {id: new-hosts, nodes.hypervisor_version: ["2019", "2022", "2025"]}

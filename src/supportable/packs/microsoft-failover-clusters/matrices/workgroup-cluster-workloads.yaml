@@ -3,7 +3,7 @@ document: workgroup-cluster
 section: Cluster workloads; Understand workgroup clusters
 words: Workgroup clusters aren't supported for
 unlisted: unknown
-unlisted_why: The page names a few workloads on either side and says nothing about the others.
+unlisted_why: The page lists a few supported and unsupported workloads, and says nothing about the others.
 columns: [workload.product, workload.topology, nodes.os.release]
 rows:
   - {id: availability-groups, workload.product: sql-server, workload.topology: availability-group}

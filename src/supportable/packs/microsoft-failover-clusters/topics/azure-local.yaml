@@ -86,7 +86,7 @@ parts:
         applies: {not: {count: {nodes: {at_most: 1}}}}
         requires: {uses.storage-network-gbit: {at_least: 10}}
         caps: not-as-asked
-        failed: Storage traffic of Azure Local needs 10 Gbit/s.
+        failed: Azure Local storage traffic needs 10 Gbit/s.
         fix: Connect the machines at 10 Gbit/s or more.
         examples:
           holds: [{uses: {storage-network-gbit: 10}, nodes: [{}, {}]}, {uses: {storage-network-gbit: 11}, nodes: [{}, {}]}]
@@ -179,7 +179,7 @@ parts:
         applies: {cluster.storage_spaces_direct: true}
         requires: {uses.node-capacity-gb: {at_most: 409600}}
         caps: not-supported
-        failed: With its own drives Azure Local supports at most 400 TB per machine.
+        failed: With local drives, Azure Local supports at most 400 TB per machine.
         fix: Spread the data over more machines.
         examples:
           holds:
@@ -190,7 +190,7 @@ parts:
         applies: {cluster.storage_spaces_direct: true}
         requires: {uses.pool-capacity-gb: {at_most: 4194304}}
         caps: not-supported
-        failed: With its own drives Azure Local supports at most 4 PB per system.
+        failed: With local drives, Azure Local supports at most 4 PB per system.
         fix: Spread the data over more systems.
         examples:
           holds:
@@ -201,7 +201,7 @@ parts:
         applies: {cluster.storage_spaces_direct: true}
         requires: {uses.volumes: {at_most: 64}}
         caps: not-supported
-        failed: With its own drives Azure Local supports at most 64 volumes per system.
+        failed: With local drives, Azure Local supports at most 64 volumes per system.
         fix: Spread the data over more systems.
         examples:
           holds:
@@ -212,7 +212,7 @@ parts:
         applies: {cluster.storage_spaces_direct: true}
         requires: {uses.volume-size-gb: {at_most: 65536}}
         caps: not-supported
-        failed: With its own drives Azure Local supports at most 64 TB per volume.
+        failed: With local drives, Azure Local supports at most 64 TB per volume.
         fix: Spread the data over more volumes.
         examples:
           holds:
@@ -232,18 +232,18 @@ parts:
       - uses: memory-gb
         requires: {uses.memory-gb: {at_least: 32}}
         caps: not-as-asked
-        failed: Each machine of Azure Local needs 32 GB of memory.
+        failed: Each Azure Local machine needs 32 GB of memory.
         fix: Add memory.
         examples:
           holds: [{uses: {memory-gb: 32}}, {uses: {memory-gb: 33}}]
           fails: [{uses: {memory-gb: 0}}]
       - uses: different-hardware
         caps: not-as-asked
-        failed: The Azure Local machines differ.
+        failed: The Azure Local machines are not identical.
         fix: Use one model, with the same processors, adapters and drives.
       - uses: single-nic
         caps: not-as-asked
-        failed: Each machine of Azure Local needs at least two network adapters.
+        failed: Each Azure Local machine needs at least two network adapters.
         fix: Add a second one.
 
   - of: azure-local-requirements.storage
@@ -266,7 +266,7 @@ parts:
         unless_uses: [san, iscsi, fibre-channel]
         applies: {cluster.storage_spaces_direct: true}
         caps: not-supported
-        failed: The Azure Local drives are reached through several paths.
+        failed: The Azure Local drives are accessed through multiple paths.
         fix: Use drives that are attached to one machine each, by one path.
         examples:
           fails: [{cluster: {storage_spaces_direct: true}}]

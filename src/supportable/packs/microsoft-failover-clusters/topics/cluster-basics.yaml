@@ -5,7 +5,7 @@ parts:
       - {uses: different-hardware, provided: the cluster passes its validation}
       - {uses: single-nic, unless_uses: iscsi}
       - {uses: nic-teaming}
-      - {uses: different-network-adapters, provided: "they are not teamed by SET, and you accept that Microsoft recommends identical adapters"}
+      - {uses: different-network-adapters, provided: "they are not teamed with SET, and you accept that Microsoft recommends identical adapters"}
       - {uses: no-heartbeat-network}
       - {uses: redundant-networks}
   - of: cluster-shared-volumes.ntlm

@@ -4,7 +4,7 @@ parts:
     rules:
       - {uses: disk-only-quorum, provided: "you accept that Microsoft advises against this single point of failure"}
       - {uses: several-witnesses, caps: not-supported, failed: A cluster can have only one witness., fix: Choose one.}
-      - {uses: node-majority, provided: a cluster of two nodes has a witness}
+      - {uses: node-majority, provided: a two-node cluster has a witness}
   - of: quorum-modes.votes
     example: {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2012}}]}
     rules:
@@ -19,7 +19,7 @@ parts:
   - of: quorum-witness.disk
     example: {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2012}}]}
     rules:
-      - {uses: witness-disk-on-some-nodes, caps: not-as-asked, failed: Not every node reaches the witness disk., fix: Present it to all nodes.}
+      - {uses: witness-disk-on-some-nodes, caps: not-as-asked, failed: Not every node can access the witness disk., fix: Present it to all nodes.}
       - {uses: witness-disk-dynamic, caps: not-as-asked, failed: The witness disk is a dynamic disk., fix: Use a basic disk.}
       - {uses: witness-disk-fat, caps: not-as-asked, failed: The witness disk is formatted with FAT., fix: Use NTFS or ReFS.}
       - {uses: witness-disk-with-data, provided: "you accept that Microsoft advises against other data on the witness disk"}
@@ -48,7 +48,7 @@ parts:
       - uses: witness-share-for-several-clusters
         caps: not-as-asked
         failed: Several clusters use the same witness share.
-        fix: Give each cluster its own share; one server may hold them all.
+        fix: Give each cluster its own share; one server may host them all.
       - {uses: witness-share-with-data, caps: not-as-asked, failed: The witness share holds other data., fix: Give the witness its own share.}
   - of: quorum-witness.apart
     example: {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2012}}]}

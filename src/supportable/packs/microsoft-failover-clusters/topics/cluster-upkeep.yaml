@@ -35,7 +35,7 @@ parts:
       - uses: cau-from-another-domain
         caps: not-as-asked
         failed: Cluster-Aware Updating needs all nodes and its coordinator in one Active Directory domain.
-        fix: Let the cluster update itself, or coordinate it from a machine of its domain.
+        fix: Let the cluster update itself, or coordinate it from a computer in its domain.
   - of: cluster-aware-updating.no-other-updates
     example: {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2016}}]}
     rules:

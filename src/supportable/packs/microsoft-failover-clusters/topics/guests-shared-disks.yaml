@@ -34,10 +34,10 @@ parts:
     example: {cluster: {service: mscs, shared_storage: azure-shared-disk}, nodes: [{cloud: azure}]}
     rules:
       - {uses: azure-standard-hdd, caps: not-supported, failed: A Standard HDD cannot be an Azure shared disk., fix: Use an SSD.}
-      - {uses: azure-host-caching, caps: not-supported, failed: Azure shared disks have no host caching., fix: Set it to none.}
+      - {uses: azure-host-caching, caps: not-supported, failed: Azure shared disks do not support host caching., fix: Set it to none.}
       - {uses: no-azure-host-caching}
-      - {uses: azure-write-accelerator, caps: not-supported, failed: Azure shared disks have no write accelerator., fix: Disable it.}
-      - {uses: azure-disk-encryption, caps: not-supported, failed: Azure shared disks have no Azure Disk Encryption., fix: Use server-side encryption.}
+      - {uses: azure-write-accelerator, caps: not-supported, failed: Azure shared disks do not support write accelerator., fix: Disable it.}
+      - {uses: azure-disk-encryption, caps: not-supported, failed: Azure shared disks do not support Azure Disk Encryption., fix: Use server-side encryption.}
       - {uses: azure-zrs-disks}
       - {uses: availability-zones, provided: the disks are zone-redundant (ZRS)}
       - id: across-zones
@@ -52,14 +52,14 @@ parts:
   - of: azure-vmware-clusters.ruled-out
     example: {cluster: {service: mscs, shared_storage: vsan}, nodes: [{cloud: azure-vmware-solution}]}
     rules:
-      - {uses: stretched-vsan, caps: not-supported, failed: Azure VMware Solution rules out stretched vSAN under a cluster with shared disks., fix: Use single-site vSAN.}
+      - {uses: stretched-vsan, caps: not-supported, failed: Azure VMware Solution rules out stretched vSAN for a cluster with shared disks., fix: Use single-site vSAN.}
       - uses: enhanced-vmotion-compatibility
         caps: not-supported
-        failed: Azure VMware Solution rules out EVC under a cluster with shared disks.
+        failed: Azure VMware Solution rules out EVC for a cluster with shared disks.
         fix: Do not use it for these virtual machines.
       - uses: storage-migration
         caps: not-supported
-        failed: Azure VMware Solution rules out live Storage vMotion under a cluster with shared disks.
+        failed: Azure VMware Solution rules out live Storage vMotion for a cluster with shared disks.
         fix: Shut the nodes down to move their disks.
 
   - of: site-recovery-shared-disks.clusters

@@ -62,7 +62,7 @@ parts:
         caps: not-supported
         failed: Running virtual machines cannot move between Intel and AMD processors.
         fix: Use one processor vendor per cluster, and shut a virtual machine down to move it between vendors.
-      - {uses: different-processor-generations, provided: the processors are of one vendor and the virtual machines use processor compatibility mode}
+      - {uses: different-processor-generations, provided: the processors are from one vendor and the virtual machines use processor compatibility mode}
       - {uses: processors-of-one-maker}
 
   - of: hyper-v-requirements.hardware

@@ -71,7 +71,7 @@ parts:
         uses: [hyper-v-vcpus, generation-1-vms]
         requires: {uses.hyper-v-vcpus: {at_most: 64}}
         caps: not-supported
-        failed: A virtual machine of generation 1 has at most 64 processors.
+        failed: A generation 1 virtual machine has at most 64 processors.
         fix: Use generation 2.
         examples:
           holds: [{uses: {hyper-v-vcpus: 0}}, {uses: {hyper-v-vcpus: 64}}]
@@ -132,12 +132,12 @@ parts:
   - of: hyper-v-features.generation
     example: {workload: {product: hyper-v}, nodes: [{os: {release: windows-server-2016}}]}
     rules:
-      - {uses: vm-generation-change, caps: not-supported, failed: The generation of a virtual machine cannot be changed., fix: Create a new machine of the other generation.}
+      - {uses: vm-generation-change, caps: not-supported, failed: The generation of a virtual machine cannot be changed., fix: Create a new virtual machine of the other generation.}
 
   - of: hyper-v-requirements.hardware
     example: {workload: {product: hyper-v}, nodes: [{os: {release: windows-server-2016}}]}
     rules:
-      - {uses: shielded-vms, unless_uses: generation-1-vms, provided: the hosts have UEFI and the virtual machines are of generation 2}
+      - {uses: shielded-vms, unless_uses: generation-1-vms, provided: the hosts have UEFI and the virtual machines are generation 2}
 
   - of: cluster-shared-volumes.no-pass-through
     example: {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2012}}]}
@@ -150,8 +150,8 @@ parts:
       - uses: vm-configuration-version
         applies: {uses.vm-configuration-version: {below: "8"}, some: {nodes: {nodes.os.release: {at_least: windows-server-2022}}}}
         caps: not-supported
-        failed: Virtual machines of a configuration version before 8.0 do not run on Windows Server 2022 or later.
-        fix: Raise their version on an older host first.
+        failed: Virtual machines with a configuration version before 8.0 do not run on Windows Server 2022 or later.
+        fix: Upgrade their version on an older host first.
         examples:
           fails:
             - {uses: {vm-configuration-version: "0.0.1"}, nodes: [{os: {release: windows-server-2022}}]}
@@ -175,7 +175,7 @@ parts:
             - {uses.vm-configuration-version: {at_most: "12.0"}, every: {nodes: {nodes.os.release: {at_least: windows-server-2025}}}}
         caps: not-supported
         failed: Windows Server 2016 runs virtual machines up to configuration version 8.0, 2019 up to 9.0, 2022 up to 10.0 and 2025 up to 12.0.
-        fix: Upgrade the hosts, or create a new machine with the same disks.
+        fix: Upgrade the hosts, or create a new virtual machine with the same disks.
         examples:
           holds:
             - {uses: {vm-configuration-version: "8.0"}}
@@ -198,8 +198,8 @@ parts:
             - {uses: {vm-configuration-version: "8.0.0.1"}, nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: windows-server-2025}}]}
       - uses: lowering-configuration-version
         caps: not-supported
-        failed: The configuration version of a virtual machine cannot be lowered.
-        fix: Create a new machine with the same disks.
+        failed: The configuration version of a virtual machine cannot be downgraded.
+        fix: Create a new virtual machine with the same disks.
 
   - of: hyper-v-devices.limitations
     example: {workload: {product: hyper-v}, nodes: [{os: {release: windows-server-2016}}]}
@@ -211,7 +211,7 @@ parts:
         unless_uses: gpu-partitioning
         caps: not-supported
         failed: A virtual machine with an assigned device does not support live migration.
-        fix: Shut it down to move it, or use GPU partitioning of Windows Server 2025.
+        fix: Shut it down to move it, or use GPU partitioning in Windows Server 2025.
       - id: no-dynamic-memory
         uses: [discrete-device-assignment, hyper-v-dynamic-memory]
         caps: not-supported
@@ -293,12 +293,12 @@ parts:
     example: {workload: {product: hyper-v}, nodes: [{os: {release: windows-server-2016}}]}
     rules:
       - {uses: windows-10-guests}
-      - {uses: windows-11-guests, provided: the virtual machine is of generation 2}
+      - {uses: windows-11-guests, provided: the virtual machine is generation 2}
       - id: windows-11-hosts
         uses: windows-11-guests
         applies: {some: {nodes: {nodes.os.release: {at_most: windows-server-2016}}}}
         caps: not-supported
-        failed: Windows 11 needs a host of Windows Server 2019 or later.
+        failed: Windows 11 needs a host with Windows Server 2019 or later.
         fix: Upgrade the hosts first.
         examples:
           fails: [{}, {nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: windows-server-2019}}]}]
@@ -306,9 +306,9 @@ parts:
       - id: windows-11-generation
         uses: [windows-11-guests, generation-1-vms]
         caps: not-supported
-        failed: Windows 11 needs a virtual machine of generation 2.
-        fix: Create one of generation 2.
-      - {uses: old-windows-client-guests, caps: not-supported, failed: This Windows is not among the supported Hyper-V guests., fix: Upgrade the guest.}
+        failed: Windows 11 needs a generation 2 virtual machine.
+        fix: Create a generation 2 virtual machine.
+      - {uses: old-windows-client-guests, caps: not-supported, failed: This Windows release is not among the supported Hyper-V guests., fix: Upgrade the guest.}
 
   - of: virtual-domain-controllers.as-guests
     example: {workload: {product: hyper-v}, nodes: [{os: {release: windows-server-2016}}]}
@@ -333,9 +333,9 @@ parts:
       - uses: other-hypervisor-in-hyper-v
         caps: not-supported
         failed: A third-party hypervisor runs inside a Hyper-V virtual machine.
-        fix: Run it on a physical machine.
+        fix: Run it on a physical server.
 
   - of: replicated-domain-controllers.failover
     example: {workload: {product: hyper-v}, nodes: [{os: {release: windows-server-2016}}]}
     rules:
-      - {uses: [hyper-v-replica, virtual-domain-controllers], provided: "the domain controllers run Windows Server 2012 or later, or fail over only as planned"}
+      - {uses: [hyper-v-replica, virtual-domain-controllers], provided: "the domain controllers run Windows Server 2012 or later, or use only planned failover"}

@@ -3,7 +3,7 @@ parts:
   - of: booting-from-san.by-its-vendor
     example: {workload: {product: hyper-v}, nodes: [{os: {release: windows-server-2016}}]}
     rules:
-      - {uses: boot-from-san, provided: the SAN's vendor supports booting from it}
+      - {uses: boot-from-san, provided: the SAN vendor supports booting from it}
 
   - of: extending-cluster-disks.online
     example: {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2008}}]}
@@ -19,7 +19,7 @@ parts:
         - {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2003-r2}}]}
         - {cluster: {service: mscs}, workload: {product: sql-server}, nodes: [{os: {release: windows-server-2016}}]}
     rules:
-      - {uses: extending-cluster-disks, applies: {some: {nodes: {nodes.virtual: false}}}, provided: the storage can grow the LUN,
+      - {uses: extending-cluster-disks, applies: {some: {nodes: {nodes.virtual: false}}}, provided: the storage can expand the LUN,
          examples: {holds: [{nodes: [{virtual: false}]}, {nodes: [{virtual: true}, {virtual: false}]}]}}
 
   - of: cluster-shared-volumes.no-fat
@@ -36,7 +36,7 @@ parts:
         uses: refs
         applies: {cluster.shared_volumes: true, some: {nodes: {nodes.os.release: windows-server-2012}}}
         caps: not-supported
-        failed: On Windows Server 2012 a Cluster Shared Volume cannot be formatted with ReFS.
+        failed: On Windows Server 2012, a Cluster Shared Volume cannot be formatted with ReFS.
         fix: Use NTFS.
         examples:
           fails:
@@ -49,7 +49,7 @@ parts:
         uses: refs
         applies: {workload.topology: scale-out-file-server, some: {nodes: {nodes.os.release: windows-server-2012-r2}}}
         caps: not-supported
-        failed: On Windows Server 2012 R2 a Scale-Out File Server does not support ReFS.
+        failed: On Windows Server 2012 R2, a Scale-Out File Server does not support ReFS.
         fix: Use NTFS, or upgrade the nodes.
         examples:
           fails: [{workload: {topology: scale-out-file-server}, nodes: [{os: {release: windows-server-2012-r2}}, {os: {release: windows-server-2016}}]}]

@@ -34,7 +34,7 @@ parts:
         caps: not-supported
         failed: A Scale-Out File Server does not work with quotas.
         fix: Use a clustered file server for general use.
-      - {uses: file-screens, caps: not-supported, failed: A Scale-Out File Server has no file screens., fix: Use a file server for general use.}
+      - {uses: file-screens, caps: not-supported, failed: A Scale-Out File Server does not support file screens., fix: Use a file server for general use.}
       - uses: file-classification
         caps: not-supported
         failed: A Scale-Out File Server does not work with file classification.
@@ -74,7 +74,7 @@ parts:
         applies: {any: [{cluster.shared_volumes: true}, {uses: refs}]}
         caps: not-supported
         failed: DFS Replication works neither on Cluster Shared Volumes nor on ReFS.
-        fix: Keep its folders on an ordinary cluster disk with NTFS.
+        fix: Keep its folders on a regular cluster disk with NTFS.
         examples:
           fails: [{cluster: {shared_volumes: true}}, {cluster: {shared_volumes: false}, uses: {refs: true}}]
 

@@ -66,7 +66,7 @@ parts:
         unless_uses: [san, iscsi, fibre-channel]
         applies: {some: {nodes: {nodes.virtual: false, nodes.os.release: {family: windows}}}}
         caps: not-supported
-        failed: The Storage Spaces Direct drives are reached through several paths.
+        failed: The Storage Spaces Direct drives are accessed through multiple paths.
         fix: Pool drives that are attached to one server each, by one path.
         examples:
           fails:
@@ -99,7 +99,7 @@ parts:
       - uses: consumer-ssds
         caps: not-as-asked
         failed: Storage Spaces Direct needs solid-state drives with power-loss protection, which consumer drives lack.
-        fix: Use drives that are made for servers.
+        fix: Use server-grade drives.
 
   - of: storage-spaces-direct.fewest-drives
     example: {cluster: {service: mscs, storage_spaces_direct: true}}
@@ -183,7 +183,7 @@ parts:
         applies: {some: {nodes: {nodes.os.release: windows-server-2016}}}
         requires: {uses.node-capacity-gb: {at_most: 102400}}
         caps: not-supported
-        failed: On Windows Server 2016 Storage Spaces Direct supports at most 100 TB per server.
+        failed: On Windows Server 2016, Storage Spaces Direct supports at most 100 TB per server.
         fix: Upgrade the nodes, or spread the data over more servers.
         examples:
           holds:
@@ -196,7 +196,7 @@ parts:
         applies: {some: {nodes: {nodes.os.release: windows-server-2016}}}
         requires: {uses.pool-capacity-gb: {at_most: 1024000}}
         caps: not-supported
-        failed: On Windows Server 2016 Storage Spaces Direct supports at most 1 PB per pool.
+        failed: On Windows Server 2016, Storage Spaces Direct supports at most 1 PB per pool.
         fix: Upgrade the nodes, or spread the data over more clusters.
         examples:
           holds:
@@ -209,7 +209,7 @@ parts:
     example: {cluster: {service: mscs, storage_spaces_direct: true}, nodes: [{os: {release: windows-server-2016}}]}
     rules:
       - {uses: identical-drives}
-      - {id: while-changing, uses: [different-drive-counts, changing-drives], provided: "it lasts only while drives fail, are added or are removed"}
+      - {id: while-changing, uses: [different-drive-counts, changing-drives], provided: "it lasts only during a drive failure, addition or removal"}
       - uses: different-drive-counts
         unless_uses: changing-drives
         caps: not-supported
@@ -258,7 +258,7 @@ parts:
         uses: san
         applies: {some: {nodes: {nodes.virtual: false, nodes.os.release: {at_most: windows-server-2019}}}}
         caps: not-supported
-        failed: Before Windows Server 2022 a cluster cannot combine Storage Spaces Direct with a SAN.
+        failed: Before Windows Server 2022, a cluster cannot combine Storage Spaces Direct with a SAN.
         fix: Use one of the two, or upgrade the nodes.
         examples:
           fails:
@@ -271,4 +271,4 @@ parts:
       - uses: refs-on-san
         caps: not-as-asked
         failed: Together with Storage Spaces Direct, shared SAN volumes need NTFS.
-        fix: Format them with NTFS, and those of the pool with ReFS.
+        fix: Format them with NTFS, and the pool's volumes with ReFS.

@@ -40,7 +40,7 @@ parts:
     example: {cluster: {service: mscs, storage_spaces_direct: true}}
     rules:
       - {uses: uneven-cache-ratio, provided: you accept that Microsoft recommends a whole multiple}
-      - {uses: cache-drive-dwpd, provided: "the cache drives endure 3 drive writes or 4 TB a day, or you accept less than Microsoft advises"}
+      - {uses: cache-drive-dwpd, provided: "the cache drives are rated for 3 drive writes or 4 TB per day, or you accept less than Microsoft recommends"}
 
   - of: storage-spaces-direct.enclosures
     example: {cluster: {service: mscs, storage_spaces_direct: true}}
@@ -65,7 +65,7 @@ parts:
       - uses: cache-drives
         applies: {some: {nodes: {nodes.virtual: true}}}
         caps: not-as-asked
-        failed: Virtual disks serve as the cache of Storage Spaces Direct.
+        failed: Virtual disks are used as the Storage Spaces Direct cache.
         fix: Use all virtual disks for capacity.
         examples:
           fails: [{nodes: [{virtual: true}, {virtual: false}]}]

@@ -70,7 +70,7 @@ parts:
     rules:
       - {uses: switchless-storage-network, applies: {some: {nodes: {nodes.os.release: {family: windows}}}},
          examples: {holds: [{nodes: [{os: {release: "windows-nt-4.0"}}]}, {nodes: [{os: {release: "windows-nt-4.0"}}, {os: {release: rhel-5}}]}, {nodes: [{os: {release: windows-2000}}]}]}}
-      - {uses: partial-mesh, caps: not-as-asked, failed: Not every node has a direct connection with every other., fix: "Cable a full mesh, or use switches."}
+      - {uses: partial-mesh, caps: not-as-asked, failed: Not every node is directly connected to every other node., fix: "Cable a full mesh, or use switches."}
 
   - of: nested-resiliency.no-conversion
     example: {cluster: {service: mscs, storage_spaces_direct: true}}
@@ -97,7 +97,7 @@ parts:
         uses: nested-resiliency
         applies: {some: {nodes: {nodes.os.release: {at_most: windows-server-2016}}}}
         caps: not-supported
-        failed: Windows Server 2016 has no nested resiliency.
+        failed: Windows Server 2016 does not support nested resiliency.
         fix: Upgrade the nodes.
         examples:
           fails:
@@ -148,7 +148,7 @@ parts:
     rules:
       - uses: resizing-pooled-virtual-disks
         caps: not-supported
-        failed: Virtual disks under Storage Spaces Direct are resized.
+        failed: Virtual disks that Storage Spaces Direct uses are resized.
         fix: Add disks of the same size instead.
 
   - of: cluster-topologies.campus
@@ -169,7 +169,7 @@ parts:
         uses: campus-cluster
         applies: {cluster.storage_spaces_direct: true, some: {nodes: {nodes.os.release: {at_most: windows-server-2022}}}}
         caps: not-supported
-        failed: A campus cluster of Storage Spaces Direct needs Windows Server 2025.
+        failed: A Storage Spaces Direct campus cluster needs Windows Server 2025.
         fix: Upgrade the nodes.
         examples:
           fails:
@@ -233,7 +233,7 @@ parts:
             - {uses.nodes-in-first-rack: 4, uses.nodes-in-second-rack: 4}
             - {uses.nodes-in-first-rack: 5, uses.nodes-in-second-rack: 5}
         caps: not-supported
-        failed: "The racks have {uses.nodes-in-first-rack} and {uses.nodes-in-second-rack} nodes; those of a campus cluster are equal, with up to five each."
+        failed: "The racks have {uses.nodes-in-first-rack} and {uses.nodes-in-second-rack} nodes; a campus cluster needs equal racks with up to five each."
         fix: Put the same number of nodes, five at most, into each rack.
         examples:
           holds:

@@ -24,7 +24,7 @@ parts:
         uses: storage-replica
         applies: {some: {nodes: {nodes.os.release: windows-server-2016, nodes.os.edition: standard}}}
         caps: not-supported
-        failed: Windows Server 2016 Standard has no Storage Replica.
+        failed: Windows Server 2016 Standard does not include Storage Replica.
         fix: Use Datacenter, or Windows Server 2019 or later.
         examples:
           fails: [{nodes: [{os: {edition: standard}}]}, {nodes: [{os: {edition: standard}}, {os: {edition: enterprise}}]}]

@@ -132,6 +132,6 @@ implied:
         - {uses.multipath-io: true}
     unless: ["(<san>|lun|disaggregated)"]
     sets: {cluster.storage_spaces_direct: true}
-    because: no SAN named
+    because: no SAN stated
   - {when: {nodes.os.release: azure-local, uses.racks: 2}, uses: rack-aware-cluster, because: two racks}
   - {when: {nodes.hypervisor: azure-local, workload.product: [none, file-server, print-server, dhcp-server]}, clustered: true, tries: {nodes.os.release: windows}}

@@ -108,5 +108,5 @@ phrases:
 implied:
   - when: {cluster.service: mscs, any: [{uses: dfs-replication}, {uses: stand-alone-dfs-namespace}, {uses: azure-file-sync}]}
     sets: {cluster.shared_volumes: false}
-    because: no Cluster Shared Volume named
+    because: no Cluster Shared Volume stated
     provided: its files are not on a Cluster Shared Volume

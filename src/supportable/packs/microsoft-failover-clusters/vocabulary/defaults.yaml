@@ -4,15 +4,15 @@ defaults:
   - says: virtual machines in Azure run on Hyper-V
     when: {nodes.cloud: azure}
     assume: {nodes.hypervisor: hyper-v}
-    why: Azure runs on it.
+    why: Azure is built on Hyper-V.
     source: by definition
     rank: 20
 
   - says: virtual machines in AWS and Google Cloud run on a validated hypervisor
     when: {nodes.os.release: {family: windows}, nodes.cloud: [aws, google-cloud]}
     assume: {nodes.hypervisor: kvm, nodes.hypervisor_validated: true}
-    why: Both run their current machines on KVM, and Microsoft names both for SQL Server.
-    source: KB 4047326, Supported virtualization technologies; KVM by our estimate
+    why: Both run their current virtual machines on KVM, and Microsoft names both for SQL Server.
+    source: KB 4047326, Supported virtualization technologies; KVM is our estimate
     rank: 40
 
   - says: the Hyper-V hosts are supported and new enough for their guests
@@ -20,7 +20,7 @@ defaults:
       nodes.hypervisor: hyper-v
       nodes.os.release: [windows-server-2016, windows-server-2019, windows-server-2022, windows-server-2025, sles-16]
     assume: {nodes.hypervisor_version: ["2025", "2022", "2019", "2016"]}
-    why: Hosts are mostly upgraded before their guests.
+    why: Hosts are usually upgraded before their guests.
     source: our estimate
     rank: 130
 
@@ -29,7 +29,7 @@ defaults:
       nodes.os.release: {family: windows}
       nodes.hypervisor: [hyper-v, azure-local, vmware, nutanix-ahv, xenserver, red-hat-virtualization, openshift-virtualization]
     assume: {nodes.hypervisor_validated: true}
-    why: Their vendors have a joint support relationship with Microsoft. Others (Proxmox VE, VirtualBox, ...) have none that is known, and are asked about.
+    why: Their vendors have a joint support relationship with Microsoft. Others (Proxmox VE, VirtualBox, ...) have no known relationship, so nothing is assumed for them.
     source: KB944987, the list of partners
     rank: 160
 
@@ -72,7 +72,7 @@ defaults:
   - says: Windows Server Standard or Datacenter
     when: {nodes.os.release: {at_least: windows-server-2012}}
     assume: {nodes.os.edition: [standard, datacenter, datacenter-azure-edition]}
-    why: The editions that are sold for servers of this kind; all have Failover Clustering starting with 2012.
+    why: These editions are sold for servers of this kind; starting with 2012, all include Failover Clustering.
     source: our estimate
     rank: 160
 
@@ -82,7 +82,7 @@ defaults:
       cluster.service: mscs
     assume: {nodes.os.edition: [enterprise, datacenter]}
     why: KB 810986 lists clusters with these two editions only; the Standard edition of these releases has no cluster service.
-    source: KB810986, the table of supported combinations; 2008 R2 by our estimate
+    source: KB810986, the table of supported combinations; 2008 R2 is our estimate
     rank: 160
 
   - says: the same processor architecture in all nodes
@@ -109,7 +109,7 @@ defaults:
   - says: certified hardware, cluster validation passed
     when: {cluster.service: mscs, nodes.os.release: {at_least: windows-server-2008}}
     assume: {cluster.components_certified: true, cluster.validation: [passed, passed-with-warnings]}
-    why: The wizard that creates the cluster offers the validation first, and server vendors certify what they sell. Before 2008 the hardware listing is asked for instead.
+    why: The wizard that creates the cluster offers validation first, and server vendors certify what they sell. Before 2008 the hardware listing is required instead.
     source: our estimate
     rank: 180
 
@@ -124,7 +124,7 @@ defaults:
     when: {nodes.os.release: azure-local, nodes.os.build: {present: true}}
     ask_for: [nodes.os.recent_release]
     question: Is the installed release of Azure Local at most six months old?
-    why: A stated build may be old, and no table of the current builds was found.
+    why: A stated build may be old, and no table of current builds was found.
     source: our estimate
     rank: 90
 
@@ -133,14 +133,14 @@ defaults:
     assume: {nodes.os.recent_release: true, nodes.os.build: as-required}
     question: Is the installed release of Azure Local at most six months old?
     if_so: its release is at most six months old
-    why: If no release is stated, a current one is usually meant. Systems fall behind within six months, so this is asked.
+    why: If no release is stated, a current one is usually meant. Systems fall behind within six months, so the answer asks about it.
     source: our estimate
     rank: 180
 
   - says: machines from the Azure Local catalogue, validated, in a domain
     when: {nodes.os.release: azure-local}
     assume: {cluster.components_certified: true, cluster.validation: [passed, passed-with-warnings], nodes.domain_role: member-server}
-    why: It is mostly bought with its machines, and its deployment validates them and joins them to the domain.
+    why: It is usually bought together with its hardware, and deployment validates the machines and joins them to the domain.
     source: our estimate
     rank: 180
 
@@ -154,14 +154,14 @@ defaults:
   - says: no multipath software
     when: {cluster.storage_spaces_direct: true}
     assume: {nodes.multipath_software: none}
-    why: The drives of the pool are attached by one path each.
+    why: Each drive in the pool is attached by a single path.
     source: our estimate
     rank: 175
 
   - says: no multipath software
     when: {nodes.os.release: azure-local}
     assume: {nodes.multipath_software: none}
-    why: The drives of the pool are attached by one path each.
+    why: Each drive in the pool is attached by a single path.
     source: our estimate
     rank: 175
 
@@ -175,7 +175,7 @@ defaults:
   - says: the same multipath software on all nodes
     when: {cluster.service: mscs}
     assume: {nodes.multipath_software: as-required}
-    why: Nodes are mostly bought and set up together.
+    why: Nodes are usually bought and set up together.
     source: our estimate
     rank: 180
 
@@ -209,11 +209,11 @@ defaults:
   - says: any Storage Spaces disks are Storage Spaces Direct disks
     when: {cluster.service: mscs, cluster.storage_spaces: true, nodes.os.release: {at_least: windows-server-2016}}
     assume: {cluster.storage_spaces_direct: true}
-    why: The older kind, with shared SAS drives, is hardly built any more.
+    why: The older kind, with shared SAS drives, is rarely deployed now.
     source: our estimate
     rank: 180
 
-  - says: the machines pool their own drives
+  - says: the machines pool their local drives
     when: {nodes.os.release: azure-local}
     assume: {cluster.storage_spaces_direct: true}
     why: The SAN-only variant dates from 2026.
@@ -223,7 +223,7 @@ defaults:
   - says: no SAN alongside Storage Spaces Direct
     when: {nodes.os.release: [windows-server-2016, windows-server-2019], cluster.storage_spaces_direct: true}
     assume: {nodes.data_storage: direct-attached}
-    why: It is usually bought instead of one.
+    why: Storage Spaces Direct is usually bought instead of a SAN.
     source: our estimate
     rank: 180
 
@@ -236,10 +236,10 @@ defaults:
     source: our estimate
     rank: 180
 
-  - says: the pool uses the servers' own drives
+  - says: the pool uses the servers' local drives
     when: {cluster.storage_spaces_direct: true}
     assume: {cluster.san_in_pool: false}
-    why: It is usually bought instead of a SAN.
+    why: Storage Spaces Direct is usually bought instead of a SAN.
     source: our estimate
     rank: 180
 
@@ -283,7 +283,7 @@ defaults:
   - says: the machines are in one domain
     when: {nodes.os.release: azure-local}
     assume: {nodes.domain: as-required}
-    why: Its deployment joins them to one.
+    why: Azure Local deployment joins them to one domain.
     source: azure-local-directory
     rank: 180
 
@@ -381,14 +381,14 @@ defaults:
   - says: the cluster is configured as the guides describe
     when: {cluster.service: mscs, cluster.san_in_pool: {present: true}}
     assume: {cluster.san_in_pool: false}
-    why: SAN disks never join a pool.
+    why: SAN disks are never added to a pool.
     source: storage-architectures
     rank: 180
 
   - says: the cluster is configured as the guides describe
     when: {cluster.service: mscs, nodes.os.edition: datacenter-azure-edition, nodes.virtual: false}
     assume: {nodes.os.edition: [standard, datacenter]}
-    why: The Azure Edition is made for virtual machines.
+    why: The Azure Edition is designed for virtual machines.
     source: our estimate
     rank: 180
 

@@ -17,8 +17,8 @@ fields:
       - {id: disk-only, name: disk only, aliases: [No Majority Disk Only, Nur Datenträger]}
   cluster.witness.in_domain:
     kind: boolean
-    meaning: whether the device with the witness share belongs to a domain; a NAS or a router with a USB disk does not
-    question: Is the machine that holds the witness share joined to a domain?
+    meaning: whether the device that hosts the witness share is joined to a domain; a NAS or a router with a USB disk is not
+    question: Is the device that hosts the witness share joined to a domain?
     collect: ask the administrator of the share
   cluster.workgroup:
     kind: boolean
@@ -41,7 +41,7 @@ fields:
     collect: {how: "`nltest /dsgetdc:DOMAIN /writable` on every node", platform: windows}
   cluster.components_certified:
     kind: boolean
-    meaning: every hardware and software component holds the `Certified for Windows Server` logo of the release in use
+    meaning: whether every hardware and software component has the `Certified for Windows Server` logo for the installed release
     question: Is all hardware and software certified for this release of Windows Server?
     collect: look up each component in the Windows Server Catalog
   cluster.validation:
@@ -87,7 +87,7 @@ fields:
     collect: {how: "`Get-ADForest` on both", platform: windows}
   cluster.witness.os.release:
     kind: name
-    meaning: the operating system release of the witness server; `other` for a NAS, Linux or anything else but Windows
+    meaning: the operating system release of the witness server; `other` for a NAS, Linux or anything other than Windows
     label: operating system of the witness server
     keys: [witness OS, witness operating system, witness, system of the witness server]
     question: Which operating system does the witness server run?
@@ -112,7 +112,7 @@ fields:
     collect: {how: "`Get-StoragePool` on a node", platform: windows}
   cluster.storage_spaces_direct:
     kind: boolean
-    meaning: whether the nodes pool their own drives with Storage Spaces Direct
+    meaning: whether the nodes pool their local drives with Storage Spaces Direct
     label: Storage Spaces Direct
     keys: [S2D, Storage Spaces Direct]
     question: Does the cluster use Storage Spaces Direct?
@@ -134,7 +134,7 @@ fields:
   hardware.catalog_checked_on:
     kind: date
     meaning: the date on which the hardware listing was checked
-    collect: ask who looked it up
+    collect: ask the person who checked the listing
   nodes.os.recent_release:
     kind: boolean
     meaning: whether the installed release of Azure Local is at most six months old
@@ -148,7 +148,7 @@ fields:
     collect: {how: registry value InstallationType, platform: windows}
   nodes.domain_role:
     kind: name
-    meaning: the machine's role in its domain
+    meaning: the server's role in its domain
     label: role in the domain
     keys: [role, domain role, AD role, Rolle, Domänenrolle, server role]
     question: Are the nodes member servers or domain controllers?
@@ -186,7 +186,7 @@ fields:
   nodes.storage_foundation:
     kind: boolean
     meaning: whether VERITAS Storage Foundation or Volume Manager is installed
-    collect: the list of installed programs of the machine
+    collect: the server's list of installed programs
   nodes.cluster_disks:
     kind: name
     meaning: the type of the cluster disks
@@ -200,7 +200,7 @@ fields:
     feature: true
   nodes.failover_clustering_installed:
     kind: boolean
-    meaning: whether the Windows cluster feature is installed
+    meaning: whether the Failover Clustering feature is installed
     collect: {how: "`Get-WindowsFeature | Export-Clixml`", platform: windows}
   changes.validated_by:
     kind: name

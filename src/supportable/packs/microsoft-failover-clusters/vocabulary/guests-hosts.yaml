@@ -10,4 +10,4 @@ topics:
 implied:
   - when: {nodes.hypervisor_version: ["2008", 2008 R2, "2012", 2012 R2]}
     uses: hyper-v-hosts-without-updates
-    because: the release of the hosts
+    because: the hosts' release

@@ -82,4 +82,4 @@ implied:
   - near: ["{=((v-switch|virtual switch) ... (lbfo|set!|embedded)|(lbfo|set!|embedded) ... (v-switch|virtual switch)|<vm> ... (config|configuration) version)}"]
     when: {workload.product: none, nodes.hypervisor: none, nodes.os.release: {is_not: azure-local}}
     sets: {workload.product: hyper-v}
-    because: a feature of Hyper-V
+    because: a Hyper-V feature

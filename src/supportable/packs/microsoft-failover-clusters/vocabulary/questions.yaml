@@ -12,8 +12,8 @@ questions:
   # What may run without a domain is listed by product.
   - id: domain-role
     when: {nodes.os.release: {family: windows}, cluster.service: mscs}
-    text: May the nodes have this role in the domain?
-    why: Domain controllers and workgroup clusters are ruled out for most applications, and people ask about both.
+    text: Is this domain role supported for the nodes?
+    why: Domain controllers and workgroup clusters are ruled out for most applications, and users ask about both.
     reads: [nodes.domain_role]
     by_product: true
     rank: 80
@@ -47,7 +47,7 @@ node_differences:
     rank: 40
   - field: nodes.multipath_software
     when: {nodes.os.release: azure-local}
-    text: May the machines use different multipath software?
+    text: May the nodes use different multipath software?
     rank: 40
 
 not_covered:
@@ -55,7 +55,7 @@ not_covered:
     text: Is this supported in a workgroup cluster?
   - field: cluster.witness.in_domain
     value: false
-    text: May the witness share are on a machine outside any domain?
+    text: May the witness share be on a device that is not joined to a domain?
   - field: cluster.writable_domain_controller
     value: false
     text: Is it supported without a reachable writable domain controller?

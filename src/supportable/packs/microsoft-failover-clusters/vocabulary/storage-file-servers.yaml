@@ -56,4 +56,4 @@ implied:
   # If no virtual machines are mentioned with Storage Spaces Direct, its own nodes are meant.
   - when: {workload.topology: file-server-for-general-use, cluster.storage_spaces_direct: true, nodes.hypervisor: none, nodes.cloud: none}
     sets: {nodes.virtual: false}
-    because: no virtual machines named
+    because: no virtual machines stated

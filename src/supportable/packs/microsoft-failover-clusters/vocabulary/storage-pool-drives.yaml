@@ -210,5 +210,5 @@ implied:
         - {uses.thin-provisioning: true}
         - {uses.capacity-drives-per-node: {present: true}}
     sets: {nodes.virtual: false}
-    because: no virtual machines named
-    provided: the machines are physical
+    because: no virtual machines stated
+    provided: the servers are physical

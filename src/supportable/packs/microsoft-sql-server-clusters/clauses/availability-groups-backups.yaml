@@ -5,7 +5,7 @@ applies: {workload.product: sql-server, workload.topology: availability-group}
 clauses:
   - id: availability-groups-backups.kinds
     kind: statement
-    says: A secondary replica takes log backups and copy-only full backups; differential and ordinary full backups starting with SQL Server 2025.
+    says: A secondary replica supports log backups and copy-only full backups; starting with SQL Server 2025, also differential and regular full backups.
     section: Backup types supported on secondary replicas
     words: Differential backups aren't supported on secondary replicas
     asked:

@@ -5,7 +5,7 @@ applies: {workload.product: sql-server, workload.release: {at_least: sql-server-
 clauses:
   - id: availability-groups-distribution.database
     kind: statement
-    says: Starting with SQL Server 2017 CU6, a new distribution database may be in a group with a listener and readable secondaries, apart from the publisher.
+    says: Starting with SQL Server 2017 CU6, a new distribution database may be in an availability group that has a listener and readable secondaries and is separate from the publisher.
     section: Supported scenarios; Limitations or exclusions
     words: Local distributor is not supported
     stance: allowed

@@ -5,7 +5,7 @@ applies: {workload.product: sql-server, workload.topology: availability-group, c
 clauses:
   - id: availability-groups-prerequisites.supported-windows
     kind: statement
-    says: Each computer of a group runs a Windows Server that its release of SQL Server supports.
+    says: Each server in an availability group runs a Windows Server release that its SQL Server release supports.
     section: "Checklist: Requirements (Windows system)"
     words: each computer is running on a supported Windows Server version
     sentences: [98c448adde8e09ae]
@@ -18,7 +18,7 @@ clauses:
 
   - id: availability-groups-prerequisites.cluster-nodes
     kind: statement
-    says: On Windows each computer of a group is a node of the failover cluster (WSFC), unless the group is one without a cluster.
+    says: On Windows, each server in an availability group is a node of the failover cluster (WSFC), unless the group is clusterless.
     section: "Checklist: Requirements (Windows system)"
     words: Ensure that each computer is a node in a WSFC
     sentences: [31b05b8e68f028cd, 3302d371df331b37]
@@ -30,7 +30,7 @@ clauses:
 
   - id: availability-groups-prerequisites.networks
     kind: statement
-    says: A dedicated network adapter is recommended for availability groups, and so are the same links for the cluster and for the replicas, and encryption between the replicas.
+    says: For availability groups, Microsoft recommends a dedicated network adapter, the same network links for cluster and replica traffic, and encryption between the replicas.
     section: Recommendations for computers that host availability replicas; Network connectivity recommendations; Security
     words: We strongly recommend that you use the same network links
     sentences: [0c3fac2c27d6900c, 9d211607ec320337, 5d2430c8f7a975aa]
@@ -42,7 +42,7 @@ clauses:
 
   - id: availability-groups-prerequisites.disk-space
     kind: statement
-    says: Each computer with a replica has disk space for all databases of the group.
+    says: Each server that hosts a replica has enough disk space for all databases in the availability group.
     section: Recommendations for computers that host availability replicas
     words: must possess sufficient disk space for all the databases
     sentences: [a15d47c85ecc176d]
@@ -54,7 +54,7 @@ clauses:
 
   - id: availability-groups-prerequisites.resource-governor
     kind: statement
-    says: The same configuration of Resource Governor is recommended on all instances of a group.
+    says: The same Resource Governor configuration is recommended on all instances in an availability group.
     section: Recommendations for computers that host availability replicas
     words: use the same resource governor configuration on all instances
     sentences: [b599a247e54d24d7]
@@ -67,7 +67,7 @@ clauses:
 
   - id: availability-groups-prerequisites.enabled-everywhere
     kind: statement
-    says: Always On is enabled on each instance of a group; so are FILESTREAM and contained database authentication where its databases use them.
+    says: Always On is enabled on each instance in an availability group, as are FILESTREAM and contained database authentication if its databases use them.
     section: "Checklist: Prerequisites (server instance)"
     words: ensure that FILESTREAM is enabled on every server instance
     sentences: [e437d3959fc754de, 4bb6a142f987e626, 774588e0ccaeb9cf, 496bc48848676424, 8f0abddf7aa60cdc, 771c2b597d7ac342, e9b624dad4e72118]
@@ -79,7 +79,7 @@ clauses:
 
   - id: availability-groups-prerequisites.service-principal-names
     kind: statement
-    says: For Kerberos the SPN of the listener is registered manually on the service account of SQL Server, and again when that account changes.
+    says: For Kerberos, the listener's SPN is registered manually on the SQL Server service account, and again when that account changes.
     section: "Checklist: Prerequisites (server instance)"
     words: needs to manually register a Service Principal Name (SPN)
     sentences: [c94a7fa859d1bd3b, ecfd279b8552ef56, ec0b5d45e0c2c43d]
@@ -104,7 +104,7 @@ clauses:
 
   - id: availability-groups-prerequisites.renaming-instances
     kind: statement
-    says: Before the network name of a failover cluster instance changes, its replica is removed from the group, and added again afterwards.
+    says: Before the network name of a failover cluster instance is changed, its replica is removed from the availability group; it is added again afterwards.
     section: Restrictions (FCIs)
     words: you'll need to remove the replica from its availability group
     sentences: [e3978a9ff1b12746, a276bc65e14aed75]
@@ -116,7 +116,7 @@ clauses:
 
   - id: availability-groups-prerequisites.storage-of-instances
     kind: statement
-    says: A failover cluster instance that holds a replica has shared storage like any other, which may be Cluster Shared Volumes.
+    says: A failover cluster instance that hosts a replica needs shared storage like any other, which may be Cluster Shared Volumes.
     section: "Checklist: Prerequisites (FCIs)"
     words: possesses the required shared storage
     sentences: [001b94ac5833465a, 15a651ff750c5bdd]
@@ -128,7 +128,7 @@ clauses:
 
   - id: availability-groups-prerequisites.synchronous-replicas
     kind: statement
-    says: All replicas may commit asynchronously, and up to five synchronously; the revision of 2020 says three.
+    says: All replicas may commit asynchronously, and up to five synchronously; the 2020 revision says three.
     section: Restrictions (availability groups)
     words: up to five of them can run under synchronous-commit mode
     sentences: [effad170364a1cae]
@@ -155,7 +155,7 @@ clauses:
 
   - id: availability-groups-prerequisites.no-further-resources
     kind: statement
-    says: No resources are added to the cluster role of a group, and its dependencies stay as they are.
+    says: No resources are added to the cluster role of an availability group, and its dependencies are not changed.
     section: Restrictions (availability groups)
     words: Don't add resources or alter dependencies associated to availability group role
     sentences: [89a2b545e68accd8, 112ed52c04a3f91d]
@@ -168,7 +168,7 @@ clauses:
 
   - id: availability-groups-prerequisites.permissions
     kind: statement
-    says: Each instance of a group has full control of the cluster, and access to the registry.
+    says: Each instance of an availability group has full control of the cluster, and access to the registry.
     section: Security (availability groups)
     words: must have permissions to access the registry, cluster, and so forth
     sentences: [892118a2cf197bd6, eb36e7313f158969]
@@ -180,7 +180,7 @@ clauses:
 
   - id: availability-groups-prerequisites.multi-user
     kind: statement
-    says: A database that is added to a group is in multi-user mode.
+    says: A database that is added to an availability group is in multi-user mode.
     section: "Checklist: Requirements (availability databases)"
     words: Be a multi-user database
     stance: required
@@ -193,7 +193,7 @@ clauses:
 
   - id: availability-groups-prerequisites.no-dropping
     kind: statement
-    says: A database cannot be dropped while it belongs to a group.
+    says: A database cannot be dropped while it belongs to an availability group.
     section: Restrictions (availability databases)
     words: can't drop a database that currently belongs to an availability group
     sentences: [441400a876717082]
@@ -205,7 +205,7 @@ clauses:
 
   - id: availability-groups-prerequisites.encryption-keys
     kind: statement
-    says: With transparent data encryption (TDE) every instance of a group has the same certificate or asymmetric key.
+    says: With transparent data encryption (TDE), every instance of an availability group has the same certificate or asymmetric key.
     section: Follow up for TDE protected databases
     words: must be the same on every server instance
     sentences: [970813fbe325e2af]

@@ -5,7 +5,7 @@ applies: {workload.product: sql-server, workload.topology: availability-group, c
 clauses:
   - id: availability-groups-listeners.several
     kind: statement
-    says: SQL Server creates one listener for a group; additional listeners are created with the cluster tools.
+    says: SQL Server creates one listener for an availability group; additional listeners are created with the cluster tools.
     section: Limitations and Restrictions
     words: some customer scenarios require multiple listeners for one availability group
     stance: allowed

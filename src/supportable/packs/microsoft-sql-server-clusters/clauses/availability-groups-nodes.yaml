@@ -5,7 +5,7 @@ applies: {workload.product: sql-server, workload.topology: availability-group, c
 clauses:
   - id: availability-groups-prerequisites.node-for-each-replica
     kind: requirement
-    says: The cluster has a node for each replica of a group.
+    says: The cluster has a separate node for each replica of an availability group.
     section: "Checklist: Requirements (Windows system)"
     words: The same node can't host two replicas from the same availability group
     sentences: [715d2a62f8da63b1, e4dd9062854a6117]
@@ -21,8 +21,8 @@ clauses:
         - {workload.replicas: 8, count: {nodes: {at_least: 8}}}
         - {count: {nodes: {at_least: 9}}}
     caps: not-supported
-    why: The document says that it cannot be.
-    failed: The availability group has {workload.replicas} replicas on fewer nodes; one node cannot hold two of them.
+    why: The document says that this is not possible.
+    failed: The availability group has {workload.replicas} replicas on fewer nodes; one node cannot host two of them.
     fix: Give each replica its own node.
     asked:
       - Two AG replicas on one server?
@@ -66,7 +66,7 @@ clauses:
 
   - id: availability-groups-prerequisites.node-for-each-synchronous-replica
     kind: requirement
-    says: The cluster has a node for each replica that commits synchronously.
+    says: The cluster has a separate node for each synchronous-commit replica.
     section: "Checklist: Requirements (Windows system)"
     words: The same node can't host two replicas from the same availability group
     requires:
@@ -77,8 +77,8 @@ clauses:
         - {workload.synchronous_replicas: 4, count: {nodes: {at_least: 4}}}
         - {count: {nodes: {at_least: 5}}}
     caps: not-supported
-    why: The document says that it cannot be. More than five are ruled out by another page.
-    failed: "{workload.synchronous_replicas} replicas commit synchronously on fewer nodes; one node cannot hold two of them."
+    why: The document says that this is not possible. Another page rules out more than five.
+    failed: "{workload.synchronous_replicas} replicas commit synchronously on fewer nodes; one node cannot host two of them."
     fix: Give each replica its own node.
     asked:
       - One node per sync replica?

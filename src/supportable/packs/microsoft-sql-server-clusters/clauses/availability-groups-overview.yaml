@@ -5,14 +5,14 @@ applies: {workload.product: sql-server, workload.topology: availability-group}
 clauses:
   - id: availability-groups-overview.synchronous-replicas
     kind: requirement
-    says: Up to five replicas commit synchronously, the primary included; before SQL Server 2019, three.
+    says: Up to five replicas, including the primary, use synchronous commit; before SQL Server 2019, up to three.
     section: Availability replicas
     words: increases the maximum number of synchronous replicas to 5, up from 3
     applies: {cluster.service: {is_not: pacemaker}}
     requires: {any: [{workload.synchronous_replicas: {at_most: 3}}, {workload.release: {at_least: sql-server-2019}, workload.synchronous_replicas: {at_most: 5}}]}
     caps: not-supported
-    why: The pages on editions count five synchronous secondaries; this page is about the narrower subject, and says three times that the primary is one of the five.
-    failed: "{workload.synchronous_replicas} replicas commit synchronously, the primary included; five are supported, and three before SQL Server 2019."
+    why: The pages on editions allow five synchronous secondaries; this page is more specific, and says three times that the primary is one of the five.
+    failed: "{workload.synchronous_replicas} replicas commit synchronously, including the primary; five are supported, and three before SQL Server 2019."
     fix: Set the other replicas to asynchronous commit.
     asked:
       - Maximum sync replicas in an AG?
@@ -37,7 +37,7 @@ clauses:
 
   - id: availability-groups-overview.failover
     kind: statement
-    says: Automatic failover needs synchronous commit on both replicas; an asynchronous replica has forced manual failover only.
+    says: Automatic failover needs synchronous commit on both replicas; an asynchronous replica supports forced manual failover only.
     section: Types of failover
     words: Under asynchronous-commit mode, the only form of failover is forced manual failover
     stance: required

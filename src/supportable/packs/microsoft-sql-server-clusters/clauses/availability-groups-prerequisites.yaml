@@ -6,7 +6,7 @@ applies: {all: [{workload.product: sql-server}, {workload.topology: availability
 clauses:
   - id: availability-groups-prerequisites.no-domain-controllers
     kind: requirement
-    says: No computer of the group is a domain controller.
+    says: No server in the availability group is a domain controller.
     section: "Checklist: Requirements (Windows system)"
     words: Availability groups aren't supported on domain controllers
     sentences: [c3ba4a22f178491c]
@@ -42,7 +42,7 @@ clauses:
 
   - id: availability-groups-prerequisites.one-release
     kind: requirement
-    says: All instances of the group run the same release of SQL Server.
+    says: All instances of the availability group run the same release of SQL Server.
     section: "Checklist: Prerequisites (server instance)"
     words: Each server instance must be running the same version of SQL Server
     sentences: [d0770c53e5bd65de]
@@ -50,7 +50,7 @@ clauses:
     caps: requirement-not-met
     why: This page says "must" and gives no support level; "Upgrade availability group replicas" has a rule that ends support.
     failed: "The replicas run different releases of SQL Server[: {nodes.workload_release}]."
-    fix: Finish the upgrade on all replicas. To span two releases, use two groups in a distributed availability group.
+    fix: Finish the upgrade on all replicas. To span two releases, use two availability groups in a distributed availability group.
     asked:
       - Mixed SQL Server versions in one AG?
       - Can SQL Server 2019 and 2022 replicas be in the same availability group?
@@ -76,15 +76,15 @@ clauses:
 
   - id: availability-groups-prerequisites.nine-replicas
     kind: requirement
-    says: A group has one primary and up to eight secondary replicas.
+    says: An availability group has one primary and up to eight secondary replicas.
     section: Restrictions (availability groups)
     words: supports one primary replica and up to eight secondary replicas
     sentences: [63d1351f77e54387]
     requires: {workload.replicas: {at_most: 9}}
     caps: not-supported
-    why: The page says how many replicas a group supports.
+    why: The page says how many replicas an availability group supports.
     failed: "The availability group has {workload.replicas} replicas; nine are supported."
-    fix: Remove replicas, or add a second group on another cluster, as a distributed availability group.
+    fix: Remove replicas, or add a second availability group on another cluster, as a distributed availability group.
     asked:
       - Maximum number of AG replicas?
       - Can a SQL Server availability group have ten replicas?
@@ -111,7 +111,7 @@ clauses:
 
   - id: availability-groups-prerequisites.hosts
     kind: statement
-    says: Virtual machines on one physical host count as separate computers, so that each may hold a replica of the same group.
+    says: Virtual machines on one physical host count as separate computers, so each may host a replica of the same availability group.
     section: Restrictions (availability groups)
     words: each virtual machine acts as a separate computer
     sentences: [ba379dec220ada37]
@@ -125,7 +125,7 @@ clauses:
 
   - id: availability-groups-prerequisites.instances-by-hand
     kind: statement
-    says: A replica on a failover cluster instance can be failed over manually only, and no node that may own the instance holds another replica of the group.
+    says: A replica on a failover cluster instance supports manual failover only, and no possible owner of the instance hosts another replica of the availability group.
     section: Restrictions (FCIs)
     words: FCIs don't support automatic failover by availability groups
     sentences: [ea16e97945291757, ba095abc355c7de6, 9a72a0c1edeb8924, 6d6c91522dfddb37, cc2617b25dfc208f]
@@ -137,7 +137,7 @@ clauses:
 
   - id: availability-groups-prerequisites.alike
     kind: statement
-    says: All instances have the same collation and, for Kerberos, the same service account, on which the SPN of the listener is registered.
+    says: All instances have the same collation and, for Kerberos, the same service account, on which the listener's SPN is registered.
     section: "Checklist: Prerequisites (server instance)"
     words: must use the same SQL Server collation
     sentences: [4557aa52b73c0762, dd17729d8db7685a]
@@ -154,7 +154,7 @@ clauses:
     party: customer
     modality: must-not
     act: fail-over-by-cluster-manager
-    says: must not fail a group over, or change it, in Failover Cluster Manager; Transact-SQL and Management Studio do that
+    says: must not fail over or change an availability group in Failover Cluster Manager; Transact-SQL and Management Studio are used for that
     section: Restrictions (availability groups)
     words: Don't use the Failover Cluster Manager to fail over availability groups
     sentences: [e7a2ea60d93d73b5, 1b66a7c1e01936fc, a4e2fd5c188aaab2, d646413790970548]
@@ -168,7 +168,7 @@ clauses:
 
   - id: availability-groups-prerequisites.databases
     kind: statement
-    says: A database of a group is a writable user database in the full recovery model, backed up once, without AUTO_CLOSE, in no other group and not mirrored.
+    says: An availability database is a read-write user database in the full recovery model that has been backed up at least once, has AUTO_CLOSE off, is in no other availability group and is not mirrored.
     section: "Checklist: Requirements (availability databases)"
     words: "[what a database must be to be added]"
     sentences: [75b2002de833a6ab, bbabb573b65f6d76, f668eaa8913530c3, 2c8d1af49cdcffd2, e75b3cd6753e1ce6, 582c0da43b7c002f, f5b2a29713e6e2e8, 0ffb7911341f7b96, 586caccf052a5ab6, 6ea267951655ce7b, 4b7297f99864807e]
@@ -183,7 +183,7 @@ clauses:
 
   - id: availability-groups-prerequisites.one-cluster
     kind: statement
-    says: The replicas of a group are on different nodes of one cluster (WSFC); only during a migration, or as a distributed group, it spans two clusters.
+    says: The replicas of an availability group are on different nodes of one cluster (WSFC); it spans two clusters only during a migration or as a distributed availability group.
     section: Restrictions (availability groups)
     words: Availability replicas must be hosted by different nodes of one WSFC
     sentences: [b006a184fd3cc1ef, fb154f4582b9ced7, 509f807c6895b1cd, 393a9496fc43ecc8, 9c616c3e441fa985, 917895843c65a004, 21eb5602c1638833, 917895843c65a004-2]
@@ -197,7 +197,7 @@ clauses:
 
   - id: availability-groups-prerequisites.several-groups
     kind: statement
-    says: A server may hold multiple availability groups and databases, at any supported compatibility level; ten groups and a hundred databases were tested.
+    says: A server may host multiple availability groups and databases, at any supported compatibility level; ten groups and a hundred databases were tested.
     section: Restrictions (availability groups)
     words: there's no enforced limit
     sentences: [61456055a3c48436, 23b447ce28a43b71, 3d8418deb9b8b0ca, eb348d9cf4b61895, eb319dd3c8072b5e]
@@ -223,7 +223,7 @@ clauses:
 
   - id: availability-groups-prerequisites.names-and-endpoints
     kind: statement
-    says: Each instance has a database mirroring endpoint, with certificates under a built-in or local account, and its own server name; the name of a group is unique in its cluster, and has at most 128 characters.
+    says: Each instance has a unique server name and a database mirroring endpoint, which uses certificates under a built-in or local account; an availability group name is unique in its cluster and has at most 128 characters.
     section: Prerequisites of server instances and of availability groups
     words: "[an endpoint for each instance; unique names]"
     sentences: [0ff47102f5e596ff, 0f26ad515c097b02, d3aecd893a5f534d, a618c5285f32263d, 85b23ca3b19eba8c]

@@ -17,7 +17,7 @@ clauses:
 
   - id: availability-groups-transactions.from-creation
     kind: statement
-    says: Up to SQL Server 2016 SP1 a group has distributed transactions only if it was created with DTC_SUPPORT = PER_DB; an existing group cannot be altered.
+    says: Up to SQL Server 2016 SP1, an availability group supports distributed transactions only if it was created with DTC_SUPPORT = PER_DB; an existing group cannot be altered.
     section: "SQL Server 2016 SP1 and before: Support for distributed transactions"
     words: You cannot currently alter an existing availability group
     stance: limited

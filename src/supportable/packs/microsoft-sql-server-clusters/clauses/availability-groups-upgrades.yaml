@@ -16,7 +16,7 @@ clauses:
 
   - id: availability-groups-upgrades.no-cluster-aware-updating
     kind: statement
-    says: Availability groups are not updated by Cluster-Aware Updating (CAU).
+    says: Availability groups are not patched with Cluster-Aware Updating (CAU).
     section: Prerequisites
     words: to update Always On availability groups isn't supported
     applies: {cluster.service: mscs}
@@ -29,14 +29,14 @@ clauses:
 
   - id: availability-groups-upgrades.one-release
     kind: requirement
-    says: Outside a rolling upgrade all replicas run the same release of SQL Server.
+    says: Outside a rolling upgrade, all replicas run the same release of SQL Server.
     section: Prerequisites
     words: isn't supported outside of a rolling upgrade
     requires: {any: [{same: nodes.workload_release}, {cluster.rolling_upgrade: workload}]}
     caps: not-supported
-    why: The page is about every availability group; that on groups on Linux gives them the limitations of those on Windows.
+    why: The page covers all availability groups; the page for Linux says that they have the same limitations as on Windows.
     failed: "The replicas run different releases of SQL Server[: {nodes.workload_release}]."
-    fix: Finish the upgrade on all replicas. To span two releases, use two groups in a distributed availability group.
+    fix: Finish the upgrade on all replicas. To span two releases, use two availability groups in a distributed availability group.
     asked:
       - Running an AG permanently in mixed versions?
       - May replicas stay on different SQL Server releases after the upgrade window?
@@ -58,7 +58,7 @@ clauses:
 
   - id: availability-groups-upgrades.one-build
     kind: requirement
-    says: Replicas have different cumulative updates (CU) during a rolling upgrade; the page leaves open whether they may stay so.
+    says: Replicas have different cumulative updates (CU) during a rolling upgrade; the page does not say whether they may differ permanently.
     section: Prerequisites
     words: isn't supported outside of a rolling upgrade
     applies: {cluster.service: mscs, not: {same: nodes.workload_build}}

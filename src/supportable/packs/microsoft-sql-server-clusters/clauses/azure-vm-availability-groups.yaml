@@ -5,7 +5,7 @@ applies: {workload.product: sql-server, workload.topology: availability-group, c
 clauses:
   - id: azure-vm-availability-groups.placement
     kind: statement
-    says: In Azure the replicas of a group should be in one availability set or in different availability zones; a group that is set up manually may span regions.
+    says: In Azure, the replicas of an availability group should be in one availability set or in different availability zones; a group that is set up manually may span regions.
     section: VM redundancy; Deployment options
     words: either be in the same availability set, or different availability zones
     stance: allowed
@@ -16,7 +16,7 @@ clauses:
 
   - id: azure-vm-availability-groups.listener
     kind: statement
-    says: In Azure the listener of a group in one subnet needs a load balancer or a distributed network name (DNN); with a subnet for each replica it needs neither.
+    says: In Azure, the listener of an availability group in one subnet needs a load balancer or a distributed network name (DNN); with a subnet for each replica it needs neither.
     section: Single subnet requires load balancer
     words: must either use a load balancer or distributed network name (DNN)
     stance: required

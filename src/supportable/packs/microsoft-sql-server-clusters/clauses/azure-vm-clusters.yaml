@@ -5,13 +5,13 @@ applies: {workload.product: sql-server, cluster.service: mscs}
 clauses:
   - id: azure-vm-clusters.witness
     kind: requirement
-    says: In Azure a cluster of two nodes gets production support only with a witness.
+    says: In Azure, a two-node cluster is supported for production only with a witness.
     section: Quorum
     words: strictly required to use a quorum resource to have production support
     applies: {some: {nodes: {nodes.cloud: azure}}}
     requires: {any: [{count: {nodes: {at_least: 3}}}, {count: {nodes: {at_most: 1}}}, {cluster.witness.kind: {present: true}}]}
     caps: not-supported
-    why: The page makes support for production depend on it.
+    why: The page makes this a condition of production support.
     failed: The cluster in Azure has two nodes and no witness, so it is not supported for production.
     fix: "Add a witness: a disk witness with Azure shared disks, otherwise `Set-ClusterQuorum -CloudWitness -AccountName NAME -AccessKey KEY`."
     asked:
@@ -49,7 +49,7 @@ clauses:
 
   - id: azure-vm-clusters.network-names
     kind: statement
-    says: In Azure a distributed network name (DNN) needs Windows Server 2016, and SQL Server 2019 CU2 for an instance or CU8 for a listener; the page also names 2016 SP3 and 2017 CU25.
+    says: In Azure, a distributed network name (DNN) needs Windows Server 2016, and SQL Server 2019 CU2 for an instance or CU8 for a listener; the page also names 2016 SP3 and 2017 CU25.
     section: Distributed network name (DNN)
     words: SQL Server 2019 CU2 (FCI) and SQL Server 2019 CU8 (AG)
     applies: {some: {nodes: {nodes.cloud: azure, nodes.os.release: {at_least: windows-server-2016}}}}

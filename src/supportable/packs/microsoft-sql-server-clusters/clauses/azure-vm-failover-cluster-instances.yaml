@@ -5,13 +5,13 @@ applies: {all: [{workload.product: sql-server}, {workload.topology: failover-clu
 clauses:
   - id: azure-vm-failover-cluster-instances.elastic-san
     kind: requirement
-    says: In Azure an instance on Elastic SAN needs SQL Server 2022 and Windows Server 2019, or later.
+    says: In Azure, a failover cluster instance on Elastic SAN needs SQL Server 2022 and Windows Server 2019, or later.
     section: Azure Elastic SAN
     words: "Supported SQL version: SQL Server 2022 and later"
     applies: {cluster.shared_storage: azure-elastic-san}
     requires: {all: [{workload.release: {at_least: sql-server-2022}}, {every: {nodes: {nodes.os.release: {at_least: windows-server-2019}}}}]}
     caps: not-supported
-    why: The page lists what is supported. Its table has Windows Server 2022 as the minimum, the text below it 2019; the lower one is taken, because the text is about this storage alone.
+    why: The page lists what is supported. Its table has Windows Server 2022 as the minimum, the text below it 2019; the lower one is used, because the text is specific to this storage.
     failed: Azure Elastic SAN is not supported for {workload.release}[ on {nodes.os.release}].
     fix: Use Azure shared disks; this page allows them with every release, the older KB 956893 with Windows Server 2016 or later.
     asked:
@@ -39,7 +39,7 @@ clauses:
 
   - id: azure-vm-failover-cluster-instances.storage-spaces-direct
     kind: requirement
-    says: In Azure an instance on Storage Spaces Direct needs SQL Server 2016 and Windows Server 2016, or later.
+    says: In Azure, a failover cluster instance on Storage Spaces Direct needs SQL Server 2016 and Windows Server 2016, or later.
     section: Storage Spaces Direct
     words: "Supported SQL version: SQL Server 2016 and later"
     applies: {cluster.storage_spaces_direct: true}
@@ -72,7 +72,7 @@ clauses:
 
   - id: azure-vm-failover-cluster-instances.elastic-san-witness
     kind: requirement
-    says: A cluster on Azure Elastic SAN has no cloud witness.
+    says: A cluster on Azure Elastic SAN does not use a cloud witness.
     section: Azure Elastic SAN, Limitations
     words: Cloud witness isn't currently supported
     applies: {cluster.shared_storage: azure-elastic-san}
@@ -102,7 +102,7 @@ clauses:
 
   - id: azure-vm-failover-cluster-instances.storage
     kind: statement
-    says: Azure shared disks, premium file shares, Storage Spaces Direct and Elastic SAN can hold an instance; disk, cloud and file share witnesses are supported.
+    says: Azure shared disks, premium file shares, Storage Spaces Direct and Elastic SAN can provide the storage for a failover cluster instance; disk, cloud and file share witnesses are supported.
     section: Storage
     words: offers various options as a shared storage solution
     stance: allowed
@@ -114,7 +114,7 @@ clauses:
 
   - id: azure-vm-failover-cluster-instances.features
     kind: statement
-    says: In Azure FILESTREAM needs shared disks or Storage Spaces Direct, and MSDTC shared disks with Windows Server 2019 or later; Storage Spaces Direct spans no availability zones.
+    says: In Azure, FILESTREAM needs shared disks or Storage Spaces Direct, and MSDTC needs shared disks and Windows Server 2019 or later; Storage Spaces Direct does not span availability zones.
     section: Storage
     words: "[table of the storage options and their limitations]"
     asked:
@@ -125,7 +125,7 @@ clauses:
 
   - id: azure-vm-failover-cluster-instances.partners
     kind: statement
-    says: In Azure an instance may use the storage of a partner, such as SIOS DataKeeper; clients reach it by a load balancer, a distributed network name (DNN) or several subnets.
+    says: In Azure, a failover cluster instance may use partner storage, such as SIOS DataKeeper; clients connect through a load balancer, a distributed network name (DNN) or multiple subnets.
     section: Partner; Connectivity
     words: There are partner clustering solutions with supported storage
     stance: allowed
@@ -153,7 +153,7 @@ clauses:
 
   - id: azure-vm-failover-cluster-instances.premium-file-shares
     kind: statement
-    says: Premium file shares of Azure Files hold instances of SQL Server 2012 and later, without database snapshots.
+    says: Azure Files premium file shares support failover cluster instances of SQL Server 2012 and later, without database snapshots.
     section: Premium file share
     words: They're fully supported for use with failover cluster instances
     applies: {workload.release: {at_least: sql-server-2012}, cluster.shared_storage: azure-premium-file-share}

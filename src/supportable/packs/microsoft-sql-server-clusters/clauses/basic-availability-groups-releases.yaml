@@ -5,15 +5,15 @@ applies: {workload.product: sql-server, workload.topology: availability-group}
 clauses:
   - id: basic-availability-groups.from-2016
     kind: requirement
-    says: Standard edition has availability groups starting with SQL Server 2016.
+    says: Standard edition supports availability groups starting with SQL Server 2016.
     section: Limitations
     words: "[no replicas on a version before SQL Server 2016]"
     level_words: No support for replicas hosted on servers running a version
     applies: {workload.edition: standard}
     requires: {workload.release: {at_least: sql-server-2016}}
     caps: not-supported
-    why: Standard edition has basic groups only, and the page says "No support" of them for earlier releases.
-    failed: Standard edition of {workload.release} has no availability groups.
+    why: Standard edition has only basic availability groups, and the page lists them as "No support" for earlier releases.
+    failed: "{workload.release} Standard does not support availability groups."
     fix: Use Enterprise edition, or a basic availability group of a later release.
     asked:
       - Always On in Standard edition?

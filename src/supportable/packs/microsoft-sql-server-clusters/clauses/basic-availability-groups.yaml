@@ -5,7 +5,7 @@ applies: {workload.product: sql-server, workload.release: {at_least: sql-server-
 clauses:
   - id: basic-availability-groups.idle-secondary
     kind: statement
-    says: Reading, backups and integrity checks on a secondary replica need Enterprise edition; the basic groups of Standard have none of them.
+    says: Read access, backups and integrity checks on a secondary replica need Enterprise edition; basic availability groups in Standard edition support none of them.
     section: Limitations
     words: "[no read access, backups or integrity checks on the secondary replica]"
     stance: not-allowed
@@ -18,7 +18,7 @@ clauses:
 
   - id: basic-availability-groups.standard-alone
     kind: statement
-    says: A basic availability group runs between servers of Standard edition only, and cannot be converted into an advanced one.
+    says: A basic availability group runs only between Standard edition servers, and cannot be converted into an advanced availability group.
     section: Limitations
     words: "[only for Standard Edition servers; no upgrade to an advanced group]"
     stance: required
@@ -30,7 +30,7 @@ clauses:
 
   - id: basic-availability-groups.standard-edition
     kind: requirement
-    says: Enterprise edition has no basic availability groups.
+    says: Enterprise edition does not support basic availability groups.
     section: Limitations
     words: Basic availability groups are only supported for Standard Edition servers
     requires: {any: [{workload.edition: {is_not: enterprise}}, {workload.basic_availability_group: {is_not: true}}]}

@@ -12,7 +12,7 @@ clauses:
     sentences: [dd0fec8891ddb801, 87c880ffc0c9f423, 5973e94a300baf1e, b5204f6e45f039c3]
     requires: {all: [{every: {nodes: {nodes.domain_role: {is_not: stand-alone-server}}}}, {cluster.workgroup: false}]}
     caps: not-supported
-    why: Instances on workgroup clusters, alone or mixed with members of a domain, are in the list of what is not supported.
+    why: Instances on workgroup clusters, with or without domain-joined nodes, are listed as not supported.
     failed: SQL Server does not support failover cluster instances on a workgroup cluster.
     fix: Join all nodes to one domain and re-create the cluster, or use an availability group, which can run on a workgroup cluster.
     asked:
@@ -41,7 +41,7 @@ clauses:
     sentences: [d2d97955d94ee8ea, 6300edb0c7927c50, aa10fb33cc73e287]
     requires: {same: nodes.domain}
     caps: not-supported
-    why: Instances on clusters of several domains are in the list of what is not supported.
+    why: Instances on multi-domain clusters are listed as not supported.
     failed: "The nodes belong to different domains[: {nodes.domain}]."
     fix: Join all nodes to one domain. An installed instance cannot be moved to another domain; it must be removed and reinstalled.
     asked:
@@ -63,7 +63,7 @@ clauses:
 
   - id: before-installing-failover-clustering.mount-points
     kind: statement
-    says: SQL Server supports mount points, below a drive letter of a clustered disk that no other instance uses.
+    says: SQL Server supports mount points, under the drive letter of a clustered disk that no other instance uses.
     section: Verify Your Hardware Solution
     words: supports mount points
     sentences: [900f9d49598d23f1]
@@ -107,7 +107,7 @@ clauses:
 
   - id: before-installing-failover-clustering.instances
     kind: statement
-    says: A cluster holds up to 25 instances with drive letters, and 50 on SMB shares; each has its own disks.
+    says: A cluster supports up to 25 failover cluster instances with drive letters, and 50 on SMB shares; each has its own disks.
     section: Verify Your Hardware Solution
     words: "[at most 25 instances, or 50 with SMB; no shared drive]"
     sentences: [724234e512ae59d3, 5a3b57aff4ee89b9, 80c765e261c88dc6, 3b3c2ded8f632334, fd84795692fd8646, 3bf0e0d6ee6f969c]
@@ -145,7 +145,7 @@ clauses:
 
   - id: before-installing-failover-clustering.addresses
     kind: statement
-    says: An instance over several subnets has one IP address in each, and no mix of AND and OR dependencies.
+    says: A multi-subnet failover cluster instance has one IP address in each subnet, and does not mix AND and OR dependencies.
     section: multi-subnet configurations
     words: More than one IP address per subnet isn't supported
     sentences: [1ea88ab335873a6c, 561fced496733110, 434b84e98860b28d, c89711e204c20b25]
@@ -172,7 +172,7 @@ clauses:
 
   - id: before-installing-failover-clustering.group-names
     kind: statement
-    says: The name of a cluster group has no angle brackets, quotation marks or ampersand.
+    says: The name of a cluster group contains no angle brackets, quotation marks or ampersands.
     section: Best practices
     words: you must not use any of the following characters
     sentences: [738f6518b83d14f9, 71d9c61c9092eba9, ab278dc1cd98732e, 58132cbcd20ce641, 42210e985d3778df, 5bc235f338943862, 7b21291697308fc5]
@@ -185,7 +185,7 @@ clauses:
 
   - id: before-installing-failover-clustering.identical-nodes
     kind: statement
-    says: All nodes should be configured alike, with the same COM+ settings, drive letters and local administrators.
+    says: All nodes should be configured identically, with the same COM+ settings, drive letters and local administrators.
     section: Best practices
     words: Ensure that all cluster nodes are configured identically
     sentences: [dfd2f1bdcf8bc72b]
@@ -198,7 +198,7 @@ clauses:
 
   - id: before-installing-failover-clustering.antivirus
     kind: statement
-    says: This page advises against antivirus software on the cluster; the later article on antivirus software allows a cluster-aware one.
+    says: This page advises against antivirus software on the cluster; the later article on antivirus software allows cluster-aware products.
     section: Best practices
     words: Verify that antivirus software isn't installed on your WSFC cluster
     sentences: [6156389c755b1d78]
@@ -225,7 +225,7 @@ clauses:
 
   - id: before-installing-failover-clustering.base-drives
     kind: statement
-    says: The base drive of a mount point is a clustered drive with a letter; volume GUIDs are not supported, nor is formatting a drive after others were mounted on it.
+    says: The base drive of a mount point is a clustered drive with a letter; volume GUIDs are not supported, nor is formatting a drive after other drives are mounted on it.
     section: Verify your hardware solution
     words: Volume GUIDs aren't supported in this release
     sentences: [16a6710c6b4f3806, 2fc9c7a35972902f, 6589055d9e3c7fcc, bf47a8468d6b7f3b]
@@ -238,7 +238,7 @@ clauses:
 
   - id: before-installing-failover-clustering.storage
     kind: statement
-    says: An instance may use a SAN, SMB shares and, with caution, iSCSI; only tempdb may be on a local disk, at a path that every node has.
+    says: A failover cluster instance may use a SAN, SMB shares and, with caution, iSCSI; only tempdb may be on a local disk, at a path that exists on every node.
     section: Verify your hardware solution
     words: supports Local Disk only for installing the tempdb files
     sentences: [4648f4f39fcf89c7, 7387f50f41251c44, 2caf24b0507916ae, f1989446ffa39887, ef6b9d1961d5aa65]
@@ -252,7 +252,7 @@ clauses:
 
   - id: before-installing-failover-clustering.sites
     kind: statement
-    says: Where the nodes are in several sites, network latency and the support for shared disks have to be verified.
+    says: If the nodes are in multiple sites, network latency and shared disk support have to be verified.
     section: Verify your hardware solution
     words: network latency and shared disk support must be verified
     sentences: [7af550af8e71ee31]
@@ -265,7 +265,7 @@ clauses:
 
   - id: before-installing-failover-clustering.certificates
     kind: statement
-    says: Encryption is forced only after the certificate for the name of the instance is installed on all nodes.
+    says: Encryption is forced only after the certificate for the instance's name is installed on all nodes.
     section: Review security considerations
     words: until you have certificates installed on all participating nodes
     sentences: [ec6f7e28fb777177, d60a1cce18de9f5f]
@@ -278,7 +278,7 @@ clauses:
 
   - id: before-installing-failover-clustering.service-accounts
     kind: statement
-    says: Alongside an earlier release the services use accounts of the global domain group that are no local administrators; domain groups are in the domain of the machines.
+    says: In a side-by-side installation with an earlier release, the services use accounts from the global domain group that are not local administrators; domain groups are in the same domain as the servers.
     section: Review security considerations
     words: must not appear in the local Administrators group
     sentences: [e9570c6230f09386, 0e4abc04733b7b49, 08031d3f15ab4ba6]
@@ -291,7 +291,7 @@ clauses:
 
   - id: before-installing-failover-clustering.no-domain-controllers
     kind: statement
-    says: Failover clustering of SQL Server cannot be installed on nodes that are domain controllers.
+    says: SQL Server failover clustering cannot be installed on nodes that are domain controllers.
     section: Review security considerations
     words: can't be installed where cluster nodes are domain controllers
     sentences: [d49e2062d5e85df9]
@@ -305,7 +305,7 @@ clauses:
 
   - id: before-installing-failover-clustering.network-advice
     kind: statement
-    says: The name and address of an instance should be used for nothing else, its data drives should hold no file shares, and TCP/IP is recommended over named pipes.
+    says: The network name and IP address of an instance should be used for nothing else, its data drives should not host file shares, and TCP/IP is recommended over named pipes.
     section: Review network, port, and firewall considerations
     words: We recommend that you do not use file shares on data drives
     sentences: [8b76a4fb269e61d8, f14bcf5bce951779, 36c1ae905263338b, f50d7cbd90c013f3, bac7039469a0cb88]
@@ -331,7 +331,7 @@ clauses:
 
   - id: before-installing-failover-clustering.services
     kind: statement
-    says: Remote Registry runs, remote administration is enabled, NetBIOS is off on private network cards, and a DNS or WINS server takes dynamic registrations.
+    says: The Remote Registry service is running, remote administration is enabled, NetBIOS is disabled on private network adapters, and a DNS or WINS server accepts dynamic registration.
     section: Review network, port, and firewall considerations; Configure Windows Server Failover Cluster
     words: The Remote Registry service must be up and running
     sentences: [77f58195ea105114, 80213277c202ce65, 76e2498edbd5550b, 97b28fb9c317d559, 45d1c34a3c64762d, 7abae5bb3841ec76, 9b7dc3adb1f214bd, f6bf20144f48c474]
@@ -358,7 +358,7 @@ clauses:
 
   - id: before-installing-failover-clustering.no-wow
     kind: statement
-    says: A SQL Server cluster is not supported in WOW mode, 32-bit on a 64-bit Windows, nor is the upgrade of one.
+    says: A SQL Server cluster is not supported in WOW mode (32-bit on 64-bit Windows), nor is upgrading such a cluster.
     section: Verify your operating system
     words: clusters aren't supported in WOW mode
     sentences: [66c6808fad8d29ab, b8a006d48f919561, d9678420cedf5352]

@@ -5,7 +5,7 @@ applies: {workload.product: sql-server, workload.topology: availability-group, w
 clauses:
   - id: contained-availability-groups.releases
     kind: requirement
-    says: A contained availability group needs SQL Server 2022, and as part of a distributed one 2025.
+    says: A contained availability group needs SQL Server 2022, or 2025 as part of a distributed availability group.
     section: Applies to; SQL Server 2025 changes
     words: "[applies to SQL Server 2022; distributed groups from 2025 on]"
     level_words: introduces distributed availability group support for contained availability groups
@@ -13,7 +13,7 @@ clauses:
     caps: not-supported
     why: Earlier releases do not have the feature.
     failed: Contained availability groups were introduced in SQL Server 2022, and distributed contained groups in 2025; this is {workload.release}.
-    fix: Use an ordinary availability group, or upgrade SQL Server.
+    fix: Use a regular availability group, or upgrade SQL Server.
     asked:
       - Minimum version for a contained AG?
       - Does SQL Server 2019 have contained availability groups?
@@ -35,7 +35,7 @@ clauses:
 
   - id: contained-availability-groups.features
     kind: statement
-    says: A contained group has its own master and msdb, with logins and Agent jobs; it supports no replication, SSIS packages or maintenance plans, and cannot be the target of log shipping.
+    says: A contained availability group has its own master and msdb, with logins and Agent jobs; it does not support replication, SSIS packages or maintenance plans, and cannot be the target of log shipping.
     section: Interactions with other features; Not supported
     words: "[features that are not supported with a contained group]"
     asked:

@@ -33,13 +33,13 @@ clauses:
 
   - id: distributed-availability-groups.enterprise
     kind: requirement
-    says: A distributed availability group needs Enterprise edition, except towards services of Azure.
+    says: A distributed availability group needs Enterprise edition, except for links to Azure services.
     section: Version and edition requirements
     words: "[Standard edition is possible when connecting to Azure services]"
     requires: {workload.edition: {is_not: standard}}
     caps: requirement-not-met
-    why: The tables of editions say No for Standard edition; this page makes an exception that no fact shows, so the level is limited.
-    failed: Standard edition has no distributed availability groups, except for the link to an Azure service such as SQL Managed Instance.
+    why: The edition tables say No for Standard edition; this page makes an exception that no fact identifies, so the level is limited.
+    failed: Standard edition does not support distributed availability groups, except for the link to an Azure service such as SQL Managed Instance.
     fix: Use Enterprise edition.
     asked:
       - Distributed AG on Standard edition?
@@ -60,7 +60,7 @@ clauses:
 
   - id: distributed-availability-groups.may-differ
     kind: statement
-    says: The two groups, of up to nine replicas each, may have different clusters, domains and releases of Windows, or be on Windows and Linux; for a migration the second may run a later SQL Server.
+    says: The two availability groups, each with up to nine replicas, may have different clusters, domains and Windows releases, or run on Windows and Linux; for a migration, the second may run a later SQL Server release.
     section: Version and edition requirements
     words: This includes cross-domain and even cross-platform
     stance: allowed
@@ -73,7 +73,7 @@ clauses:
 
   - id: distributed-availability-groups.by-hand
     kind: statement
-    says: A distributed availability group has manual failover only, and each of its two groups needs a listener.
+    says: A distributed availability group supports manual failover only, and each of its two groups needs a listener.
     section: Overview; Disaster recovery and multi-site scenarios
     words: "[only manual failover; the underlying groups have a listener]"
     asked:
@@ -84,7 +84,7 @@ clauses:
 
   - id: distributed-availability-groups.locations
     kind: statement
-    says: The two groups of a distributed availability group may be in different places.
+    says: The two groups of a distributed availability group may be in different locations.
     section: Overview
     words: "[the groups need not be in the same location]"
     applies: {cluster.geographically_dispersed: true}

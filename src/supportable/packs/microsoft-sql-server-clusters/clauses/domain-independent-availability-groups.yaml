@@ -34,7 +34,7 @@ clauses:
 
   - id: domain-independent-availability-groups.from-2016
     kind: requirement
-    says: A group on a workgroup cluster needs SQL Server 2016 and Windows Server 2016, or later.
+    says: An availability group on a workgroup cluster needs SQL Server 2016 and Windows Server 2016, or later.
     section: "[opening]"
     words: Windows Server 2016 introduced a new kind of Windows Server failover cluster
     applies: {any: [{cluster.workgroup: true}, {some: {nodes: {nodes.domain_role: stand-alone-server}}}]}
@@ -67,7 +67,7 @@ clauses:
 
   - id: domain-independent-availability-groups.no-kerberos
     kind: statement
-    says: On a workgroup cluster the endpoints use certificates, all nodes have one DNS suffix, and the listener has no Kerberos.
+    says: On a workgroup cluster, the endpoints use certificates, all nodes have the same DNS suffix, and the listener does not support Kerberos.
     section: "[known caveats]"
     words: there is no Kerberos support for the listener
     applies: {any: [{cluster.workgroup: true}, {some: {nodes: {nodes.domain_role: stand-alone-server}}}]}
@@ -79,14 +79,14 @@ clauses:
 
   - id: domain-independent-availability-groups.mixed-nodes
     kind: statement
-    says: The nodes of a workgroup cluster may be mixed, some in a domain and some in none.
+    says: A workgroup cluster may mix nodes that are joined to a domain with nodes that are not.
     section: "[opening]"
     words: with a combination of domain-joined and non-domain-joined nodes
     applies: {some: {nodes: {nodes.domain_role: stand-alone-server}}}
     yields_to:
       - clause: workgroup-cluster-for-sql-server.no-domain-members
         rule: later-document
-        why: The guide of SQL Server, last changed in April 2024, allows mixed nodes; that of Windows Server, of July 2024, does not.
+        why: The SQL Server guide, last changed in April 2024, allows mixed nodes; the Windows Server guide of July 2024 does not.
     stance: allowed
     asked:
       - Domain-joined and workgroup nodes in one AG?

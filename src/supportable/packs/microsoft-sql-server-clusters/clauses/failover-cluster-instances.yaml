@@ -5,14 +5,14 @@ applies: {all: [{workload.product: sql-server}, {workload.topology: failover-clu
 clauses:
   - id: failover-cluster-instances.same-windows
     kind: requirement
-    says: All nodes of an instance run the same release of Windows Server.
+    says: All nodes of a failover cluster instance run the same release of Windows Server.
     section: Elements of a failover cluster instance
     words: identical software configuration that includes operating system version and patch level
     requires: {any: [{same: nodes.os.release}, {cluster.rolling_upgrade: operating-system}]}
     caps: requirement-not-met
     why: >-
-      The document describes the set of nodes so and gives no support level. During a rolling upgrade of the cluster the releases differ for
-      a while. The level is limited, because "unsupported" would be our word.
+      The document describes the nodes this way and gives no support level. During a rolling upgrade of the cluster the releases differ for
+      a while. The level is limited, because Microsoft does not say "unsupported".
     failed: "The nodes run different releases of Windows[: {nodes.os.release}]."
     fix: Finish the upgrade, so that all nodes run one release of Windows Server with the same updates.
     asked:
@@ -35,13 +35,14 @@ clauses:
 
   - id: failover-cluster-instances.same-sql-server
     kind: requirement
-    says: All nodes of an instance have the same release of SQL Server installed.
+    says: All nodes of a failover cluster instance have the same release of SQL Server installed.
     section: Elements of a failover cluster instance
     words: version, patch level, components, and instance name
     requires: {any: [{same: nodes.workload_release}, {cluster.rolling_upgrade: workload}]}
     caps: requirement-not-met
     why: >-
-      The document describes the set of nodes so and gives no support level. The level is limited, because "unsupported" would be our word.
+      The document describes the nodes this way and gives no support level. The level is limited, because Microsoft does not say
+      "unsupported".
     failed: "The nodes have different releases of SQL Server[: {nodes.workload_release}]."
     fix: Finish the upgrade of the instance on every node.
     asked:
@@ -65,13 +66,14 @@ clauses:
 
   - id: failover-cluster-instances.same-build
     kind: requirement
-    says: All nodes of an instance have the same build of SQL Server.
+    says: All nodes of a failover cluster instance have the same build of SQL Server.
     section: Elements of a failover cluster instance
     words: version, patch level, components, and instance name
     requires: {any: [{same: nodes.workload_build}, {cluster.rolling_upgrade: workload}]}
     caps: requirement-not-met
     why: >-
-      The document describes the set of nodes so and gives no support level. The level is limited, because "unsupported" would be our word.
+      The document describes the nodes this way and gives no support level. The level is limited, because Microsoft does not say
+      "unsupported".
     failed: "The nodes have different builds of SQL Server[: {nodes.workload_build}]."
     fix: Finish the update of the instance on every node.
     asked:
@@ -94,7 +96,7 @@ clauses:
 
   - id: failover-cluster-instances.same-updates
     kind: statement
-    says: All nodes of an instance have the same patch level of Windows and of SQL Server.
+    says: All nodes of a failover cluster instance have the same patch level of Windows and of SQL Server.
     section: Elements of a failover cluster instance
     words: version, patch level, components, and instance name
     stance: required

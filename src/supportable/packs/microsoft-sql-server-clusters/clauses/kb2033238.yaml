@@ -27,7 +27,7 @@ clauses:
     modality: may
     act: configure-or-disable-the-component
     when: [incompatibility-believed]
-    says: may, at its own risk, configure the module or filter driver that causes the issue to leave SQL Server alone, or keep it from loading
+    says: may, at its own risk, configure the module or filter driver that causes the issue to exclude SQL Server, or prevent it from loading
     section: Workaround
     words: Disable the filter driver from loading into the system
     asked:

@@ -66,7 +66,7 @@ clauses:
 
   - id: kb2681562.service-packs
     kind: requirement
-    says: SQL Server 2016 and earlier has its last service pack.
+    says: SQL Server 2016 and earlier releases have their last service pack installed.
     section: SQL Server and Windows compatibility matrix
     words: confirm the minimum SQL Server servicing level (RTM or Service Pack)
     level_words: shows which versions of SQL Server are supported
@@ -79,8 +79,8 @@ clauses:
     caps: not-supported
     why: >-
       The cells name the minimum service pack, the same in each cell of a release. The article was less strict before (in 2022 Service Pack
-      2 was enough for SQL Server 2016), so the clause is in force from this revision on; on earlier days the life cycle says which service
-      packs were supported.
+      2 was enough for SQL Server 2016), so the rule applies starting with this revision; for earlier dates the life cycle says which
+      service packs were supported.
     failed: "{workload.release} lacks its last service pack[; it has {workload.service_pack}]."
     fix: "Install the last service pack: 3 for SQL Server 2016, 2014 and 2008 R2, 4 for 2012 and 2008."
     asked:

@@ -11,7 +11,7 @@ applies:
 clauses:
   - id: kb2775067-for-sql-server.components-certified
     kind: requirement
-    says: All hardware and software components qualify for a logo of the release of Windows Server.
+    says: All hardware and software components qualify for a logo for the installed Windows Server release.
     section: Introduction
     words: All hardware and software components in the failover cluster meet the qualifications
     level_words: Microsoft Customer Service and Support supports
@@ -84,7 +84,7 @@ clauses:
     modality: may
     act: request-validation-run
     when: [case-open]
-    says: may ask for the validation tests to be run on a production cluster, all of them or a part
+    says: may ask for all or some of the validation tests to be run on a production cluster
     section: Validation tests
     words: request that you run the validation tests against a production cluster
     asked:

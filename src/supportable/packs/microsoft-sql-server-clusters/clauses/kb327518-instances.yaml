@@ -48,13 +48,14 @@ clauses:
 
   - id: kb327518.own-group
     kind: requirement
-    says: Each failover cluster instance has its own group, its own disks with drive letters, an IP address and names that are unique in the domain.
+    says: Each failover cluster instance has its own cluster group, its own disks with drive letters, an IP address and names that are unique in the domain.
     section: Summary
     words: SQL Server Failover Cluster Instances each require a unique group
     requires: {workload.own_group: true}
     caps: requirement-not-met
     why: >-
-      The document requires it and does not say how this affects support. The level is limited, because "unsupported" would be our word.
+      The document requires it and does not say how this affects support. The level is limited, because Microsoft does not say
+      "unsupported".
     failed: "An instance shares its cluster group with something else."
     fix: "Give each instance its own cluster group, with its own disks, IP address and names."
     asked:

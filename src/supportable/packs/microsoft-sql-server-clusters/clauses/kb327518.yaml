@@ -10,14 +10,14 @@ applies:
 clauses:
   - id: kb327518.own-cluster-service
     kind: requirement
-    says: SQL Server is supported on Windows' own failover clusters; on a clustering product of another provider it gets commercially reasonable support, as a stand-alone server does.
+    says: SQL Server is supported on Windows failover clusters; on a third-party clustering product it gets commercially reasonable support, like a stand-alone server.
     section: Cluster solutions other than Windows Failover Clustering
     words: provides commercially reasonable support for third-party cluster installations
     applies: {cluster.service: {present: true}}
     requires: {cluster.service: mscs}
     answers: [cluster-service]
     caps: commercially-reasonable
-    why: The document has its own support level for clusters of other providers.
+    why: The document defines a separate support level for third-party clusters.
     failed: "SQL Server runs on {cluster.service}, for which Microsoft gives commercially reasonable support only, as for a server without a cluster."
     fix: "Contact the cluster vendor first. For full support, move the instance to a Windows failover cluster."
     stance: limited
@@ -45,14 +45,14 @@ clauses:
 
   - id: kb327518.windows-releases
     kind: requirement
-    says: Failover cluster instances run on the releases of Windows Server that the document lists, starting with 2016 in the editions Standard and Datacenter.
+    says: Failover cluster instances run on the Windows Server releases that the document lists; starting with 2016, on the Standard and Datacenter editions.
     section: Summary
     words: Microsoft supports SQL Server failover clustering
     applies: {all: [{workload.topology: failover-cluster-instance}, {cluster.service: mscs}, {some: {nodes: {nodes.os.release: {at_most: windows-server-2022}}}}]}
     requires: {every: {nodes: {any: [{nodes.os.release: {above: windows-server-2022}}, {in_matrix: kb327518.windows}]}}}
     caps: not-supported
-    why: "The document supports failover clustering on the listed products. Windows Server 2025 is newer than its list, and KB 2681562 answers for it."
-    failed: "Microsoft does not list this Windows for failover cluster instances[: {nodes.os.release} {nodes.os.edition}]."
+    why: "The document supports failover clustering on the listed products. Windows Server 2025 is newer than its list, and KB 2681562 covers it."
+    failed: "Microsoft does not list this Windows version for failover cluster instances[: {nodes.os.release} {nodes.os.edition}]."
     fix: "Run the instance on the Standard or Datacenter edition of Windows Server 2016 or later."
     asked:
       - Which Windows edition for a SQL FCI?
@@ -95,12 +95,12 @@ clauses:
 
   - id: kb327518.list-ends-with-2022
     kind: statement
-    says: The list of systems for failover cluster instances ends with Windows Server 2022.
+    says: The list of operating systems for failover cluster instances ends with Windows Server 2022.
     section: Summary
     words: Windows Server 2022 Standard and Datacenter Editions
     applies: {workload.topology: failover-cluster-instance, cluster.service: mscs, some: {nodes: {nodes.os.release: {above: windows-server-2022}}}}
     yields_to:
-      - {clause: kb2681562.windows-releases, rule: later-document, why: KB 2681562 of 2026 has SQL Server 2019 and later on Windows Server 2025.}
+      - {clause: kb2681562.windows-releases, rule: later-document, why: The 2026 revision of KB 2681562 lists SQL Server 2019 and later on Windows Server 2025.}
     asked:
       - SQL FCI on Windows Server 2025?
       - Is Windows Server 2025 listed in the SQL Server clustering support policy?
@@ -109,15 +109,15 @@ clauses:
 
   - id: kb327518.no-mounted-drives
     kind: requirement
-    says: The disks are attached in a supported way. The support policy rules mounted drives out, yet refers to the installation guide, which supports mount points below a clustered drive with a letter.
+    says: The disks are attached in a supported way. The support policy rules out mounted drives, but refers to the installation guide, which supports mount points under a clustered drive with a letter.
     section: Mounted drives
     words: The use of mounted drives isn't supported
     applies: {all: [{workload.topology: failover-cluster-instance}, {cluster.service: mscs}]}
     requires: {in_matrix: kb327518.mounted-drives}
     caps: not-supported
-    why: The document says that it is not supported, and in the next sentence sends the reader to the section that says the opposite. A text that cites the other does not replace it, so neither is followed.
+    why: The document says that it is not supported, and in the next sentence refers the reader to the section that says the opposite. A document does not supersede one that it cites, so neither is followed.
     failed: "Clustered disks are mounted as folders of another volume."
-    fix: "Give each disk of the instance a drive letter of its own. The installation guide supports mount points and the support policy does not, so ask Microsoft before you rely on them."
+    fix: "Give each disk of the instance its own drive letter. The installation guide supports mount points and the support policy does not, so ask Microsoft before you rely on them."
     asked:
       - Mounted drives on a clustered SQL Server?
       - Are NTFS folder mounts supported for FCI disks?
@@ -149,7 +149,7 @@ clauses:
     caps: not-supported
     why: The document says that it is not supported; for SQL Server 2014 and later it points to pages on how to use them.
     failed: "The files of {workload.release} are on Cluster Shared Volumes, which are supported starting with SQL Server 2014."
-    fix: "Move the databases to ordinary clustered disks, or upgrade SQL Server."
+    fix: "Move the databases to regular clustered disks, or upgrade SQL Server."
     stance: not-allowed
     asked:
       - SQL Server 2012 on CSV?
@@ -282,7 +282,7 @@ clauses:
     party: customer
     modality: must-not
     act: move-an-instance-to-another-domain
-    says: must not move an instance to another domain; its cluster components are uninstalled and installed again
+    says: must not move an instance to another domain; its cluster components are uninstalled and reinstalled
     section: Migrating or changing SQL Server failover cluster instances to a new domain
     words: can't be migrated to a new domain
     applies: {all: [{workload.topology: failover-cluster-instance}, {cluster.service: mscs}]}

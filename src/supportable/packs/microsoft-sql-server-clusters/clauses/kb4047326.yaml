@@ -39,7 +39,7 @@ clauses:
     brief: Microsoft will try to isolate the cause; if it is in the operating system, which {component} comes with, Microsoft will refer you to the operating system vendor.
     section: Support policy
     words: Microsoft Support will refer you to the operating system vendor
-    why: The document says "will"; the language has no weaker word for a plain promise. Pacemaker is read as a part of the operating system, whose vendor ships it.
+    why: The document says "will"; the policy language has no weaker modality for a plain commitment. Pacemaker is treated as part of the operating system, because the operating system vendor ships it.
     applies: {cluster.service: pacemaker}
     asked:
       - Will Microsoft send me to Red Hat for an OS problem?
@@ -65,7 +65,7 @@ clauses:
     says: works with the vendor of a supported operating system on a commercially workable resolution
     section: Support policy
     words: Microsoft Support will collaborate with the operating system support vendor
-    why: The document says "will"; the language has no weaker word for a plain promise.
+    why: The document says "will"; the policy language has no weaker modality for a plain commitment.
     applies: {cluster.service: pacemaker}
     asked:
       - Does Microsoft collaborate with Red Hat on SQL Server cases?
@@ -97,7 +97,7 @@ clauses:
   - id: kb4047326.see-system-vendors
     kind: include
     documents: [access.redhat.com/articles/2912891, access.redhat.com/articles/3290191, "SUSE Linux Enterprise High Availability Extension"]
-    says: The vendor of the operating system has support policies of its own on high availability.
+    says: The operating system vendor has its own support policies for high availability.
     section: Supported high availability solutions
     words: review the support policies of the OS vendor that are specific to
     applies: {cluster.service: [pacemaker, serviceguard]}
@@ -107,13 +107,13 @@ clauses:
 
   - id: kb4047326.clouds
     kind: requirement
-    says: SQL Server runs in virtual machines of a cloud that Microsoft names.
+    says: SQL Server runs in virtual machines in a cloud that Microsoft lists.
     section: Supported virtualization technologies
     words: such as Azure Virtual Machine, Amazon EC2, and Google Cloud
     applies: {some: {nodes: {nodes.cloud: {present: true}}}}
     requires: {every: {nodes: {in_matrix: kb4047326.clouds}}}
     caps: limited-or-none
-    why: The document names three clouds as examples and rules none out.
+    why: The document names three clouds as examples and excludes none.
     failed: Microsoft does not list this cloud for SQL Server[ ({nodes.cloud})].
     fix: Ask Microsoft and the provider before you rely on it.
     asked:
@@ -136,7 +136,7 @@ clauses:
 
   - id: kb4047326.containers
     kind: statement
-    says: SQL Server is supported in Linux containers, also under Kubernetes and OpenShift, where host and container have the same supported distribution and major release; not in Windows containers.
+    says: SQL Server is supported in Linux containers, also under Kubernetes and OpenShift, if host and container have the same supported distribution and major release; not in Windows containers.
     section: SQL Server running in Linux containers, in Windows containers, on container orchestrators
     words: SQL Server deployments in Windows containers are not covered by support
     asked:
@@ -147,7 +147,7 @@ clauses:
 
   - id: kb4047326.systems-and-file-systems
     kind: statement
-    says: SQL Server is supported on x64, on NTFS and ReFS under Windows, and on XFS and ext4 under the distributions that its guide lists; elsewhere support is limited, or there is none.
+    says: SQL Server is supported on x64, with NTFS or ReFS on Windows and with XFS or ext4 on the distributions that its guide lists; other platforms get limited or no support.
     section: Supported hardware; Supported file systems; Support policy
     words: Microsoft may provide limited or no technical support
     asked:
@@ -158,13 +158,13 @@ clauses:
 
   - id: kb4047326.file-systems-on-linux
     kind: requirement
-    says: On Linux the database files are on XFS or ext4.
+    says: On Linux, the database files are on XFS or ext4.
     section: Supported file systems
     words: volumes that host database files are EXT4 and XFS
     applies: {some: {nodes: {any: [{nodes.os.release: {at_least: rhel-7}}, {nodes.os.release: {at_least: sles-12}}, {nodes.os.release: {at_least: ubuntu-16.04}}]}}}
     requires: {workload.file_system: [xfs, ext4]}
     caps: limited-or-none
-    why: The section on the support policy gives this support level to other file systems. The installation guide refuses Btrfs and allows NFS 4.2; the fact does not tell them apart.
+    why: The section on the support policy gives this support level to other file systems. The installation guide rules out Btrfs and allows NFS 4.2; the fact does not distinguish them.
     failed: SQL Server on Linux is supported on XFS and ext4 only.
     fix: Move the database files to a volume with XFS or ext4. The only alternative that the installation guide allows is NFS 4.2 or later.
     asked:
@@ -192,7 +192,7 @@ clauses:
 
   - id: kb4047326.no-such-service-pack
     kind: statement
-    says: SQL Server has no service packs starting with 2017, only cumulative updates.
+    says: Starting with SQL Server 2017, there are no service packs, only cumulative updates.
     section: Product lifecycle
     words: No service packs will be released starting from SQL Server 2017
     applies: {workload.release: {at_least: sql-server-2017}, workload.service_pack: {above: 0}}
@@ -205,7 +205,7 @@ clauses:
 
   - id: kb4047326.older-updates
     kind: statement
-    says: Starting with SQL Server 2017, the latest cumulative update, or one of the past year, is recommended; support might require a certain one while it works on a problem.
+    says: Starting with SQL Server 2017, the latest cumulative update, or one from the past year, is recommended; support might require a specific update during troubleshooting.
     section: Product lifecycle
     words: we recommend that you apply the latest cumulative update
     applies: {workload.release: {at_least: sql-server-2017}}

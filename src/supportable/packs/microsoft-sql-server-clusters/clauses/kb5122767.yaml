@@ -5,7 +5,7 @@ applies: {workload.product: sql-server}
 clauses:
   - id: kb5122767.released
     kind: requirement
-    says: SQL Server is supported on a distribution from the date on which the release, or the cumulative update that it needs there, was released.
+    says: SQL Server is supported on a distribution from the release date of that SQL Server version, or of the cumulative update that it needs there.
     section: SQL Server version list tables
     words: are supported on SQL Server 2022 starting with CU 10
     # Where the table of platforms is silent, a day does not answer for it.

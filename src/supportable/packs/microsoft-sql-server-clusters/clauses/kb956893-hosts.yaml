@@ -5,7 +5,7 @@ applies: {workload.product: sql-server}
 clauses:
   - id: kb956893.host-within-life-cycle
     kind: requirement
-    says: Under SQL Server, a Hyper-V host runs a Windows Server that is within its life cycle.
+    says: A Hyper-V host for SQL Server runs a Windows Server release that is within its life cycle.
     section: More information
     words: Windows Server versions (currently in support lifecycle) with Hyper-V
     sentences: [954f5c3949c28a00]
@@ -13,7 +13,7 @@ clauses:
     applies: {some: {nodes: {nodes.hypervisor: hyper-v}}}
     requires: {every: {nodes: {any: [{not: {nodes.hypervisor: hyper-v}}, {in_matrix: kb956893.hosts}]}}}
     caps: limited-or-none
-    why: The article lists the supported hosts whatever the guest runs, and the page on Pacemaker gives Linux guests the same rules. KB 4047326 gives other hypervisors limited or no support. The product Hyper-V Server is listed without this condition; no fact tells the two apart, so a host counts as Windows Server.
+    why: The article lists the supported hosts regardless of the guest operating system, and the page on Pacemaker gives Linux guests the same rules. KB 4047326 gives other hypervisors limited or no support. The product Hyper-V Server is listed without this condition; no fact distinguishes the two, so a host counts as Windows Server.
     failed: "SQL Server runs on hosts that are past their life cycle[: Hyper-V {nodes.hypervisor_version}]."
     fix: Move the virtual machines to hosts with a supported Windows Server release.
     asked:

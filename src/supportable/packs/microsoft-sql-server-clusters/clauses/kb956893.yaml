@@ -38,13 +38,13 @@ clauses:
 
   - id: kb956893.sql-2008-or-later
     kind: requirement
-    says: In a virtual machine SQL Server 2008 and later versions are supported.
+    says: In a virtual machine, SQL Server 2008 and later versions are supported.
     section: More information
     words: Any version of SQL Server earlier than SQL Server 2008
     effective: {until: "2023-07-23"}
     requires: {workload.release: {at_least: sql-server-2008}}
     caps: limited-or-none
-    why: For earlier versions the 2020 revision says that support may be limited or none. That of 2023-07-24 asks for a release within its life cycle, which has tables of its own.
+    why: For earlier versions the 2020 revision says that support may be limited or none. The 2023-07-24 revision requires a release within its life cycle, which has its own tables.
     failed: "{workload.release} is not listed for virtual machines, so support may be limited or none."
     fix: "Upgrade to a release of SQL Server that is still supported."
     asked:
@@ -76,8 +76,8 @@ clauses:
     caps: requirement-not-met
     why: >-
       The document supports guest clustering if all requirements are met, and says nothing about the rest. The 2020 revision names Windows
-      Server 2008; that of 2023 asks for a release within its life cycle, which has clauses of its own. The level is limited, because
-      "unsupported" would be our word.
+      Server 2008; the 2023 revision requires a release within its life cycle, which has its own rules. The level is limited, because
+      Microsoft does not say "unsupported".
     failed: "{nodes.os.release} is not supported for clusters of virtual machines."
     fix: "Upgrade the virtual machines to a release of Windows Server that is still supported."
     asked:
@@ -103,14 +103,15 @@ clauses:
 
   - id: kb956893.live-migration
     kind: requirement
-    says: Live Migration of Hyper-V is supported; with another hypervisor its vendor has to support that the machines are moved.
+    says: Hyper-V Live Migration is supported; with another hypervisor, its vendor has to support migrating the virtual machines.
     section: Frequently asked questions, Q5 and Q6
     words: such as migration must be supported by the SVVP vendor
     sentences: [6f994cfaa65962c4, 5a27e4c228be4860]
     requires: {every: {nodes: {any: [{nodes.live_migration: false}, {nodes.hypervisor: hyper-v}, {nodes.host_migration_supported: true}]}}}
     caps: requirement-not-met
     why: >-
-      The document says "must" of the vendor and gives no support level. The level is limited, because "unsupported" would be our word.
+      The document says "must" about the vendor and gives no support level. The level is limited, because Microsoft does not say
+      "unsupported".
     failed: "Nodes are migrated live to other hosts, which the hypervisor vendor does not support for this application[: {nodes}]."
     fix: Exclude the nodes from live migration, and move them only while they are shut down.
     stance: information
@@ -134,7 +135,7 @@ clauses:
 
   - id: kb956893.dynamic-memory
     kind: requirement
-    says: Dynamic Memory of Hyper-V is supported; the equivalent feature of a validated hypervisor is for its vendor to support.
+    says: Hyper-V Dynamic Memory is supported; the equivalent feature of a validated hypervisor is supported by its vendor.
     section: Frequently asked questions, Q6 and Q7
     words: Hyper-V Dynamic Memory is fully supported with SQL Server
     sentences: [2a345ee46c46f7b4, 39d3e6e26e41a75a]
@@ -167,7 +168,7 @@ clauses:
     party: customer
     modality: must-not
     act: take-snapshots-without-vss
-    says: must not take snapshots of virtual machines that do not use the volume shadow copy service, whatever the vendor
+    says: must not use virtual machine snapshots, from any vendor, that do not use the Volume Shadow Copy Service (VSS)
     section: Restrictions and Limitations
     words: snapshots that do not use VSS volume snapshots are not supported
     sentences: [cfc770a65d75becb, 91478d3cda07298d]
@@ -186,7 +187,7 @@ clauses:
     act: require-reproduction
     act_aliases: [request-reproduction-outside-virtualisation]
     when: [case-open, reasonable-basis]
-    says: may require the problem to be reproduced outside the virtualization when the problem may be related to it and the configuration is not validated
+    says: may require the problem to be reproduced outside the virtual environment when it may be related to virtualization and the configuration is not validated
     section: Frequently asked questions, Q2
     words: may require the customer to reproduce the problem outside the virtualization environment
     sentences: [c4ee1b4777676009]
@@ -218,7 +219,7 @@ clauses:
     words: will work together with the customer and the SVVP certified vendor
     sentences: [aea2aac2a542bc80, 5a403bf7333d7221]
     applies: {some: {nodes: {nodes.virtual: true, nodes.hypervisor_validated: true}}}
-    why: The document says "will"; the language has no weaker word for a plain promise.
+    why: The document says "will"; the policy language has no weaker modality for a plain commitment.
     asked:
       - Will Microsoft work with VMware on my SQL case?
       - Does Microsoft troubleshoot jointly with an SVVP vendor?
@@ -236,7 +237,7 @@ clauses:
     kind: responsibility
     party: hypervisor-vendor
     layer: additional virtualization features, such as migration
-    says: Functions of a validated vendor's virtualization, such as migration, are that vendor's to support, with the problems of SQL Server that come from them.
+    says: A validated vendor supports its own virtualization features, such as migration, including SQL Server problems that they cause.
     section: Frequently asked questions, Q6
     words: such as migration must be supported by the SVVP vendor
     sentences: [2678fce8117965d8]
@@ -257,7 +258,7 @@ clauses:
   - id: kb956893.see-other-hypervisors
     kind: include
     documents: [KB897615]
-    says: A configuration that is not validated follows the policy on Microsoft software on third-party virtualization.
+    says: A configuration that is not validated is subject to the support policy for Microsoft software on third-party virtualization software.
     section: Frequently asked questions, Q2
     words: Microsoft CSS will follow the support policies that are documented in
     sentences: [285c760f9f69b5c9, ffe422828515c7a4, b3bec114819ac841]
@@ -268,7 +269,7 @@ clauses:
 
   - id: kb956893.unmentioned-is-supported
     kind: statement
-    says: What neither this document nor the product documentation restricts is assumed to be supported as on bare metal.
+    says: Anything that neither this document nor the product documentation restricts is assumed to be supported as on physical hardware.
     section: Frequently asked questions, Q4
     words: is assumed to be supported in a virtualization environment
     sentences: [eea58d39a64c7cd8, 1d0efcae231fba85, c335d900590fd145]
@@ -282,7 +283,7 @@ clauses:
   - id: kb956893.see-windows-policy
     kind: include
     documents: [KB2775067-for-sql-server, KB943984]
-    says: The environment also meets the policy on Windows failover clusters.
+    says: The environment also meets the support policy for Windows failover clusters.
     section: Restrictions and Limitations
     words: meets the requirements of Windows Server or Windows Server Failover Clustering
     sentences: [c680c840aa374350, ae8a9483c054e6dd, bd9f11c61e40b57b]
@@ -293,7 +294,7 @@ clauses:
 
   - id: kb956893.backups
     kind: statement
-    says: Backups of virtual machines are supported where they use the volume shadow copy service (VSS).
+    says: Virtual machine backups are supported if they use the Volume Shadow Copy Service (VSS).
     section: Restrictions and Limitations
     words: SQL Server supports virtualization-aware backup solutions that use VSS
     sentences: [007f20d00a9adfa1, 9a8cc54e1f929147]
@@ -306,7 +307,7 @@ clauses:
 
   - id: kb956893.hosts-in-support
     kind: statement
-    says: Hyper-V hosts, and the Windows in a guest cluster, are within their life cycle.
+    says: Hyper-V hosts, and the Windows release in a guest cluster, are within their life cycle.
     section: More information; Restrictions and Limitations
     words: Windows Server versions (currently in support lifecycle) with Hyper-V
     sentences: [339f9ad31fdac5cf, d7148a1a6eebd846]
@@ -320,7 +321,7 @@ clauses:
 
   - id: kb956893.hyper-v-replica
     kind: statement
-    says: Hyper-V Replica is supported with write order preserved across disks, and not with database mirroring, log shipping or replication.
+    says: Hyper-V Replica is supported if write order is preserved across disks, but not with database mirroring, log shipping or replication.
     section: Restrictions and limitations
     words: "[features that are not supported on Hyper-V Replica]"
     sentences: [ca89399e47fa130a, bde2d304e76d70f9, fbe01a3d8ed25908]
@@ -333,7 +334,7 @@ clauses:
 
   - id: kb956893.quick-migration
     kind: statement
-    says: Quick Migration of Hyper-V is supported; nested virtualization is recommended for tests and development only.
+    says: Hyper-V Quick Migration is supported; nested virtualization is recommended for testing and development only.
     section: Restrictions and limitations; Q5
     words: "[Quick Migration is supported; nested virtualisation for testing and development only]"
     sentences: [d0fe71d095263eaa, 851d54746f6f6750]
@@ -345,11 +346,11 @@ clauses:
 
   - id: kb956893.no-azure-files
     kind: statement
-    says: Azure Files does not hold the data or log files of SQL Server, except those of a failover cluster instance on premium file shares.
+    says: SQL Server data and log files are not stored on Azure Files, except those of a failover cluster instance on premium file shares.
     section: Frequently asked questions, A8
     words: not currently supported to store SQL Server data or log files
     sentences: [bdfd16b8bf515659]
-    why: The same answer of the article supports failover cluster instances on premium file shares.
+    why: The same answer in the article supports failover cluster instances on premium file shares.
     applies: {some: {nodes: {nodes.cloud: azure}}}
     stance: limited
     asked:
@@ -361,7 +362,7 @@ clauses:
   # The following clauses were read in the revision of 2023 only, and count from its day.
   - id: kb956893.certified-hardware
     kind: statement
-    says: A validated hypervisor counts only on hardware that is certified for a supported Windows Server release.
+    says: A validated hypervisor qualifies only on hardware that is certified for a supported Windows Server release.
     section: More information
     words: must be running on hardware that is certified for Windows Server
     sentences: [162b91e2eda751dd]
@@ -374,7 +375,7 @@ clauses:
 
   - id: kb956893.release-in-support
     kind: statement
-    says: In a virtual machine SQL Server is within its life cycle, and supported on the release of the guest.
+    says: In a virtual machine, SQL Server is within its life cycle and is supported on the guest operating system.
     section: Restrictions and limitations; Frequently asked questions, A3
     words: The SQL Server product must be a supported version
     sentences: [917b1d8bf0991be0, 2f222967c834c751, adfd4f3ceb312307, 2896026780237dc8]
@@ -402,7 +403,7 @@ clauses:
 
   - id: kb956893.azure
     kind: statement
-    says: SQL Server is supported in Azure virtual machines and in Azure VMware Solution, availability groups with several listeners included; DS3 or larger is recommended for Enterprise edition, DS2 for Standard and Web.
+    says: SQL Server is supported in Azure virtual machines and in Azure VMware Solution, including availability groups with multiple listeners; DS3 or larger is recommended for Enterprise edition, DS2 for Standard and Web.
     section: Frequently asked questions, A8 and A9
     words: Microsoft supports SQL Server in Microsoft Azure Infrastructure Services
     sentences: [a1d13f2d9fac70f2, bf5c1a0644703790, 223f0a9446bbcddd, eb925aa406d1fe38, 02b4e6630ac94f6c, 06be4a70bb5b6a41]
@@ -416,7 +417,7 @@ clauses:
 
   - id: kb956893.azure-instances
     kind: statement
-    says: In Azure the article supports failover cluster instances starting with Windows Server 2016, with Storage Spaces Direct, premium file shares or shared disks; the later page on such instances allows more.
+    says: In Azure, the article supports failover cluster instances starting with Windows Server 2016, with Storage Spaces Direct, premium file shares or shared disks; the later page on such instances allows more.
     section: Frequently asked questions, A8
     words: failover cluster instances (FCI) are supported in the following scenarios
     sentences: [f5f1f307ff74941f, 34ee743b0393041e, d695bcf63d68b153, 38c7606362ae5018]
@@ -443,7 +444,7 @@ clauses:
 
   - id: kb956893.no-vm-role
     kind: statement
-    says: The VM role of Azure, which is not persistent, is not supported for SQL Server in production.
+    says: The non-persistent Azure VM role is not supported for SQL Server in production.
     section: Frequently asked questions, A10
     words: It's not supported for SQL Server production use
     sentences: [1df9d91143ff84c4]

@@ -34,7 +34,7 @@ clauses:
 
   - id: read-scale-availability-groups.no-automatic-failover
     kind: statement
-    says: A group without a cluster has no automatic failover; it is for read workloads and disaster recovery.
+    says: An availability group without a cluster has no automatic failover; it is for read workloads and disaster recovery.
     section: Read-scale availability groups without cluster
     words: This isn't a high-availability setup
     asked:

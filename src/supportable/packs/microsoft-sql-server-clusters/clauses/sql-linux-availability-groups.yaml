@@ -5,15 +5,15 @@ applies: {all: [{workload.product: sql-server}, {cluster.service: pacemaker}, {w
 clauses:
   - id: sql-linux-availability-groups.more-than-two-replicas
     kind: requirement
-    says: An availability group under Pacemaker has a third replica, which may be configuration-only; two replicas are for SQL Server 2017 before its first cumulative update.
+    says: An availability group under Pacemaker has a third replica, which may be configuration-only; two replicas apply only to SQL Server 2017 before its first cumulative update.
     section: Two synchronous replicas
     words: is no longer supported with higher (CU1 and beyond) versions
     applies: {any: [{workload.release: {at_least: sql-server-2019}}, {workload.cumulative_update: {at_least: 1}}]}
     requires: {workload.replicas: {at_least: 3}}
     caps: not-supported
-    why: The document says that two replicas are no longer supported; that this holds starting with SQL Server 2019 is read from "only applicable to" 2017 without an update.
+    why: The document says that two replicas are no longer supported; that this applies starting with SQL Server 2019 is inferred from "only applicable to" 2017 without an update.
     failed: "The availability group has {workload.replicas} replicas; under Pacemaker it needs a third, which can be configuration-only."
-    fix: "Add a configuration-only replica: `ALTER AVAILABILITY GROUP NAME ADD REPLICA ON 'SERVER' WITH (ENDPOINT_URL = 'TCP://SERVER:5022', AVAILABILITY_MODE = CONFIGURATION_ONLY)`. It runs on any edition, Express included."
+    fix: "Add a configuration-only replica: `ALTER AVAILABILITY GROUP NAME ADD REPLICA ON 'SERVER' WITH (ENDPOINT_URL = 'TCP://SERVER:5022', AVAILABILITY_MODE = CONFIGURATION_ONLY)`. It runs on any edition, including Express."
     asked:
       - Two-replica AG on Linux supported?
       - Does SQL Server under Pacemaker need a third replica?
@@ -40,7 +40,7 @@ clauses:
 
   - id: sql-linux-availability-groups.configuration-only-replica
     kind: statement
-    says: A configuration-only replica may run on any edition, holds no user data and cannot become the primary; a group has at most one.
+    says: A configuration-only replica may run on any edition, holds no user data and cannot become the primary; an availability group has at most one.
     section: Considerations
     words: No more than one configuration-only replica per availability group
     asked:

@@ -5,7 +5,7 @@ applies: {all: [{workload.product: sql-server}, {some: {nodes: {any: [{nodes.os.
 clauses:
   - id: sql-linux-basics.smb
     kind: statement
-    says: On Linux the shares of SQL Server are of SMB 3.0 or later, on Windows Server or on Samba 4.0 or later.
+    says: On Linux, SQL Server file shares use SMB 3.0 or later, on Windows Server or on Samba 4.0 or later.
     section: Ensure that you can copy files
     words: it required all shares to support SMB 3.0
     stance: required

@@ -6,14 +6,14 @@ applies: {workload.product: sql-server, cluster.service: [pacemaker, dxenterpris
 clauses:
   - id: sql-linux-features.not-web-or-express
     kind: requirement
-    says: Web and Express edition have neither failover cluster instances nor availability groups, but may hold a configuration-only replica.
+    says: Web and Express editions support neither failover cluster instances nor availability groups, but may host a configuration-only replica.
     section: RDBMS high availability
     words: "[No for Web and Express in the rows on Always On]"
     level_words: details of features supported by the various editions
     applies: {any: [{cluster.service: pacemaker}, {workload.topology: availability-group}]}
     requires: {workload.edition: {none_of: [web, express]}}
     caps: not-supported
-    why: The edition is that of the replicas that hold the databases. The page on deployment patterns lets any edition hold the configuration-only replica, and creates no group on Express.
+    why: The edition meant is that of the replicas that host the databases. The page on deployment patterns allows any edition to host the configuration-only replica, and does not create an availability group on Express.
     failed: "{workload.edition} of SQL Server does not support clustering."
     fix: Upgrade to Standard or Enterprise edition. Only a configuration-only replica may stay on this edition; state the edition of the other replicas.
     stance: not-allowed
@@ -41,14 +41,14 @@ clauses:
 
   - id: sql-linux-features.basic-groups
     kind: requirement
-    says: With Standard edition an availability group holds one database, on at most two synchronous replicas.
+    says: With Standard edition, an availability group contains one database, on at most two synchronous replicas.
     section: RDBMS high availability
     words: A basic availability group supports two replicas, with one database
     applies: {workload.topology: availability-group, workload.edition: standard}
     requires: {workload.databases: {at_most: 1}, workload.synchronous_replicas: {at_most: 2}}
     caps: not-supported
     why: The page is about the features that each edition supports.
-    failed: With Standard edition an availability group is limited to one database and two replicas with data.
+    failed: With Standard edition, an availability group is limited to one database and two replicas with data.
     fix: Create a basic availability group for each database, or upgrade to Enterprise edition.
     asked:
       - Basic AG limits on Linux?

@@ -5,7 +5,7 @@ applies: {all: [{workload.product: sql-server}, {cluster.service: pacemaker}, {w
 clauses:
   - id: sql-linux-failover-cluster-instances.two-nodes-of-standard
     kind: requirement
-    says: With the Standard edition an instance may run on at most two nodes, however large the cluster is.
+    says: With Standard edition, a failover cluster instance may run on at most two nodes, regardless of the cluster's size.
     section: Number of instances and nodes
     words: supports up to two nodes of a cluster
     applies: {workload.edition: standard}
@@ -78,7 +78,7 @@ clauses:
 
   - id: sql-linux-failover-cluster-instances.storage
     kind: statement
-    says: On Linux an instance has shared storage by iSCSI, NFS or SMB; not even tempdb may be on a local disk.
+    says: On Linux, a failover cluster instance uses shared storage over iSCSI, NFS or SMB; not even tempdb may be on a local disk.
     section: Shared storage
     words: "[iSCSI, NFS and SMB; a local tempdb is not supported]"
     asked:

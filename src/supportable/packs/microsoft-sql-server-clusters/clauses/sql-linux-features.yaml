@@ -19,7 +19,7 @@ clauses:
 
   - id: sql-linux-features.present
     kind: statement
-    says: On Linux, Standard and Enterprise edition of SQL Server 2022 have log shipping, backup compression and transparent data encryption (TDE).
+    says: On Linux, SQL Server 2022 Standard and Enterprise support log shipping, backup compression and transparent data encryption (TDE).
     section: RDBMS high availability; RDBMS security
     words: "[Yes for Enterprise and Standard]"
     applies: {workload.release: sql-server-2022}

@@ -5,7 +5,7 @@ applies: {workload.product: sql-server}
 clauses:
   - id: sql-linux-installation.general-support
     kind: requirement
-    says: Support ends with the life cycle of the distribution; the page leaves open whether a paid extension (ELS, LTSS, Ubuntu Pro) is part of it.
+    says: Support ends with the life cycle of the distribution; the page does not say whether a paid extension (ELS, LTSS, Ubuntu Pro) is part of it.
     section: Support policy
     words: the end of the distribution's support lifecycle
     applies: {every: {nodes: {in_matrix: sql-linux-installation.past-general-support}}}

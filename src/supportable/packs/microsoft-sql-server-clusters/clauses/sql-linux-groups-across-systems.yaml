@@ -5,7 +5,7 @@ applies: {workload.product: sql-server, workload.topology: availability-group}
 clauses:
   - id: sql-linux-groups-overview.with-windows
     kind: statement
-    says: Replicas on Windows and Linux are mixed only in a group without a cluster (type None), or in a distributed group.
+    says: Windows and Linux replicas are mixed only in an availability group without a cluster (cluster type None), or in a distributed availability group.
     section: Interoperability with Windows-based availability groups and replicas
     words: one that is WSFC can't have its replicas cross platforms
     stance: limited
@@ -17,14 +17,14 @@ clauses:
 
   - id: sql-linux-groups-overview.synchronous-replicas
     kind: requirement
-    says: On Linux up to three replicas commit synchronously, the primary included.
+    says: On Linux, up to three replicas, including the primary, use synchronous commit.
     section: Number of replicas and cluster nodes
     words: up to three (including the primary) can be synchronous
     applies: {any: [{cluster.service: pacemaker}, {all: [{cluster.service: [none, dxenterprise, serviceguard]}, {some: {nodes: {any: [{nodes.os.release: {at_least: rhel-7}}, {nodes.os.release: {at_least: sles-12}}, {nodes.os.release: {at_least: ubuntu-16.04}}]}}}]}]}
     requires: {workload.synchronous_replicas: {at_most: 3}}
     caps: not-supported
-    why: It is a maximum, from the sentence that allows nine replicas. The general page allows five starting with SQL Server 2019; this one is later and about the narrower subject.
-    failed: "{workload.synchronous_replicas} replicas commit synchronously; on Linux Microsoft allows three, the primary included."
+    why: It is a maximum, from the sentence that allows nine replicas. The general page allows five starting with SQL Server 2019; this one is later and more specific.
+    failed: "{workload.synchronous_replicas} replicas commit synchronously; on Linux Microsoft allows three, including the primary."
     fix: Set the other replicas to asynchronous commit.
     asked:
       - Maximum sync replicas on Linux?
@@ -67,13 +67,13 @@ clauses:
 
   - id: sql-linux-groups-overview.nine-replicas
     kind: requirement
-    says: On Linux a group has up to nine replicas, alongside one configuration-only replica.
+    says: On Linux, an availability group has up to nine replicas, plus one configuration-only replica.
     section: Number of replicas and cluster nodes
     words: can have up to nine total replicas
     applies: {any: [{cluster.service: pacemaker}, {all: [{cluster.service: [none, dxenterprise, serviceguard]}, {some: {nodes: {any: [{nodes.os.release: {at_least: rhel-7}}, {nodes.os.release: {at_least: sles-12}}, {nodes.os.release: {at_least: ubuntu-16.04}}]}}}]}]}
     requires: {any: [{workload.replicas: {at_most: 9}}, {workload.replicas: 10, workload.configuration_only_replica: true}]}
     caps: not-supported
-    why: A group cannot have more. The page on deployment patterns says that a configuration-only replica does not count.
+    why: An availability group cannot have more. The page on deployment patterns says that a configuration-only replica does not count.
     failed: The availability group has {workload.replicas} replicas; nine are supported.
     fix: Remove replicas.
     asked:
@@ -107,7 +107,7 @@ clauses:
 
   - id: sql-linux-groups-overview.replicas-of-standard
     kind: requirement
-    says: With Standard edition a group has two replicas, and a third that is configuration-only.
+    says: With Standard edition, an availability group has two replicas, and a third that is configuration-only.
     section: Number of replicas and cluster nodes
     words: "can have two total replicas: one primary, and one secondary"
     applies: {workload.edition: standard, cluster.service: [pacemaker, dxenterprise, serviceguard]}

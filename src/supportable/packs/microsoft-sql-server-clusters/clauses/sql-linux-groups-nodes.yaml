@@ -5,7 +5,7 @@ applies: {workload.product: sql-server, workload.topology: availability-group, c
 clauses:
   - id: sql-linux-groups-overview.third-server
     kind: requirement
-    says: Under Pacemaker an availability group needs a third server, if only for a configuration-only replica.
+    says: An availability group under Pacemaker needs a third server, at least for a configuration-only replica.
     section: Configuration-only replica and quorum
     words: Having just a two-node configuration doesn't work for an AG
     # SQL Server 2017 began with groups of two.
@@ -14,7 +14,7 @@ clauses:
     caps: not-supported
     why: The page says that two nodes alone do not work. It does not say that the server of a configuration-only replica is a node of the cluster.
     failed: The availability group under Pacemaker has two nodes and no third server.
-    fix: Add a third server with a configuration-only replica; it runs on any edition, Express included.
+    fix: Add a third server with a configuration-only replica; it runs on any edition, including Express.
     asked:
       - Two-node Pacemaker cluster for a SQL AG?
       - Do I need three servers for SQL Server Always On on Linux?

@@ -5,7 +5,7 @@ applies: {workload.product: sql-server, workload.topology: availability-group, c
 clauses:
   - id: sql-linux-groups-overview.quorum-of-replicas
     kind: requirement
-    says: For quorum and automatic failover a group has three synchronous replicas, or two and one configuration-only replica.
+    says: For quorum and automatic failover an availability group has three synchronous replicas, or two and one configuration-only replica.
     section: Configuration-only replica and quorum
     words: For an AG to maintain quorum and enable automatic failovers
     # Groups of two have a clause of their own.
@@ -38,7 +38,7 @@ clauses:
 
   - id: sql-linux-groups-overview.differences
     kind: statement
-    says: Under Pacemaker a group has automatic failover and a listener, and needs no Active Directory; it has no distributed transactions (MSDTC).
+    says: Under Pacemaker, an availability group supports automatic failover and a listener, and does not need Active Directory; it does not support distributed transactions (MSDTC).
     section: opening
     words: DTC isn't yet supported on Availability Groups on Linux
     asked:
@@ -49,7 +49,7 @@ clauses:
 
   - id: sql-linux-availability-groups.first-update
     kind: requirement
-    says: A group with a configuration-only replica needs SQL Server 2017 CU1 or later.
+    says: An availability group with a configuration-only replica needs SQL Server 2017 CU1 or later.
     section: Number of replicas and cluster nodes
     words: Configuration-only replicas were introduced in SQL Server 2017
     applies: {workload.release: sql-server-2017, workload.configuration_only_replica: true}

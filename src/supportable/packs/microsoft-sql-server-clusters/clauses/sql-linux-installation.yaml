@@ -6,7 +6,7 @@ applies: {workload.product: sql-server}
 clauses:
   - id: sql-linux-installation.platforms
     kind: requirement
-    says: SQL Server on Linux runs on a platform that the table of its release names; of SLES, SQL Server 2022 has 15 SP1 to SP4 only.
+    says: SQL Server on Linux runs on a platform that is listed for its release; for SLES, SQL Server 2022 lists only 15 SP1 to SP4.
     section: Supported platforms
     words: tested and supported on Linux for the previously listed distributions
     applies: {some: {nodes: {any: [{nodes.os.release: {at_least: rhel-5}}, {nodes.os.release: {at_least: sles-11}}, {nodes.os.release: {at_least: ubuntu-16.04}}, {nodes.os.release: {at_least: oracle-linux-4}}, {nodes.os.release: {family: [rocky-linux, almalinux, centos, centos-stream, debian]}}]}}}
@@ -198,7 +198,7 @@ clauses:
     caps: limited-or-none
     why: For an unsupported hardware platform KB 4047326 says that support may be limited or none.
     failed: "SQL Server is built for x64 only; on {nodes.os.architecture} support may be limited or none."
-    fix: Use machines with Intel or AMD processors.
+    fix: Use servers with Intel or AMD processors.
     asked:
       - SQL Server on ARM64 Linux?
       - Can SQL Server run on AWS Graviton or a Raspberry Pi?
@@ -222,7 +222,7 @@ clauses:
 
   - id: sql-linux-installation.until-the-earlier-end
     kind: statement
-    says: SQL Server is supported on a distribution until the life cycle of either of the two ends.
+    says: SQL Server is supported on a distribution until either of them reaches the end of its life cycle.
     section: Support policy
     words: is supported on Linux distributions until the earlier of two events
     asked:
@@ -233,7 +233,7 @@ clauses:
 
   - id: sql-linux-installation.file-systems
     kind: statement
-    says: On Linux the databases are on XFS or ext4, not on others such as Btrfs; NFS is of version 4.2 or later, and holds /var/opt/mssql only.
+    says: On Linux, the databases are on XFS or ext4, not on other file systems such as Btrfs; NFS is version 4.2 or later, and is used only for /var/opt/mssql.
     section: System requirements
     words: "[XFS or ext4; others are not supported]"
     applies: {some: {nodes: {any: [{nodes.os.release: {at_least: rhel-7}}, {nodes.os.release: {at_least: sles-12}}, {nodes.os.release: {at_least: ubuntu-16.04}}]}}}

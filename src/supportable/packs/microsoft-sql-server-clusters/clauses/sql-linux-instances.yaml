@@ -5,7 +5,7 @@ applies: {workload.product: sql-server}
 clauses:
   - id: sql-linux-failover-cluster-instances.default-instance
     kind: statement
-    says: On Linux, in a cluster or not, a server has one instance of SQL Server, the default one.
+    says: On Linux, a server has only the default instance of SQL Server, whether it is clustered or not.
     section: Number of instances and nodes
     words: there's no concept of a named instance on Linux
     applies: {some: {nodes: {any: [{nodes.os.release: {at_least: rhel-7}}, {nodes.os.release: {at_least: sles-12}}, {nodes.os.release: {at_least: ubuntu-16.04}}]}}}

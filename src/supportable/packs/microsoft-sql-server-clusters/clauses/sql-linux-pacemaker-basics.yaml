@@ -10,7 +10,7 @@ clauses:
     words: STONITH is required for a supported Pacemaker cluster
     requires: {cluster.fencing_enabled: {is_not: false}}
     caps: not-supported
-    why: The document makes fencing a condition of a supported cluster. Where nobody set the option, its default is in force, which is on (Pacemaker Explained, Cluster Options).
+    why: The document makes fencing a condition of a supported cluster. If the option is not set, it is enabled by default (Pacemaker Explained, Cluster Options).
     failed: "Fencing (STONITH) is disabled."
     fix: "Set up a fencing device, then enable fencing: `sudo pcs property set stonith-enabled=true`, on SLES `sudo crm configure property stonith-enabled=true`."
     asked:
@@ -32,13 +32,13 @@ clauses:
 
   - id: sql-linux-pacemaker-basics.fencing-device
     kind: requirement
-    says: "Fencing is done by a fence agent: at least one fencing device is configured, unless a watchdog fences."
+    says: "Fencing uses a fence agent: at least one fencing device is configured, unless watchdog fencing is used."
     section: Quorum, fence agents, and STONITH
     words: this type of functionality is provided by a fence agent
     level_words: STONITH is required to have a supported Pacemaker cluster
     requires: {any: [{cluster.fencing_devices: {at_least: 1}}, {cluster.watchdog_fencing: true}]}
     caps: not-supported
-    why: Fencing that is enabled without a device fences nobody, and the document requires fencing. KB 4047326 says that production requires a fencing agent, and leaves the manner to the distribution, whose vendor rules on fencing by a watchdog alone.
+    why: Without a device, enabled fencing cannot fence any node, and the document requires fencing. KB 4047326 says that production requires a fencing agent, and leaves the method to the distribution, whose vendor decides on watchdog-only fencing.
     failed: "The cluster has no fencing device."
     fix: "Configure a fence agent for every node, with `sudo pcs stonith create`, on SLES with `sudo crm configure primitive`."
     asked:
@@ -66,7 +66,7 @@ clauses:
     words: A Pacemaker cluster natively supports up to 16 nodes
     requires: {count: {nodes: {at_most: 16}}}
     caps: not-supported
-    why: The page says how many nodes Pacemaker supports, and calls that the maximum for SQL Server.
+    why: The page says how many nodes Pacemaker supports, and gives that as the maximum for SQL Server.
     failed: "The cluster has more than sixteen nodes."
     fix: "Reduce the cluster to sixteen nodes."
     asked:
@@ -94,7 +94,8 @@ clauses:
     requires: {cluster.stack: corosync}
     caps: requirement-not-met
     why: >-
-      The document requires it and does not say how this affects support. The level is limited, because "unsupported" would be our word.
+      The document requires it and does not say how this affects support. The level is limited, because Microsoft does not say
+      "unsupported".
     failed: "The cluster runs on {cluster.stack} instead of Corosync."
     fix: "Rebuild the cluster on a current release of the distribution, which includes Corosync."
     asked:
@@ -230,7 +231,7 @@ clauses:
 
   - id: sql-linux-pacemaker-basics.only-sles-15
     kind: requirement
-    says: Of the releases of SUSE Linux Enterprise Server only SLES 15 is supported; SLES 12 is left to the tables of platforms.
+    says: The only supported release of SUSE Linux Enterprise Server is SLES 15; for SLES 12, the platform tables apply.
     section: "[note on SLES]"
     words: SQL Server 2022 (16.x) and earlier versions, only SLES 15 is supported
     effective: {from: "2026-09-14"}
@@ -278,7 +279,7 @@ clauses:
 
   - id: sql-linux-pacemaker-basics.across-distributions
     kind: statement
-    says: Two distributions cannot share a Pacemaker cluster; only groups of cluster type None and distributed groups span them.
+    says: Different distributions cannot share a Pacemaker cluster; only availability groups with cluster type None and distributed availability groups span them.
     section: Other Linux distributions
     words: Mixing distributions has the same story as mixing WSFCs and Linux
     asked:
@@ -300,7 +301,7 @@ clauses:
 
   - id: sql-linux-pacemaker-basics.not-with-windows-clusters
     kind: statement
-    says: A Windows failover cluster and a Pacemaker cluster cannot work together in one availability group or instance; only groups of cluster type None and distributed groups span both.
+    says: A Windows failover cluster and a Pacemaker cluster cannot work together in one availability group or instance; only availability groups with cluster type None and distributed availability groups span both.
     section: Interoperability
     words: there's no way to create an AG or FCI
     evaluated_by: [sql-linux-pacemaker-basics.one-distribution, sql-linux-groups-overview.with-windows]
@@ -313,7 +314,7 @@ clauses:
   - id: sql-linux-pacemaker-basics.see-virtualisation
     kind: include
     documents: [KB956893]
-    says: Virtual machines follow the policy on virtualization.
+    says: Virtual machines are subject to the virtualization support policy.
     section: Virtualize Linux-based Pacemaker clusters for SQL Server
     words: a base set of rules for supportability of virtualized
     applies: {some: {nodes: {nodes.virtual: true}}}

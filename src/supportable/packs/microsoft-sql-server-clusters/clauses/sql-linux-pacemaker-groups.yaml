@@ -5,7 +5,7 @@ applies: {workload.product: sql-server, workload.topology: availability-group, c
 clauses:
   - id: sql-linux-pacemaker-groups.failover
     kind: statement
-    says: Under Pacemaker a group is failed over with pcs or crm, not with Transact-SQL.
+    says: Under Pacemaker, an availability group is failed over with pcs or crm, not with Transact-SQL.
     section: Add ordering constraint
     words: Don't initiate failover with T-SQL
     stance: required

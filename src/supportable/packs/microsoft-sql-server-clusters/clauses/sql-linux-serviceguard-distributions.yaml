@@ -12,7 +12,7 @@ clauses:
     caps: requirement-not-met
     failed: HPE does not support Serviceguard on {nodes.os.release}.
     fix: Move to a distribution that HPE lists.
-    why: That SQL Server runs on a system says nothing about Serviceguard there.
+    why: SQL Server support for an operating system says nothing about Serviceguard support for it.
     asked:
       - Linux distros for SQL Server with Serviceguard?
       - Can I run a Serviceguard AG on Ubuntu?

@@ -5,7 +5,7 @@ applies: {workload.product: sql-server, cluster.service: serviceguard}
 clauses:
   - id: sql-linux-serviceguard.java
     kind: statement
-    says: Under Serviceguard the nodes of an availability group have OpenJDK; IBM's Java is not supported.
+    says: Under Serviceguard, the nodes of an availability group use OpenJDK; IBM Java is not supported.
     section: Prerequisites
     words: The IBM Java SDK isn't supported
     stance: required

@@ -7,7 +7,7 @@ clauses:
     kind: responsibility
     party: support-provider
     layer: data movement, the availability group and SQL Server
-    says: Microsoft supports data movement, the availability group and the components of SQL Server.
+    says: Microsoft supports data movement, the availability group and SQL Server components.
     section: opening note
     words: Microsoft supports data movement, the availability group, and the SQL Server components
     asked:

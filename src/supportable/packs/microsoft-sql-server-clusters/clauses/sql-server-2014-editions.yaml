@@ -5,7 +5,7 @@ applies: {workload.product: sql-server, workload.release: sql-server-2014, clust
 clauses:
   - id: sql-server-2014-editions.not-web-or-express
     kind: requirement
-    says: Web and Express edition have neither failover cluster instances nor availability groups.
+    says: Web and Express editions support neither failover cluster instances nor availability groups.
     section: High Availability
     words: "[empty cells in the rows on AlwaysOn]"
     level_words: Features Supported by the Editions of SQL Server 2014
@@ -37,7 +37,7 @@ clauses:
 
   - id: sql-server-2014-editions.two-nodes-of-standard
     kind: requirement
-    says: With Standard edition an instance has two nodes.
+    says: With Standard edition, a failover cluster instance has two nodes.
     section: High Availability
     words: "Yes (Node support: 2)"
     applies: {workload.topology: failover-cluster-instance, workload.edition: standard}

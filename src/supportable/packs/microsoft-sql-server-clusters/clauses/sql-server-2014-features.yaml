@@ -5,7 +5,7 @@ applies: {all: [{workload.product: sql-server, workload.release: sql-server-2014
 clauses:
   - id: sql-server-2014-features.enterprise
     kind: statement
-    says: In SQL Server 2014 only Enterprise edition has online index rebuilds, asynchronous mirroring, peer-to-peer replication, Resource Governor, transparent data encryption (TDE), partitioning, data compression, In-Memory OLTP and database snapshots.
+    says: In SQL Server 2014, only Enterprise edition has online index rebuilds, asynchronous mirroring, peer-to-peer replication, Resource Governor, transparent data encryption (TDE), partitioning, data compression, In-Memory OLTP and database snapshots.
     section: tables of features
     words: "[Yes for Enterprise alone]"
     stance: required
@@ -19,7 +19,7 @@ clauses:
 
   - id: sql-server-2014-features.standard
     kind: statement
-    says: In SQL Server 2014 Standard and Enterprise edition have log shipping, synchronous database mirroring, publishing for replication, backup compression and encryption and SQL Server Agent; Express can only be a mirroring witness or a subscriber.
+    says: In SQL Server 2014 Standard and Enterprise editions have log shipping, synchronous database mirroring, publishing for replication, backup compression and encryption and SQL Server Agent; Express can only be a mirroring witness or a subscriber.
     section: tables of features
     words: "[Yes for Enterprise and Standard, No for Express]"
     asked:
@@ -31,7 +31,7 @@ clauses:
 
   - id: sql-server-2014-features.limits
     kind: statement
-    says: An instance of SQL Server 2014 Standard uses at most 16 cores and 128 GB of memory (RAM) for its engine; a database of Express holds at most 10 GB.
+    says: A SQL Server 2014 Standard instance uses at most 16 cores and 128 GB of memory (RAM) for its engine; an Express database holds at most 10 GB.
     section: Scale limits
     words: "[maximum compute capacity, memory and database size by edition]"
     stance: required

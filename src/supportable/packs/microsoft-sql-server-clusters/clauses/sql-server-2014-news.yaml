@@ -10,7 +10,7 @@ clauses:
     words: maximum number of secondary replicas is increased from 4 to 8
     requires: {workload.replicas: {at_most: 5}}
     caps: not-supported
-    why: It is the maximum of the product.
+    why: This is a product limit.
     failed: The availability group has {workload.replicas} replicas, and SQL Server 2012 supports five.
     fix: Remove replicas, or upgrade SQL Server.
     asked:

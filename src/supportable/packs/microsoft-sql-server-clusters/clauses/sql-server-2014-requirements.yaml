@@ -12,9 +12,9 @@ clauses:
     applies: {some: {nodes: {nodes.os.release: {below: windows-server-2012}}}}
     requires: {every: {nodes: {nodes.os.release: {at_least: windows-server-2008}}}}
     caps: not-supported
-    why: The table lists what is supported. The service packs that it asks for are those that the life cycle of Windows asks for.
+    why: The table lists what is supported. It requires the same service packs as the Windows life cycle does.
     failed: "{workload.release} is not supported on {nodes.os.release}."
-    fix: Install it on a later Windows Server.
+    fix: Install it on a later Windows Server release.
     answers: [product-on-system]
     asked:
       - Minimum OS for SQL Server 2014?

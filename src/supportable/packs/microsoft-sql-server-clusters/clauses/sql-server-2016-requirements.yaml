@@ -5,16 +5,16 @@ applies: {workload.product: sql-server, workload.release: {at_least: sql-server-
 clauses:
   - id: sql-server-2016-requirements.windows-2012
     kind: requirement
-    says: SQL Server 2016 and later does not run on a Windows Server before 2012.
+    says: SQL Server 2016 and later does not run on Windows Server releases before 2012.
     section: Software requirements
     words: Windows Server 2012 or greater
     level_words: Operating system support for SQL Server 2016
     applies: {some: {nodes: {nodes.os.release: {below: windows-server-2012}}}}
     requires: never
     caps: not-supported
-    why: It is the least that the page names to install and run it.
+    why: This is the page's minimum requirement for installing and running it.
     failed: "{workload.release} is not supported on {nodes.os.release}."
-    fix: Install it on a later Windows Server.
+    fix: Install it on a later Windows Server release.
     answers: [product-on-system]
     stance: not-allowed
     asked:
@@ -35,7 +35,7 @@ clauses:
 
   - id: sql-server-2016-requirements.x64-and-servers
     kind: statement
-    says: SQL Server 2016 and later has no 32-bit (x86) version, needs Windows 8 or later, and in the editions Enterprise and Web a Windows Server.
+    says: SQL Server 2016 and later has no 32-bit (x86) version and needs Windows 8 or later; the Enterprise and Web editions need Windows Server.
     section: Hardware requirements; Operating system support
     words: "[x64 only; table of editions by Windows]"
     stance: required
@@ -48,7 +48,7 @@ clauses:
 
   - id: sql-server-2016-requirements.case-insensitive
     kind: statement
-    says: SQL Server 2016 to 2019 is not supported on a Windows with case sensitivity enabled.
+    says: SQL Server 2016 to 2019 is not supported on Windows with case sensitivity enabled.
     section: Operating system support
     words: "[no installation where case sensitivity is enabled]"
     applies: {workload.release: {at_most: sql-server-2019}}

@@ -5,7 +5,7 @@ applies: {all: [{workload.product: sql-server, workload.release: sql-server-2016
 clauses:
   - id: sql-server-2016-upgrades.in-place
     kind: statement
-    says: SQL Server 2016 is installed over 2008 SP4, 2008 R2 SP3, 2012 SP2 and 2014 (in-place upgrade); databases of older releases are migrated.
+    says: SQL Server 2016 supports in-place upgrades from 2008 SP4, 2008 R2 SP3, 2012 SP2 and 2014; databases of older releases are migrated.
     section: Upgrades from earlier versions
     words: supports upgrade from the following versions
     asked:
@@ -16,7 +16,7 @@ clauses:
 
   - id: sql-server-2016-upgrades.editions
     kind: statement
-    says: Setup keeps or upgrades the edition, from Express or Web to Standard to Enterprise; it has no downgrade from Enterprise or Standard.
+    says: Setup keeps or upgrades the edition, from Express or Web to Standard to Enterprise; it cannot downgrade from Enterprise or Standard.
     section: Upgrades from earlier versions
     words: "[table of the supported upgrade paths]"
     asked:

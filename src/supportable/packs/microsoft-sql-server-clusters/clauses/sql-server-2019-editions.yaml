@@ -6,7 +6,7 @@ applies: {workload.product: sql-server, workload.release: [sql-server-2016, sql-
 clauses:
   - id: sql-server-2019-editions.not-web
     kind: requirement
-    says: Web edition has neither failover cluster instances nor availability groups.
+    says: Web edition supports neither failover cluster instances nor availability groups.
     section: RDBMS high availability
     words: "[No for Web in the three rows on Always On]"
     level_words: Editions and supported features of SQL Server 2019

@@ -5,7 +5,7 @@ applies: {all: [{workload.product: sql-server, workload.release: sql-server-2019
 clauses:
   - id: sql-server-2019-upgrades.in-place
     kind: statement
-    says: SQL Server 2019 is installed over 2012 SP4, 2014 SP2, 2016 and 2017 (in-place upgrade); databases of older releases are migrated.
+    says: SQL Server 2019 supports in-place upgrades from 2012 SP4, 2014 SP2, 2016 and 2017; databases of older releases are migrated.
     section: Upgrades from earlier versions
     words: supports upgrade from the following versions
     asked:
@@ -16,7 +16,7 @@ clauses:
 
   - id: sql-server-2019-upgrades.editions
     kind: statement
-    says: Setup keeps or upgrades the edition, from Express or Web to Standard to Enterprise; it has no downgrade from Enterprise or Standard.
+    says: Setup keeps or upgrades the edition, from Express or Web to Standard to Enterprise; it cannot downgrade from Enterprise or Standard.
     section: Upgrades from earlier versions
     words: "[table of the supported upgrade paths]"
     asked:
@@ -27,7 +27,7 @@ clauses:
 
   - id: sql-server-2019-upgrades.log-shipping
     kind: statement
-    says: Log shipping goes from a primary with SQL Server 2008 SP3, 2008 R2 SP2 or later to a secondary with 2019, for a migration, and not back.
+    says: For a migration, logs can be shipped from a primary on SQL Server 2008 SP3, 2008 R2 SP2 or later to a secondary on 2019, but not back.
     section: Migrate to SQL Server 2019
     words: can't receive changes from primary
     asked:

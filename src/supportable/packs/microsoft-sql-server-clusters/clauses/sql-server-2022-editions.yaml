@@ -6,7 +6,7 @@ applies: {all: [{workload.product: sql-server}, {workload.release: {at_least: sq
 clauses:
   - id: sql-server-2022-editions.no-instances-of-web
     kind: requirement
-    says: Web edition has no failover cluster instances.
+    says: Web edition does not support failover cluster instances.
     section: High availability
     words: "[Always On failover cluster instances: Enterprise Yes, Standard Yes, Web No]"
     level_words: Editions and supported features of SQL Server 2022
@@ -39,7 +39,7 @@ clauses:
 
   - id: sql-server-2022-editions.contained-groups-of-web
     kind: requirement
-    says: Web edition has no availability groups, not even contained ones.
+    says: Web edition does not support availability groups, not even contained ones.
     section: High availability
     words: "[No for Web in all rows on availability groups]"
     level_words: Editions and supported features of SQL Server 2022
@@ -47,7 +47,7 @@ clauses:
     applies: {workload.topology: availability-group}
     requires: {workload.edition: {is_not: web}}
     caps: not-supported
-    why: The page allowed Web edition a contained group in October 2022, so the rule counts from the first revision that was read without it.
+    why: In October 2022 the page allowed a contained availability group on Web edition, so the rule applies from the first revision that was read without it.
     failed: SQL Server Web does not support availability groups.
     fix: "Upgrade the edition: Standard supports basic availability groups, and Enterprise all kinds."
     stance: not-allowed
@@ -74,7 +74,7 @@ clauses:
 
   - id: sql-server-2022-editions.groups-of-web-at-first
     kind: requirement
-    says: At first the page allowed Web edition a contained availability group of one database, and no other.
+    says: Originally the page allowed only a contained availability group with one database on Web edition.
     section: RDBMS high availability, footnote 8 of the revision of 2022-10-13
     words: Standard and Web editions support a single database contained availability group
     level_words: Editions and supported features of SQL Server 2022
@@ -82,7 +82,7 @@ clauses:
     applies: {workload.topology: availability-group, workload.edition: web}
     requires: {workload.contained_availability_group: true, workload.databases: {at_most: 1}}
     caps: not-supported
-    why: The table says No for Web in all rows on availability groups. The date on which the footnote was dropped is not known; the 2022-12-01 revision has it, that of 2025-11-19 does not.
+    why: The table says No for Web in all rows on availability groups. The date on which the footnote was dropped is not known; the 2022-12-01 revision has it, the 2025-11-19 revision does not.
     failed: SQL Server Web does not support this availability group.
     fix: "Upgrade the edition: Standard supports basic availability groups, and Enterprise all kinds."
     stance: limited

@@ -5,7 +5,7 @@ applies: {all: [{workload.product: sql-server}, {workload.release: sql-server-20
 clauses:
   - id: sql-server-2022-upgrades.in-place
     kind: statement
-    says: SQL Server 2022 is installed over 2012 SP4, 2014 SP3, 2016 SP3, 2017 and 2019; databases of older releases are migrated.
+    says: SQL Server 2022 supports in-place upgrades from 2012 SP4, 2014 SP3, 2016 SP3, 2017 and 2019; databases of older releases are migrated.
     section: Upgrades from earlier versions to SQL Server 2022
     words: "[the list of versions]"
     asked:
@@ -16,7 +16,7 @@ clauses:
 
   - id: sql-server-2022-upgrades.editions
     kind: statement
-    says: Setup keeps or upgrades the edition, from Express or Web to Standard to Enterprise; it has no downgrade from Enterprise or Standard.
+    says: Setup keeps or upgrades the edition, from Express or Web to Standard to Enterprise; it cannot downgrade from Enterprise or Standard.
     section: Upgrades from earlier versions
     words: "[table of the supported upgrade paths]"
     asked:
@@ -27,7 +27,7 @@ clauses:
 
   - id: sql-server-2022-upgrades.log-shipping
     kind: statement
-    says: Log shipping goes from a primary with SQL Server 2008 SP3, 2008 R2 SP2 or later to a secondary with 2022, for a migration, and not back.
+    says: For a migration, logs can be shipped from a primary on SQL Server 2008 SP3, 2008 R2 SP2 or later to a secondary on 2022, but not back.
     section: Migrate to SQL Server 2022
     words: can't receive changes from primary
     asked:
@@ -38,7 +38,7 @@ clauses:
 
   - id: sql-server-2022-upgrades.free-editions
     kind: statement
-    says: Evaluation and Developer edition can be changed to Standard or Enterprise; on a failover cluster instance only Developer to Enterprise.
+    says: Evaluation and Developer editions can be changed to Standard or Enterprise; on a failover cluster instance only Developer to Enterprise.
     section: SQL Server 2022 edition upgrade
     words: supported for stand-alone installations, but isn't supported for clustered installations
     asked:

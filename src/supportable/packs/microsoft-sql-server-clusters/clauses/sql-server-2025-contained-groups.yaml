@@ -13,8 +13,8 @@ clauses:
     applies: {workload.topology: availability-group, workload.edition: standard}
     requires: {workload.contained_availability_group: {is_not: true}}
     caps: not-supported
-    why: The page of SQL Server 2022 allowed Standard edition a contained group in October 2022, so the rule counts from the revision that was read.
-    failed: Standard edition has no contained availability groups.
+    why: In October 2022 the SQL Server 2022 page allowed a contained availability group on Standard edition, so the rule applies from the revision that was read.
+    failed: Standard edition does not support contained availability groups.
     fix: Use a basic availability group, or Enterprise edition.
     asked:
       - Contained AG on Standard edition?

@@ -11,7 +11,7 @@ clauses:
     effective: {from: "2026-07-20"}
     requires: {every: {nodes: {nodes.domain_role: {is_not: domain-controller}}}}
     caps: requirement-not-met
-    why: The page says "don't" and gives no support level; those of 2016 and 2017 have the same sentence in their revisions of this day. Those of 2019 and 2022 were not found with it. Clusters have rules that end support.
+    why: The page says "don't" and gives no support level; the pages for 2016 and 2017 have the same sentence in their revisions of that date. It was not found in the pages for 2019 and 2022. For clusters, other rules end support.
     failed: "SQL Server runs on a domain controller[: {nodes}]."
     fix: Install SQL Server on a member server, and move the databases there.
     asked:

@@ -5,7 +5,7 @@ applies: {all: [{workload.product: sql-server}, {workload.release: sql-server-20
 clauses:
   - id: sql-server-2025-upgrades.in-place
     kind: statement
-    says: SQL Server 2025 is installed over 2014 SP3, 2016 SP3, 2017, 2019 and 2022; databases of older releases are migrated.
+    says: SQL Server 2025 supports in-place upgrades from 2014 SP3, 2016 SP3, 2017, 2019 and 2022; databases of older releases are migrated.
     section: Upgrades from earlier versions to SQL Server 2025
     words: "[the list of versions]"
     asked:
@@ -16,7 +16,7 @@ clauses:
 
   - id: sql-server-2025-upgrades.editions
     kind: statement
-    says: Setup keeps or upgrades the edition, from Express or Web to Standard to Enterprise; it has no downgrade from Enterprise or Standard.
+    says: Setup keeps or upgrades the edition, from Express or Web to Standard to Enterprise; it cannot downgrade from Enterprise or Standard.
     section: Upgrades from earlier versions
     words: "[table of the supported upgrade paths]"
     asked:
@@ -27,7 +27,7 @@ clauses:
 
   - id: sql-server-2025-upgrades.log-shipping
     kind: statement
-    says: Log shipping goes from a primary with SQL Server 2008 SP3, 2008 R2 SP2 or later to a secondary with 2025, for a migration, and not back.
+    says: For a migration, logs can be shipped from a primary on SQL Server 2008 SP3, 2008 R2 SP2 or later to a secondary on 2025, but not back.
     section: Migrate to SQL Server 2025
     words: can't receive changes from primary
     asked:

@@ -5,7 +5,7 @@ applies: {workload.product: sql-server, workload.release: {at_least: sql-server-
 clauses:
   - id: sql-server-compatibility-levels.range
     kind: statement
-    says: "Compatibility levels go from 100 to that of the release: 120 for SQL Server 2014, 130 for 2016, 140 for 2017, 150 for 2019, 160 for 2022."
+    says: "Compatibility levels range from 100 to that of the release: 120 for SQL Server 2014, 130 for 2016, 140 for 2017, 150 for 2019, 160 for 2022."
     section: Arguments
     words: "[table of supported compatibility level values]"
     asked:

@@ -5,7 +5,7 @@ applies: {workload.product: sql-server, workload.edition: developer}
 clauses:
   - id: sql-server-2017-editions.developer
     kind: statement
-    says: Developer edition is licensed for development and tests, not for production.
+    says: Developer edition is licensed for development and testing, not for production.
     section: SQL Server editions
     words: as a development and test system, not as a production server
     asked:

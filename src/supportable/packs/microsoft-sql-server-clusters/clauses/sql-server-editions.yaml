@@ -6,7 +6,7 @@ applies: {all: [{workload.product: sql-server}, {workload.release: {at_least: sq
 clauses:
   - id: sql-server-editions.not-express
     kind: requirement
-    says: Express edition has neither failover cluster instances nor availability groups.
+    says: Express edition supports neither failover cluster instances nor availability groups.
     section: High availability
     words: "[Always On availability groups: Enterprise Yes, Standard No, Express No]"
     level_words: Editions and supported features of SQL Server 2025
@@ -40,7 +40,7 @@ clauses:
 
   - id: sql-server-editions.two-nodes-of-standard
     kind: requirement
-    says: With Standard edition an instance has two nodes.
+    says: With Standard edition, a failover cluster instance has two nodes.
     section: High availability, footnote 5
     words: On Standard edition, there's support for two nodes
     applies: {all: [{workload.topology: failover-cluster-instance}, {workload.edition: standard}]}
@@ -76,7 +76,7 @@ clauses:
 
   - id: sql-server-editions.two-replicas-of-standard
     kind: requirement
-    says: With Standard edition an availability group is a basic one, with two replicas.
+    says: With Standard edition, an availability group is a basic availability group with two replicas.
     section: High availability, footnote 7
     words: A basic availability group supports two replicas, with one database
     applies: {all: [{workload.topology: availability-group}, {workload.edition: standard}]}
@@ -118,7 +118,7 @@ clauses:
 
   - id: sql-server-editions.synchronous-replicas-of-standard
     kind: requirement
-    says: With Standard edition at most the two replicas of a basic availability group commit synchronously.
+    says: With Standard edition, at most the two replicas of a basic availability group commit synchronously.
     section: High availability, footnote 7
     words: A basic availability group supports two replicas, with one database
     applies: {workload.topology: availability-group, workload.edition: standard}
@@ -150,14 +150,14 @@ clauses:
 
   - id: sql-server-editions.one-database-of-standard
     kind: requirement
-    says: With Standard edition an availability group holds one database.
+    says: With Standard edition, an availability group contains one database.
     section: High availability, footnote 7
     words: A basic availability group supports two replicas, with one database
     applies: {all: [{workload.topology: availability-group}, {workload.edition: standard}]}
     requires: {workload.databases: {at_most: 1}}
     caps: not-supported
     why: The page is about the features that each edition supports.
-    failed: The availability group holds {workload.databases} databases, and with Standard edition it supports one.
+    failed: The availability group contains {workload.databases} databases, and Standard edition supports one.
     fix: Create a basic availability group for each database, or upgrade all replicas to Enterprise edition.
     asked:
       - Multiple databases in a basic AG?
@@ -205,7 +205,7 @@ clauses:
     applies: {workload.topology: failover-cluster-instance}
     requires: {any: [{count: {nodes: {at_most: 16}}}, {workload.possible_owners: {at_most: 16}}]}
     caps: not-supported
-    why: The note gives the maximum, as the current pages of 2016 to 2022 do. Older revisions named that of the operating system, so the rule counts from the revision that was read.
+    why: The note gives the maximum, as the current pages for 2016 to 2022 do. Older revisions gave the operating system's maximum, so the rule applies from the revision that was read.
     failed: The failover cluster instance has more than 16 nodes.
     fix: Limit the instance to 16 possible owners.
     asked:

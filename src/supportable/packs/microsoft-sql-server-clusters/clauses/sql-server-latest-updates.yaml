@@ -5,7 +5,7 @@ applies: {workload.product: sql-server}
 clauses:
   - id: sql-server-latest-updates.no-such-update
     kind: statement
-    says: The last update is CU31 of SQL Server 2017 and CU32 of 2019; in August 2026 the newest was CU26 of 2022 and CU8 of 2025. No earlier release had more than 18.
+    says: The final updates are SQL Server 2017 CU31 and 2019 CU32; in August 2026 the latest were 2022 CU26 and 2025 CU8. No earlier release had more than 18.
     section: releases
     words: "[the latest build of each release, with its update]"
     applies:
@@ -15,7 +15,7 @@ clauses:
         - {workload.release: sql-server-2019, workload.cumulative_update: {above: 32}}
         - {workload.release: sql-server-2022, workload.cumulative_update: {above: 43}}
         - {workload.release: sql-server-2025, workload.cumulative_update: {above: 25}}
-    why: SQL Server 2022 and 2025 still get updates. Their bounds are ours, and leave room for one a month until January 2028.
+    why: SQL Server 2022 and 2025 still get updates. Their upper limits are our own, and allow for one update a month until January 2028.
     answers: [unreleased-update]
     asked:
       - Latest CU for SQL Server?
@@ -25,7 +25,7 @@ clauses:
 
   - id: sql-server-latest-updates.sql-server-mainstream
     kind: recommendation
-    says: SQL Server is within its Mainstream phase; after it there are security updates, and no more cumulative updates.
+    says: SQL Server is in Mainstream Support; after that it gets security updates, but no more cumulative updates.
     section: releases, eoas
     words: "[each release with the day on which its Mainstream support ends]"
     applies: {workload.release: [sql-server-2017, sql-server-2019, sql-server-2022, sql-server-2025]}

@@ -5,7 +5,7 @@ applies: {workload.product: sql-server, workload.release: {at_least: sql-server-
 clauses:
   - id: sql-server-renaming.names
     kind: statement
-    says: The computer of a stand-alone instance, and the network name of a clustered one, can be renamed unless it takes part in replication; the instance name cannot.
+    says: The server of a stand-alone instance, or the network name of a clustered instance, can be renamed unless it takes part in replication; the instance name cannot be changed.
     section: opening
     words: does not support renaming computers that are involved in replication
     asked:

@@ -5,7 +5,7 @@ applies: {workload.product: sql-server, workload.release: {at_least: sql-server-
 clauses:
   - id: sql-server-replication.releases
     kind: statement
-    says: In transactional replication publisher and subscriber are at most two releases apart, and the distributor is no older than the publisher.
+    says: In transactional replication, the publisher and the subscriber are at most two releases apart, and the distributor is no older than the publisher.
     section: table
     words: "[publisher, distributor and subscriber by release]"
     stance: required

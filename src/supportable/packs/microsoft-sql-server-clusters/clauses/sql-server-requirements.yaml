@@ -35,7 +35,7 @@ clauses:
 
   - id: sql-server-requirements.writable-domain-controller
     kind: requirement
-    says: The nodes of a failover cluster instance reach a writable domain controller.
+    says: The nodes of a failover cluster instance can reach a writable domain controller.
     section: Install SQL Server on a domain controller
     words: an environment where only a read-only domain controller is accessible
     level_words: failover cluster instance isn't supported in an environment
@@ -66,7 +66,7 @@ clauses:
 
   - id: sql-server-requirements.no-change-of-domain-role
     kind: statement
-    says: SQL Server should not run on a domain controller, and a computer cannot become one, or cease to be one, while SQL Server is installed.
+    says: SQL Server should not run on a domain controller, and a server cannot be promoted to or demoted from one while SQL Server is installed.
     section: Install SQL Server on a domain controller
     words: change the computer from a domain member to a domain controller
     asked:
@@ -77,7 +77,7 @@ clauses:
 
   - id: sql-server-requirements.storage
     kind: statement
-    says: Data files are on local disks, shared storage, Storage Spaces Direct or SMB shares; of a failover cluster instance only tempdb may be local, at a path that every node has.
+    says: Data files are on local disks, shared storage, Storage Spaces Direct or SMB shares; for a failover cluster instance, only tempdb may be local, at a path that exists on every node.
     section: Storage types for data files
     words: "[local disk, shared storage, Storage Spaces Direct, SMB file share]"
     asked:
@@ -106,7 +106,7 @@ clauses:
 
   - id: sql-server-requirements.drives
     kind: statement
-    says: Drives have sectors of 512 bytes or 4 KB, and the data of Analysis Services (SSAS) is not on SMB shares.
+    says: Drives have 512-byte or 4 KB sectors, and Analysis Services (SSAS) data is not stored on SMB shares.
     section: Storage types for data files
     words: standard native sector sizes of 512 bytes and 4 KB
     stance: required

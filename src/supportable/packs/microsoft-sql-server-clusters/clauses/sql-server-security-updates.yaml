@@ -5,7 +5,7 @@ applies: {workload.product: sql-server, workload.release: [sql-server-2014, sql-
 clauses:
   - id: sql-server-security-updates.editions
     kind: requirement
-    says: Express and Web edition get no Extended Security Updates after the end of support.
+    says: Express and Web editions get no Extended Security Updates after the end of support.
     section: Can customers subscribe to ESUs for SQL Server Express, Web, or Developer edition?
     words: Customers can't subscribe to ESUs for SQL Server Express, Web
     requires: {in_matrix: sql-server-security-updates.editions}
@@ -38,7 +38,7 @@ clauses:
 
   - id: sql-server-security-updates.scope
     kind: statement
-    says: With Extended Security Updates a ticket can be opened only about these updates and what they break.
+    says: With Extended Security Updates, support tickets can be opened only for these updates and the problems that they cause.
     section: What do ESUs include?
     words: Technical support is limited to issues directly related to the released updates
     stance: process

@@ -6,14 +6,14 @@ applies: {workload.product: sql-server, workload.topology: failover-cluster-inst
 clauses:
   - id: sql-linux-failover-cluster-instances.shared-storage
     kind: requirement
-    says: A failover cluster instance has some form of shared storage; virtual machines that share no disks pool or replicate their own.
+    says: A failover cluster instance has some form of shared storage; virtual machines without shared disks pool or replicate their local disks.
     section: Shared storage
     words: on Linux or Windows Server, require some form of shared storage
     applies: {cluster.shared_storage: none, some: {nodes: {nodes.virtual: true}}}
     requires: {any: [{cluster.storage_spaces_direct: true}, {replication.mechanism: third-party}]}
     caps: requirement-not-met
     why: >-
-      The page says "require" and gives no support level. It counts storage that is replicated, and the requirements of each release count
+      The page says "require" and gives no support level. It accepts replicated storage, and the requirements for each release accept
       Storage Spaces Direct.
     failed: The nodes of the failover cluster instance have no shared storage.
     fix: Give them shared disks, an SMB share, Storage Spaces Direct or replicated volumes, or use an availability group.

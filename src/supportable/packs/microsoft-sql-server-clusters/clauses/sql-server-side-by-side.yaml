@@ -5,7 +5,7 @@ applies: {all: [{workload.product: sql-server}, {some: {nodes: {nodes.os.release
 clauses:
   - id: sql-server-side-by-side.instances
     kind: statement
-    says: "One computer may run multiple instances side by side: named ones, those of earlier releases (the table pairs 2008 to 2022), and stand-alone alongside clustered ones."
+    says: "One server may run multiple instances side by side: named instances, instances of earlier releases (the table covers 2008 to 2022), and stand-alone alongside clustered instances."
     section: Use SQL Server side-by-side with previous versions of SQL Server
     words: You can install multiple instances
     stance: allowed

@@ -5,7 +5,7 @@ applies: {all: [{workload.product: sql-server, workload.release: {at_least: sql-
 clauses:
   - id: sql-server-smb.paths
     kind: statement
-    says: Databases may be on an SMB file share, by its UNC path; not on mapped network drives, administrative shares, loopback paths or a file server cluster on the same node, and not with FILESTREAM.
+    says: Databases may be on an SMB file share, specified by its UNC path; not on mapped network drives, administrative shares, loopback paths or a file server cluster on the same node, and not with FILESTREAM.
     section: Installation considerations
     words: "[paths and features that are not supported]"
     asked:

@@ -5,7 +5,7 @@ applies: {workload.product: sql-server, workload.topology: availability-group, c
 clauses:
   - id: workgroup-cluster-for-sql-server.no-domain-members
     kind: requirement
-    says: If some nodes of an availability group's cluster are in a workgroup, no node belongs to a domain.
+    says: If any nodes of an availability group's cluster are in a workgroup, no node belongs to a domain.
     section: Prerequisites
     words: can't be joined to an Active Directory domain
     requires: {any: [{every: {nodes: {nodes.domain_role: stand-alone-server}}}, {every: {nodes: {nodes.domain_role: {is_not: stand-alone-server}}}}]}

@@ -3,7 +3,7 @@ document: KB327518
 section: Summary
 words: Windows Server 2022 Standard and Datacenter Editions
 unlisted: unknown
-unlisted_why: "The list has been behind the product before: an earlier one ended with Windows Server 2012 R2 while later releases were supported (MicrosoftDocs/SupportArticles-docs, issue 148). What it does not name is left open."
+unlisted_why: "The list has lagged behind the product before: an earlier one ended with Windows Server 2012 R2 while later releases were supported (MicrosoftDocs/SupportArticles-docs, issue 148). Anything that it does not list is undecided."
 columns: [nodes.os.release, nodes.os.edition]
 rows:
   - {id: "2012", nodes.os.release: [windows-server-2012, windows-server-2012-r2]}

@@ -5,7 +5,7 @@ document: KB5122767
 section: SQL Server version list tables
 words: "[each build with its release date, and notes on distributions]"
 unlisted: holds
-unlisted_why: The table is used only for combinations in the table of platforms.
+unlisted_why: The table is used only for combinations in the platform table.
 columns: [workload.release, nodes.os.release]
 rows:
   - {id: "2017", until: "2017-10-01", listed: false}

@@ -4,7 +4,7 @@ document: KB956893
 section: More information
 words: Windows Server versions (currently in support lifecycle) with Hyper-V
 unlisted: unknown
-unlisted_why: The version of Hyper-V is the year of the Windows Server on the host; of another number the life cycle is not known.
+unlisted_why: The Hyper-V version is the year of the Windows Server release on the host; the life cycle of any other version number is not known.
 columns: [nodes.hypervisor_version]
 rows:
   # Ended on 2020-01-14, before this revision.

@@ -4,7 +4,7 @@ document: sql-linux-installation
 section: Support policy
 words: the end of the distribution's support lifecycle
 unlisted: fails
-unlisted_why: The table only tells where the question of a paid extension arises.
+unlisted_why: The table only shows where the question of a paid extension arises.
 columns: [nodes.os.release, nodes.os.service_pack]
 rows:
   - {id: rhel-7, nodes.os.release: rhel-7, from: "2024-07-01"}

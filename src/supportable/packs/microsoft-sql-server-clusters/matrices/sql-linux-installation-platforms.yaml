@@ -7,7 +7,7 @@ document: sql-linux-installation
 section: Supported platforms
 words: is supported on Red Hat Enterprise Linux (RHEL), SUSE Linux Enterprise Server (SLES)
 unlisted: unknown
-unlisted_why: A distribution that came after the tables may be supported by now, and one that was dropped from them was supported before.
+unlisted_why: A distribution that was released after the tables may be supported by now, and one that was dropped from them was supported before.
 columns: [workload.release, nodes.os.release, nodes.os.minor_release, nodes.os.service_pack]
 rows:
   - {id: "2025-on-rhel", workload.release: sql-server-2025, nodes.os.release: [rhel-9, rhel-10]}

@@ -4,7 +4,7 @@ document: sql-linux-installation
 section: Supported platforms
 words: "[RHEL 9 is supported starting with SQL Server 2022 CU 10]"
 unlisted: holds
-unlisted_why: Where no update is named, the release itself will do.
+unlisted_why: If no update is listed, the original release is enough.
 # A row without a release is about the first one that has the distribution; earlier and later ones have rows that are stricter, or none in the table of platforms.
 columns: [workload.release, nodes.os.release, workload.cumulative_update]
 rows:

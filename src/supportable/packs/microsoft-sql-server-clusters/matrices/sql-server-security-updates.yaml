@@ -3,7 +3,7 @@ document: sql-server-security-updates
 section: Can customers subscribe to ESUs for SQL Server Express, Web, or Developer edition?
 words: Customers can't subscribe to ESUs for SQL Server Express, Web
 unlisted: holds
-unlisted_why: Enterprise and Standard edition are eligible, and their subscribers may update Developer edition, too.
+unlisted_why: Enterprise and Standard editions are eligible, and their subscribers may also update Developer edition.
 columns: [workload.release, workload.edition]
 rows:
   - {id: "2014", workload.release: sql-server-2014, workload.edition: [express, web], from: "2024-07-10", listed: false}

@@ -2,7 +2,7 @@ parts:
   - of: sql-linux-serviceguard.java
     example: {workload: {product: sql-server}, cluster: {service: serviceguard}}
     rules:
-      - {uses: ibm-java, caps: not-supported, failed: The nodes have IBM's Java., fix: Install OpenJDK.}
+      - {uses: ibm-java, caps: not-supported, failed: The nodes use IBM Java., fix: Install OpenJDK.}
       - {uses: openjdk}
   - of: sql-linux-serviceguard.partner
     example: {workload: {product: sql-server, topology: availability-group}, cluster: {service: serviceguard}}

@@ -14,31 +14,31 @@ parts:
         - {workload: {product: sql-server, release: sql-server-2014}, nodes: [{os: {release: windows-server-2003-r2}}]}
     rules:
       - {uses: asynchronous-mirroring, applies: {workload.edition: {is_not: web}}, requires: {workload.edition: [enterprise, developer, enterprise-evaluation]},
-        caps: not-supported, failed: "In SQL Server 2014 only Enterprise edition has asynchronous mirroring.", fix: "Use Enterprise edition.",
+        caps: not-supported, failed: "In SQL Server 2014, only Enterprise edition has asynchronous mirroring.", fix: "Use Enterprise edition.",
          examples: {holds: [{workload: {edition: enterprise}}, {workload: {edition: developer}}, {workload: {edition: enterprise-evaluation}}], fails: [{workload: {edition: standard}}]}}
       - {uses: peer-to-peer-replication, applies: {workload.edition: {is_not: web}}, requires: {workload.edition: [enterprise, developer, enterprise-evaluation]},
-        caps: not-supported, failed: "In SQL Server 2014 only Enterprise edition has peer-to-peer replication.", fix: "Use Enterprise edition.",
+        caps: not-supported, failed: "In SQL Server 2014, only Enterprise edition has peer-to-peer replication.", fix: "Use Enterprise edition.",
          examples: {holds: [{workload: {edition: enterprise}}, {workload: {edition: developer}}, {workload: {edition: enterprise-evaluation}}], fails: [{workload: {edition: standard}}]}}
       - {uses: online-index-rebuilds, applies: {workload.edition: {is_not: web}}, requires: {workload.edition: [enterprise, developer, enterprise-evaluation]},
-        caps: not-supported, failed: "In SQL Server 2014 only Enterprise edition has online index rebuilds.", fix: "Use Enterprise edition.",
+        caps: not-supported, failed: "In SQL Server 2014, only Enterprise edition has online index rebuilds.", fix: "Use Enterprise edition.",
          examples: {holds: [{workload: {edition: enterprise}}, {workload: {edition: developer}}, {workload: {edition: enterprise-evaluation}}], fails: [{workload: {edition: standard}}]}}
       - {uses: resource-governor, applies: {workload.edition: {is_not: web}}, requires: {workload.edition: [enterprise, developer, enterprise-evaluation]},
-        caps: not-supported, failed: "In SQL Server 2014 only Enterprise edition has Resource Governor.", fix: "Use Enterprise edition.",
+        caps: not-supported, failed: "In SQL Server 2014, only Enterprise edition has Resource Governor.", fix: "Use Enterprise edition.",
          examples: {holds: [{workload: {edition: enterprise}}, {workload: {edition: developer}}, {workload: {edition: enterprise-evaluation}}], fails: [{workload: {edition: standard}}]}}
       - {uses: tde, applies: {workload.edition: {is_not: web}}, requires: {workload.edition: [enterprise, developer, enterprise-evaluation]},
-        caps: not-supported, failed: "In SQL Server 2014 only Enterprise edition has transparent data encryption.", fix: "Use Enterprise edition.",
+        caps: not-supported, failed: "In SQL Server 2014, only Enterprise edition has transparent data encryption.", fix: "Use Enterprise edition.",
          examples: {holds: [{workload: {edition: enterprise}}, {workload: {edition: developer}}, {workload: {edition: enterprise-evaluation}}], fails: [{workload: {edition: standard}}]}}
       - {uses: table-partitioning, applies: {workload.edition: {is_not: web}}, requires: {workload.edition: [enterprise, developer, enterprise-evaluation]},
-        caps: not-supported, failed: "In SQL Server 2014 only Enterprise edition has partitioning.", fix: "Use Enterprise edition.",
+        caps: not-supported, failed: "In SQL Server 2014, only Enterprise edition has partitioning.", fix: "Use Enterprise edition.",
          examples: {holds: [{workload: {edition: enterprise}}, {workload: {edition: developer}}, {workload: {edition: enterprise-evaluation}}], fails: [{workload: {edition: standard}}]}}
       - {uses: data-compression, applies: {workload.edition: {is_not: web}}, requires: {workload.edition: [enterprise, developer, enterprise-evaluation]},
-        caps: not-supported, failed: "In SQL Server 2014 only Enterprise edition has data compression.", fix: "Use Enterprise edition.",
+        caps: not-supported, failed: "In SQL Server 2014, only Enterprise edition has data compression.", fix: "Use Enterprise edition.",
          examples: {holds: [{workload: {edition: enterprise}}, {workload: {edition: developer}}, {workload: {edition: enterprise-evaluation}}], fails: [{workload: {edition: standard}}]}}
       - {uses: in-memory-oltp, applies: {workload.edition: {is_not: web}}, requires: {workload.edition: [enterprise, developer, enterprise-evaluation]},
-        caps: not-supported, failed: "In SQL Server 2014 only Enterprise edition has In-Memory OLTP.", fix: "Use Enterprise edition.",
+        caps: not-supported, failed: "In SQL Server 2014, only Enterprise edition has In-Memory OLTP.", fix: "Use Enterprise edition.",
          examples: {holds: [{workload: {edition: enterprise}}, {workload: {edition: developer}}, {workload: {edition: enterprise-evaluation}}], fails: [{workload: {edition: standard}}]}}
       - {uses: database-snapshots, applies: {workload.edition: {is_not: web}}, requires: {workload.edition: [enterprise, developer, enterprise-evaluation]},
-        caps: not-supported, failed: "In SQL Server 2014 only Enterprise edition has database snapshots.", fix: "Use Enterprise edition.",
+        caps: not-supported, failed: "In SQL Server 2014, only Enterprise edition has database snapshots.", fix: "Use Enterprise edition.",
          examples: {holds: [{workload: {edition: enterprise}}, {workload: {edition: developer}}, {workload: {edition: enterprise-evaluation}}], fails: [{workload: {edition: standard}}]}}
 
   - of: sql-server-2014-features.standard
@@ -66,7 +66,7 @@ parts:
         caps: not-supported, failed: "SQL Server 2014 Express does not support SQL Server Agent.", fix: "Use Standard or Enterprise edition.",
          examples: {holds: [{workload: {edition: standard}}], fails: [{workload: {edition: express}}]}}
       - {id: mirroring-witness, uses: [mirroring-witness, database-mirroring], provided: Express is the witness only}
-      - {uses: replication-subscriber, provided: the publisher has Standard or Enterprise edition}
+      - {uses: replication-subscriber, provided: the publisher runs Standard or Enterprise edition}
       - {id: transactional-subscriber, uses: [sql-replication, replication-subscriber]}
       - {id: merge-subscriber, uses: [merge-replication, replication-subscriber]}
 
@@ -81,11 +81,11 @@ parts:
       - {id: spare-cores-of-standard, uses: cores, applies: {workload.edition: standard, uses.cores: {above: 16}}, provided: "you accept that an instance uses at most 16 cores",
          examples: {holds: [{uses: {cores: 17}, workload: {edition: standard}}], not-applicable: [{uses: {cores: 17}, workload: {edition: enterprise}}, {workload: {edition: standard}, uses: {cores: 0}}, {workload: {edition: standard}, uses: {cores: 16}}]}}
       - {id: cores-used-by-standard, uses: cores-used, applies: {workload.edition: standard}, requires: {uses.cores-used: {at_most: 16}},
-        caps: not-supported, failed: "An instance of SQL Server 2014 Standard uses at most 16 cores.", fix: "Use a higher edition.",
+        caps: not-supported, failed: "A SQL Server 2014 Standard instance uses at most 16 cores.", fix: "Use a higher edition.",
          examples: {holds: [{uses: {cores-used: 0}, workload: {edition: standard}}, {uses: {cores-used: 16}, workload: {edition: standard}}], fails: [{uses: {cores-used: 17}, workload: {edition: standard}}]}}
       - {uses: memory-gb}
       - {id: spare-memory-gb-of-standard, uses: memory-gb, applies: {workload.edition: standard, uses.memory-gb: {above: 128}}, provided: "you accept that an instance uses at most 128 GB for its buffer pool",
          examples: {holds: [{uses: {memory-gb: 129}, workload: {edition: standard}}], not-applicable: [{uses: {memory-gb: 129}, workload: {edition: enterprise}}, {workload: {edition: standard}, uses: {memory-gb: 0}}, {workload: {edition: standard}, uses: {memory-gb: 128}}]}}
       - {id: memory-used-gb-by-standard, uses: memory-used-gb, applies: {workload.edition: standard}, requires: {uses.memory-used-gb: {at_most: 128}},
-        caps: not-supported, failed: "An instance of SQL Server 2014 Standard uses at most 128 GB for its buffer pool.", fix: "Use a higher edition.",
+        caps: not-supported, failed: "A SQL Server 2014 Standard instance uses at most 128 GB for its buffer pool.", fix: "Use a higher edition.",
          examples: {holds: [{uses: {memory-used-gb: 0}, workload: {edition: standard}}, {uses: {memory-used-gb: 128}, workload: {edition: standard}}], fails: [{uses: {memory-used-gb: 129}, workload: {edition: standard}}]}}

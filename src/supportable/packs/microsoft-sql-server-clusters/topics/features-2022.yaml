@@ -14,22 +14,22 @@ parts:
         - {workload: {product: sql-server, release: sql-server-2022}, nodes: [{os: {release: windows-server-2003-r2}}]}
     rules:
       - {uses: asynchronous-mirroring, applies: {workload.edition: {is_not: web}}, requires: {workload.edition: [enterprise, developer, enterprise-evaluation]},
-        caps: not-supported, failed: "In SQL Server 2022 only Enterprise edition has asynchronous mirroring.", fix: "Use Enterprise edition.",
+        caps: not-supported, failed: "In SQL Server 2022, only Enterprise edition has asynchronous mirroring.", fix: "Use Enterprise edition.",
          examples: {holds: [{workload: {edition: enterprise}}, {workload: {edition: developer}}, {workload: {edition: enterprise-evaluation}}], fails: [{workload: {edition: standard}}]}}
       - {uses: peer-to-peer-replication, applies: {workload.edition: {is_not: web}}, requires: {workload.edition: [enterprise, developer, enterprise-evaluation]},
-        caps: not-supported, failed: "In SQL Server 2022 only Enterprise edition has peer-to-peer replication.", fix: "Use Enterprise edition.",
+        caps: not-supported, failed: "In SQL Server 2022, only Enterprise edition has peer-to-peer replication.", fix: "Use Enterprise edition.",
          examples: {holds: [{workload: {edition: enterprise}}, {workload: {edition: developer}}, {workload: {edition: enterprise-evaluation}}], fails: [{workload: {edition: standard}}]}}
       - {uses: online-index-rebuilds, applies: {workload.edition: {is_not: web}}, requires: {workload.edition: [enterprise, developer, enterprise-evaluation]},
-        caps: not-supported, failed: "In SQL Server 2022 only Enterprise edition has online index rebuilds.", fix: "Use Enterprise edition.",
+        caps: not-supported, failed: "In SQL Server 2022, only Enterprise edition has online index rebuilds.", fix: "Use Enterprise edition.",
          examples: {holds: [{workload: {edition: enterprise}}, {workload: {edition: developer}}, {workload: {edition: enterprise-evaluation}}], fails: [{workload: {edition: standard}}]}}
       - {uses: online-restores, applies: {workload.edition: {is_not: web}}, requires: {workload.edition: [enterprise, developer, enterprise-evaluation]},
-        caps: not-supported, failed: "In SQL Server 2022 only Enterprise edition has online restores.", fix: "Use Enterprise edition.",
+        caps: not-supported, failed: "In SQL Server 2022, only Enterprise edition has online restores.", fix: "Use Enterprise edition.",
          examples: {holds: [{workload: {edition: enterprise}}, {workload: {edition: developer}}, {workload: {edition: enterprise-evaluation}}], fails: [{workload: {edition: standard}}]}}
       - {uses: automatic-tuning, applies: {workload.edition: {is_not: web}}, requires: {workload.edition: [enterprise, developer, enterprise-evaluation]},
-        caps: not-supported, failed: "In SQL Server 2022 only Enterprise edition has automatic tuning.", fix: "Use Enterprise edition.",
+        caps: not-supported, failed: "In SQL Server 2022, only Enterprise edition has automatic tuning.", fix: "Use Enterprise edition.",
          examples: {holds: [{workload: {edition: enterprise}}, {workload: {edition: developer}}, {workload: {edition: enterprise-evaluation}}], fails: [{workload: {edition: standard}}]}}
       - {uses: resource-governor, applies: {workload.edition: {is_not: web}}, requires: {workload.edition: [enterprise, developer, enterprise-evaluation]},
-        caps: not-supported, failed: "In SQL Server 2022 only Enterprise edition has Resource Governor.", fix: "Use Enterprise edition.",
+        caps: not-supported, failed: "In SQL Server 2022, only Enterprise edition has Resource Governor.", fix: "Use Enterprise edition.",
          examples: {holds: [{workload: {edition: enterprise}}, {workload: {edition: developer}}, {workload: {edition: enterprise-evaluation}}], fails: [{workload: {edition: standard}}]}}
 
   - of: sql-server-2022-features.standard
@@ -69,7 +69,7 @@ parts:
         caps: not-supported, failed: "SQL Server 2022 Express does not support buffer pool extension.", fix: "Use Standard or Enterprise edition.",
          examples: {holds: [{workload: {edition: standard}}], fails: [{workload: {edition: express}}]}}
       - {id: mirroring-witness, uses: [mirroring-witness, database-mirroring], provided: Express is the witness only}
-      - {uses: replication-subscriber, provided: the publisher has Standard or Enterprise edition}
+      - {uses: replication-subscriber, provided: the publisher runs Standard or Enterprise edition}
       - {id: transactional-subscriber, uses: [sql-replication, replication-subscriber]}
       - {id: merge-subscriber, uses: [merge-replication, replication-subscriber]}
 
@@ -101,12 +101,12 @@ parts:
       - {id: spare-cores-of-standard, uses: cores, applies: {workload.edition: standard, uses.cores: {above: 24}}, provided: "you accept that an instance uses at most 24 cores",
          examples: {holds: [{uses: {cores: 25}, workload: {edition: standard}}], not-applicable: [{uses: {cores: 25}, workload: {edition: enterprise}}, {workload: {edition: standard}, uses: {cores: 0}}, {workload: {edition: standard}, uses: {cores: 24}}]}}
       - {id: cores-used-by-standard, uses: cores-used, applies: {workload.edition: standard}, requires: {uses.cores-used: {at_most: 24}},
-        caps: not-supported, failed: "An instance of SQL Server 2022 Standard uses at most 24 cores.", fix: "Use a higher edition.",
+        caps: not-supported, failed: "A SQL Server 2022 Standard instance uses at most 24 cores.", fix: "Use a higher edition.",
          examples: {holds: [{uses: {cores-used: 0}, workload: {edition: standard}}, {uses: {cores-used: 24}, workload: {edition: standard}}], fails: [{uses: {cores-used: 25}, workload: {edition: standard}}]}}
       - {id: spare-cores-of-express, uses: cores, applies: {workload.edition: express, uses.cores: {above: 4}}, provided: "you accept that an instance uses at most 4 cores",
          examples: {holds: [{uses: {cores: 5}, workload: {edition: express}}], not-applicable: [{uses: {cores: 5}, workload: {edition: standard}}, {workload: {edition: express}, uses: {cores: 0}}, {workload: {edition: express}, uses: {cores: 4}}]}}
       - {id: cores-used-by-express, uses: cores-used, applies: {workload.edition: express}, requires: {uses.cores-used: {at_most: 4}},
-        caps: not-supported, failed: "An instance of SQL Server 2022 Express uses at most 4 cores.", fix: "Use a higher edition.",
+        caps: not-supported, failed: "A SQL Server 2022 Express instance uses at most 4 cores.", fix: "Use a higher edition.",
          examples: {holds: [{uses: {cores-used: 0}, workload: {edition: express}}, {uses: {cores-used: 4}, workload: {edition: express}}], fails: [{uses: {cores-used: 5}, workload: {edition: express}}]}}
       - {uses: cores-used, applies: {workload.edition: [enterprise, developer, enterprise-evaluation]}, provided: it is licensed per core,
          examples: {holds: [{uses: {cores-used: 0}, workload: {edition: enterprise}}, {workload: {edition: developer}, uses: {cores-used: 0}}, {workload: {edition: enterprise-evaluation}, uses: {cores-used: 0}}]}}
@@ -114,12 +114,12 @@ parts:
       - {id: spare-memory-gb-of-standard, uses: memory-gb, applies: {workload.edition: standard, uses.memory-gb: {above: 128}}, provided: "you accept that an instance uses at most 128 GB for its buffer pool",
          examples: {holds: [{uses: {memory-gb: 129}, workload: {edition: standard}}], not-applicable: [{uses: {memory-gb: 129}, workload: {edition: enterprise}}, {workload: {edition: standard}, uses: {memory-gb: 0}}, {workload: {edition: standard}, uses: {memory-gb: 128}}]}}
       - {id: memory-used-gb-by-standard, uses: memory-used-gb, applies: {workload.edition: standard}, requires: {uses.memory-used-gb: {at_most: 128}},
-        caps: not-supported, failed: "An instance of SQL Server 2022 Standard uses at most 128 GB for its buffer pool.", fix: "Use a higher edition.",
+        caps: not-supported, failed: "A SQL Server 2022 Standard instance uses at most 128 GB for its buffer pool.", fix: "Use a higher edition.",
          examples: {holds: [{uses: {memory-used-gb: 0}, workload: {edition: standard}}, {uses: {memory-used-gb: 128}, workload: {edition: standard}}], fails: [{uses: {memory-used-gb: 129}, workload: {edition: standard}}]}}
       - {id: spare-memory-gb-of-express, uses: memory-gb, applies: {workload.edition: express, uses.memory-gb: {above: 1}}, provided: "you accept that an instance uses at most 1,410 MB for its buffer pool",
          examples: {holds: [{uses: {memory-gb: 2}, workload: {edition: express}}], not-applicable: [{uses: {memory-gb: 2}, workload: {edition: standard}}, {workload: {edition: express}, uses: {memory-gb: 0}}, {workload: {edition: express}, uses: {memory-gb: 1}}]}}
       - {id: memory-used-gb-by-express, uses: memory-used-gb, applies: {workload.edition: express}, requires: {uses.memory-used-gb: {at_most: 1}},
-        caps: not-supported, failed: "An instance of SQL Server 2022 Express uses at most 1,410 MB for its buffer pool.", fix: "Use a higher edition.",
+        caps: not-supported, failed: "A SQL Server 2022 Express instance uses at most 1,410 MB for its buffer pool.", fix: "Use a higher edition.",
          examples: {holds: [{uses: {memory-used-gb: 0}, workload: {edition: express}}, {uses: {memory-used-gb: 1}, workload: {edition: express}}], fails: [{uses: {memory-used-gb: 2}, workload: {edition: express}}]}}
       - {uses: memory-used-gb, applies: {workload.edition: [enterprise, developer, enterprise-evaluation]},
          examples: {holds: [{uses: {memory-used-gb: 0}, workload: {edition: enterprise}}, {workload: {edition: developer}, uses: {memory-used-gb: 0}}, {workload: {edition: enterprise-evaluation}, uses: {memory-used-gb: 0}}]}}

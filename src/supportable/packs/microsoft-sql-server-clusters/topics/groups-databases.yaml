@@ -36,7 +36,7 @@ parts:
   - of: availability-groups-prerequisites.several-groups
     example: {workload: {product: sql-server, topology: availability-group, release: sql-server-2016}, cluster: {service: mscs}}
     rules:
-      - {uses: several-availability-groups, provided: the servers can handle the load (ten groups were tested)}
+      - {uses: several-availability-groups, provided: the servers can handle the load (ten availability groups were tested)}
       - uses: older-compatibility-level
 
   - of: availability-groups-prerequisites.layout
@@ -52,7 +52,7 @@ parts:
       - uses: distributed-transactions
         requires: {workload.release: {at_least: sql-server-2016}}
         caps: not-supported
-        failed: Before SQL Server 2016 availability groups do not support distributed transactions.
+        failed: Before SQL Server 2016, availability groups do not support distributed transactions.
         fix: Use SQL Server 2016 SP2 or later, or a failover cluster instance.
         examples:
           holds: [{workload: {release: sql-server-2016}}, {workload: {release: sql-server-2017}}]
@@ -60,14 +60,14 @@ parts:
       - id: dtc-support
         uses: distributed-transactions
         applies: {workload.release: {at_least: sql-server-2016}}
-        provided: the group has DTC_SUPPORT = PER_DB
+        provided: the availability group has DTC_SUPPORT = PER_DB
         examples:
           holds: [{workload: {release: sql-server-2016}}, {workload: {release: sql-server-2017}}]
           not-applicable: [{workload: {release: sql-server-2014}}]
       - uses: cross-database-transactions
         requires: {any: [{workload.release: {at_least: sql-server-2017}}, {workload.release: sql-server-2016, workload.service_pack: {at_least: 2}}]}
         caps: not-supported
-        failed: Before SQL Server 2016 SP2 availability groups do not support cross-database transactions in one instance.
+        failed: Before SQL Server 2016 SP2, availability groups do not support cross-database transactions in one instance.
         fix: Use SQL Server 2016 SP2 or later, or a failover cluster instance.
         examples:
           holds:
@@ -89,7 +89,7 @@ parts:
         - {workload: {product: sql-server, release: sql-server-2017, topology: single-copy-cluster}, cluster: {service: mscs}}
         - {workload: {product: sql-server, release: sql-server-2017, topology: availability-group}, cluster: {service: veritas-cluster-server}}
     rules:
-      - {uses: distribution-database-in-group, provided: "it is a new one on Enterprise edition of 2017 CU6 or later, separate from the publisher"}
+      - {uses: distribution-database-in-group, provided: "it is a new database on Enterprise edition, 2017 CU6 or later, separate from the publisher"}
 
   - of: availability-groups-interoperability.features
     example: {workload: {product: sql-server, topology: availability-group}, cluster: {service: mscs}}

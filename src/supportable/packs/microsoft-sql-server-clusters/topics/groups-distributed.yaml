@@ -9,7 +9,7 @@ parts:
       - uses: windows-and-linux-replicas
       - uses: other-replicas-windows
         applies: {uses.other-replicas-windows: {at_least: windows-server-2012}}
-        provided: the other group's Windows is supported under its SQL Server, too
+        provided: the other availability group's Windows release is also supported with its SQL Server release
         examples:
           holds:
             - {uses: {other-replicas-windows: windows-server-2012}}
@@ -99,7 +99,7 @@ parts:
           fails: [{cluster: {service: mscs}, workload: {distributed_availability_group: false}}]
       - uses: other-replicas-windows
         applies: {cluster.service: none, uses.other-replicas-windows: {at_least: windows-server-2019}}
-        provided: you fail over manually, and this Windows is supported under your SQL Server
+        provided: you fail over manually, and this Windows release is supported with your SQL Server release
         examples:
           holds:
             - {uses: {other-replicas-windows: windows-server-2019}, cluster: {service: none}}
@@ -113,24 +113,24 @@ parts:
     example: {workload: {product: sql-server, topology: availability-group, contained_availability_group: true}}
     rules:
       - uses: contained-system-databases
-      - {uses: log-shipping, unless_uses: log-shipping-target, provided: the contained group is the source of the log shipping}
+      - {uses: log-shipping, unless_uses: log-shipping-target, provided: the contained availability group is the log shipping source}
       - uses: log-shipping-target
         caps: not-supported
         failed: A contained availability group cannot be the target of log shipping.
         fix: Restore the logs outside the group.
       - uses: sql-replication
         caps: not-supported
-        failed: A contained availability group supports no replication.
-        fix: Use an ordinary availability group for these databases.
+        failed: A contained availability group does not support replication.
+        fix: Use a regular availability group for these databases.
       - uses: merge-replication
         caps: not-supported
-        failed: A contained availability group supports no replication.
-        fix: Use an ordinary availability group for these databases.
+        failed: A contained availability group does not support replication.
+        fix: Use a regular availability group for these databases.
       - uses: maintenance-plans
         caps: not-supported
-        failed: A contained availability group supports no maintenance plans.
-        fix: Use an ordinary availability group for these databases.
+        failed: A contained availability group does not support maintenance plans.
+        fix: Use a regular availability group for these databases.
       - uses: ssis-packages
         caps: not-supported
-        failed: A contained availability group supports no SSIS packages.
-        fix: Use an ordinary availability group for these databases.
+        failed: A contained availability group does not support SSIS packages.
+        fix: Use a regular availability group for these databases.

@@ -3,11 +3,11 @@ parts:
   - of: availability-groups-overview.failover
     example: {workload: {product: sql-server, topology: availability-group}}
     rules:
-      - {uses: automatic-failover, provided: both partners of the failover commit synchronously}
+      - {uses: automatic-failover, provided: both failover partners use synchronous commit}
       - uses: automatic-failover-to-asynchronous
         caps: not-supported
         failed: A replica with asynchronous commit cannot fail over automatically.
-        fix: Set both partners of the failover to synchronous commit.
+        fix: Set both failover partners to synchronous commit.
 
   - of: read-scale-availability-groups.no-automatic-failover
     example: {workload: {product: sql-server, topology: availability-group}, cluster: {service: none}}
@@ -28,7 +28,7 @@ parts:
         fix: Set this replica to manual failover, or put it on a stand-alone instance.
       - uses: replica-on-fci-node
         caps: not-supported
-        failed: A node that may own the failover cluster instance holds another replica of the same group.
+        failed: A possible owner of the failover cluster instance hosts another replica of the same availability group.
         fix: Put that replica on a node that is not a possible owner of the instance.
 
   - of: availability-groups-prerequisites.not-by-cluster-manager
@@ -52,7 +52,7 @@ parts:
       - uses: failover-by-pacemaker-tools
       - uses: failover-by-transact-sql
         caps: requirement-not-met
-        failed: Under Pacemaker the group is failed over with Transact-SQL.
+        failed: Under Pacemaker, the availability group is failed over with Transact-SQL.
         fix: Move it with `pcs` or `crm`.
 
   - of: availability-groups-prerequisites.one-cluster
@@ -73,7 +73,7 @@ parts:
     rules:
       - uses: replicas-on-one-node
         caps: not-supported
-        failed: One node cannot hold two replicas of the same availability group.
+        failed: One node cannot host two replicas of the same availability group.
         fix: Give each replica its own node.
       - uses: group-across-clusters
         requires: {workload.distributed_availability_group: true}
@@ -95,7 +95,7 @@ parts:
       - uses: configuration-only-on-express
       - uses: several-configuration-only-replicas
         caps: not-supported
-        failed: A group can have only one configuration-only replica.
+        failed: An availability group can have only one configuration-only replica.
         fix: Keep one.
       - uses: configuration-only-primary
         caps: not-supported
@@ -106,18 +106,18 @@ parts:
     example: {workload: {product: sql-server, topology: availability-group, release: sql-server-2016}, cluster: {service: mscs}}
     rules:
       - uses: same-service-account
-      - {uses: different-service-accounts, unless_uses: listener-kerberos, provided: the listener needs no Kerberos}
+      - {uses: different-service-accounts, unless_uses: listener-kerberos, provided: the listener does not need Kerberos}
       - uses: listener-kerberos
         unless_uses: different-service-accounts
         applies: {cluster.workgroup: false}
-        provided: all instances have one service account and the listener has an SPN
+        provided: all instances use the same service account and the listener has an SPN
         examples:
           holds: [{cluster: {workgroup: false}}]
       - id: kerberos-with-different-accounts
         uses: [listener-kerberos, different-service-accounts]
         caps: requirement-not-met
-        failed: For Kerberos all instances of the group need one service account.
-        fix: Run them under one domain account, and register the SPN of the listener on it.
+        failed: For Kerberos, all instances of the availability group need the same service account.
+        fix: Run them under one domain account, and register the listener's SPN on it.
 
   - of: availability-groups-prerequisites.names-and-endpoints
     example: {workload: {product: sql-server, topology: availability-group, release: sql-server-2016}, cluster: {service: mscs}}
@@ -130,11 +130,11 @@ parts:
         fix: Use certificates, or a domain account.
       - uses: no-mirroring-endpoint
         caps: requirement-not-met
-        failed: An instance of the group has no database mirroring endpoint.
+        failed: An instance of the availability group has no database mirroring endpoint.
         fix: Create one on each instance.
       - uses: duplicate-group-names
         caps: requirement-not-met
-        failed: Replicas, and the groups of one cluster, need unique names.
+        failed: Replicas, and the availability groups of one cluster, need unique names.
         fix: Choose another name.
       - uses: group-name-characters
         requires: {uses.group-name-characters: {at_most: 128}}
@@ -150,11 +150,11 @@ parts:
     rules:
       - uses: listener-kerberos
         caps: not-supported
-        failed: On a workgroup cluster the listener does not support Kerberos.
+        failed: On a workgroup cluster, the listener does not support Kerberos.
         fix: Use SQL logins, or join the nodes to a domain.
       - uses: endpoints-without-certificates
         caps: not-supported
-        failed: On a workgroup cluster the endpoints need certificates.
+        failed: On a workgroup cluster, the endpoints need certificates.
         fix: Use certificates, or join the nodes to a domain.
 
   - of: availability-groups-listeners.several
@@ -172,7 +172,7 @@ parts:
     rules:
       - uses: basic-group-conversion
         caps: not-supported
-        failed: A basic availability group cannot be converted into an advanced one.
+        failed: A basic availability group cannot be converted into an advanced availability group.
         fix: Drop it, and re-create it on Enterprise edition.
 
   - of: availability-groups-upgrades.no-cluster-aware-updating

@@ -6,7 +6,7 @@ parts:
       - uses: replica-outside-cluster
         caps: requirement-not-met
         failed: A replica runs on a server that is not a node of the cluster.
-        fix: Add the server to the cluster, or reach it with a distributed availability group.
+        fix: Add the server to the cluster, or connect it through a distributed availability group.
 
   - of: availability-groups-prerequisites.networks
     example: {workload: {product: sql-server, topology: availability-group}, cluster: {service: mscs}}
@@ -23,29 +23,29 @@ parts:
     rules:
       - uses: replica-short-of-space
         caps: requirement-not-met
-        failed: A replica has too little disk space for the databases of the group.
+        failed: A replica has too little disk space for the databases of the availability group.
         fix: Give each replica enough space for all databases of the group, and for their growth.
 
   - of: availability-groups-prerequisites.resource-governor
     example: {workload: {product: sql-server, topology: availability-group}, cluster: {service: mscs}}
     rules:
       - uses: different-resource-governor-settings
-        provided: you accept that Microsoft recommends one configuration on all replicas
+        provided: you accept that Microsoft recommends the same configuration on all replicas
 
   - of: availability-groups-prerequisites.enabled-everywhere
     example: {workload: {product: sql-server, topology: availability-group}, cluster: {service: mscs}}
     rules:
       - uses: always-on-disabled
         caps: requirement-not-met
-        failed: Always On is not enabled on an instance of the group.
+        failed: Always On is not enabled on an instance of the availability group.
         fix: Enable it on each instance; after the cluster is re-created, disable it and enable it again.
       - uses: filestream-disabled-on-replica
         caps: requirement-not-met
-        failed: FILESTREAM is not enabled on every instance of the group.
+        failed: FILESTREAM is not enabled on every instance of the availability group.
         fix: Enable it on each instance before you add a database that uses it.
       - uses: contained-authentication-disabled
         caps: requirement-not-met
-        failed: Contained database authentication is not enabled on every instance of the group.
+        failed: Contained database authentication is not enabled on every instance of the availability group.
         fix: Set the option `contained database authentication` to 1 on each instance.
 
   - of: availability-groups-prerequisites.service-principal-names
@@ -54,7 +54,7 @@ parts:
       - uses: listener-without-spn
         caps: requirement-not-met
         failed: The listener has no SPN on the service account, so Kerberos fails.
-        fix: Have a domain administrator register the SPN on the service account of SQL Server.
+        fix: Have a domain administrator register the SPN on the SQL Server service account.
 
   - of: availability-groups-prerequisites.endpoint-kerberos
     example: {workload: {product: sql-server, topology: availability-group}, cluster: {service: mscs}}
@@ -73,7 +73,7 @@ parts:
     rules:
       - uses: replica-on-fci-without-shared-storage
         caps: requirement-not-met
-        failed: The failover cluster instance that holds a replica has no shared storage.
+        failed: The failover cluster instance that hosts a replica has no shared storage.
         fix: Give its nodes shared storage, or use a stand-alone instance for the replica.
 
   - of: availability-groups-prerequisites.server-names
@@ -82,7 +82,7 @@ parts:
       - uses: server-name-mismatch
         caps: requirement-not-met
         failed: The server name in SQL Server differs from the Windows computer name.
-        fix: Give SQL Server the name of the computer before it joins the group.
+        fix: Change the SQL Server name to the computer name before the instance joins the availability group.
 
   - of: availability-groups-prerequisites.no-further-resources
     example: {workload: {product: sql-server, topology: availability-group}, cluster: {service: mscs}}
@@ -97,7 +97,7 @@ parts:
     rules:
       - uses: no-control-of-cluster
         caps: requirement-not-met
-        failed: An instance of the group lacks full control of the cluster.
+        failed: An instance of the availability group lacks full control of the cluster.
         fix: Enable Always On in SQL Server Configuration Manager, which grants it.
 
   - of: availability-groups-prerequisites.multi-user
@@ -136,7 +136,7 @@ parts:
     example: {workload: {product: sql-server, topology: availability-group}, cluster: {service: mscs}}
     rules:
       - uses: replicas-on-several-fcis
-        provided: they fail over manually, and no node may own two of them
+        provided: they fail over manually, and no node is a possible owner of two of them
 
   - of: availability-groups-transactions.from-creation
     example: {workload: {product: sql-server, topology: availability-group, release: sql-server-2016, service_pack: 1}, cluster: {service: mscs}}
@@ -152,7 +152,7 @@ parts:
     rules:
       - uses: dtc-for-existing-group
         caps: not-supported
-        failed: Up to SQL Server 2016 SP1 an existing availability group cannot be altered for distributed transactions.
+        failed: Up to SQL Server 2016 SP1, an existing availability group cannot be altered for distributed transactions.
         fix: Re-create the group with `DTC_SUPPORT = PER_DB`.
 
   - of: availability-groups-dtc.altering
@@ -180,5 +180,5 @@ parts:
       - uses: azure-load-balancer
       - uses: azure-listener-without-routing
         caps: requirement-not-met
-        failed: In one subnet of Azure the listener has neither a load balancer nor a distributed network name.
+        failed: In a single Azure subnet, the listener has neither a load balancer nor a distributed network name.
         fix: Add one of the two, or give each replica its own subnet.

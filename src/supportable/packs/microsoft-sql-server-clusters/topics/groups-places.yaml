@@ -16,7 +16,7 @@ parts:
     rules:
       - uses: database-snapshots
         caps: not-supported
-        failed: Premium file shares support no database snapshots.
+        failed: Premium file shares do not support database snapshots.
         fix: Use Azure shared disks.
 
   - of: azure-vm-failover-cluster-instances.features
@@ -43,7 +43,7 @@ parts:
           cluster.storage_spaces_direct: false
           every: {nodes: {nodes.os.release: {at_least: windows-server-2019}}}
         caps: not-supported
-        failed: In Azure MSDTC needs shared disks and Windows Server 2019 or later.
+        failed: In Azure, MSDTC needs shared disks and Windows Server 2019 or later.
         fix: Use Azure shared disks, on Windows Server 2019 or later.
         examples:
           holds:
@@ -93,7 +93,7 @@ parts:
     rules:
       - {uses: distributed-network-name, applies: {workload.release: {at_least: sql-server-2022}},
          examples: {holds: [{workload: {release: sql-server-2022}}, {workload: {release: sql-server-2025}}], not-applicable: [{workload: {release: sql-server-2019}}]}}
-      - {id: updates-of-2019, uses: distributed-network-name, applies: {workload.release: sql-server-2019}, provided: "it has CU2 for an instance, CU8 for a listener",
+      - {id: updates-of-2019, uses: distributed-network-name, applies: {workload.release: sql-server-2019}, provided: "it has CU2 for a failover cluster instance, or CU8 for a listener",
          examples: {holds: [{workload: {release: sql-server-2019}}]}}
       - id: groups-before-2019
         uses: distributed-network-name
@@ -154,17 +154,17 @@ parts:
     rules:
       - uses: share-on-own-node
         caps: not-supported
-        failed: SQL Server cannot use a share of the node on which it runs.
-        fix: Put the file server on other machines.
+        failed: SQL Server cannot use a share on the node on which it runs.
+        fix: Put the file server on other servers.
 
   - of: sql-linux-basics.smb
     example: {workload: {product: sql-server}, nodes: [{os: {release: rhel-7}}]}
     rules:
-      - {uses: smb-storage, provided: the share has SMB 3.0 or later}
+      - {uses: smb-storage, provided: the share uses SMB 3.0 or later}
       - uses: smb-version
         requires: {uses.smb-version: {at_least: "3"}}
         caps: requirement-not-met
-        failed: The share does not have SMB 3.0, which SQL Server requires.
+        failed: The share does not use SMB 3.0, which SQL Server requires.
         fix: Use SMB 3.0 or later, on Windows Server or on Samba 4.0 or later.
         examples:
           holds: [{uses: {smb-version: "3"}}, {uses: {smb-version: "3.0.1"}}]
@@ -201,7 +201,7 @@ parts:
       - uses: witness-under-pacemaker
         caps: not-supported
         failed: Pacemaker has no witness for an availability group.
-        fix: Add a configuration-only replica; it runs on any edition, Express included.
+        fix: Add a configuration-only replica; it runs on any edition, including Express.
 
   - of: sql-linux-groups-overview.differences
     example: {workload: {product: sql-server, topology: availability-group}, cluster: {service: pacemaker}}
@@ -209,5 +209,5 @@ parts:
       - uses: no-active-directory
       - uses: distributed-transactions
         caps: not-supported
-        failed: Availability groups on Linux have no distributed transactions.
+        failed: Availability groups on Linux do not support distributed transactions.
         fix: Run this group on Windows.

@@ -4,7 +4,7 @@ parts:
     example: {workload: {product: sql-server, topology: availability-group}}
     rules:
       - uses: same-patch-level
-      - {uses: secondaries-upgraded-first, provided: the other replicas follow immediately}
+      - {uses: secondaries-upgraded-first, provided: the other replicas are upgraded immediately afterwards}
       # The page sets updates apart from versions, and forbids only a mix of versions.
       - {uses: different-patch-levels, applies: {cluster.rolling_upgrade: workload},
          examples: {holds: [{cluster: {rolling_upgrade: workload}}], not-applicable: [{cluster: {rolling_upgrade: operating-system}}]}}
@@ -25,7 +25,7 @@ parts:
         applies: {cluster.rolling_upgrade: none}
         caps: requirement-not-met
         failed: The nodes of the instance have different updates.
-        fix: Install the same updates of Windows and SQL Server on every node.
+        fix: Install the same Windows and SQL Server updates on every node.
         examples:
           fails: [{cluster: {rolling_upgrade: none}}]
       - uses: different-sql-releases
@@ -50,5 +50,5 @@ parts:
     rules:
       - uses: standard-and-enterprise-replicas
         caps: not-supported
-        failed: Standard and Enterprise edition cannot be mixed in one availability group.
+        failed: Standard and Enterprise editions cannot be mixed in one availability group.
         fix: Use one edition on all replicas.

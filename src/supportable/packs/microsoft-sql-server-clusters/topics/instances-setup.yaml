@@ -5,7 +5,7 @@ parts:
     rules:
       - uses: drive-letter-conflict
         caps: not-supported
-        failed: A local disk has the letter of a shared drive, so SQL Server cannot be installed on it.
+        failed: A local disk has the same letter as a shared drive, so SQL Server cannot be installed on it.
         fix: Give the local disk another letter.
 
   - of: before-installing-failover-clustering.group-names
@@ -28,21 +28,21 @@ parts:
       - uses: mount-point-on-local-drive
         caps: requirement-not-met
         failed: The base drive of a mount point is not a clustered drive with a letter.
-        fix: Mount the volume below a clustered drive of the instance.
+        fix: Mount the volume under a clustered drive of the instance.
       - uses: volume-guid-paths
         caps: not-supported
         failed: Volume GUIDs are not supported.
-        fix: Use a drive letter, or a mount point below one.
+        fix: Use a drive letter, or a mount point under one.
       - uses: formatting-base-drive
         caps: not-supported
-        failed: Formatting a drive after others were mounted on it is not supported.
+        failed: Formatting a drive after other drives are mounted on it is not supported.
         fix: Format the base drive before you mount further drives.
 
   - of: before-installing-failover-clustering.certificates
     example: {workload: {product: sql-server, topology: failover-cluster-instance}, cluster: {service: mscs}}
     rules:
       - uses: forced-encryption
-        provided: the certificate for the name of the instance is installed on all nodes
+        provided: the certificate for the instance's name is installed on all nodes
 
   - of: before-installing-failover-clustering.service-accounts
     example: {workload: {product: sql-server, topology: failover-cluster-instance}, cluster: {service: mscs}}
@@ -60,7 +60,7 @@ parts:
     example: {workload: {product: sql-server, topology: failover-cluster-instance}, cluster: {service: mscs}}
     rules:
       - uses: file-share-beside-instance
-        provided: you accept that Microsoft recommends a name, an address and its own drive for the share
+        provided: you accept that Microsoft recommends a separate name, address and drive for the share
       - uses: named-pipes
         provided: you accept that Microsoft recommends TCP/IP in a cluster
 
@@ -70,7 +70,7 @@ parts:
       - uses: isa-server
         caps: not-supported
         failed: ISA Server is not supported on a failover cluster.
-        fix: Run it on other machines.
+        fix: Run it on other servers.
 
   - of: before-installing-failover-clustering.services
     example: {workload: {product: sql-server, topology: failover-cluster-instance}, cluster: {service: mscs}}
@@ -85,7 +85,7 @@ parts:
         fix: Enable it on all nodes.
       - uses: netbios-on-private-network
         caps: requirement-not-met
-        failed: NetBIOS is enabled on a private network card.
+        failed: NetBIOS is enabled on a private network adapter.
         fix: Disable it there before Setup.
       - uses: no-dynamic-dns
         caps: requirement-not-met

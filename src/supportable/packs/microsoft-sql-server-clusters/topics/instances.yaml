@@ -3,18 +3,18 @@ parts:
   - of: before-installing-failover-clustering.instances
     example: {workload: {product: sql-server, topology: failover-cluster-instance}, cluster: {service: mscs}}
     rules:
-      - {uses: several-instances, provided: each instance has disks and databases of its own}
+      - {uses: several-instances, provided: each instance has its own disks and databases}
       - {uses: named-instances}
       - {uses: drive-letters}
       - uses: instance-count
         requires: {uses.instance-count: {at_most: 50}}
         caps: not-supported
-        failed: A cluster holds 25 instances with drive letters, and 50 on SMB shares.
+        failed: A cluster supports 25 instances with drive letters, and 50 on SMB shares.
         fix: Use a second cluster.
         examples:
           holds: [{uses: {instance-count: 0}}, {uses: {instance-count: 50}}]
           fails: [{uses: {instance-count: 51}}]
-      - {id: up-to-25, uses: instance-count, applies: {uses.instance-count: {at_most: 25}}, provided: each instance has disks and databases of its own,
+      - {id: up-to-25, uses: instance-count, applies: {uses.instance-count: {at_most: 25}}, provided: each instance has its own disks and databases,
          examples: {holds: [{uses: {instance-count: 0}}, {uses: {instance-count: 25}}], not-applicable: [{uses: {instance-count: 26}}]}}
       - {id: more-than-25, uses: instance-count, unless_uses: smb-storage, applies: {uses.instance-count: {above: 25}}, provided: they are on SMB shares,
          examples: {holds: [{uses: {instance-count: 26}}], not-applicable: [{uses: {instance-count: 25}}]}}
@@ -23,7 +23,7 @@ parts:
         unless_uses: smb-storage
         applies: {uses.instance-count: {above: 25, at_most: 50}, any: [{uses: drive-letters}, {uses: san}, {uses: iscsi}, {uses: fibre-channel}]}
         caps: not-supported
-        failed: A cluster holds 25 instances with drive letters, and 50 on SMB shares.
+        failed: A cluster supports 25 instances with drive letters, and 50 on SMB shares.
         fix: Use a second cluster.
         examples:
           fails:
@@ -58,7 +58,7 @@ parts:
     rules:
       - uses: mixed-address-dependencies
         caps: not-supported
-        failed: A multi-subnet instance mixes AND and OR dependencies of its addresses.
+        failed: A multi-subnet instance mixes AND and OR dependencies for its IP addresses.
         fix: Keep one address for each subnet, joined by OR.
       - uses: several-addresses-in-a-subnet
         caps: not-supported
@@ -83,7 +83,7 @@ parts:
   - of: sql-linux-subnets.several
     example: {workload: {product: sql-server}, cluster: {service: pacemaker}}
     rules:
-      - {uses: several-subnets, provided: the operating system vendor supports the sites}
+      - {uses: several-subnets, provided: the operating system vendor supports the multi-site configuration}
 
   - of: failover-cluster-instances.same-windows
     example: {workload: {product: sql-server, topology: failover-cluster-instance}, cluster: {service: mscs}}

@@ -50,7 +50,7 @@ parts:
         applies:
           cluster.service: none
           any: [{uses.windows-client: 10, workload.release: {at_least: sql-server-2012}}, {uses.windows-client: 11, workload.release: {at_least: sql-server-2017}}]
-        provided: it is Standard, Developer or Express edition, this Windows is in support and both are up to date
+        provided: it is Standard, Developer or Express edition, this Windows release is supported, and both are up to date
         examples:
           holds:
             - {uses: {windows-client: 10}, cluster: {service: none}, workload: {release: sql-server-2012}}
@@ -81,7 +81,7 @@ parts:
         uses: windows-client
         applies: {workload.edition: [enterprise, web]}
         caps: not-supported
-        failed: Enterprise and Web edition need Windows Server.
+        failed: Enterprise and Web editions need Windows Server.
         fix: Use Developer, Standard or Express edition there.
         examples:
           fails:
@@ -90,7 +90,7 @@ parts:
       - uses: 32-bit-sql-server
         caps: not-supported
         failed: SQL Server 2016 and later have no 32-bit version.
-        fix: Use a 64-bit Windows.
+        fix: Use 64-bit Windows.
 
   - of: sql-server-2016-requirements.case-insensitive
     example: {workload: {product: sql-server, release: sql-server-2016}}
@@ -123,7 +123,7 @@ parts:
       - uses: arm-processors
         caps: limited-or-none
         failed: SQL Server is supported on x64 processors only.
-        fix: Use machines with Intel or AMD processors.
+        fix: Use servers with Intel or AMD processors.
 
   - of: kb4047326.containers
     example: {workload: {product: sql-server}}
@@ -161,7 +161,7 @@ parts:
         - {workload: {product: sql-server, release: "5.5"}}
         - {workload: {product: sql-server, release: sql-server-2016}}
     rules:
-      - {uses: older-cumulative-update, provided: you install a later CU where support asks for it}
+      - {uses: older-cumulative-update, provided: you install a later CU if support asks for it}
 
   - of: sql-server-security-updates.scope
     example: {workload: {product: sql-server, release: sql-server-2014}}
@@ -286,7 +286,7 @@ parts:
             - some: {nodes: {nodes.os.release: {at_least: windows-server-2012-r2}}}
             - any: [{workload.release: {at_least: sql-server-2016}}, {workload.release: sql-server-2014, cluster.service: none}]
         caps: not-supported
-        failed: A gMSA needs Windows Server 2012 R2 and SQL Server 2014, in a cluster 2016, or later.
+        failed: A gMSA needs Windows Server 2012 R2 or later, and SQL Server 2014 or later (2016 or later in a cluster).
         fix: Use a domain account.
         examples:
           holds:
@@ -315,7 +315,7 @@ parts:
       - uses: snapshots-without-vss
         caps: not-supported
         failed: Snapshots of the virtual machine are taken without VSS.
-        fix: Use a backup that works with the volume shadow copy service.
+        fix: Use a backup that works with the Volume Shadow Copy Service (VSS).
 
   - of: kb956893.backups
     example: {workload: {product: sql-server}, nodes: [{virtual: true}]}

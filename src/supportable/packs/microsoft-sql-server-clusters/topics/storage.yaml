@@ -8,7 +8,7 @@ parts:
       - {uses: fibre-channel}
       - {uses: smb-storage}
       - {uses: local-program-files}
-      - {uses: local-tempdb, provided: the path of tempdb exists on every node}
+      - {uses: local-tempdb, provided: the tempdb path exists on every node}
       - uses: local-disks
         requires: {any: [{workload.topology: {is_not: failover-cluster-instance}}, {cluster.storage_spaces_direct: true}]}
         caps: not-supported
@@ -38,7 +38,7 @@ parts:
       - id: analysis-services
         uses: [analysis-services, smb-storage]
         caps: not-supported
-        failed: The data of Analysis Services cannot be on an SMB share.
+        failed: Analysis Services data cannot be on an SMB share.
         fix: Use local disks, a SAN or Storage Spaces Direct.
 
   - of: sql-server-smb.paths
@@ -46,7 +46,7 @@ parts:
     rules:
       - {uses: smb-storage, applies: {workload.release: {at_most: sql-server-2014}},
          examples: {holds: [{}, {workload: {release: sql-server-2014}}], not-applicable: [{workload: {release: sql-server-2016}}]}}
-      - {uses: unc-paths, provided: the share is on another machine}
+      - {uses: unc-paths, provided: the share is on another server}
       - {uses: storage-on-scale-out-file-server, provided: the file server runs on other nodes}
       - uses: mapped-drives
         caps: not-supported
@@ -60,7 +60,7 @@ parts:
         uses: [filestream, smb-storage]
         caps: not-supported
         failed: FILESTREAM is not supported on an SMB share.
-        fix: Put this database on disks.
+        fix: Put this database on disks instead of a share.
 
   - of: sql-linux-failover-cluster-instances.storage
     example: {workload: {product: sql-server, topology: failover-cluster-instance}, cluster: {service: pacemaker}}

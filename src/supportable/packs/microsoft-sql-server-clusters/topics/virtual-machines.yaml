@@ -34,7 +34,7 @@ parts:
         requires: {workload.production: false}
         examples: {holds: [{workload: {production: false}}], fails: [{workload: {production: true}}]}
         caps: not-supported
-        failed: The VM role of Azure is not supported for SQL Server in production.
+        failed: The Azure VM role is not supported for SQL Server in production.
         fix: Use an Azure virtual machine.
 
   - of: kb956893.no-azure-files

@@ -4,7 +4,7 @@ defaults:
   - says: the Hyper-V hosts are supported and new enough for their guests
     when: {nodes.hypervisor: hyper-v, workload.product: sql-server}
     assume: {nodes.hypervisor_version: ["2025", "2022", "2019", "2016"]}
-    why: Hosts are mostly upgraded before their guests.
+    why: Hosts are usually upgraded before their guests.
     source: our estimate
     rank: 140
 
@@ -39,13 +39,13 @@ defaults:
       workload.replicas: as-required
       workload.databases: as-required
     why: Setup offers no more nodes than the edition allows, and Standard edition creates only basic availability groups. Workgroup clusters are rare.
-    source: product behaviour; workgroup clusters by our estimate
+    source: product behaviour; workgroup clusters are our estimate
     rank: 210
 
   - says: each instance has its own cluster group, no mount points, no Cluster Shared Volumes
     when: {workload.product: sql-server, cluster.service: mscs}
     assume: {workload.own_group: true, cluster.mounted_volumes: false, cluster.shared_volumes: false}
-    why: Setup creates the group. Mount points are more common than the other two.
+    why: Setup creates the cluster group. Mount points are more common than the other two.
     source: our estimate
     rank: 210
 
@@ -65,7 +65,7 @@ defaults:
     source: our estimate
     rank: 210
 
-  - says: every node may own the instance
+  - says: every node is a possible owner of the instance
     when: {workload.topology: failover-cluster-instance, workload.release: {at_least: sql-server-2014}}
     assume: {workload.possible_owners: {from: 64, to: 1}}
     why: The node count of an instance usually means the nodes that can run it. No cluster has more than 64.
@@ -127,8 +127,8 @@ defaults:
     when: {workload.product: sql-server, workload.topology: availability-group, cluster.service: pacemaker}
     assume: {workload.replicas: as-required}
     question: How many replicas does the availability group have, including a configuration-only replica?
-    if_so: the group has at least three replicas
-    why: Microsoft's guides for Linux set up three. Groups of two are common on Windows, and are often migrated from there.
+    if_so: the availability group has at least three replicas
+    why: Microsoft's guides for Linux set up three. Two-replica availability groups are common on Windows, and are often migrated from there.
     source: our estimate
     rank: 210
 
@@ -138,7 +138,7 @@ defaults:
       workload.synchronous_replicas: as-required
       workload.distributed_availability_group: false
       workload.contained_availability_group: false
-    why: A distributed or contained group is usually called by that name, and few groups have more than three replicas.
+    why: A distributed or contained availability group is usually called by that name, and few groups have more than three replicas.
     source: our estimate
     rank: 210
 
@@ -164,7 +164,7 @@ defaults:
   - says: no configuration-only replica
     when: {workload.topology: availability-group, cluster.service: none}
     assume: {workload.configuration_only_replica: [false, true]}
-    why: Microsoft does not recommend one in a group without a cluster.
+    why: Microsoft does not recommend one in an availability group without a cluster.
     source: Availability groups for SQL Server on Linux
     rank: 205
 
@@ -187,14 +187,14 @@ defaults:
   - says: an edition of SQL Server that can be clustered
     when: {workload.product: sql-server, cluster.service: pacemaker}
     assume: {workload.edition: as-required, workload.configuration_only_replica: [false, true]}
-    why: Web and Express edition have no clustering to set up.
+    why: Web and Express editions do not support clustering.
     source: product behaviour
     rank: 210
 
   - says: SBD replaces the missing fencing device
     when: {workload.product: sql-server, cluster.service: pacemaker, nodes.os.release: {family: [sles, ubuntu]}, cluster.fencing_devices: 0}
     assume: {cluster.sbd: [true, false]}
-    why: Whether its watchdog fences is asked.
+    why: Whether watchdog fencing is used is a separate question.
     source: our estimate
     rank: 210
 
@@ -245,14 +245,14 @@ defaults:
   - says: no basic availability group on Enterprise edition
     when: {workload.topology: availability-group}
     assume: {workload.basic_availability_group: [false, true]}
-    why: Basic groups are a feature of Standard edition.
+    why: Basic availability groups are a feature of Standard edition.
     source: Editions and supported features of SQL Server 2022, High availability
     rank: 210
 
   - says: a single instance, not in an availability group
     when: {workload.product: sql-server, cluster.service: none}
     assume: {workload.topology: none}
-    why: Groups without a cluster are rare, and their users usually say so.
+    why: Availability groups without a cluster are rare, and their users usually say so.
     source: our estimate
     rank: 210
 

@@ -153,7 +153,7 @@ implied:
         - {uses.resource-governor: true, workload.release: {at_most: sql-server-2022}}
         - {uses.tde: true, workload.release: {at_most: sql-server-2017}}
     sets: {workload.edition: enterprise}
-    because: no edition named
+    because: no edition stated
     provided: it is Enterprise edition
   - when:
       workload.edition: none
@@ -172,5 +172,5 @@ implied:
         - {uses.tde: true, workload.release: {at_least: sql-server-2019}}
     clustered: false
     sets: {workload.edition: standard}
-    because: no edition named
+    because: no edition stated
     provided: it is Standard or Enterprise edition

@@ -1,13 +1,13 @@
 fields:
   workload.replicas:
     kind: integer
-    meaning: replicas of the availability group, a configuration-only replica included
-    question: How many replicas does the availability group have, a configuration-only replica included?
+    meaning: replicas in the availability group, including a configuration-only replica
+    question: How many replicas does the availability group have, including a configuration-only replica?
     collect: "`SELECT * FROM sys.availability_replicas`"
   workload.synchronous_replicas:
     kind: integer
-    meaning: replicas of the availability group that commit synchronously, the primary included
-    question: How many replicas commit synchronously, the primary included?
+    meaning: synchronous-commit replicas in the availability group, including the primary
+    question: How many replicas use synchronous commit, including the primary?
     collect: "`SELECT * FROM sys.availability_replicas` (availability_mode)"
   workload.configuration_only_replica:
     kind: boolean
@@ -15,25 +15,25 @@ fields:
     collect: "`SELECT * FROM sys.availability_replicas` (availability_mode_desc)"
   workload.basic_availability_group:
     kind: boolean
-    meaning: whether the availability group is a basic one
+    meaning: whether the availability group is a basic availability group
     collect: "`SELECT basic_features FROM sys.availability_groups`"
   workload.contained_availability_group:
     kind: boolean
-    meaning: whether the availability group is a contained one
+    meaning: whether the availability group is a contained availability group
     collect: "`SELECT is_contained FROM sys.availability_groups`"
   workload.distributed_availability_group:
     kind: boolean
-    meaning: whether the availability group is part of a distributed one
+    meaning: whether the availability group is part of a distributed availability group
     collect: "`SELECT is_distributed FROM sys.availability_groups`"
   workload.databases:
     kind: integer
-    meaning: databases of the availability group, or of the instance
-    question: How many databases does the availability group or instance hold?
+    meaning: databases in the availability group or instance
+    question: How many databases does the availability group or instance contain?
     collect: "`SELECT * FROM sys.databases`"
   workload.possible_owners:
     kind: integer
-    meaning: nodes on which the cluster may run the instance
-    question: On how many nodes may the instance run?
+    meaning: nodes that are possible owners of the instance
+    question: How many nodes are possible owners of the instance?
     collect: the cluster's location rules, or the possible owners of its resources
   workload.own_group:
     kind: boolean

@@ -67,4 +67,4 @@ implied:
     near: ["{=(clusters!|wsfcs!|(each|both|either) (cluster|wsfc)|linux|cross-platform|<upgrade>|<different>)}"]
     unless: [distributed]
     sets: {workload.distributed_availability_group: false}
-    because: no distributed group named
+    because: no distributed availability group stated

@@ -29,7 +29,7 @@ procedures:
   - field: workload.release
     before: {workload.release: {at_least: sql-server-2014}, cluster.service: mscs}
     title: Upgrade to {value}
-    how: Run Setup on one node at a time, the passive ones first; this requires one failover. Setup keeps the edition or raises it.
+    how: Run Setup on one node at a time, the passive ones first; this requires one failover. Setup keeps or upgrades the edition.
     order: Upgrade one node at a time, the passive ones first.
     source: Microsoft, Upgrade a SQL Server failover cluster instance, 2016-02-01; Supported version and edition upgrades, 2024-07-22
     rank: 20
@@ -62,7 +62,7 @@ procedures:
 
   - field: nodes.domain_role
     before: {workload.product: sql-server, nodes.domain_role: [domain-controller, read-only-domain-controller]}
-    title: Replace {nodes} by a member server{each}
+    title: Replace {nodes} with a member server{each}
     how: "Do not demote a domain controller while SQL Server is installed on it: add a member server to the cluster, then remove the old node."
     order: Add each new node before you remove an old one.
     work: upgrade

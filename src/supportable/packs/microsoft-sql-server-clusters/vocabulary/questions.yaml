@@ -6,8 +6,8 @@ questions:
       workload.product: sql-server
       nodes.os.release: {family: [rhel, sles, ubuntu]}
       cluster.service: {none_of: [mscs, pacemaker, red-hat-cluster-suite, none]}
-    text: Who is responsible for {cluster.service|this cluster software} under SQL Server on Linux?
-    why: Microsoft names its partners, and leaves cluster and quorum to them.
+    text: Who is responsible for {cluster.service|this cluster software} for SQL Server on Linux?
+    why: Microsoft lists its partners, and leaves the cluster and quorum to them.
     requires: [cluster.service, nodes.os.release]
     life_cycle: false
     fine: Microsoft supports SQL Server here; the vendor of {cluster.service} is responsible for the cluster and quorum.
@@ -15,7 +15,7 @@ questions:
 
   - id: groups-in-release
     when: {workload.topology: availability-group, workload.release: [sql-server-2005, sql-server-2008, sql-server-2008-r2]}
-    text: Does {workload.release|this release} have availability groups? The documents on them begin with SQL Server 2012.
+    text: Does {workload.release|this release} support availability groups? Their documentation begins with SQL Server 2012.
     why: Availability group rules that name no release do not apply to earlier releases.
     requires: [workload.topology, workload.release]
     rank: 60

@@ -14,21 +14,21 @@ implied:
   - when: {workload.product: sql-server, workload.edition: standard, cluster.service: mscs, workload.topology: none}
     unless: ["(replica|secondary|listener)"]
     sets: {workload.topology: failover-cluster-instance}
-    because: a cluster of Standard edition
+    because: a Standard edition cluster
     provided: it is a failover cluster instance
   - when: {workload.topology: failover-cluster-instance, uses.local-disks: true}
     sets: {cluster.storage_spaces_direct: false}
-    because: no Storage Spaces Direct named
+    because: no Storage Spaces Direct stated
   - when:
       workload.topology: failover-cluster-instance
       any: [{uses.different-patch-levels: true}, {uses.different-sql-releases: true}, {nodes.workload_release: {present: true}}]
     unless: ["(<rolling>|during|while|temporary|temporarily|briefly)"]
     sets: {cluster.rolling_upgrade: none}
-    because: no rolling upgrade named
+    because: no rolling upgrade stated
   - {when: {workload.product: sql-server, cluster.service: {present: true}}, tries: {workload.topology: [availability-group, failover-cluster-instance]}}
   - when: {workload.product: sql-server, cluster.service: {present: true}, workload.topology: {is_not: availability-group}}
     sets: {workload.possible_owners: $nodes}
-    because: every node may run the instance
+    because: every node is a possible owner
   - {clustered: true, when: {workload.product: sql-server, nodes.os.release: {family: ubuntu}}, sets: {cluster.service: pacemaker}, because: a cluster on Ubuntu}
   - when: {workload.product: sql-server, nodes.os.release: {family: [rhel, sles, ubuntu]}, workload.topology: {present: true}}
     sets: {cluster.service: pacemaker}

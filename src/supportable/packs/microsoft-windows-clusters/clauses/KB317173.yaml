@@ -6,7 +6,7 @@ applies: {workload.product: exchange-server}
 clauses:
   - id: kb317173.no-network-attached-storage
     kind: requirement
-    says: Exchange 2000 and earlier keep no databases on network-attached storage that is reached by a mapped share or a network path.
+    says: Exchange 2000 and earlier do not store databases on network-attached storage that is accessed through a mapped share or a network path.
     section: opening
     words: "[paraphrase: network-attached storage by share or UNC path is not supported]"
     applies: {workload.release: {at_most: "2000"}}
@@ -34,7 +34,7 @@ clauses:
 
   - id: kb317173.exchange-2003
     kind: statement
-    says: Exchange 2003 may keep databases on network-attached storage if the device is qualified for Windows and its vendor supplies what is missing; see KB 839687.
+    says: Exchange 2003 may store databases on network-attached storage if the device is qualified for Windows and its vendor supplies what is missing; see KB 839687.
     section: More information
     words: "[paraphrase: 2003 may, with a qualified device and extra software]"
     applies: {workload.release: "2003"}

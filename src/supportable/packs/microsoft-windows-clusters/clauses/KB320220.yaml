@@ -12,8 +12,8 @@ clauses:
     requires: {cluster.service: {is_not: mscs}}
     caps: not-supported
     failed: A virtual machine with Exchange 2003 is part of a Windows cluster.
-    fix: Run Exchange 2003 in a virtual machine of its own, or cluster physical machines.
-    why: The article supports Exchange 2003 in a virtual machine only if all its conditions hold, of which this is one.
+    fix: Run Exchange 2003 in a stand-alone virtual machine, or cluster physical servers.
+    why: The article supports Exchange 2003 in a virtual machine only if all its conditions are met, of which this is one.
     asked:
       - Virtualized Exchange 2003 cluster support
       - Can I cluster Exchange 2003 inside VMs?
@@ -40,8 +40,8 @@ clauses:
     requires: {workload.service_pack: {at_least: 2}}
     caps: not-supported
     failed: Exchange 2003 in a virtual machine runs without Service Pack 2.
-    fix: Install Service Pack 2 of Exchange 2003.
-    why: The article supports Exchange 2003 in a virtual machine only if all its conditions hold, of which this is one.
+    fix: Install Exchange 2003 Service Pack 2.
+    why: The article supports Exchange 2003 in a virtual machine only if all its conditions are met, of which this is one.
     asked:
       - Service pack for Exchange 2003 in a VM
       - Can I virtualize Exchange 2003 SP1?
@@ -70,7 +70,7 @@ clauses:
     caps: not-supported
     failed: "Exchange 2003 runs on a third-party hypervisor[: {nodes.hypervisor}]."
     fix: Run it on a physical server, or on Virtual Server 2005 R2 or later.
-    why: The article supports Exchange 2003 in a virtual machine only if all its conditions hold. Virtual Server has no name here and counts as `other`; Hyper-V is read as a later version. Drivers and undo disks are not evaluated.
+    why: The article supports Exchange 2003 in a virtual machine only if all its conditions are met. Virtual Server has no value of its own and counts as `other`; Hyper-V is treated as a later version. Drivers and undo disks are not evaluated.
     asked:
       - Exchange 2003 on Virtual Server 2005 requirements
       - Can undo disks be enabled on an Exchange 2003 VM?

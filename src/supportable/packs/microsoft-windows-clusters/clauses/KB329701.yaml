@@ -5,7 +5,7 @@ applies: {workload.product: exchange-server, workload.release: ["2000", "2003"]}
 clauses:
   - id: kb329701.basic-disks-by-windows
     kind: requirement
-    says: The drivers of Windows allow only basic disks in clusters; dynamic disks need the other product.
+    says: The Windows drivers allow only basic disks in clusters; dynamic disks need VERITAS Storage Foundation.
     section: What is VERITAS Storage Foundation?
     words: Native Windows drivers support only basic disks in clusters
     applies: {all: [{cluster.service: mscs}, {some: {nodes: {nodes.os.release: [windows-2000, windows-server-2003]}}}]}
@@ -60,7 +60,7 @@ clauses:
     kind: responsibility
     party: support-provider
     layer: the other aspects of the Exchange system
-    says: Microsoft continues supporting everything but the dynamic disks.
+    says: Microsoft continues to support everything except the dynamic disks.
     section: Summary
     words: Microsoft will continue to support other aspects of the Exchange system
     applies: {some: {nodes: {nodes.storage_foundation: true}}}

@@ -19,7 +19,7 @@ clauses:
   - id: kb4519013.attestation-signed
     kind: statement
     component: [kernel-module]
-    says: A driver that is only attestation-signed is its vendor's to support. With Premier support Microsoft investigates jointly with a vendor that is its partner; otherwise it directs the customer to the vendor, unless a recent version was tested.
+    says: A driver that is only attestation-signed is supported by its vendor. With Premier support Microsoft investigates jointly with a vendor that is its partner; otherwise it directs the customer to the vendor, unless a recent version was tested.
     brief: Microsoft supports drivers that were tested and then signed or certified; for one that is only attestation-signed, {maker} is ultimately responsible.
     section: Support policy
     words: ultimately responsible for supporting the product and driver

@@ -15,7 +15,7 @@ clauses:
     brief: With signed drivers on qualified storage Microsoft still supports the configuration, but not {component} itself; if that is at fault, Microsoft will refer you to {maker}.
     section: Third-party software that is running on Designed for Windows targets
     words: PSS will refer you to the software vendor
-    why: The document says "will"; the language has no weaker word for a plain promise.
+    why: The document says "will"; the policy language has no weaker modality for a plain commitment.
     asked:
       - Will Microsoft send us to SIOS if DataKeeper turns out to be the cause?
       - When does Microsoft hand a case over to the maker of our mirroring software?

@@ -13,7 +13,7 @@ clauses:
     caps: requirement-not-met
     failed: The third-party storage software[ on {nodes}] installs drivers that are not signed.
     fix: Install a version in which all drivers are signed; ask its vendor which one.
-    why: Without it the promise that the configuration is still supported does not hold; the article gives no support level.
+    why: Without it the commitment to still support the configuration does not apply; the article gives no support level.
     asked:
       - Unsigned storage drivers on Windows Server
       - Must third-party storage filter drivers be digitally signed?
@@ -35,7 +35,7 @@ clauses:
 
   - id: kb841696.qualified-storage
     kind: requirement
-    says: The block storage under third-party storage software carries the Windows logo.
+    says: The block storage that third-party storage software manages has the Windows logo.
     section: Third-party software that is running on Designed for Windows targets
     words: that qualifies under the Designed for Windows Logo program
     requires: {every: {nodes: {any: [{nodes.third_party_storage_software: false}, {nodes.storage_qualified: true}]}}}
@@ -104,7 +104,7 @@ clauses:
 
   - id: kb841696.no-tests-of-its-own
     kind: statement
-    says: Exchange and SQL Server have no hardware tests of their own; block storage with the Windows logo qualifies for them.
+    says: Exchange and SQL Server have no separate hardware tests; block storage with the Windows logo qualifies for them.
     section: The Designed for Windows Logo program, Exchange, and SQL Server
     words: do not have separate Hardware Compatibility Tests
     asked:

@@ -5,7 +5,7 @@ applies: {all: [{cluster.service: mscs}, {some: {nodes: {nodes.os.release: windo
 clauses:
   - id: kb888374.shared-storage-is-block-storage
     kind: statement
-    says: Shared storage of a cluster means block storage (direct-attached, Fibre Channel, iSCSI); a file share does not count, and qualification asks nothing of file shares.
+    says: Shared cluster storage means block storage (direct-attached, Fibre Channel, iSCSI); a file share does not count, and there are no qualification requirements for file shares.
     section: opening
     words: "[paraphrase: a file-share NAS is not a shared storage device]"
     asked:

@@ -47,7 +47,7 @@ clauses:
 
   - id: kb895847.live-data-only
     kind: statement
-    says: The policy concerns live data only, which Exchange is using.
+    says: The policy covers only live data, which Exchange is using.
     section: Introduction
     words: this article only refers to data that is currently accessed
     applies: {workload.release: ["2000", "2003", "2007", "2010"], replication.mechanism: third-party}

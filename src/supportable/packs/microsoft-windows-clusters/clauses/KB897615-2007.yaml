@@ -12,7 +12,7 @@ clauses:
     requires: {every: {nodes: {any: [{nodes.virtual: false}, {nodes.hypervisor: hyper-v}, {nodes.hypervisor_validated: true}]}}}
     caps: commercially-reasonable-efforts
     failed: The hypervisor[ of {nodes}] is not validated, and its vendor has no support relationship with Microsoft.
-    fix: Move the machines to Hyper-V or to a validated hypervisor.
+    fix: Move the virtual machines to Hyper-V or to a validated hypervisor.
     why: The article uses these words for customers with Premier support.
     yields_to:
       - clause: kb897615.validated-hypervisor
@@ -49,7 +49,7 @@ clauses:
     requires: {some: {contracts: {contracts.party: support-provider, contracts.premier: true}}}
     caps: reproduced-issues-only
     failed: Without Premier support Microsoft helps only with issues that are reproduced without the hypervisor.
-    fix: Move the machines to Hyper-V or to a validated hypervisor, or buy Premier support.
+    fix: Move the virtual machines to Hyper-V or to a validated hypervisor, or buy Premier support.
     why: The article promises these customers support where the issue is confirmed to be unrelated to the hypervisor.
     yields_to:
       - clause: kb897615.validated-hypervisor
@@ -105,7 +105,7 @@ clauses:
 
   - id: kb897615-2007.tell-the-boundary
     kind: statement
-    says: Agents are told to explain the limits of support instead of just declining.
+    says: Support staff are instructed to explain the limits of support instead of just declining.
     section: More information
     words: rather than simply declining support
     yields_to:

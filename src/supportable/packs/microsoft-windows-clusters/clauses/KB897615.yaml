@@ -6,13 +6,13 @@ applies: {some: {nodes: {nodes.os.release: {at_least: windows-server-2012}, node
 clauses:
   - id: kb897615.validated-hypervisor
     kind: requirement
-    says: A hypervisor that is not Microsoft's is validated in the Server Virtualization Validation Program, or its vendor has a support relationship with Microsoft.
+    says: A non-Microsoft hypervisor is validated in the Server Virtualization Validation Program, or its vendor has a support relationship with Microsoft.
     section: More information
     words: for vendors who have Server Virtualization Validation Program (SVVP) validated solutions
     requires: {every: {nodes: {any: [{nodes.virtual: false}, {nodes.hypervisor: hyper-v}, {nodes.hypervisor_validated: true}]}}}
     caps: will-investigate
     failed: The hypervisor[ of {nodes}] is not validated, and its vendor has no support relationship with Microsoft.
-    fix: Move the machines to Hyper-V or to a hypervisor listed in the Server Virtualization Validation Program.
+    fix: Move the virtual machines to Hyper-V or to a hypervisor listed in the Server Virtualization Validation Program.
     why: For other hypervisors the article promises customers with Premier support an investigation.
     asked:
       - Microsoft SVVP hypervisor requirement for Windows
@@ -44,7 +44,7 @@ clauses:
     requires: {some: {contracts: {contracts.party: support-provider, contracts.premier: true}}}
     caps: not-supported
     failed: The hypervisor is not validated, and there is no Premier support contract with Microsoft.
-    fix: Move the machines to Hyper-V or to a validated hypervisor, or buy Premier support.
+    fix: Move the virtual machines to Hyper-V or to a validated hypervisor, or buy Premier support.
     why: Except as the article describes, Microsoft does not support its software there, and the exception is for customers with Premier support.
     stance: limited
     asked:
@@ -77,7 +77,7 @@ clauses:
     act_aliases: [require-reproduction-without-hypervisor]
     when: [case-open]
     until: [component-ruled-out, appears-without-component]
-    says: may require the customer to reproduce the issue on Hyper-V, on bare hardware, or on both
+    says: may require the customer to reproduce the issue on Hyper-V, on physical hardware, or on both
     brief: Microsoft may require you to reproduce the issue without {component}; on a validated hypervisor its support will include investigating jointly with {maker}.
     section: More information
     words: Microsoft may require the issue to be reproduced by the customer
@@ -101,7 +101,7 @@ clauses:
     modality: must
     act: reproduce-without-component
     when: [reproduction-requested]
-    says: must reproduce the issue on Hyper-V, on bare hardware, or on both, once Microsoft requires it
+    says: must reproduce the issue on Hyper-V, on physical hardware, or on both, once Microsoft requires it
     section: More information
     words: Microsoft may require the issue to be reproduced by the customer
     asked:
@@ -120,7 +120,7 @@ clauses:
     says: supports Windows Server on a hypervisor that is validated or whose vendor is a support partner
     section: More information
     words: Microsoft will support Windows Server operating systems
-    why: The document says "will"; the language has no weaker word for a plain promise. KB 944987 names the partners.
+    why: The document says "will"; the policy language has no weaker modality for a plain commitment. KB 944987 names the partners.
     applies: {some: {nodes: {nodes.virtual: true, any: [{nodes.hypervisor: {is_not: hyper-v}, nodes.hypervisor_validated: true}, {nodes.hypervisor: [vmware, nutanix-ahv, xenserver, red-hat-virtualization, openshift-virtualization]}]}}}
     asked:
       - Can Microsoft turn down our case because the servers run on Nutanix?
@@ -138,7 +138,7 @@ clauses:
     says: investigates potential issues with its software on a hypervisor that is not validated, for customers with Premier support
     section: More information
     words: Microsoft will investigate potential issues with Microsoft software
-    why: The document says "will"; the language has no weaker word for a plain promise.
+    why: The document says "will"; the policy language has no weaker modality for a plain commitment.
     applies: {all: [{some: {contracts: {contracts.party: support-provider, contracts.premier: true}}}, {not: {some: {nodes: {nodes.virtual: true, any: [{nodes.hypervisor: {is_not: hyper-v}, nodes.hypervisor_validated: true}, {nodes.hypervisor: [vmware, nutanix-ahv, xenserver, red-hat-virtualization, openshift-virtualization]}]}}}}]}
     asked:
       - We have Premier support and run Proxmox, will Microsoft look at our issue?
@@ -157,7 +157,7 @@ clauses:
     says: coordinates with the hypervisor vendor to investigate the issue jointly, where the hypervisor is validated or its vendor is a support partner
     section: More information
     words: will include coordinating with the vendor to jointly investigate support issues
-    why: The document says "will"; the language has no weaker word for a plain promise. KB 944987 names the partners. The article provides for no referral.
+    why: The document says "will"; the policy language has no weaker modality for a plain commitment. KB 944987 names the partners. The article does not provide for a referral.
     applies: {some: {nodes: {nodes.virtual: true, any: [{nodes.hypervisor: {is_not: hyper-v}, nodes.hypervisor_validated: true}, {nodes.hypervisor: [vmware, nutanix-ahv, xenserver, red-hat-virtualization, openshift-virtualization]}]}}}
     asked:
       - Will Microsoft talk to Nutanix about our case?
@@ -175,7 +175,7 @@ clauses:
     says: supports its software as it would without the hypervisor, once the issue is confirmed to be unrelated to the hypervisor
     section: More information
     words: Microsoft will support its software
-    why: The document says "will"; the language has no weaker word for a plain promise.
+    why: The document says "will"; the policy language has no weaker modality for a plain commitment.
     asked:
       - We proved it is not the hypervisor, does Microsoft have to carry on?
       - What support do we get once VMware is ruled out?
@@ -207,7 +207,7 @@ clauses:
     kind: responsibility
     party: hypervisor-vendor
     layer: features that physical hardware does not have, such as over-committed memory and virtual machine migration
-    says: The hypervisor vendor supports such functions; the validation programme does not cover them.
+    says: The hypervisor vendor supports such features; the validation programme does not cover them.
     section: More information
     words: The SVVP vendor is responsible for support of such features and functions
     asked:

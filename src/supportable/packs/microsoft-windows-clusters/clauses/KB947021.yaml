@@ -8,7 +8,7 @@ clauses:
     party: customer
     modality: must-not
     act: mount-across-clustered-and-local-disks
-    says: must not join clustered and non-clustered disks by mount points, nor put mount points on the witness disk
+    says: must not create mount points between clustered and non-clustered disks, or on the witness disk
     section: opening
     words: "[paraphrase: no mount points between clustered and non-clustered disks]"
     asked:
@@ -20,7 +20,7 @@ clauses:
 
   - id: kb947021.mount-points
     kind: statement
-    says: A disk of the cluster may be mounted in a folder of another disk of the cluster (volume mount points).
+    says: A cluster disk may be mounted in a folder on another cluster disk (volume mount points).
     section: More information
     words: When you create a volume mount point on a Windows Server failover
     applies: {all: [{cluster.mounted_volumes: true, workload.product: [file-server, other]}, {some: {nodes: {nodes.os.release: {at_least: windows-server-2008}}}}]}

@@ -5,14 +5,14 @@ applies: {all: [{workload.product: exchange-server}, {some: {nodes: {nodes.virtu
 clauses:
   - id: kb957006.exchange-2007-sp1
     kind: requirement
-    says: In virtual machines Exchange 2007 SP1 and later releases are supported.
+    says: In virtual machines, Exchange 2007 SP1 and later releases are supported.
     section: Microsoft Exchange Server
     words: Microsoft Exchange Server 2007 Service Pack 1 and later versions are supported
     applies: {workload.release: "2007"}
     requires: {workload.service_pack: {at_least: 1}}
     caps: not-supported
     failed: Exchange 2007 runs in a virtual machine without Service Pack 1.
-    fix: Install the last service pack of Exchange 2007.
+    fix: Install the last Exchange 2007 service pack.
     why: The article lists the versions that are supported in virtual machines, and Exchange's own policy of 2008 supports them only starting with SP1.
     stance: allowed
     asked:

@@ -6,7 +6,7 @@ applies: {workload.product: exchange-server, workload.forefront_security: true}
 clauses:
   - id: kb958383.own-cluster-service
     kind: requirement
-    says: Forefront Security for Exchange Server is supported with Exchange on clusters of Windows' own cluster service.
+    says: Forefront Security for Exchange Server is supported with Exchange on the Windows Cluster service.
     section: More information
     words: supports Forefront Security for Exchange Server together with Exchange Server clustering
     applies: {cluster.service: {present: true}}
@@ -66,7 +66,7 @@ clauses:
 
   - id: kb958383.own-cluster-service-recommended
     kind: recommendation
-    says: Windows' own cluster service is recommended for Exchange with Forefront Security.
+    says: The Windows Cluster service is recommended for Exchange with Forefront Security.
     section: More information
     words: we recommend customers use the MSCS environment
     applies: {cluster.service: {present: true}}

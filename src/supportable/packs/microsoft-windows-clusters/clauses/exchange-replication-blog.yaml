@@ -34,14 +34,14 @@ clauses:
 
   - id: exchange-replication-blog.write-order
     kind: requirement
-    says: The customer has the assurance of the replication vendor that write order is preserved.
+    says: The replication vendor has assured the customer that write order is preserved.
     section: Common Questions
     words: it is the customer's responsibility to get assurance from the vendor
     requires: {replication.write_order_assured: true}
     caps: requirement-not-met
     failed: The replication vendor has not confirmed that write order is preserved.
     fix: Ask the vendor for this assurance in writing.
-    why: The page calls the order critical and the assurance the customer's task, and gives no support level.
+    why: The page calls write order critical and the assurance the customer's responsibility, and gives no support level.
     asked:
       - Write order fidelity for Exchange replication
       - Must the replication product preserve write ordering?
@@ -63,7 +63,7 @@ clauses:
     kind: responsibility
     party: customer
     layer: the assurance that replication preserves write order
-    says: Getting this assurance from the vendor is the customer's task.
+    says: Getting this assurance from the vendor is the customer's responsibility.
     section: Common Questions
     words: it is the customer's responsibility to get assurance from the vendor
     asked:

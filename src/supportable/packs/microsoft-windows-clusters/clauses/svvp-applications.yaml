@@ -5,7 +5,7 @@ applies: {some: {nodes: {nodes.os.release: {at_least: windows-2000}, nodes.virtu
 clauses:
   - id: svvp-applications.list
     kind: statement
-    says: Listed applications and all their later versions are supported on validated hypervisors; what is not listed is not supported in a virtual machine.
+    says: Listed applications and all their later versions are supported on validated hypervisors; unlisted applications are not supported in a virtual machine.
     section: wizard
     words: "[paraphrase: applications that are not listed are not supported]"
     evaluated_by: [kb897615.validated-hypervisor, kb957006.exchange-2007-sp1]

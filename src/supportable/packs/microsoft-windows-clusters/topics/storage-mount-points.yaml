@@ -5,5 +5,5 @@ parts:
     rules:
       - uses: mount-points-on-local-or-witness-disk
         caps: not-supported
-        failed: A mount point joins a clustered and a local disk, or is on the witness disk.
-        fix: Mount it in a folder of another disk of the same role.
+        failed: A mount point links a clustered disk and a local disk, or is on the witness disk.
+        fix: Mount it in a folder on another disk in the same role.

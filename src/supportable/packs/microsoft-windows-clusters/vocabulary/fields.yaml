@@ -10,7 +10,7 @@ fields:
   nodes.third_party_storage_software:
     kind: boolean
     meaning: whether third-party backup, replication, mirroring or snapshot software operates on the storage
-    collect: the list of installed programs of the machine
+    collect: the server's list of installed programs
   nodes.storage_drivers_signed:
     kind: boolean
     meaning: whether all drivers that this storage software installed are signed
@@ -22,8 +22,8 @@ fields:
     collect: look up the storage in the Windows Server Catalog
   nodes.third_party_cluster_parts:
     kind: boolean
-    meaning: whether third-party adapter teaming, storage or multipath driver, volume manager, antivirus, open-file agent or quota software runs on the machine
-    collect: the lists of drivers and installed programs of the machine
+    meaning: whether third-party adapter teaming, storage or multipath driver, volume manager, antivirus, open-file agent or quota software runs on the server
+    collect: the server's lists of drivers and installed programs
   contracts.premier:
     kind: boolean
     meaning: whether the support contract is at Premier level
