@@ -12,13 +12,15 @@ terms:
 
 topics:
   different-copy-paths:
-    name: copies of a database under different paths
+    name: database copies with different paths
+    formerly: copies of a database under different paths
     phrases: ["(<different>|another|other) <path>"]
     near: ["(copy|dag)"]
     unless: ["(logs!|install|(each|every|per) <database>)"]
     implies: {workload.topology: database-availability-group}
   same-copy-paths:
-    name: copies of a database under the same path
+    name: database copies with the same path
+    formerly: copies of a database under the same path
     phrases: ["(same|identical) <path>"]
     near: ["(all|every|each|both) ... (<machine>|copy)"]
     implies: {workload.topology: database-availability-group}

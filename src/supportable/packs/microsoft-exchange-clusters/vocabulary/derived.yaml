@@ -13,7 +13,8 @@ derived:
 
   - when: {workload.product: exchange-server, workload.release: "2013", workload.cumulative_update: {at_most: 3}}
     then: {workload.service_pack: 0}
-    why: SP1 of Exchange 2013 is its cumulative update 4
+    why: Exchange 2013 SP1 is cumulative update 4
+    formerly: SP1 of Exchange 2013 is its cumulative update 4
     rank: 220
 
   - when: {workload.product: exchange-server, workload.release: {at_least: "2019"}}
@@ -23,7 +24,8 @@ derived:
 
   - when: {workload.topology: database-availability-group}
     then: {cluster.service: mscs}
-    why: a database availability group makes its Windows cluster itself
+    why: a database availability group creates its own Windows cluster
+    formerly: a database availability group makes its Windows cluster itself
     rank: 220
 
   - when: {workload.topology: database-availability-group}
@@ -33,17 +35,20 @@ derived:
 
   - when: {workload.topology: database-availability-group}
     then: {cluster.san_in_pool: false, cluster.storage_spaces_direct: false}
-    why: members of a database availability group pool no disks
+    why: members of a database availability group do not pool disks
+    formerly: members of a database availability group pool no disks
     rank: 220
 
   - when: {workload.product: exchange-server, workload.release: {below: "2007"}, cluster.service: {present: true}}
     then: {workload.topology: single-copy-cluster}
-    why: before 2007 members of an Exchange cluster share one copy of the data
+    why: before 2007, the nodes of an Exchange cluster share one copy of the data
+    formerly: before 2007 members of an Exchange cluster share one copy of the data
     rank: 240
 
   - when: {workload.product: exchange-server, cluster.witness.in_domain: false}
     then: {cluster.witness.same_forest: false}
-    why: a witness outside any domain is in no forest
+    why: a witness that is not joined to a domain is not in a forest
+    formerly: a witness outside any domain is in no forest
     rank: 310
 
   - when: {workload.product: exchange-server, workload.release: {at_least: "2010"}, cluster.service: mscs}
@@ -54,6 +59,7 @@ derived:
 
   - when: {workload.product: exchange-server, workload.release: {present: true}}
     then: {nodes.workload_release: {value_of: workload.release}}
-    why: members run the release of the whole
+    why: members run the deployment's release
+    formerly: members run the release of the whole
     usual: true
     rank: 400

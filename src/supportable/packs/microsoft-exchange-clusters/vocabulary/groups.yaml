@@ -17,7 +17,8 @@ terms:
 
 topics:
   edge-in-dag:
-    name: an Edge Transport server as a member of a DAG
+    name: an Edge Transport server as a DAG member
+    formerly: an Edge Transport server as a member of a DAG
     phrases: ["<edge> [be] (member of|part of|added to|in|to|join) <dag>", "<edge> be <dag> member"]
   several-dags-per-server:
     name: a server in several DAGs
@@ -26,18 +27,21 @@ topics:
       - "also (join|be in|belong to|be added to) (second|another) <dag>"
     unless: [<witness>]
   different-windows-in-dag:
-    name: members of a DAG with different versions of Windows
+    name: DAG members with different Windows versions
+    formerly: members of a DAG with different versions of Windows
     phrases: ["<different> (os|operating system|windows [server] {=(version|release|versionen)}|betriebssysteme) [(version|release|versionen)] {!(edition|patch|update|build|language|drive|disk)}"]
     unless: [<witness>, "(host|<dc>|client|dags!)"]
   rolling-dag-update:
-    name: updating the members of a DAG one after the other
+    name: updating DAG members one at a time
+    formerly: updating the members of a DAG one after the other
     phrases: [<briefly>]
     near: ["(<different> <updates>|(cu|su|update) behind|rtm ... cu|cu ... rtm)"]
     unless: [<long>]
     also: ["(patch|<upgrade>|maintenance [(mode|window)]|others!|rest|half|window|{number} hour|short|mixed|period|tolerated)"]
     matches: [Exchange SE DAG with different CUs over the weekend]
   same-dag-updates:
-    name: members of a DAG with the same updates
+    name: DAG members with the same updates
+    formerly: members of a DAG with the same updates
     phrases: ["same (cu|cumulative update|patch|build) [level]"]
   ip-less-dag:
     name: a DAG without an IP address or administrative access point
@@ -52,45 +56,54 @@ topics:
     unless: [replication]
     also: ["(administrative access|aap|cno|name object|mapi [(network|subnet)])"]
   dag-dhcp-address:
-    name: a DAG with addresses by DHCP
+    name: a DAG with DHCP addresses
+    formerly: a DAG with addresses by DHCP
     phrases: [dhcp]
     unless: ["(dhcp (role|server|service)|also|install|run)"]
     also: ["(ip|address|reservation)"]
   dag-apipa-address:
-    name: self-assigned addresses on a network of a DAG
+    name: self-assigned (APIPA) addresses on a DAG network
+    formerly: self-assigned addresses on a network of a DAG
     phrases: ["(apipa|self-assigned) [address]", "169.254"]
   pre-staged-dag-object:
-    name: a pre-staged cluster name object of a DAG
+    name: a pre-staged DAG cluster name object
+    formerly: a pre-staged cluster name object of a DAG
     phrases: [pre-stage]
     unless: ["(<no>|need to|have to|must) pre-stage"]
     also: ["(cno|[cluster] name object|computer (account|object))"]
   dag-object-not-pre-staged:
-    name: a cluster name object of a DAG that is not pre-staged
+    name: a DAG cluster name object that is not pre-staged
+    formerly: a cluster name object of a DAG that is not pre-staged
     phrases: ["<no> pre-stage"]
     also: ["(cno|[cluster] name object|computer (account|object))"]
   dag-name:
-    name: a name for a DAG
+    name: a DAG name
+    formerly: a name for a DAG
     phrases: ["(call|name) {=[(my|our)] ~ {workload.topology=database-availability-group}}"]
     unless: ["(char|character)"]
   dag-name-length:
-    name: characters in the name of a DAG
+    name: length of the DAG name in characters
+    formerly: characters in the name of a DAG
     kind: integer
     phrases: ["{number} (char|character)"]
     near: [<naming>]
     also: ["(name|call|unique|forest|long|netbios)"]
     matches: ["Can an Exchange SE DAG name have 12 characters?"]
   duplicate-dag-name:
-    name: two DAGs of a forest with one name
+    name: two DAGs with the same name in one forest
+    formerly: two DAGs of a forest with one name
     phrases: [same name]
     near: ["(2|both|another|existing) <dag>"]
     unless: ["((different|separate|2|another) forest|delete|remove|<database>)"]
   dag-replication-networks:
-    name: replication networks of a DAG
+    name: DAG replication networks
+    formerly: replication networks of a DAG
     phrases: ["[(2|multiple)] [(dedicated|separate)] replication (network|vlan)", "2 <adapter>", "2 x {number} (gb|gbe)"]
     unless: [<witness>]
     also: [<traffic>]
   uneven-dag-networks:
-    name: members of a DAG with different numbers of networks
+    name: DAG members with different numbers of networks
+    formerly: members of a DAG with different numbers of networks
     phrases:
       - "<different> number of (<nic>|network)"
       - "{number} (<nic>|network) ... (other|others) [<machine>] [only] (has|have) [only] {number}"
@@ -117,10 +130,12 @@ topics:
     name: an active/active or active/passive DAG
     phrases: ["active (active|passive) {!(<database>|copy)}"]
   leaving-third-party-replication:
-    name: switching third-party replication mode off
+    name: disabling third-party replication mode
+    formerly: switching third-party replication mode off
     phrases: ["(disable|(turn|switch) off) third-party replication [mode]"]
   nlb-on-dag-members:
-    name: Windows Network Load Balancing on members of a DAG
+    name: Windows Network Load Balancing on DAG members
+    formerly: Windows Network Load Balancing on members of a DAG
     phrases: ["[windows] (nlb|wnlb|network load balancing)"]
     unless: ["(separate|dedicated|aws|hardware)"]
   dag-load-balancer:
@@ -128,7 +143,8 @@ topics:
     phrases: ["(hardware|virtual|kemp|f 5) load-balancer"]
     also: ["(behind|in front)"]
   dns-round-robin:
-    name: DNS round robin in place of a load balancer
+    name: DNS round robin instead of a load balancer
+    formerly: DNS round robin in place of a load balancer
     phrases: ["[dns] round-robin [dns]", "<no> load-balancer"]
 
 phrases:

@@ -4,7 +4,8 @@ terms:
 
 topics:
   clustered-exchange-connector:
-    name: a connector of Exchange 5.5 in a cluster
+    name: an Exchange 5.5 connector in a cluster
+    formerly: a connector of Exchange 5.5 in a cluster
     phrases: [connector]
     when: {workload.release: "5.5"}
     clustered: true

@@ -9,16 +9,19 @@ terms:
 
 topics:
   dag-static-dns:
-    name: DNS without dynamic updates under a DAG
+    name: a DAG whose DNS does not accept dynamic updates
+    formerly: DNS without dynamic updates under a DAG
     phrases: ["<no> dynamic (dns [update]|update)", "static dns"]
     also: ["(dns|server|zone|accept)"]
     matches: ["Exchange SE DAG without dynamic DNS updates"]
   dag-without-dns-records:
-    name: members of a DAG without host records in DNS
+    name: DAG members without DNS host records
+    formerly: members of a DAG without host records in DNS
     phrases: ["<no> (dns|host) record"]
     matches: ["Exchange SE DAG without DNS records"]
   dag-network-without-connectivity:
-    name: a network of a DAG that does not connect all members
+    name: a DAG network that does not connect all members
+    formerly: a network of a DAG that does not connect all members
     phrases: ["(<replication>|<mapi>) ~ (not|non) (routed|routable) (between|across) [(2|both)] <site>"]
     matches: ["Exchange SE DAG, the replication network is not routed between the sites"]
   routing-between-dag-networks:
@@ -32,7 +35,8 @@ topics:
     phrases: ["(<no>|block) (route|routing|traffic) between mapi [network] and <replication>", "<replication> ~ isolated from <mapi>"]
     matches: ["Exchange SE DAG with no routing between the MAPI and replication networks"]
   slow-dag-network:
-    name: a network of a DAG with less than 1 Gbit/s
+    name: a DAG network slower than 1 Gbit/s
+    formerly: a network of a DAG with less than 1 Gbit/s
     phrases: ["(10|50|100|200|500) (mbit|mbps) [s] [(link|line|wan|network|<nic>)]"]
     matches: ["Exchange SE DAG over a 100 Mbit link"]
   replication-network-first:
@@ -44,7 +48,8 @@ topics:
     phrases: ["<no> dns server on <mapi>", "<mapi> [has] <no> dns server"]
     matches: ["Exchange SE DAG with no DNS server on the MAPI NIC"]
   mapi-adapter-features-off:
-    name: a MAPI adapter with IPv6, file sharing or DNS registration switched off
+    name: a MAPI adapter with IPv6, file sharing or DNS registration disabled
+    formerly: a MAPI adapter with IPv6, file sharing or DNS registration switched off
     phrases: ["(disable|unbind|(turn|switch) off) (ipv 6|file and printer sharing|dns registration) on <mapi>"]
     matches: ["Exchange SE DAG, can we disable file and printer sharing on the MAPI NIC?"]
   dns-on-replication-adapter:
@@ -66,11 +71,13 @@ topics:
     phrases: ["<different> [certificate] principal name [(in|on|per) [(each|both|2)] (<site>|certificate)]"]
     matches: ["Exchange SE DAG with different certificate principal names"]
   certificate-per-service:
-    name: a certificate of its own for each service or member of a DAG
+    name: a separate certificate for each service or DAG member
+    formerly: a certificate of its own for each service or member of a DAG
     phrases: ["[(separate|own|one)] certificate (per|for (each|every)) (service|<node>)"]
     matches: ["Exchange SE DAG with a separate certificate for each service"]
   client-dns-ttl-minutes:
-    name: time to live of the DNS records for clients, in minutes
+    name: time to live of client DNS records, in minutes
+    formerly: time to live of the DNS records for clients, in minutes
     phrases: ["[dns] (ttl|time to live) ~ {number} minute"]
     kind: integer
     matches: ["Exchange SE DAG with a DNS TTL of 5 minutes"]
@@ -79,7 +86,8 @@ topics:
     phrases: ["undersized <standby>", "<standby> ~ (undersized|too small [for all user])"]
     matches: ["Exchange SE DAG with an undersized DR site"]
   dag-address-on-replication-network:
-    name: an IP address of a DAG on a replication network
+    name: a DAG IP address on a replication network
+    formerly: an IP address of a DAG on a replication network
     phrases: ["[cluster] ip [address] ~ <replication>"]
     near: ["<dag-address>"]
     unless: ["<no> [cluster] ip"]
@@ -89,6 +97,7 @@ topics:
     phrases: ["[only] (one|single) [cluster] ip [address] (for|across) (2|both|multiple) [mapi] subnets!"]
     matches: ["Exchange SE DAG with a single IP address for two subnets"]
   dag-name-offline:
-    name: the name or IP address of a DAG being offline
+    name: an offline DAG name or IP address
+    formerly: the name or IP address of a DAG being offline
     phrases: ["(cluster (name|ip [address]|core resource)|network name [resource]) ~ offline"]
     matches: ["Exchange SE DAG, the cluster name is offline"]

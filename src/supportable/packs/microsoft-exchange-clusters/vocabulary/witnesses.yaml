@@ -20,7 +20,8 @@ topics:
     unless: ["(<no>|refuse) ... trusted subsystem", "trusted subsystem [is] not"]
     also: ["(local|group)"]
   witness-without-trusted-subsystem:
-    name: a witness on which Exchange Trusted Subsystem is no administrator
+    name: a witness on which Exchange Trusted Subsystem is not an administrator
+    formerly: a witness on which Exchange Trusted Subsystem is no administrator
     phrases: ["(<no>|refuse) ... <subsystem>", "<subsystem> [is] not"]
     also: ["[local] (admin|administrator) [group]"]
   non-exchange-witness:
@@ -29,7 +30,8 @@ topics:
     near: [<witness>]
     unless: ["(linux|samba|nas|appliance|workgroup)"]
   dag-witness-in-other-domain:
-    name: the witness of a DAG in another domain of the forest
+    name: a DAG witness in another domain of the forest
+    formerly: the witness of a DAG in another domain of the forest
     phrases: ["{=<witness-of> ~} in (child|root|parent|sibling|different|another|separate|sub) [ad] domain"]
     unless: ["((other|another|different|separate|trusted|2) forest|domains!)"]
     also: ["(of|in) [same] forest"]
@@ -61,21 +63,25 @@ topics:
     name: an alternate witness server
     phrases: ["alternate {=(<witness>|file share)}", "(alternatewitnessserver|alternatewitnessdirectory)"]
   dag-witness-in-azure-vm:
-    name: the witness of a DAG in an Azure virtual machine
+    name: a DAG witness in an Azure virtual machine
+    formerly: the witness of a DAG in an Azure virtual machine
     phrases: ["[windows] [file server] (<vm>|file server) in azure", "azure [file server] <vm>"]
     near: [<witness>]
     unless: [cloud witness, "members! ... in azure"]
     also: ["(vpn|site-to-site|multi-site|reach|third)"]
   dag-witness-on-other-windows:
-    name: a witness with another Windows than the members of the DAG
+    name: a witness with a different Windows release from the DAG members
+    formerly: a witness with another Windows than the members of the DAG
     phrases: ["{=<witness-of> ~} (older|newer|different|current|newest|latest) (os|operating system|windows {![server] {year}}) [version]"]
   dag-witness-on-domain-controller:
-    name: the witness of a DAG on a domain controller
+    name: a DAG witness on a domain controller
+    formerly: the witness of a DAG on a domain controller
     phrases: ["<witness> [(of|for) {names}] ~ <dc>", "<dc> ~ <witness>"]
     unless: ["<no> ~ <dc>"]
     sets: {cluster.witness.kind: file-share}
   witness-by-ip-address:
-    name: a witness server that is given by its IP address
+    name: a witness server specified by IP address
+    formerly: a witness server that is given by its IP address
     phrases: ["{=<witness-of> ~} [(specified|given|configured)] by ip [address]", "ip [address] (for|as) {=(<witness>|witnessserver)}"]
     unless: ["static"]
     also: ["(specify|instead of (name|fqdn))"]

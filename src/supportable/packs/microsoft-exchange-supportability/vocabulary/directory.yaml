@@ -21,7 +21,8 @@ topics:
     also: ["(prepare-schema|prepare-ad|against|fsmo|role|extend|schema)"]
     matches: ["Exchange SE, our schema master is on Windows Server 2025"]
   unpatched-schema-master:
-    name: a schema master without the update of November 2025
+    name: a schema master without the November 2025 update
+    formerly: a schema master without the update of November 2025
     phrases: [unpatched, "(without|lack|missing) [any] (november [2025] [update]|update|patch)", "(never|not) [been] (patched|updated)"]
     near: [schema master, "{nodes.os.release=windows-server-2025}"]
   domain-rename:
@@ -80,7 +81,8 @@ topics:
     near: [<protection>]
     also: ["(decrypt|terminate|traffic|[(same|identical)] (cert|certificate)|back-end|load-balancer|kemp|f 5|netscaler|ssl|tls|behind)"]
   own-load-balancer-certificate:
-    name: a load balancer with a certificate of its own
+    name: a load balancer with a different certificate
+    formerly: a load balancer with a certificate of its own
     phrases: ["(different|another|own) [(ssl|tls)] (cert|certificate)"]
     near: [<protection>, <bridging>]
 

@@ -22,13 +22,15 @@ topics:
     also: ["(<sending>|internet|external domain)"]
     matches: ["Exchange SE in Azure sending mail through a smart host"]
   all-roles-virtual:
-    name: every role of Exchange in virtual machines
+    name: all Exchange roles in virtual machines
+    formerly: every role of Exchange in virtual machines
     phrases: ["(all|every) [server] role"]
     near: ["<guest>"]
     implies: {nodes.virtual: true}
     matches: ["Exchange SE with all roles in virtual machines"]
   undersized-exchange-guest:
-    name: a virtual machine with less storage or performance than its sizing asks for
+    name: a virtual machine with less storage or performance than its sizing requires
+    formerly: a virtual machine with less storage or performance than its sizing asks for
     phrases: ["undersized {=<vm>}", "(not enough|too little|insufficient) (disk space|storage [space]|iops)"]
     near: ["<guest>"]
     implies: {nodes.virtual: true}
@@ -41,7 +43,8 @@ topics:
     implies: {nodes.virtual: true}
     matches: ["Exchange SE with fixed VHDX on SMB 3.0, on a single file server"]
   data-on-guest-system-disks:
-    name: Exchange data on the disks of the guest's operating system
+    name: Exchange data on the guest's operating system disks
+    formerly: Exchange data on the disks of the guest's operating system
     phrases: ["same (spindle|data-store|<disk>) as [guest] (os|operating system)"]
     near: ["<guest>"]
     implies: {nodes.virtual: true}

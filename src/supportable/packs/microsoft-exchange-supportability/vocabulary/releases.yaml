@@ -21,7 +21,8 @@ topics:
     name: skipping cumulative updates
     phrases: ["skip {names} <cu>"]
   outlook-release:
-    name: release of Outlook for Windows
+    name: Outlook for Windows release
+    formerly: release of Outlook for Windows
     kind: integer
     phrases: ["outlook {year}"]
     unless: ["outlook [{year}] [(install|run)] [directly] on {names} ({workload.product}|server)", "(same|one) (server|machine|box|vm)"]

@@ -23,7 +23,8 @@ topics:
     also: ["mailbox [role]"]
     matches: ["Can I install the Edge role on an Exchange SE Mailbox server?"]
   exchange-os-upgrade:
-    name: an in-place upgrade of Windows under Exchange
+    name: an in-place Windows upgrade with Exchange installed
+    formerly: an in-place upgrade of Windows under Exchange
     phrases:
       - "in-place (os|operating system|windows) upgrade"
       - "[in-place] upgrade [of] (os|operating system|windows {!server}) [in-place]"
@@ -51,7 +52,8 @@ topics:
     unless: ["(from|off|replace|retire|remove) unified"]
     not: [We retired Unified Messaging before Exchange SE]
   separate-powershell:
-    name: a PowerShell other than that of Windows
+    name: a PowerShell version other than the one included in Windows
+    formerly: a PowerShell other than that of Windows
     phrases: ["powershell (core|6|7|7.0|7.1|7.2|7.3|7.4|7.5)", pwsh]
     unless: ["(online|remote|workstation|laptop)"]
   office-on-exchange-server:
@@ -67,7 +69,8 @@ topics:
     phrases: [windows server backup, "({=exchange}|application) aware [vss] back-up"]
     also: [back-up]
   backup-without-vss:
-    name: backups that do not use the VSS writer of Exchange
+    name: backups that do not use the Exchange VSS writer
+    formerly: backups that do not use the VSS writer of Exchange
     phrases: ["(crash-consistent|file-level|streaming) back-up", back-up without vss]
   circular-logging: {name: circular logging, phrases: [circular logging]}
   exchange-vcpus:
@@ -78,14 +81,16 @@ topics:
     when: {not: {workload.release: {at_most: "2010"}}}
     implies: {nodes.virtual: true}
   page-file-gb:
-    name: size of the page file in GB
+    name: page file size in GB
+    formerly: size of the page file in GB
     kind: integer
     phrases: ["{gb} [fixed] <page-file>", "<page-file> [(size|fixed|set)] [(size|fixed|set)] ~ {gb}"]
     unless: ["32778"]
     also: ["(size|fixed|static|set)"]
     matches: [Exchange SE with 128 GB of RAM and the page file set to 32 GB]
   page-file-percent:
-    name: size of the page file in per cent of the memory
+    name: page file size as a percentage of memory
+    formerly: size of the page file in per cent of the memory
     kind: integer
     phrases: ["<page-file> [(size|fixed|set)] [(size|fixed|set)] ~ {number} [percent] of [installed] <ram>", "<page-file> ~ {number} percent"]
     also: ["(size|fixed|static|set)"]
@@ -95,7 +100,8 @@ topics:
     near: [<page-file>]
     also: ["(size|fixed|static|set)"]
   no-fixed-page-file:
-    name: no page file of a fixed size
+    name: no fixed-size page file
+    formerly: no page file of a fixed size
     phrases:
       - "((system|windows|automatically) managed|dynamic|<no>|disable) <page-file>"
       - "<page-file> ~ ((system|windows|automatically) managed|disabled|off)"

@@ -25,13 +25,15 @@ topics:
   exchange-on-ntfs: {name: Exchange data on NTFS, phrases: ["ntfs {!(compression|compress)}"], also: [<files>]}
   exchange-on-fat: {name: Exchange data on FAT32 or exFAT, phrases: [fat 32, exfat]}
   refs-integrity-streams:
-    name: the integrity features of ReFS
+    name: ReFS integrity features
+    formerly: the integrity features of ReFS
     phrases: ["<integrity> ~ (on!|enabled!|true)", "(enable|turn on) <integrity>"]
     near: [refs]
     unless: ["(index|off|disable|false)"]
     matches: [Exchange SE databases on ReFS with integrity streams on]
   refs-without-integrity-streams:
-    name: ReFS with its integrity features off
+    name: ReFS with integrity features disabled
+    formerly: ReFS with its integrity features off
     phrases: ["<integrity> ~ [(turned|switched|set to)] (off|disabled|false)", "(<no>|disable|(turn|switch) off) <integrity>"]
     near: [refs]
   exchange-disk-layout:
@@ -51,14 +53,16 @@ topics:
     when: {nodes.cloud: none}
   exchange-on-storage-spaces: {name: Exchange data on Storage Spaces, phrases: ["storage spaces {!direct}"]}
   exchange-allocation-unit:
-    name: a chosen allocation unit size
+    name: a specific allocation unit size
+    formerly: a chosen allocation unit size
     phrases: ["{number} (k|kb) (allocation unit|block) [size]"]
   exchange-sector-size:
     name: disks with 512e or 4K sectors
     phrases: [<sectors>]
     also: ["(sector|size)"]
   shared-database-volume:
-    name: logs or several databases on the volume of a database
+    name: logs or several databases on one database volume
+    formerly: logs or several databases on the volume of a database
     phrases: ["(<database> and log|log and <database>|(multiple|several) <database>) (on (same|one)|per) <disk>"]
     when: {workload.topology: database-availability-group}
   array-deduplication:
@@ -74,12 +78,14 @@ topics:
     phrases: ["((transport|[mail] queue) <database>|mail queue|diagnostic log) ~ refs"]
     matches: ["Exchange SE with the queue database on ReFS"]
   installation-drive-free-gb:
-    name: free space on the drive of Exchange in GB
+    name: free space on the Exchange drive in GB
+    formerly: free space on the drive of Exchange in GB
     phrases: ["{gb} [of] free [space] on (install|installation) (drive|volume)"]
     kind: integer
     matches: ["Exchange SE with 20 GB free on the installation drive"]
   disk-write-cache-without-ups:
-    name: the write cache of the disks without a UPS
+    name: disk write caching without a UPS
+    formerly: the write cache of the disks without a UPS
     phrases: ["[disk] write (cache|caching) [(on|enabled)] [(and|but)] <no> ups!"]
     unless: ["(disable|off|battery)"]
     matches: ["Exchange SE with disk write caching enabled and no UPS"]

@@ -11,7 +11,8 @@ terms:
 
 topics:
   azure-local-release:
-    name: release of Azure Local (year and month)
+    name: Azure Local release (year and month)
+    formerly: release of Azure Local (year and month)
     kind: integer
     phrases: ["{=(<azure-local>|release|version) [is] [still] [(on|at|running)]} {number} {!(h|x)}"]
     when: {nodes.os.release: azure-local}
@@ -19,17 +20,20 @@ topics:
     also: [release, version, updated]
     matches: [Azure Local release 2601]
   azure-local-23h2:
-    name: version 23H2 of Azure Local or an earlier one
+    name: Azure Local version 23H2 or earlier
+    formerly: version 23H2 of Azure Local or an earlier one
     phrases: ["[version] (20|21|22|23) h 2", "[os] build 25398", "[(release|version)] 11.2510"]
     when: {nodes.os.release: azure-local}
     unless: ["(upgrade|update|migrate) {names} [it] (from|to)", "h 2 to"]
     also: ["(put off|postpone|defer|delay) [os] (upgrade|update)"]
   azure-local-24h2:
-    name: version 24H2 of Azure Local
+    name: Azure Local version 24H2
+    formerly: version 24H2 of Azure Local
     phrases: ["[version] 24 h 2", "[os] build 26100"]
     when: {nodes.os.release: azure-local}
   azure-local-stretched-cluster:
-    name: a stretched cluster of Azure Local
+    name: an Azure Local stretched cluster
+    formerly: a stretched cluster of Azure Local
   rack-aware-cluster: {name: a rack aware cluster, phrases: [rack-aware], when: {nodes.os.release: azure-local}, also: [across]}
   days-without-azure:
     name: days without a connection to Azure
@@ -38,7 +42,7 @@ topics:
     when: {nodes.os.release: azure-local}
     unless: [disconnected operation]
     matches: [Azure Local offline for 6 weeks]
-  volumes: {name: volumes of a cluster, kind: integer, phrases: ["{number} (volume|csv)"], when: {nodes.os.release: azure-local}, unless: [storage replica]}
+  volumes: {name: number of volumes in a cluster, formerly: volumes of a cluster, kind: integer, phrases: ["{number} (volume|csv)"], when: {nodes.os.release: azure-local}, unless: [storage replica]}
   infiniband: {name: InfiniBand, phrases: [infiniband], when: {nodes.os.release: azure-local}}
   guest-rdma: {name: RDMA in virtual machines, phrases: [guest rdma], when: {nodes.os.release: azure-local}}
   inbox-network-drivers: {name: inbox network drivers, phrases: ["in-box [(nic|network)] driver"], when: {nodes.os.release: azure-local}}

@@ -13,7 +13,8 @@ topics:
   pool-across-cluster-set: {name: one storage pool across a cluster set, phrases: ["(one|single) [storage] pool (across|span)"], near: ["{=cluster set}"]}
   fault-domains: {name: "fault domains for chassis, racks or sites", phrases: ["[(chassis|site)] fault domain [awareness]", chassis awareness], when: {cluster.service: mscs, nodes.cloud: none, not: {nodes.virtual: true}}, matches: [Windows Server 2022 cluster with fault domains]}
   ntlm-disabled:
-    name: NTLM switched off
+    name: NTLM disabled
+    formerly: NTLM switched off
     phrases: ["(<no>|disable|block|ban|remove|eliminate|(turn|switch) off|phase out) ntlm [authentication]", "ntlm [authentication] ~ [(completely|entirely|turned|switched)] (disabled|blocked|banned|off)", kerberos-only]
     when: {cluster.service: mscs}
     also: ["(kerberos|authentication|security|harden|baseline|policy|gpo|domain [wide])"]
@@ -38,7 +39,8 @@ topics:
     also: ["(pair|partner|partnership|relationship|scope|hot-standby|load-balance|mode|cluster (name|ip|address))"]
   dhcp-failover-for-ipv6: {name: DHCP failover for IPv6 scopes, phrases: ["(ipv6|dhcpv6) [scope]"], near: ["failover {!cluster}"], when: {workload.product: dhcp-server}}
   dhcp-failover-partners:
-    name: partners of one DHCP failover relationship
+    name: partners in one DHCP failover relationship
+    formerly: partners of one DHCP failover relationship
     kind: integer
     phrases: ["{number} [{=dhcp}] [failover] (server|partner)", "{ordinal} (partner|{=dhcp} server)"]
     near: ["(relationship|partner|same scope)"]

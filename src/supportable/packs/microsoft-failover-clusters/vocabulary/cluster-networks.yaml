@@ -15,7 +15,7 @@ topics:
     unless: ["(<set>|traffic|team|same|management|heartbeat)"]
     when: {workload.product: {is_not: sql-server}}
   iscsi-below-gigabit: {name: iSCSI at less than 1 Gbit/s, phrases: ["(100 (mbit|mbps)|fast ethernet)"], near: ["{=iscsi}"]}
-  different-time-zones: {name: nodes in another time zone than their domain controller, phrases: ["(<different>|another) time-zone"], when: {workload.product: {is_not: sql-server}}, matches: [Windows Server 2022 cluster with nodes in different time zones]}
+  different-time-zones: {name: nodes in a different time zone from their domain controller, formerly: nodes in another time zone than their domain controller, phrases: ["(<different>|another) time-zone"], when: {workload.product: {is_not: sql-server}}, matches: [Windows Server 2022 cluster with nodes in different time zones]}
   no-heartbeat-network:
     name: no dedicated heartbeat network
     phrases: ["<no> (dedicated|separate|private|second|redundant) [(dedicated|separate|private)] [(heartbeat|cluster)] (net|network|<nic>|vlan)", "<no> heartbeat (net|network|<nic>|vlan|link)"]
@@ -45,7 +45,8 @@ topics:
     near: [iscsi, "(traffic|management|heartbeat|lan|client|everything|migration|communication|backup)"]
     unless: ["(another|others!) for"]
   dedicated-iscsi-adapters:
-    name: network adapters for iSCSI alone
+    name: dedicated iSCSI network adapters
+    formerly: network adapters for iSCSI alone
     phrases: ["(dedicated|separate|own|reserved) [(iscsi|storage)] (<nic>|network)", "<nic> ~ (only for|dedicated (to|for)|reserved for|exclusively for) {=(iscsi|storage)}"]
     near: [iscsi]
     unless: [<different>, also carry]
@@ -56,11 +57,12 @@ topics:
     near: ["(two|both|multiple|several) [cluster] networks!"]
     unless: ["(team|multichannel|smb|iscsi|s2d)"]
   smb-unbound:
-    name: File and Printer Sharing or the Client for Microsoft Networks switched off
+    name: File and Printer Sharing or the Client for Microsoft Networks disabled
+    formerly: File and Printer Sharing or the Client for Microsoft Networks switched off
     phrases: ["(disable|unbind|uncheck|untick|remove|without|turn off) ~ <bound>", "<bound> ... (disabled|unbound|unchecked|removed|off)"]
     unless: [iscsi, backup]
     also: [<around>]
-  ipv6-disabled: {name: IPv6 switched off, phrases: ["(disable|turn off) ipv6", "ipv6 [is] (disabled|off)"], when: {workload.product: {is_not: sql-server}}}
+  ipv6-disabled: {name: IPv6 disabled, formerly: IPv6 switched off, phrases: ["(disable|turn off) ipv6", "ipv6 [is] (disabled|off)"], when: {workload.product: {is_not: sql-server}}}
   network-load-balancing: {name: Network Load Balancing, phrases: ["(nlb|wnlb|network load balancing)"], when: {workload.product: {is_not: sql-server}}, also: [deprecated]}
   network-atc: {name: Network ATC, phrases: [network atc]}
   static-addresses: {name: static IP addresses, phrases: ["static (ip [address]|address)"], when: {workload.product: {is_not: sql-server}}}

@@ -24,7 +24,8 @@ topics:
     phrases: ["{=<witness> ...} (on|in) (replicated|mirrored!) (storage|share|folder|volume)", "{=<witness> ... (volume|folder|share|storage) ~} (replicate|mirror) [(by|with) storage replica]", "replicate {=<share>}"]
     unless: [<disk-witness>, raid, "<no> replicate"]
   witness-disk-on-some-nodes:
-    name: a witness disk that not every node reaches
+    name: a witness disk that not every node can access
+    formerly: a witness disk that not every node reaches
     phrases: ["(only|just) (visible|presented|attached|zoned) to", "(visible|presented) to only", "{=<disk-witness> ~} local <disk>"]
     near: [<disk-witness>]
   witness-disk-dynamic: {name: a dynamic disk as the witness, phrases: ["dynamic (disk|volume)"], near: [<disk-witness>], unless: [vhd]}
@@ -69,7 +70,8 @@ topics:
     near: ["(<share>|witness ... share)"]
     unless: ["<no> [other] <content>"]
   witness-server-for-several-clusters:
-    name: one file server with the witnesses of several clusters
+    name: one file server that hosts witnesses for several clusters
+    formerly: one file server with the witnesses of several clusters
     phrases: ["(same|single|one) [central] [(file|witness)] server", "(own|separate|different|dedicated) [witness] (share|folder)", "(share|folder) (per|for each) cluster", "(<several>|many|{number}) {={names} [failover] clusters!}"]
     near: [<clusters>, <witness>]
     unless: [<disk-witness>, <in-azure>]
@@ -80,7 +82,8 @@ topics:
     near: [<witness>, "(vm|virtual|role|sofs|scale-out)"]
     unless: ["(<disk-witness>|cloud|guest|vmware|vsphere|(another|other|different|separate) {names} cluster)"]
   witness-apart-from-cluster:
-    name: a witness share apart from the cluster
+    name: a witness share separate from the cluster
+    formerly: a witness share apart from the cluster
     phrases: ["on (another|separate|different) [failover] cluster", "outside [of] cluster", "(plain|ordinary|dedicated) [smb] share", "(hold|for|with) nothing else"]
     near: [<witness>]
     unless: [<disk-witness>]

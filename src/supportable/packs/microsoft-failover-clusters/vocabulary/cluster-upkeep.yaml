@@ -19,20 +19,23 @@ terms:
   patches: "(patch|(windows|cumulative) update|hotfix|update {=level}) [level]"
 
 topics:
-  restored-without-validation: {name: a restored cluster that was not validated again, phrases: [<not-again>], near: [restore], unless: [<database>]}
+  restored-without-validation: {name: a restored cluster that was not revalidated, formerly: a restored cluster that was not validated again, phrases: [<not-again>], near: [restore], unless: [<database>]}
   major-change-without-validation:
-    name: a new node, adapter, driver or storage without another validation
+    name: a new node, adapter, driver or storage without revalidation
+    formerly: a new node, adapter, driver or storage without another validation
     phrases: [<not-again>, "<validating> (was|has|is) (not|never) [been] (run|re-run|repeated|done)", "<validating> [was] skipped", "<validating> ... (predates|from before|skip (it|that))"]
     near: ["<change> [(third|fourth|fifth|new|second|{number})] {names} [cluster] [(fc|storage|network)] <major>|<major> ~ (added|replaced|swapped|updated|changed)"]
     unless: [storage test, restore, "(remove|evict) [one] node"]
   minor-change-without-validation:
-    name: more memory or processors, a new BIOS or quorum without another validation
+    name: more memory or processors, a new BIOS or quorum without revalidation
+    formerly: more memory or processors, a new BIOS or quorum without another validation
     phrases: [<not-again>]
     near: ["<change> [more] <minor>|<minor> ~ (added|changed|updated|upgrade)|(remove|evict) [one] node"]
     unless: ["(hba|<nic>|san|storage|array|driver|never|restore|motherboard|<disk>)"]
     also: ["(<change>|<minor>|more|firmware)"]
   validated-after-change:
-    name: another validation after a change
+    name: revalidation after a change
+    formerly: another validation after a change
     phrases: ["{!be} re-validated!", "validated! again", "(re-ran|re-run|repeated) <validation>", "(ran|run) <validation> (again|afterwards)", "<validation> (was|has been) (re-run|repeated|run again)"]
     unless: [skip, "<no> ~ (re-run|re-validate|run|repeat|validate)", "{!(no|without)} <failure>", storage test]
     also: ["(<change>|<major>|pass|clean|cleanly|third|fourth|fifth|restore|backup)"]
@@ -59,7 +62,8 @@ topics:
   same-patch-levels: {name: the same updates on all nodes, phrases: ["(same|identical) [(os|windows)] [(version|build|edition) and] <patches>"], when: {workload.product: {is_not: sql-server}}}
   upgrade-without-downtime: {name: a rolling upgrade without downtime, phrases: ["(<no>|zero) [(vm|guest)] (downtime|outage)"], near: [<upgrade>], when: {any: [{workload.product: hyper-v}, {workload.topology: scale-out-file-server}]}}
   node-upgraded-in-place:
-    name: upgrading nodes in place or installing them anew
+    name: upgrading nodes in place or reinstalling them
+    formerly: upgrading nodes in place or installing them anew
     phrases: ["in-place [os] [upgrade]", clean install]
     clustered: true
     when: {workload.product: {is_not: sql-server}}
@@ -71,11 +75,12 @@ topics:
     when: {workload.product: {is_not: sql-server}}
   upgrade-to-datacenter: {name: an in-place upgrade from Standard to Datacenter, phrases: [standard to datacenter], near: [<upgrade>], when: {workload.product: {is_not: sql-server}}}
   rollback-after-functional-level:
-    name: going back to an older release after the functional level was raised
+    name: rolling back to an older release after the functional level is raised
+    formerly: going back to an older release after the functional level was raised
     phrases: [<back>, "(old|older) (node|host|server)", "(add|re-add|join|rejoin) {={nodes.os.release=windows} (node|host|server)}"]
     near: [<level>]
     unless: [<not-yet>, "<level> [(is|of|at)] {number}"]
-  rollback-before-functional-level: {name: going back before the functional level is raised, phrases: [<back>], near: [<level>, <not-yet>], also: ["(not|raise|update|upgrade|old)"]}
+  rollback-before-functional-level: {name: rolling back before the functional level is raised, formerly: going back before the functional level is raised, phrases: [<back>], near: [<level>, <not-yet>], also: ["(not|raise|update|upgrade|old)"]}
   functional-level-raised-early:
     name: raising the functional level before all nodes run the new release
     phrases: ["{=(raise|update|run) <level> ...} (while|although|before (all|last|every))"]

@@ -3,7 +3,8 @@
 derived:
   - when: {nodes.os.release: azure-local}
     then: {cluster.service: mscs}
-    why: Azure Local makes its cluster itself
+    why: Azure Local creates its own cluster
+    formerly: Azure Local makes its cluster itself
     usual: true
     rank: 130
 
@@ -20,12 +21,14 @@ derived:
 
   - when: {nodes.os.release: {below: windows-server-2016}}
     then: {nodes.credential_guard: false}
-    why: Credential Guard came with Windows Server 2016
+    why: Credential Guard was introduced in Windows Server 2016
+    formerly: Credential Guard came with Windows Server 2016
     rank: 250
 
   - when: {nodes.os.release: {below: windows-server-2016}}
     then: {cluster.storage_spaces_direct: false}
-    why: Storage Spaces Direct came with Windows Server 2016
+    why: Storage Spaces Direct was introduced in Windows Server 2016
+    formerly: Storage Spaces Direct came with Windows Server 2016
     rank: 250
 
   - when: {cluster.storage_spaces: false}
@@ -35,22 +38,26 @@ derived:
 
   - when: {cluster.service: mscs, nodes.os.release: {below: windows-server-2012-r2}}
     then: {cluster.workgroup: false}
-    why: before Windows Server 2012 R2 every cluster is made in a domain
+    why: before Windows Server 2012 R2, every cluster is created in a domain
+    formerly: before Windows Server 2012 R2 every cluster is made in a domain
     rank: 250
 
   - when: {cluster.quorum: node-and-file-share-majority}
     then: {cluster.witness.kind: file-share}
-    why: the quorum model names the witness
+    why: the quorum model determines the witness
+    formerly: the quorum model names the witness
     rank: 300
 
   - when: {cluster.quorum: [node-and-disk-majority, disk-only]}
     then: {cluster.witness.kind: disk}
-    why: the quorum model names the witness
+    why: the quorum model determines the witness
+    formerly: the quorum model names the witness
     rank: 300
 
   - when: {cluster.witness.os.release: {present: true}}
     then: {cluster.witness.kind: file-share}
-    why: a witness that is a server holds a share
+    why: a witness server hosts a file share
+    formerly: a witness that is a server holds a share
     rank: 300
 
   - when: {cluster.service: mscs, cluster.witness.kind: [disk, cloud, none]}
@@ -60,34 +67,40 @@ derived:
       cluster.witness.in_domain: none
       cluster.witness.same_forest: none
       cluster.witness.os.release: none
-    why: only a witness that is a share has a server
+    why: only a file share witness has a server
+    formerly: only a witness that is a share has a server
     rank: 300
 
   - when: {hardware.catalog_listing: none, nodes.os.release: azure-local}
     then: {cluster.components_certified: false}
-    why: the machines of Azure Local are certified by its catalogue
+    why: Azure Local machines are certified through its catalogue
+    formerly: the machines of Azure Local are certified by its catalogue
     usual: true
     rank: 330
 
   - when: {nodes.cluster_disks: dynamic, nodes.os.release: {at_least: windows-server-2012}}
     then: {nodes.storage_foundation: false}
-    why: who has it names it
+    why: users who have it usually say so
+    formerly: who has it names it
     usual: true
     rank: 330
 
   - when: {nodes.hypervisor: hyper-v, nodes.hypervisor_version: {present: true}}
     then: {nodes.cloud: none}
-    why: who knows the release of the hosts runs them
+    why: users who know the hosts' release run the hosts themselves
+    formerly: who knows the release of the hosts runs them
     usual: true
     rank: 330
 
   - when: {cluster.witness.same_forest: false}
     then: {cluster.witness.in_domain: true}
-    why: a witness of another forest is in a domain there
+    why: a witness in another forest is joined to a domain there
+    formerly: a witness of another forest is in a domain there
     usual: true
     rank: 370
 
   - when: {nodes.os.edition: hyper-v-server}
     then: {workload.product: hyper-v}
-    why: this edition is made for hosts of Hyper-V
+    why: this edition is designed for Hyper-V hosts
+    formerly: this edition is made for hosts of Hyper-V
     usual: true

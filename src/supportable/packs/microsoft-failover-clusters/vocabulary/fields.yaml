@@ -23,8 +23,8 @@ fields:
   cluster.workgroup:
     kind: boolean
     meaning: whether the cluster was created without Active Directory, for nodes in no domain or in several
-    label: cluster without a domain
-    keys: [workgroup, workgroup cluster]
+    label: workgroup cluster
+    keys: [workgroup, cluster without a domain]
     question: Is it a workgroup cluster, whose nodes are in no domain or in several?
     collect: "`(Get-Cluster).AdministrativeAccessPoint` is `Dns`"
   cluster.functional_level:
@@ -67,8 +67,8 @@ fields:
   cluster.validated_on:
     kind: date
     meaning: the date of the last complete validation run
-    label: date of the validation
-    keys: [last validation, validation date, validated on, letzte Validierung, day of the validation]
+    label: validation date
+    keys: [last validation, date of the validation, validated on, letzte Validierung, day of the validation]
     collect: the date of the newest report in `%SystemRoot%\Cluster\Reports`
   cluster.witness.on_dfs:
     kind: boolean
@@ -149,8 +149,8 @@ fields:
   nodes.domain_role:
     kind: name
     meaning: the server's role in its domain
-    label: role in the domain
-    keys: [role, domain role, AD role, Rolle, Domänenrolle, server role]
+    label: domain role
+    keys: [role, role in the domain, AD role, Rolle, Domänenrolle, server role]
     question: Are the nodes member servers or domain controllers?
     collect: {how: "`Get-CimInstance Win32_ComputerSystem | Export-Clixml` (DomainRole)", platform: windows}
     values:

@@ -11,9 +11,10 @@ topics:
     phrases: [<grow>]
     when: {cluster.shared_storage: vhd-set, workload.product: [none, other, file-server]}
     also: ["(online|running|without downtime)"]
-  azure-standard-hdd: {name: Standard HDDs of Azure, phrases: [standard hdd], when: {cluster.shared_storage: azure-shared-disk, cluster.service: mscs}}
+  azure-standard-hdd: {name: Azure Standard HDDs, formerly: Standard HDDs of Azure, phrases: [standard hdd], when: {cluster.shared_storage: azure-shared-disk, cluster.service: mscs}}
   azure-ssd:
-    name: Premium or Standard SSDs of Azure
+    name: Azure Premium or Standard SSDs
+    formerly: Premium or Standard SSDs of Azure
     phrases: ["(premium|standard) ssd"]
     near: ["{=azure shared}"]
     when: {cluster.service: mscs, workload.product: {is_not: sql-server}}
@@ -30,7 +31,7 @@ topics:
     when: {cluster.shared_storage: azure-shared-disk, cluster.service: mscs}
   azure-write-accelerator: {name: write accelerator, phrases: [write accelerator], when: {cluster.shared_storage: azure-shared-disk, cluster.service: mscs}}
   azure-disk-encryption: {name: Azure Disk Encryption, phrases: [azure disk encryption], when: {cluster.shared_storage: azure-shared-disk, cluster.service: mscs}}
-  stretched-vsan: {name: a stretched cluster of vSAN, phrases: ["stretch [cluster]"], near: ["{=vsan}"], when: {nodes.cloud: azure-vmware-solution}}
+  stretched-vsan: {name: a vSAN stretched cluster, formerly: a stretched cluster of vSAN, phrases: ["stretch [cluster]"], near: ["{=vsan}"], when: {nodes.cloud: azure-vmware-solution}}
   enhanced-vmotion-compatibility:
     name: Enhanced vMotion Compatibility (EVC)
     phrases: [evc, enhanced v-motion compatibility]

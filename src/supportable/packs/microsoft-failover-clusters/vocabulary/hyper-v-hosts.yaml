@@ -20,23 +20,27 @@ terms:
 topics:
   virtual-switch: {name: a virtual switch, phrases: [<switch>], unless: [iscsi], also: [<of-teams>]}
   intel-and-amd-hosts:
-    name: Intel and AMD hosts between which virtual machines move
+    name: moving virtual machines between Intel and AMD hosts
+    formerly: Intel and AMD hosts between which virtual machines move
     phrases: ["<intel> ... <amd>", "<amd> ... <intel>"]
     near: ["{=(live|running <vm>|mix|same|add|join|between|(intel|amd) and)}"]
     unless: ["(replica|offline|shut|shut-down|export|cold|(intel|amd) or)"]
   different-processor-generations:
-    name: hosts with different generations of processors
+    name: hosts with different processor generations
+    formerly: hosts with different generations of processors
     phrases:
       - "(<different>|newer|older) [(generation|model) [of]] [(intel|amd)] (<cpu>|xeon) {!(vendor|manufacturer|brand|maker)} [(generation|model)]"
       - "<cpu> compatibility [mode]"
     also: ["(intel|xeon|generation|mix|newer|older|same|skylake|(cascade|ice) lake|broadwell|haswell|sapphire rapids)"]
   processors-of-one-maker:
-    name: hosts with processors of one maker
+    name: hosts with processors from one vendor
+    formerly: hosts with processors of one maker
     phrases: ["(all|same|identical|only) [(intel|amd)] (<cpu>|xeon)", "all (intel|amd)"]
     unless: [intel ... amd, amd ... intel]
-  hardware-virtualisation: {name: "SLAT, hardware virtualisation and DEP", phrases: [<firmware>], also: ["(<cpu>|bios|uefi|firmware)"]}
+  hardware-virtualisation: {name: "SLAT, hardware virtualization and DEP", formerly: "SLAT, hardware virtualisation and DEP", phrases: [<firmware>], also: ["(<cpu>|bios|uefi|firmware)"]}
   no-hardware-virtualisation:
-    name: hosts without SLAT, hardware virtualisation or DEP
+    name: hosts without SLAT, hardware virtualization or DEP
+    formerly: hosts without SLAT, hardware virtualisation or DEP
     phrases: ["(<no>|lack) <firmware>", "(<firmware>|virtualization) [is] [(turned|switched)] (off|disabled)"]
     also: ["(<cpu>|bios|uefi|firmware)"]
   hyper-v-without-shared-storage:
@@ -46,7 +50,7 @@ topics:
   vms-on-general-file-server:
     name: virtual machines on a file server for general use
     phrases: ["{=(<vm>|vhdx|file|storage) on} general-(use|purpose) [clustered] file-server [cluster]"]
-  hyper-v-live-migration: {name: live migration of Hyper-V}
+  hyper-v-live-migration: {name: Hyper-V live migration, formerly: live migration of Hyper-V}
   live-migration-between-clusters:
     name: live migration between clusters
     phrases: ["<live> ... (between [two] {=[separate] {names} clusters!}|to another {={names} cluster})", "cross-cluster <live>"]

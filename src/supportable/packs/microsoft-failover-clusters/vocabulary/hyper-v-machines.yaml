@@ -39,8 +39,8 @@ topics:
   vhdx-size-gb: {name: size of a VHDX in GB, kind: integer, phrases: ["{gb} [(fixed|dynamic)] vhdx", "vhdx ~ {gb}"], also: [<limits>]}
   vhd-size-gb: {name: size of a VHD in GB, kind: integer, phrases: ["{gb} [(fixed|dynamic)] vhd", "vhd ~ {gb}"], also: [<limits>]}
   vm-checkpoints: {name: checkpoints of a virtual machine, kind: integer, phrases: ["{!{nodes.os.release}} {number} checkpoints!"], also: [<limits>]}
-  generation-1-vms: {name: virtual machines of generation 1, phrases: ["<generation> 1"], unless: ["<generation> 2"]}
-  generation-2-vms: {name: virtual machines of generation 2, phrases: ["<generation> 2"], unless: ["(32|2008|windows 7)"]}
+  generation-1-vms: {name: generation 1 virtual machines, formerly: virtual machines of generation 1, phrases: ["<generation> 1"], unless: ["<generation> 2"]}
+  generation-2-vms: {name: generation 2 virtual machines, formerly: virtual machines of generation 2, phrases: ["<generation> 2"], unless: ["(32|2008|windows 7)"]}
   vm-generation-change:
     name: changing the generation of a virtual machine
     phrases: ["(convert|change) ... <generation> (1|2) [<vm>] (to|into) <generation> (1|2)"]
@@ -53,9 +53,10 @@ topics:
     phrases: ["<version> ~ {!{nodes.os.release}} {version} [or (higher|later|newer)]", "{=<vm> ~} version {!{nodes.os.release}} {version}"]
     also: [get-vm]
   lowering-configuration-version:
-    name: lowering the configuration version of a virtual machine
+    name: downgrading the configuration version of a virtual machine
+    formerly: lowering the configuration version of a virtual machine
     phrases: ["(downgrade|lower) ~ <version>", "<version> ~ (downgrade|lowered!)"]
-  hyper-v-dynamic-memory: {name: dynamic memory of virtual machines}
+  hyper-v-dynamic-memory: {name: dynamic memory for virtual machines, formerly: dynamic memory of virtual machines}
   static-memory: {name: static memory, phrases: ["(static|fixed) <ram>"]}
   differencing-disks: {name: differencing disks, phrases: ["differencing (disk|vhdx)"], unless: ["(<dc>|replica|shared)"]}
   resizing-vhdx: {name: resizing a VHDX, phrases: ["<grow> ~ vhdx [online]"], unless: ["(ide|checkpoint|snapshot|replica|shared)"]}
@@ -75,16 +76,17 @@ topics:
     also: [gpu]
   gpu-partitioning: {name: GPU partitioning, phrases: [<gpu-p>]}
   different-gpus: {name: nodes with different GPUs, phrases: ["<different> (gpus!|gpu (model|vendor))"], near: ["{=<gpu-p>}"]}
-  windows-11-guests: {name: guests with Windows 11, phrases: ["windows 11 <vm>"]}
-  windows-10-guests: {name: guests with Windows 10, phrases: ["windows 10 <vm>"]}
-  old-windows-client-guests: {name: guests with Windows Vista or older, phrases: ["windows (xp|vista|98)"]}
+  windows-11-guests: {name: Windows 11 guests, formerly: guests with Windows 11, phrases: ["windows 11 <vm>"]}
+  windows-10-guests: {name: Windows 10 guests, formerly: guests with Windows 10, phrases: ["windows 10 <vm>"]}
+  old-windows-client-guests: {name: Windows Vista or older guests, formerly: guests with Windows Vista or older, phrases: ["windows (xp|vista|98)"]}
   virtual-domain-controllers:
     name: domain controllers as virtual machines
     phrases: ["(virtual|virtualize) <dc>", "<dc> [(run|be|is|are)] [(as|in)] <vm>"]
     unless: ["(<witness>|promote|(host|node) (is|are|as|be|also))"]
     also: ["(all|only|both)"]
   other-hypervisor-in-hyper-v:
-    name: another maker's hypervisor inside a virtual machine of Hyper-V
+    name: a third-party hypervisor inside a Hyper-V virtual machine
+    formerly: another maker's hypervisor inside a virtual machine of Hyper-V
     phrases: ["[nested] <other-hypervisor> [nested] {=(in|inside|on|under) {names} hyper-v}"]
     matches: [Proxmox nested under Hyper-V 2022]
 

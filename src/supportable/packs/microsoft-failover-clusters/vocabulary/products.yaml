@@ -18,7 +18,7 @@ impossible:
 numbered_releases:
   - field: nodes.hypervisor_version
     when: {nodes.hypervisor: hyper-v}
-    name: Hyper-V of Windows Server {release}
+    name: Windows Server {release} Hyper-V
     hosts: true
     source: endoflife.date, products/windows-server, `releaseDate`, commit a70eca337600; a secondary source; 2008 and 2008 R2 from Microsoft's life-cycle data
     releases:

@@ -33,7 +33,8 @@ topics:
   ntfs: {name: NTFS}
   fat: {name: FAT, phrases: ["(fat [32]|exfat)"], near: ["{=<csv>}"], also: [<formats>]}
   refs-on-san:
-    name: ReFS on the volumes of a SAN
+    name: ReFS on SAN volumes
+    formerly: ReFS on the volumes of a SAN
     phrases: ["refs ~ [formatted] {=<san>}", "{=<san> [<csv>] [formatted] (with|as)} refs"]
     near: ["{=(s2d|storage spaces direct)}"]
     unless: [ntfs]
@@ -46,11 +47,13 @@ topics:
   shared-sas: {name: shared SAS storage}
   multipath-io: {name: multipath I/O}
   different-system-drive-letters:
-    name: different letters for the nodes' system drives
+    name: different system drive letters on the nodes
+    formerly: different letters for the nodes' system drives
     phrases: ["<different> <system-drive> letter", "<system-drive> letter (differ|are different)", "(os|windows|<system-drive>) ~ on c ... other ... on (d|e|f)"]
     near: ["{=<csv>}"]
   same-system-drive-letter:
-    name: one letter for the nodes' system drives
+    name: the same system drive letter on all nodes
+    formerly: one letter for the nodes' system drives
     phrases: ["same <system-drive> letter"]
     near: ["{=<csv>}"]
   different-storage-drivers:
@@ -81,7 +84,8 @@ topics:
     clustered: true
     also: [driver, firmware, software, model, level, stack, vendor]
   lun-shared-between-clusters:
-    name: a LUN that several clusters reach
+    name: a LUN that several clusters can access
+    formerly: a LUN that several clusters reach
     phrases:
       - "(same|one|single|share|present|map|zone) {=<lun>} ~ (between|to|by|across|with|from|on|in) <clusters>"
       - "<clusters> ~ (share|access|use|see) [(same|one|single)] {=<lun>}"

@@ -28,7 +28,8 @@ topics:
   branchcache: {name: BranchCache, phrases: [branch-cache], when: {workload.product: file-server}}
   work-folders: {name: Work Folders, phrases: [work folder], when: {workload.product: file-server}}
   file-quotas:
-    name: quotas of File Server Resource Manager
+    name: File Server Resource Manager quotas
+    formerly: quotas of File Server Resource Manager
     phrases: ["(fsrm|file server resource manager) [quota]", quota]
     when: {workload.product: file-server}
     unless: [continuous, continuously]

@@ -31,14 +31,15 @@ topics:
     phrases: ["{gb} [of] <ram> (per|for (each|every)) (tb|terabyte) [of] cache [<drive>]"]
     matches: [S2D 2022 with 2 GB of RAM per TB of cache]
   vendor-nvme-driver:
-    name: an NVMe driver that is not Microsoft's
+    name: a non-Microsoft NVMe driver
+    formerly: an NVMe driver that is not Microsoft's
     phrases: ["(vendor|oem|third-party|manufacturer|intel|samsung|micron) [own] nvme driver"]
     matches: [S2D 2022 with the Samsung NVMe driver]
   inbox-nvme-driver: {name: Microsoft's NVMe driver, phrases: ["(in-box|built-in|microsoft) nvme driver", "stornvme [sys]"]}
   persistent-memory-cache: {name: persistent memory as the cache, phrases: ["(persistent memory|pmem) [(drive|disk|module)] [(as|for)] cache"]}
   persistent-memory-direct-access: {name: persistent memory in direct access mode, phrases: ["(dax|direct access) [mode]"], near: ["{=(persistent memory|pmem)}"]}
   cache-drive-dwpd: {name: drive writes per day of the cache drives, kind: integer, phrases: ["{number} dwpd"], near: ["{=cache}"]}
-  uneven-cache-ratio: {name: capacity drives that are no multiple of the cache drives, phrases: ["not [whole] multiple of [number of] cache <drive>", "uneven cache ratio"]}
+  uneven-cache-ratio: {name: a number of capacity drives that is not a multiple of the cache drives, formerly: capacity drives that are no multiple of the cache drives, phrases: ["not [whole] multiple of [number of] cache <drive>", "uneven cache ratio"]}
   boot-drive-size-gb: {name: size of the boot drive in GB, kind: integer, phrases: ["{gb} (boot|os) (drive|disk|device)"], matches: [S2D 2022 with a 128 GB boot drive]}
   enclosure-without-ses:
     name: an enclosure without SCSI Enclosure Services or a unique identifier
@@ -91,7 +92,8 @@ topics:
     unless: [<booting>, like raid, equivalent]
     also: ["perc [h {number}]", smart array, each disk]
   controller-pass-through:
-    name: a controller that passes its drives through
+    name: a controller in pass-through mode
+    formerly: a controller that passes its drives through
     phrases: [<passing>, "[sas] hba [(330|355)]", host bus adapter]
     unless: [raid 0]
     also: [controller, card, behind]

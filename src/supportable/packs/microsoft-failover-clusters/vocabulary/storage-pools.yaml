@@ -10,7 +10,7 @@ terms:
 
 topics:
   partial-mesh: {name: a switchless network in which not all nodes are connected, phrases: ["partial mesh", "(daisy-chain|ring topology)"]}
-  switched-storage-network: {name: a storage network through switches, phrases: ["switched! [storage] (network|interconnect)"]}
+  switched-storage-network: {name: a switched storage network, formerly: a storage network through switches, phrases: ["switched! [storage] (network|interconnect)"]}
   two-way-mirror: {name: two-way mirror, phrases: [two-way mirror]}
   three-way-mirror: {name: three-way mirror, phrases: [three-way mirror]}
   single-parity: {name: single parity, phrases: [single parity]}
@@ -37,7 +37,8 @@ topics:
     unless: ["(campus|rack|chassis|site)"]
     also: [at same time, at once, survive]
   resizing-pooled-virtual-disks:
-    name: resizing the virtual disks under Storage Spaces Direct
+    name: resizing the virtual disks that Storage Spaces Direct uses
+    formerly: resizing the virtual disks under Storage Spaces Direct
     phrases: ["<grow> ~ (vmdk|vhd|vhdx|(data|managed|underlying) disk)", "<grow> ~ virtual [data] disk ~ (from|on|at) (host|hypervisor)"]
     when: {cluster.storage_spaces_direct: true, not: {workload.product: hyper-v}}
   storage-network-gbit:
@@ -46,7 +47,7 @@ topics:
     phrases: ["[(dual|2 x|4 x)] {number} <gigabit>", "[(dual|2 x|4 x)] {number} gb (ethernet|network|nic|link|switch)"]
     unless: [management, "<gigabit> ... {number} <gigabit>"]
     also: [<nic>, port, network, ethernet, tcp, traffic, dual, redundant, switch, "sfp [28]", interconnect]
-  rdma: {name: RDMA by RoCE or iWARP}
+  rdma: {name: RDMA over RoCE or iWARP, formerly: RDMA by RoCE or iWARP}
   storage-network-without-rdma: {name: a storage network without RDMA}
   switchless-storage-network:
     name: a storage network without a switch
@@ -61,7 +62,8 @@ topics:
     when: {not: {nodes.os.release: azure-local}}
     also: ["(equal|equally|even|evenly|split)", "witness ~ third (<room>|place)", "(in|per) [each] <room>"]
   racks:
-    name: racks or rooms that hold the nodes
+    name: racks or rooms that contain the nodes
+    formerly: racks or rooms that hold the nodes
     kind: integer
     phrases: ["{number} <room>"]
     unless: ["(one|1) <room>"]

@@ -3,10 +3,11 @@
 context: {cluster.service: [dxenterprise, serviceguard]}
 
 topics:
-  ibm-java: {name: IBM's Java, phrases: ["ibm (java|jdk|jre|sdk)"], when: {cluster.service: serviceguard}}
+  ibm-java: {name: IBM Java, formerly: IBM's Java, phrases: ["ibm (java|jdk|jre|sdk)"], when: {cluster.service: serviceguard}}
   openjdk: {name: OpenJDK, phrases: ["openjdk [java]"], when: {cluster.service: serviceguard}}
   microsoft-support-for-partner-cluster:
-    name: Microsoft's support for the cluster software of a partner
+    name: Microsoft support for partner cluster software
+    formerly: Microsoft's support for the cluster software of a partner
     phrases: ["[cluster] quorum", "cluster (layer|part|side|software|stack)", "{=(dxenterprise|serviceguard|cluster)} itself"]
     near:
       - "{=(does|will|would|can) microsoft [(also|still|officially)] (support|help|troubleshoot|fix)}"

@@ -3,30 +3,35 @@
 derived:
   - when: {workload.topology: [failover-cluster-instance, availability-group]}
     then: {workload.product: sql-server}
-    why: only SQL Server has them
+    why: only SQL Server has this topology
+    formerly: only SQL Server has them
     rank: 30
 
   - when: {workload.release: {family: sql-server}}
     then: {workload.product: sql-server}
-    why: the release is one of it
+    why: the release belongs to this product
+    formerly: the release is one of it
     usual: true
     rank: 50
 
   - when: {workload.topology: [failover-cluster-instance, availability-group], nodes.domain_role: domain-controller}
     then: {cluster.service: mscs}
-    why: only Windows has this, and SQL Server uses its clusters
+    why: only Windows has this, and SQL Server on Windows uses Failover Clustering
+    formerly: only Windows has this, and SQL Server uses its clusters
     usual: true
     rank: 140
 
   - when: {workload.topology: [failover-cluster-instance, availability-group], cluster.witness.on_dfs: true}
     then: {cluster.service: mscs}
-    why: only Windows has this, and SQL Server uses its clusters
+    why: only Windows has this, and SQL Server on Windows uses Failover Clustering
+    formerly: only Windows has this, and SQL Server uses its clusters
     usual: true
     rank: 140
 
   - when: {workload.topology: [failover-cluster-instance, availability-group], cluster.storage_spaces_direct: true}
     then: {cluster.service: mscs}
-    why: only Windows has this, and SQL Server uses its clusters
+    why: only Windows has this, and SQL Server on Windows uses Failover Clustering
+    formerly: only Windows has this, and SQL Server uses its clusters
     usual: true
     rank: 140
 
@@ -42,11 +47,13 @@ derived:
 
   - when: {workload.basic_availability_group: true}
     then: {workload.edition: standard}
-    why: only Standard edition has basic groups
+    why: only Standard edition has basic availability groups
+    formerly: only Standard edition has basic groups
     usual: true
     rank: 390
 
   - when: {workload.product: sql-server, workload.edition: developer, workload.production: true}
     then: {uses.production-use: true}
-    why: Developer edition serves production
+    why: Developer edition is used in production
+    formerly: Developer edition serves production
     rank: 400

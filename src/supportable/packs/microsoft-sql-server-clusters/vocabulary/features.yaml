@@ -60,7 +60,8 @@ topics:
     when: {workload.topology: {is_not: availability-group}}
     matches: [SQL 2019 Standard with mirroring in high-performance mode]
   mirroring-witness:
-    name: serving as the witness of database mirroring
+    name: acting as a database mirroring witness
+    formerly: serving as the witness of database mirroring
     phrases: ["[mirroring] witness [server]"]
     near: ["(mirroring!|mirror <database>)"]
     when: {workload.edition: express, workload.topology: none}
@@ -104,7 +105,8 @@ topics:
     phrases: ["(compat|compatibility) (level|mode) ~ [set to] {number}"]
     also: ["(old|older|legacy)"]
   cores-used:
-    name: processor cores that an instance has to use
+    name: processor cores that an instance needs to use
+    formerly: processor cores that an instance has to use
     kind: integer
     phrases: ["{number} <cores> {!(per|each)}"]
     near: ["(<using> <amount> {number} <cores>|<using-all>)"]
@@ -112,7 +114,8 @@ topics:
     also: [<of-scale>]
     matches: ["Will SQL 2019 Standard utilise all 40 cores?"]
   memory-used-gb:
-    name: memory in GB that an instance has to use
+    name: memory in GB that an instance needs to use
+    formerly: memory in GB that an instance has to use
     kind: integer
     phrases: [<memory>]
     near: ["(<using> <amount> {gb}|<using-all>)"]

@@ -28,7 +28,8 @@ topics:
     unless: ["(secondary|replica|routing|intent)"]
     matches: ["Can a read-only database join a SQL 2022 AG?"]
   database-without-backup:
-    name: a database that has had no full backup
+    name: a database without a full backup
+    formerly: a database that has had no full backup
     phrases: ["never [been] backed up", "<no> (initial [full]|full) back-up"]
     near: ["(add|join)"]
     unless: ["(seeding|secondary|restore)"]

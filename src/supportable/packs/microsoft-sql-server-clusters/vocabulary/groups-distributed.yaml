@@ -7,28 +7,33 @@ terms:
 
 topics:
   groups-in-different-domains:
-    name: the groups of a distributed availability group in different domains
+    name: a distributed availability group across different domains
+    formerly: the groups of a distributed availability group in different domains
     phrases: ["[(in|across|between)] [two] (two|separate|different) [(ad|active directory)] domain", cross-domain]
     when: {workload.distributed_availability_group: true}
   groups-on-different-windows:
-    name: the groups of a distributed availability group on different releases of Windows
+    name: a distributed availability group across different Windows releases
+    formerly: the groups of a distributed availability group on different releases of Windows
     phrases: ["<different> (windows [server]|os|operating system) (version|release)"]
     when: {workload.distributed_availability_group: true}
   distributed-group-replicas:
-    name: replicas in both groups of a distributed availability group
+    name: total replicas in a distributed availability group
+    formerly: replicas in both groups of a distributed availability group
     kind: integer
     phrases: ["{!one!} {!{year}} {number} replica {!(each|per|in each|on each)}"]
     when: {workload.distributed_availability_group: true}
     near: [distributed]
   primary-group-release:
-    name: release of the writable group of a distributed availability group
+    name: release of the primary group in a distributed availability group
+    formerly: release of the writable group of a distributed availability group
     like: workload.release
     phrases: ["{workload.release} [global] primary", "primary [(is|runs)] [on] {workload.release}"]
     when: {workload.distributed_availability_group: true}
     unless: ["(both|same)"]
     near: ["{=(forwarder|secondary) ~ {workload.release}}|{={workload.release} (forwarder|secondary)}"]
   other-replicas-windows:
-    name: release of Windows under the other replicas
+    name: Windows release of the other replicas
+    formerly: release of Windows under the other replicas
     like: nodes.os.release
     phrases: ["{nodes.os.release=windows}"]
     when: {any: [{workload.distributed_availability_group: true}, {cluster.service: none}]}

@@ -33,7 +33,8 @@ topics:
     name: failing over with pcs or crm
     phrases: ["(pcs|crm) resource (move|migrate)"]
   group-in-cluster-manager:
-    name: handling an availability group in Failover Cluster Manager
+    name: managing an availability group in Failover Cluster Manager
+    formerly: handling an availability group in Failover Cluster Manager
     phrases: ["(fail-over cluster manager|fcm|cluster (console|snap-in)|move clustergroup|set clusterownernode|cluadmin [msc])"]
     unless: ["(witness|quorum|validate|validation|view|monitor)"]
   replica-on-fci:
@@ -52,7 +53,8 @@ topics:
     unless: ["(different|another|other|second|separate) <group>", not]
     matches: ["SQL 2022 AG with an FCI as primary, and the secondary on the passive node"]
   replicas-on-one-node:
-    name: two replicas of one group on one node
+    name: two replicas of one availability group on the same node
+    formerly: two replicas of one group on one node
     phrases: ["(<replicas>|replicas!) {=... on} <one-node>", "<one-node> [(to|can)] (host|hold|run|have|has) <replicas>"]
     unless: [<apart>]
     also: ["(named instance|same)"]
@@ -73,7 +75,8 @@ topics:
     phrases: ["{workload.edition=express} [instance] {=~ [host] [third] <config-only>}", "{=<config-only> ~} ({workload.edition=express}|express)"]
     matches: [SQL 2022 AG on RHEL 9 with the configuration-only replica on Express]
   basic-group-conversion:
-    name: converting a basic availability group into an advanced one
+    name: converting a basic availability group to an advanced availability group
+    formerly: converting a basic availability group into an advanced one
     phrases: ["(convert|upgrade) {=... basic ...} (to|into) (advanced|full|regular|normal)", "{=basic ...} (convert|upgrade) (to|into) (advanced|full|regular|normal)"]
 
   listener-kerberos:
@@ -85,7 +88,8 @@ topics:
     name: replicas with different service accounts
     phrases: [<own-accounts>]
   same-service-account:
-    name: replicas with one service account
+    name: replicas with the same service account
+    formerly: replicas with one service account
     phrases: ["(same|one|single|common) [domain] [service] account"]
   built-in-service-account:
     name: a built-in or local service account
@@ -102,7 +106,8 @@ topics:
     phrases: ["{=(replicas!|groups!|ags!) ... (with|have|use|share)} same ([(server|host|computer|ag|group)] name|hostname|servername)"]
     unless: ["(clusters!|distributed|old|instance name|<database>)"]
   group-name-characters:
-    name: characters in the name of an availability group
+    name: length of the availability group name in characters
+    formerly: characters in the name of an availability group
     kind: integer
     phrases: ["{number} (character|char)"]
     near: ["(<group>|group) name|name of ~ <group>"]

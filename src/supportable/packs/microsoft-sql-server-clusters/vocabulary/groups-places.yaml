@@ -27,25 +27,29 @@ topics:
     name: a distributed network name (DNN)
     phrases: ["(dnn|distributed network name) [listener]"]
   share-on-own-node:
-    name: databases on a share of the node itself
+    name: databases on a share hosted by the same node
+    formerly: databases on a share of the node itself
     phrases: ["(file server [(cluster|role)]|sofs) {=~} on same [cluster] (node|server|machine)", "loop-back [unc] [(path|share)]"]
     near: ["{=(smb|share|sofs|unc)}"]
     unless: ["(witness|back-up)"]
     matches: [SQL 2022 with its databases on a loopback share]
   smb-version:
-    name: version of SMB
+    name: SMB version
+    formerly: version of SMB
     kind: version
     phrases: ["smb [(v|version)] {version} <share>"]
     when: {nodes.os.release: {family: [rhel, sles, ubuntu]}}
     unless: [<not-for-databases>]
   samba-version:
-    name: version of Samba
+    name: Samba version
+    formerly: version of Samba
     kind: version
     phrases: ["samba [(v|version)] {version} <share>"]
     when: {nodes.os.release: {family: [rhel, sles, ubuntu]}}
     unless: [<not-for-databases>]
   binaries-on-nfs:
-    name: the binaries of SQL Server on NFS
+    name: SQL Server binaries on NFS
+    formerly: the binaries of SQL Server on NFS
     phrases: ["binaries ~ on nfs"]
   ha-agent-v1:
     name: the first HA agent for Pacemaker
@@ -56,7 +60,8 @@ topics:
     name: the second HA agent for Pacemaker (agv2)
     phrases: ["agv2 [agent]", "[ha] agent [,] v2", "v2 [(ha|resource)] agent"]
   witness-under-pacemaker:
-    name: a file share or cloud witness under Pacemaker
+    name: a file share or cloud witness with Pacemaker
+    formerly: a file share or cloud witness under Pacemaker
     phrases: ["((file-share|cloud) witness|fsw)"]
     when: {workload.topology: availability-group, cluster.service: pacemaker}
     near: ["{=(linux|pacemaker|rhel|red hat|sles|suse|ubuntu)}"]

@@ -46,7 +46,8 @@ topics:
     when: {workload.topology: availability-group}
     unless: [<of-a-database>]
   standard-and-enterprise-replicas:
-    name: replicas of Standard and Enterprise edition in one group
+    name: Standard and Enterprise edition replicas in one availability group
+    formerly: replicas of Standard and Enterprise edition in one group
     phrases:
       - "<standard> [primary] (and|with) ~ <enterprise>"
       - "<enterprise> [primary] (and|with) ~ <standard>"

@@ -6,7 +6,8 @@ terms:
 
 topics:
   drive-letter-conflict:
-    name: a local disk with the letter of a shared drive
+    name: a local disk with the same letter as a shared drive
+    formerly: a local disk with the letter of a shared drive
     phrases: ["local (disk|drive) ~ [(has|use)] same [drive] letter as (shared|cluster) (disk|drive)"]
     matches: ["SQL 2022 FCI where a local disk has the same letter as a shared disk"]
   group-name-with-special-characters:
@@ -18,7 +19,8 @@ topics:
     phrases: ["<different> local (administrator|admin)"]
     matches: ["SQL 2022 FCI with different local administrators"]
   mount-point-on-local-drive:
-    name: a mount point below a drive that is not clustered
+    name: a mount point under a non-clustered drive
+    formerly: a mount point below a drive that is not clustered
     phrases: ["(base|root) (drive|disk) [is] (not clustered|<no> [drive] letter)"]
     matches: ["SQL 2022 FCI with a base drive without a drive letter"]
   volume-guid-paths:
@@ -38,11 +40,13 @@ topics:
     phrases: ["service account [(is|as|in)] local (administrator|admin) [group]"]
     matches: ["SQL 2022 FCI whose service account is a local administrator"]
   groups-of-another-domain:
-    name: domain groups in another domain than the nodes
+    name: domain groups in a different domain from the nodes
+    formerly: domain groups in another domain than the nodes
     phrases: ["domain groups! (in|from) (another|different|parent) domain"]
     matches: ["SQL 2022 FCI with domain groups from the parent domain"]
   file-share-beside-instance:
-    name: a file share on the name, address or data drives of an instance
+    name: a file share that uses an instance's name, address or data drives
+    formerly: a file share on the name, address or data drives of an instance
     phrases: ["file share on (data (drive|disk)|[sql] network name)"]
     unless: ["witness"]
     matches: ["SQL 2022 FCI with a file share on the data drive"]
@@ -63,7 +67,8 @@ topics:
     phrases: ["remote administration <is-off>", "(<no>|disable) remote administration"]
     matches: ["SQL 2022 FCI with remote administration disabled"]
   netbios-on-private-network:
-    name: NetBIOS on a private network card
+    name: NetBIOS on a private network adapter
+    formerly: NetBIOS on a private network card
     phrases: ["netbios enabled on (private|heartbeat) (network [card]|nic|adapter)"]
     matches: ["SQL 2022 FCI with NetBIOS enabled on the private network"]
   no-dynamic-dns:

@@ -11,7 +11,8 @@ terms:
 
 topics:
   several-instances:
-    name: several instances on one machine or cluster
+    name: several instances on one server or cluster
+    formerly: several instances on one machine or cluster
     phrases: ["(multiple|several) [(named|clustered)] {names} (instances!|{=<instances>})", multi-instance, "(second|another) [named] {names} (instance|{=<fci>})", active active]
     when: {workload.topology: {is_not: availability-group}}
     unless: [<in-common>]
@@ -44,7 +45,8 @@ topics:
     also: [two]
     matches: ["Can a second SQL 2019 FCI use the same LUN?"]
   instance-beside-clustered-instance:
-    name: a stand-alone instance on a node of a cluster
+    name: a stand-alone instance on a cluster node
+    formerly: a stand-alone instance on a node of a cluster
     phrases: ["(stand-alone|non-clustered) {names} instance [on [one of] node]"]
     near: ["(fci|cluster)", "(install|alongside)"]
     when: {workload.topology: {is_not: availability-group}}
@@ -64,7 +66,8 @@ topics:
     phrases: ["<several> (ips|[ip] address) (~ (same|one)|per|in each) subnet"]
     near: ["{=<subnets>}"]
   windows-and-linux-nodes:
-    name: nodes with Windows and with Linux in one instance
+    name: Windows and Linux nodes in one instance
+    formerly: nodes with Windows and with Linux in one instance
     phrases: ["windows [node] and [one] linux node", "linux [node] and [one] windows node"]
     when: {workload.topology: failover-cluster-instance}
     implies: {cluster.service: mscs}
@@ -76,7 +79,8 @@ topics:
     unless: ["(distributed|client|instead|migrate|from|container|none|clusters!)"]
     implies: {cluster.service: pacemaker}
   report-server-databases:
-    name: the databases of Reporting Services
+    name: Reporting Services databases
+    formerly: the databases of Reporting Services
     phrases: ["(<reporting>|report-server) (<database>|catalog)", "<database> (of|for) <reporting>"]
   clustered-reporting-services:
     name: clustering Reporting Services

@@ -14,15 +14,18 @@ terms:
 
 topics:
   windows-client:
-    name: release of Windows for desktops
+    name: Windows client release
+    formerly: release of Windows for desktops
     kind: integer
   32-bit-sql-server:
-    name: a 32-bit SQL Server
+    name: 32-bit SQL Server
+    formerly: a 32-bit SQL Server
     phrases: [32-bit]
     when: {workload.release: {at_least: sql-server-2016}}
     unless: ["(client|driver|app|application)"]
   case-sensitive-windows:
-    name: Windows with case sensitivity switched on
+    name: Windows with case sensitivity enabled
+    formerly: Windows with case sensitivity switched on
     phrases: ["case-sensitive {=(windows|os)}", "{=windows ~} case sensitivity"]
     unless: [collation]
   unlisted-distribution:
@@ -75,7 +78,8 @@ topics:
     name: TLS 1.2
     phrases: ["tls 1.2 [(is|stay|remain|left|still)] [still] (enabled|(switch|turn) on) {!0}"]
   tls-12-disabled:
-    name: TLS 1.2 switched off
+    name: TLS 1.2 disabled
+    formerly: TLS 1.2 switched off
     phrases: ["(disable|without|(turn|switch) off) tls 1.2", "tls 1.2 [is] [(turn|switch)] (disabled|off|enabled 0)"]
   tls-13:
     name: TLS 1.3
@@ -94,7 +98,8 @@ topics:
     phrases: ["[<vm>] (snapshot|checkpoint) ... <without-vss>", "<without-vss> [<vm>] (snapshot|checkpoint)"]
     implies: {nodes.virtual: true}
   vss-backups:
-    name: backups of virtual machines with VSS
+    name: virtual machine backups with VSS
+    formerly: backups of virtual machines with VSS
     phrases: ["vss [(based|aware|consistent)]"]
     near: [backup]
     unless: ["(snapshot|checkpoint)"]

@@ -17,7 +17,7 @@ topics:
   restore-from: {name: restoring a backup of, like: workload.release}
   attach-from: {name: attaching a database of, like: workload.release}
   log-shipping-from: {name: log shipping from, like: workload.release}
-  log-shipping-from-service-pack: {name: service pack of the primary of log shipping, kind: integer}
+  log-shipping-from-service-pack: {name: service pack of the log shipping primary, formerly: service pack of the primary of log shipping, kind: integer}
   replication-with: {name: transactional replication with, like: workload.release}
   mirroring-with: {name: database mirroring with another release, like: workload.release}
   system-database-restore:

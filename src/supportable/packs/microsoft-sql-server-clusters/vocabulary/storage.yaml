@@ -47,7 +47,8 @@ topics:
     phrases: ["(admin|administrative) share"]
     unless: [backup]
   nfs-version:
-    name: version of NFS
+    name: NFS version
+    formerly: version of NFS
     kind: version
     phrases: ["nfs [(v|version|vers)] {version}", "(nfsv|nfsvers|vers) {version}"]
     when: {nodes.os.release: {family: [rhel, sles, ubuntu]}}

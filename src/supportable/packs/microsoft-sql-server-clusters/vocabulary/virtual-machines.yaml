@@ -7,11 +7,13 @@ topics:
     phrases: ["(uncertified|non-certified) host hardware", "host hardware [is] not certified"]
     matches: ["SQL 2022 on VMware with uncertified host hardware"]
   replica-without-write-order:
-    name: Hyper-V Replica without write order across disks
+    name: Hyper-V Replica without write order preservation across disks
+    formerly: Hyper-V Replica without write order across disks
     phrases: ["<no> (enablewriteorderpreservationacrossdisks|write order preservation)"]
     matches: ["SQL 2022 with Hyper-V Replica without write order preservation"]
   geo-replicated-storage:
-    name: geo-replication of Azure Storage
+    name: Azure Storage geo-replication
+    formerly: geo-replication of Azure Storage
     phrases: ["(geo-redundant|geo-replicated) (storage|disk)", "storage geo-replication", "grs [(storage|disk)]"]
     when: {nodes.cloud: azure}
     unless: ["(witness|back-up)"]
@@ -22,7 +24,8 @@ topics:
     near: ["(geo-redundant|geo-replicated|geo-replication|grs)"]
     matches: ["SQL 2022 in Azure on GRS with data and log on separate disks"]
   azure-vm-role:
-    name: Azure's VM role
+    name: the Azure VM role
+    formerly: Azure's VM role
     phrases: ["{=azure} vm role"]
     unless: ["cluster"]
     matches: ["SQL 2022 in an Azure VM role"]
