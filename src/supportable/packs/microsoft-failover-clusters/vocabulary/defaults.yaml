@@ -268,7 +268,6 @@ defaults:
     when: {workload.product: file-server, cluster.storage_spaces_direct: true, nodes.virtual: false}
     assume: {workload.topology: scale-out-file-server}
     question: Is it a Scale-Out File Server, or a file server for general use?
-    if_so: it is a Scale-Out File Server
     why: Storage Spaces Direct supports no other kind on physical nodes.
     source: pool-volumes, the opening note
     rank: 180

@@ -53,7 +53,6 @@ defaults:
     when: {workload.product: sql-server, cluster.service: mscs}
     assume: {workload.topology: failover-cluster-instance}
     question: Is it a failover cluster instance or an availability group?
-    if_so: it is a failover cluster instance
     why: '"SQL Server cluster" usually means a failover cluster instance; an availability group is usually called by that name.'
     source: our estimate
     rank: 210
