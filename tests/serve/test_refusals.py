@@ -233,4 +233,4 @@ def test_long_plans_stop_no_question(tmp_path):
         assert busy.pages.get(f"/deployments/{kept}/plan?until=2030-01-01").headers["refresh"] == "1"
         assert busy.api.post("/judgements", json={"words": "RHEL 9"}).is_success and busy.keep("another")
         workers = psutil.Process(busy.process.pid).children()
-    assert busy.process.returncode == 0 and len(workers) == AT_ONCE and not any(worker.is_running() for worker in workers)
+    assert busy.process.returncode == 0 and len(workers) == AT_ONCE + 1 and not any(worker.is_running() for worker in workers)

@@ -49,7 +49,7 @@ def sent_knowledge(call: Call) -> tuple[str, Knowledge] | None:
         return "uploaded", read_files(call, files)
     if given.get("facts"):
         with within_facts():
-            return "sent", knowledge_from_json(call.console.readers.start(partial(tasks.read_values, given["facts"])).result())
+            return "sent", knowledge_from_json(call.console.readers.start(partial(tasks.read_values, given["facts"]), reuse=True).result())
     if given.get("words"):
         return "asked", Knowledge(Reading(deployment_of_words(given["words"])._replace(name=tasks.UNNAMED), (), ()))
     return None
@@ -69,7 +69,7 @@ def within_facts() -> Iterator[None]:
 
 def read_files(call: Call, files: list[tuple[str, Path | bytes]]) -> Knowledge:
     """Read files in a worker. If none contains facts, reject them with a reason for each."""
-    known = knowledge_from_json(call.console.readers.start(partial(tasks.read_uploads, files)).result())
+    known = knowledge_from_json(call.console.readers.start(partial(tasks.read_uploads, files), reuse=True).result())
     reading = known.reading
     if has_facts(reading.deployment) or reading.waivers:
         return known

@@ -36,7 +36,7 @@ class Receipt(NamedTuple):
 def receive(call: Call) -> Receipt:
     """Add the bundle of a request to the deployment of its token."""
     upload = call[BUNDLE.name]
-    node, collected_at, text = call.console.readers.start(partial(read_bundle, upload.path)).result()
+    node, collected_at, text = call.console.readers.start(partial(read_bundle, upload.path), reuse=True).result()
     known = knowledge_from_json(text)
     if not intake.has_facts(known.reading.deployment):
         raise Refusal(422, "no fact was read from the bundle", "run `supportable collect` as root, and read what it could not collect")

@@ -1,4 +1,4 @@
-"""Worker tasks for the export of a fleet. Its files are written into the worker's empty folder, and no other file is opened."""
+"""Worker tasks for the export of a fleet. Its files are written into the worker's own folder, and no other file is opened."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ from supportable.policy.question import Question
 from supportable.serve.refusals import changed_meanwhile
 from supportable.serve.storage.database import open_database
 from supportable.serve.storage.sources import StoredFleet
-from supportable.serve.work.workers import PROGRESS
+from supportable.serve.work.worker import PROGRESS
 
 MAPPING = "mapping.yaml"
 SAMPLES = 3

@@ -1,4 +1,4 @@
-"""Worker tasks for one deployment or case. Each runs in a new process, so each imports only what it needs."""
+"""Worker tasks for one deployment or case. Each may start a new process, so each imports only what it needs."""
 
 from __future__ import annotations
 

@@ -1,41 +1,64 @@
-"""The worker process: reads a task from standard input, and writes its result or error to standard output.
+"""The worker process. Each line of standard input names a folder that holds a task; the worker runs it there and leaves the result.
 
-On POSIX it exits when the server does, because standard input stays open for as long as the server lives.
+It exits when the server does, because standard input stays open for as long as the server lives. On Windows it first ends its task.
 """
 
 from __future__ import annotations
 
 import gc
+import json
 import os
 import pickle
 import sys
+import tempfile
+from collections.abc import Iterator
+from pathlib import Path
+from queue import SimpleQueue
 from threading import Thread
 
 from supportable.errors import SupportableError
 from supportable.facts import vocabulary
 from supportable.serve.refusals import refusal_of
 
-
-def _exit_with_server() -> None:
-    os.read(0, 1)
-    os._exit(1)
+TASK, RESULT, PROGRESS = "+task", "+result", "+progress"
+"""The files through which server and worker communicate. No upload can have these names."""
 
 
-def main() -> None:
-    """Run the task."""
-    gc.set_threshold(200_000, 50, 50)
-    vocabularies, task = pickle.load(sys.stdin.buffer)  # noqa: S301 - written by the server
+def _lines() -> Iterator[str]:
+    if os.name != "posix":
+        return iter(sys.stdin)
+    lines: SimpleQueue[str] = SimpleQueue()
+
+    def receive() -> None:
+        for line in sys.stdin:
+            lines.put(line)
+        os._exit(1)
+
+    Thread(target=receive, daemon=True).start()
+    return iter(lines.get, "")
+
+
+def _run(folder: Path) -> None:
+    os.chdir(folder)
+    os.environ["TMPDIR"] = tempfile.tempdir = str(folder)
+    vocabularies, task = pickle.loads((folder / TASK).read_bytes())  # noqa: S301 - written by the server
     vocabulary.add(vocabularies)
-    if os.name == "posix":
-        Thread(target=_exit_with_server, daemon=True).start()
     try:
         outcome = (200, task())
     except (SupportableError, OSError) as error:
         refusal = refusal_of(error)
         outcome = (refusal.status, refusal.problems)
-    pickle.dump(outcome, sys.stdout.buffer)
-    sys.stdout.flush()
-    os._exit(0)
+    # Windows cannot delete the working folder of a process.
+    os.chdir(folder.parent)
+    (folder / TASK).write_bytes(pickle.dumps(outcome))
+    (folder / TASK).replace(folder / RESULT)
+
+
+def main() -> None:
+    """Run tasks until the server ends this process."""
+    gc.set_threshold(200_000, 50, 50)
+    for line in _lines():
+        _run(Path(json.loads(line)))
 
 
 if __name__ == "__main__":

@@ -2,10 +2,13 @@
 
 The function must be importable, with its arguments bound by `functools.partial`. Memory is watched from outside, because a limit on the
 address space would refuse the memory that DuckDB and Arrow reserve and never use.
+
+Starting a process costs several times as much as reading a node's evidence, so the process of such a task can take the next one.
 """
 
 from __future__ import annotations
 
+import json
 import os
 import pickle
 import subprocess
@@ -24,11 +27,12 @@ import psutil
 
 from supportable.facts.vocabulary import ADDED
 from supportable.serve.refusals import Refusal, with_problems
+from supportable.serve.work.worker import PROGRESS, RESULT, TASK
 
 _Result = TypeVar("_Result")
 AT_ONCE, WAITING = 2, 8
-PROGRESS = "+progress"
-"""The file in its folder to which a worker writes its progress. No upload can have this name."""
+IDLE_MB_MAX = 150
+"""A process that holds more memory after its task is not reused."""
 _POLL_S = 0.05
 _LIMIT_HINT = "send less at a time, or use the `supportable` command, which does not have this limit"
 
@@ -48,54 +52,94 @@ class Progress:
     cancelled: bool = False
 
 
+class _Process:
+    """A worker process of low priority."""
+
+    def __init__(self, scratch: Path) -> None:
+        # -P keeps the uploads in the working folder from being imported. PYTHONPATH finds this program however it was installed.
+        command = [sys.executable, "-P", "-m", "supportable.serve.work.worker"]
+        environment = {**os.environ, "PYTHONPATH": os.pathsep.join(str(Path(entry).absolute()) for entry in sys.path)}
+        pipes: dict[str, Any] = {"stdin": subprocess.PIPE, "stdout": subprocess.DEVNULL, "bufsize": 0}
+        self._process = subprocess.Popen(command, cwd=scratch, env=environment, process_group=0, **pipes)
+        self._watched = psutil.Process(self._process.pid)
+        with suppress(psutil.Error):
+            self._watched.nice(getattr(psutil, "BELOW_NORMAL_PRIORITY_CLASS", None) or self._watched.nice() + 5)
+
+    def send(self, folder: Path) -> None:
+        assert self._process.stdin is not None
+        with suppress(OSError):  # the caller notices that the process has ended
+            self._process.stdin.write(f"{json.dumps(str(folder))}\n".encode())
+
+    def is_running(self) -> bool:
+        return self._process.poll() is None
+
+    def memory_mb(self) -> float:
+        with suppress(psutil.Error):
+            return float(self._watched.memory_info().rss) / 10**6
+        return 0
+
+    def kill(self) -> None:
+        with self._process:
+            self._process.kill()
+
+
 class Workers:
     """A pool that runs `AT_ONCE` tasks, queues `WAITING` more, and refuses the rest."""
 
     def __init__(self, scratch: Path, limits: Limits) -> None:
-        self._scratch, self._limits = scratch, limits
+        self._scratch, self._limits = scratch.absolute(), limits
         self._threads, self._places = ThreadPoolExecutor(AT_ONCE), BoundedSemaphore(AT_ONCE + WAITING)
-        self._stopped = Event()
+        self._stopped, self._idle = Event(), list[_Process]()
 
-    def start(self, task: Callable[[], _Result], progress: Progress | None = None) -> Future[_Result]:
-        """Start a task. It runs in an empty folder, which is deleted afterwards."""
+    def start(self, task: Callable[[], _Result], progress: Progress | None = None, *, reuse: bool = False) -> Future[_Result]:
+        """Start a task. It runs in a new folder, which is deleted afterwards.
+
+        `reuse` keeps its process for another task if it succeeds. Pass it only if nothing that the task leaves in memory affects another.
+        """
         if not self._places.acquire(blocking=False):
             raise Refusal(503, "the console is busy", "try again in a few seconds")
-        future = self._threads.submit(self._run, task, progress or Progress())
+        future = self._threads.submit(self._run, task, progress or Progress(), reuse)
         future.add_done_callback(lambda _: self._places.release())
         return future
 
     def stop(self) -> None:
-        """Stop all tasks."""
+        """Stop all tasks and processes."""
         self._stopped.set()
         self._threads.shutdown(cancel_futures=True)
+        while self._idle:
+            self._idle.pop().kill()
 
-    def _run(self, task: Callable[[], Any], progress: Progress) -> Any:
-        with tempfile.TemporaryDirectory(dir=self._scratch) as folder, tempfile.TemporaryFile(dir=self._scratch) as result:
-            # -P keeps the uploads in the working folder from being imported. PYTHONPATH finds this program however it was installed.
-            command = [sys.executable, "-P", "-m", "supportable.serve.work.worker"]
-            environment = {**os.environ, "TMPDIR": folder, "PYTHONPATH": os.pathsep.join(str(Path(entry).absolute()) for entry in sys.path)}
-            pipes: dict[str, Any] = {"stdin": subprocess.PIPE, "stdout": result}
-            with suppress(BrokenPipeError), subprocess.Popen(command, cwd=folder, env=environment, process_group=0, **pipes) as process:
-                try:
-                    self._watch(process, task, folder=Path(folder), progress=progress)
-                finally:
+    def _take_process(self) -> _Process:
+        with suppress(IndexError):
+            while not (process := self._idle.pop()).is_running():
+                process.kill()
+            return process
+        return _Process(self._scratch)
+
+    def _run(self, task: Callable[[], Any], progress: Progress, reuse: bool) -> Any:
+        with tempfile.TemporaryDirectory(dir=self._scratch) as name:
+            folder, status = Path(name), 0
+            (folder / TASK).write_bytes(pickle.dumps((ADDED, task)))
+            process = self._take_process()
+            try:
+                process.send(folder)
+                self._watch(process, folder, progress)
+                status, value = pickle.loads((folder / RESULT).read_bytes())  # noqa: S301 - written by our own process
+            finally:
+                if reuse and status == 200 and process.memory_mb() <= IDLE_MB_MAX:
+                    self._idle.append(process)
+                else:
                     process.kill()
-            if process.returncode:
-                raise Refusal(500, "the task ended without a result", "the console's log has the cause; please report it")
-            result.seek(0)
-            status, value = pickle.load(result)  # noqa: S301 - written by our own process
         if status != 200:
             raise with_problems(status, value)
         return value
 
-    def _watch(self, process: subprocess.Popen[Any], task: Callable[[], Any], *, folder: Path, progress: Progress) -> None:
-        assert process.stdin is not None
-        watched, end = psutil.Process(process.pid), time.monotonic() + self._limits.time_s
-        with suppress(psutil.Error):
-            watched.nice(getattr(psutil, "BELOW_NORMAL_PRIORITY_CLASS", None) or watched.nice() + 5)
-        pickle.dump((ADDED, task), process.stdin)
-        process.stdin.flush()
-        while process.poll() is None:
+    def _watch(self, process: _Process, folder: Path, progress: Progress) -> None:
+        """Return when the result is there; raise a `Refusal` if the task ends without one or has to be stopped."""
+        end = time.monotonic() + self._limits.time_s
+        while not (folder / RESULT).exists():
+            if not process.is_running():
+                raise Refusal(500, "the task ended without a result", "the console's log has the cause; please report it")
             if self._stopped.wait(_POLL_S):
                 raise Refusal(503, "the console is stopping", "try again when it has restarted")
             if progress.cancelled:
@@ -104,9 +148,8 @@ class Workers:
                 progress.text = (folder / PROGRESS).read_text(encoding="utf-8", errors="replace") or progress.text
             if time.monotonic() > end:
                 raise Refusal(413, f"the task took longer than {self._limits.time_s:g} seconds and was stopped", _LIMIT_HINT)
-            with suppress(psutil.Error):
-                if watched.memory_info().rss > self._limits.memory_mb * 10**6:
-                    raise Refusal(413, f"the task needed more than {self._limits.memory_mb} MB of memory and was stopped", _LIMIT_HINT)
+            if process.memory_mb() > self._limits.memory_mb:
+                raise Refusal(413, f"the task needed more than {self._limits.memory_mb} MB of memory and was stopped", _LIMIT_HINT)
             with suppress(OSError):
                 if sum(path.stat().st_size for path in folder.rglob("*")) > self._limits.memory_mb * 10**6:
                     raise Refusal(413, f"the upload unpacks to more than {self._limits.memory_mb} MB", _LIMIT_HINT)
