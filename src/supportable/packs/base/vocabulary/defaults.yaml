@@ -4,7 +4,6 @@ defaults:
   - says: no application with its own support rules
     assume: {workload.product: other}
     question: Which application runs on the cluster, such as a database or a mail server?
-    if_so: it runs no application with its own support rules
     why: Most Pacemaker and Windows clusters run none of the applications covered here. If one does run, its vendor's rules apply.
     source: our estimate
     rank: 10
@@ -19,7 +18,6 @@ defaults:
   - says: physical machines
     assume: {nodes.virtual: false}
     question: Are the machines physical or virtual, and on which hypervisor or in which cloud?
-    if_so: the machines are physical
     why: A question about two products rarely mentions the machines. Most current clusters are virtual, so this question comes first.
     source: our estimate
     rank: 10
@@ -130,7 +128,6 @@ defaults:
     when: {cluster.service: pacemaker, nodes.virtual: true}
     assume: {cluster.shared_storage: none}
     question: Do the virtual machines share disks, and how?
-    if_so: the virtual machines share no disks
     why: >-
       Pacemaker clusters in virtual machines usually replicate data in the application or with DRBD. Only a few ways of sharing disks are
       supported.
@@ -327,7 +324,6 @@ defaults:
     when: {cluster.sbd: true}
     assume: {cluster.sbd_devices: [1, 2, 3]}
     question: Does SBD use a shared disk, or only the watchdog?
-    if_so: SBD uses a shared disk
     why: The guides start with a disk; without one, two nodes need a quorum device, so you are asked to confirm this.
     source: our estimate
     rank: 370

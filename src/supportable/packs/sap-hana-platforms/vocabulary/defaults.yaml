@@ -41,7 +41,6 @@ defaults:
     when: {workload.product: sap-hana, cluster.service: pacemaker}
     assume: {workload.hana_scenario: performance-optimised}
     question: Does the secondary SAP HANA site also run other systems (cost-optimised)?
-    if_so: the secondary SAP HANA site is used only for takeover
     why: This is the first scenario in each guide. The other one is only partly supported, so you are asked to confirm this.
     source: our estimate
     rank: 530

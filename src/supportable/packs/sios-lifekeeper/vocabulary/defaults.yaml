@@ -12,7 +12,6 @@ defaults:
     when: {cluster.service: lifekeeper, nodes.os.release: [rhel-7, rhel-8, rhel-9, centos-7, centos-8, oracle-linux-7]}
     assume: {cluster.version: "9.9"}
     question: Which version of LifeKeeper is it?
-    if_so: it is LifeKeeper 9.9
     why: It is the latest version for which we could obtain the list of operating systems.
     source: our estimate
     rank: 490
