@@ -118,7 +118,7 @@ def test_no_line_ends_inside_a_number(checked):
     """The headline of a large fleet keeps its groups of digits together."""
     found, _ = checked
 
-    assert "of 60\N{NO-BREAK SPACE}000 machines" in parts_of(found._replace(report=found.report._replace(deployments=60_000)))[0]
+    assert "of 60\N{NO-BREAK SPACE}000 systems" in parts_of(found._replace(report=found.report._replace(deployments=60_000)))[0]
 
 
 def test_a_single_owner_gives_no_breakdown(checked):
@@ -136,3 +136,12 @@ def test_a_forecast_gives_findings_and_no_clause(asked):
         for form in ("text", "html", "ics"):
             told = over_time.render_forecast(variant, form, 200).partition("<details")[0].replace("\r\n ", "")
             assert "All support for RHEL 7 ended on 31 May 2029" in told and "endoflife-rhel" not in told
+
+
+def test_every_count_in_the_text_has_a_noun(checked):
+    """The rows of an inventory are called systems throughout."""
+    text = judging.render(checked[0], "text", 200)
+    nouns = set(re.findall(r"(?m)^ {4,}\d+ +(\S+)", text))
+
+    assert {"system", "systems"} <= nouns <= {"system", "systems", "row", "rows"}
+    assert not re.search(r"\d (cluster|machine|deployment)", text)

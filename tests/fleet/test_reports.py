@@ -298,8 +298,8 @@ def test_empty_results_are_reported_as_such():
         assert json.loads(made(found, 2))["issuers"] == []
     check, forecast, diff = NO_DEPLOYMENT
     still = REAL[1]._replace(issuers=REAL[1].issuers[2:])
-    assert "No cluster was checked" in Page(made(check, 0)).text and "no deployment was checked" in made(check, 1)
-    assert "No cluster was checked." in Page(made(forecast, 0)).text and "no deployment was checked" in made(forecast, 1)
+    assert "No system was checked" in Page(made(check, 0)).text and "no system was checked" in made(check, 1)
+    assert "No system was checked." in Page(made(forecast, 0)).text and "no system was checked" in made(forecast, 1)
     assert "No changes up to 31 December 2034." in Page(made(still, 0)).text and "no changes up to 31 December 2034" in made(still, 1)
     assert "Nothing changed." in Page(made(diff, 0)).text and "nothing changed" in made(diff, 1)
 

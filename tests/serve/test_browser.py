@@ -153,7 +153,7 @@ def test_an_administrator_goes_from_a_rule_to_a_verdict(page):
 
 def test_an_administrator_uploads_files_and_fixes_a_problem(page, request):
     """Files give the answer and what was not read; an edit changes the answer, and other facts keep their file and line."""
-    press(page, "Add a cluster", "link")
+    press(page, "Add a system", "link")
     page.get_by_label("Files").set_input_files([EXAMPLES / "file-server" / "today.yaml", EXAMPLES / "README.md"])
     page.get_by_label("Name of the deployment").fill(f"files, {request.node.callspec.id}")
     press(page, "Upload and check")
@@ -216,7 +216,7 @@ def test_the_owner_of_a_fleet_corrects_the_mapping(page):
     page.get_by_label("“Intranet” is").fill("PostgreSQL 11")
     press(page, "Save and check")
 
-    expect(page.get_by_role("heading", level=1)).to_contain_text("2 of 4 clusters are not supported")
+    expect(page.get_by_role("heading", level=1)).to_contain_text("2 of 4 systems are not supported")
     expect(page.get_by_role("main")).to_contain_text("PostgreSQL 11")
 
 

@@ -117,3 +117,10 @@ def test_a_wrong_filter_is_refused_with_a_hint(console, systems):
 
     assert {console.api.get("/systems", params=query).status_code for query in wrong} == {422}
     assert "No system matches" in page_of(console, "/systems?ends=2027-02-31&name=%25&fleet=none")
+
+
+def test_the_table_shows_an_end_of_support_that_has_passed(console, systems):
+    """The date is in the column for it, on the page and in its saved form."""
+    for query in ("", "&save=html"):
+        cell = page_of(console, f"/systems?name=old{query}").rpartition("<td>")[2]
+        assert cell.split()[:3] == ["14", "January", "2020"] and ">ended<" in cell

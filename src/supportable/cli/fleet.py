@@ -43,11 +43,11 @@ def commands() -> Mapping[str, Command]:
     found = {
         "init": Command("generate a starter mapping from the columns of an inventory", _init_arguments, _init),
         "normalise": Command("convert an inventory to normalised Parquet, for example for Spark", _normalise_arguments, _normalise),
-        "check": Command("check every deployment in an inventory", _check_arguments, _check),
+        "check": Command("check every system in an inventory", _check_arguments, _check),
         "diff": Command("compare the results for two dates, policy revisions or inventories", _diff_arguments, _diff),
         "plan": Command("plan the changes that a fleet needs, with due dates", _plan_arguments, _plan),
-        "forecast": Command("show which deployments lose support, and when", _forecast_arguments, _forecast),
-        "explain": Command("show the full result for one deployment in an inventory", _explain_arguments, _explain),
+        "forecast": Command("show which systems lose support, and when", _forecast_arguments, _forecast),
+        "explain": Command("show the full result for one system in an inventory", _explain_arguments, _explain),
     }
     return {name: command._replace(run=partial(_interruptible, command.run)) for name, command in found.items()}
 
@@ -148,13 +148,13 @@ def _check_arguments(parser: argparse.ArgumentParser) -> None:
         "-o",
         "--output",
         metavar="OUT",
-        help="write one row per deployment and vendor to a file (.parquet, .csv, .jsonl or .ndjson; text formats also .gz) or a new table: "
+        help="write one row per system and vendor to a file (.parquet, .csv, .jsonl or .ndjson; text formats also .gz) or a new table: "
         "duckdb:FILE#TABLE, sqlite:FILE#TABLE, postgresql://USER@HOST/DATABASE#TABLE",
     )
     parser.add_argument(
         "--answers",
         metavar="OUT",
-        help="write one row per deployment with its status, findings, fixes and open questions; same destinations as -o",
+        help="write one row per system with its status, findings, fixes and open questions; same destinations as -o",
     )
     parser.add_argument(
         "--different",
@@ -208,7 +208,7 @@ def _check(options: argparse.Namespace) -> int:
 
 def _count(so_far: int | str) -> None:
     """Show progress: a number of deployments, or a message."""
-    progress(so_far if isinstance(so_far, str) else f"{so_far:,} deployments checked".replace(",", " "))
+    progress(so_far if isinstance(so_far, str) else f"{so_far:,} systems checked".replace(",", " "))
 
 
 def _plan_arguments(parser: argparse.ArgumentParser) -> None:
@@ -228,7 +228,7 @@ def _plan_arguments(parser: argparse.ArgumentParser) -> None:
         "--allow", action="append", default=[], metavar="FIELD=VALUES", help="restrict this field to these comma-separated values"
     )
     parser.add_argument("--cost", metavar="FILE", help="your own model of changes and costs, which overrides the built-in one")
-    parser.add_argument("-o", "--output", metavar="OUT", help="write one row per deployment to a file or table, as in `fleet check`")
+    parser.add_argument("-o", "--output", metavar="OUT", help="write one row per system to a file or table, as in `fleet check`")
     parser.add_argument(
         "--format", metavar="FORMAT", default="text", help="text (default), json, html, or csv (the rows, instead of the summary)"
     )

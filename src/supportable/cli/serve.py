@@ -171,7 +171,7 @@ def _link(options: argparse.Namespace) -> int:
 
 
 def _token_arguments(parser: argparse.ArgumentParser) -> None:
-    parser.add_argument("name", metavar="NAME", help="its purpose; the Access page lists and revokes tokens")
+    parser.add_argument("name", metavar="NAME", help="its purpose; the Account page lists and revokes tokens")
     parser.add_argument("--may", metavar="RIGHT", default="read", help=f"{', '.join(TOKEN_RIGHTS)} (default: read)")
     days = f"days until it expires, at most {keys.TOKEN_DAYS_MAX} (default: {keys.TOKEN_DAYS})"
     parser.add_argument("--days", metavar="N", type=int, default=keys.TOKEN_DAYS, help=days)

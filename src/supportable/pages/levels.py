@@ -50,7 +50,7 @@ def levels_in_words(levels: Mapping[str, int]) -> str:
     >>> levels_in_words({"full": 1200, "silent": 1})
     '1 200 full, 1 not covered'
     """
-    return ", ".join(f"{number(count)} {level_words(level)}" for level, count in by_level(levels)) or "no deployments"
+    return ", ".join(f"{number(count)} {level_words(level)}" for level, count in by_level(levels)) or "no systems"
 
 
 def sum_levels(counted: Iterable[Mapping[str, int]]) -> dict[str, int]:

@@ -24,11 +24,11 @@ def share(count: int, whole: int) -> str:
     return f"{100 * count / whole:.1f} %" if whole else "-"
 
 
-def many(count: int, noun: str = "deployment") -> str:
+def many(count: int, noun: str = "system") -> str:
     """Return a grouped number with its noun.
 
     >>> many(1), many(1200)
-    ('1 deployment', '1 200 deployments')
+    ('1 system', '1 200 systems')
     """
     return f"{number(count)} {noun}" if count == 1 else f"{number(count)} {noun}s"
 

@@ -43,7 +43,7 @@ def receive(call: Call) -> Receipt:
     call.database.begin()
     token = keys.token_with_id(call.database, call.who.tenant, call.who.token)
     if token is None:
-        raise Refusal(401, "the token was revoked", "create a new one on the Access page")
+        raise Refusal(401, "the token was revoked", "create a new one on the Account page")
     # A clock that runs ahead must not make all later reports look outdated.
     collected_at = min(collected_at, clock.now())
     if deployment := token.scope.deployment or _existing(call, token.scope):

@@ -57,7 +57,7 @@ def _issuer(issuer_diff: IssuerDiff, says: Mapping[str, str], width: int) -> Ite
         yield from counted_line(move.deployments, words, width)
     for kind in (*KINDS, *(kind for kind in issuer_diff.because if kind not in KINDS)):
         if issuer_diff.because.get(kind):
-            yield f"Rules responsible for deployments that {kind_of(kind, 2)}"
+            yield f"Rules responsible for systems that {kind_of(kind, 2)}"
             yield from reason_lines(issuer_diff.because[kind], says, width)
 
 

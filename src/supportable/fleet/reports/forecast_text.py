@@ -8,7 +8,6 @@ from supportable.answer.sentences import day_in_words
 from supportable.evidence.names import issuer_name
 from supportable.fleet.reports.headline import (
     answers_in_words,
-    counted_in_words,
     data_caveats,
     drops_without_end_of_support,
     fall_words,
@@ -27,7 +26,7 @@ def render_forecast(found: FleetForecast, width: int = 80, full: bool = False) -
     """Render the forecast. The levels by issuer appear only with `full`, or if there is nothing else to report."""
     first, until, known = map(day_in_words, (found.first, found.until, found.known))
     dates = f"from {first} to {until} if nothing is changed, based on policies published up to {known}"
-    lines = wrap_lines(f"{printable(found.where)}: {counted_in_words(found.report)}, {dates}", width, 0, 2)
+    lines = wrap_lines(f"{printable(found.where)}: {many(found.report.deployments)}, {dates}", width, 0, 2)
     for sentence in (*answers_in_words(found.answers, found.report), forecast_headline(found), *data_caveats(found.report)):
         lines += wrap_lines(printable(sentence), width, 0, 2)
     # If there are answers, the levels by issuer are only details.
@@ -55,8 +54,8 @@ def _issuer(issuer_forecast: IssuerForecast, found: FleetForecast, width: int) -
         yield from wrap_lines(f"next drop in support: {day_in_words(drop.day)}, {many(drop.falling)}", width, 2, 4)
     else:
         judged = any(count for _, levels in issuer_forecast.steps for count in levels.values())
-        outlook = "no deployment drops to a lower level" if issuer_forecast.turns else "no changes"
-        yield f"  {outlook} up to {day_in_words(found.until)}" if judged else "  no deployment was checked"
+        outlook = "no system drops to a lower level" if issuer_forecast.turns else "no changes"
+        yield f"  {outlook} up to {day_in_words(found.until)}" if judged else "  no system was checked"
     yield from _steps(issuer_forecast)
     for turn in issuer_forecast.turns:
         yield from _turn(turn, found.says, width)

@@ -12,7 +12,7 @@ from supportable.answer.sentences import day_in_words
 from supportable.evidence.names import issuer_name
 from supportable.facts.dates import add_days
 from supportable.fleet.answered import ENDED, IN_SUPPORT, EndOfSupport, FleetAnswers, Groups, ProblemCount
-from supportable.fleet.inventory.report import ALONE, GROUPING_NOTES, INSTANCES, SOME_ALONE
+from supportable.fleet.inventory.report import ALONE, GROUPING_NOTES, SOME_ALONE
 from supportable.fleet.results import ChangeDate, FleetCheck, FleetDiff, FleetForecast
 from supportable.pages.html import sentence
 from supportable.pages.numbers import many, number
@@ -25,37 +25,24 @@ _GROUPS_SHOWN = 3
 def check_headline(found: FleetCheck) -> str:
     """Summarise the status of a fleet in one sentence."""
     whole = found.report.deployments
-    noun = noun_of(found.report)
     if not whole:
-        return "No cluster could be read."
+        return "No system could be read."
     if (unread := no_release(found.report)) is not None and not _any_fails(found.answers):
         return unread
     if found.answers is None:
         worst = max(found.issuers, key=lambda issuer: issuer.levels.get("unsupported", 0), default=None)
         below = worst.levels.get("unsupported", 0) if worst is not None else 0
         if worst is None or not below:
-            return f"No vendor's policies list any of the {many(whole, noun)} as unsupported."
-        return f"{number(below)} of {many(whole, noun)} {_are(below)} not supported by {issuer_name(worst.issuer)}."
-    return _worst(found.answers, whole, noun)
+            return f"No vendor's policies list any of the {many(whole)} as unsupported."
+        return f"{number(below)} of {many(whole)} {_are(below)} not supported by {issuer_name(worst.issuer)}."
+    return _worst(found.answers, whole)
 
 
 def answers_in_words(answers: FleetAnswers | None, report: Any) -> list[str]:
     """Return the opening sentences of `fleet check`, for use in other reports."""
     if answers is None or (no_release(report) is not None and not _any_fails(answers)):
         return []
-    return [" ".join([_worst(answers, report.deployments, noun_of(report)), *other_statuses(answers)])]
-
-
-def noun_of(report: Any) -> str:
-    """Return the noun for an inventory's deployments: "cluster", "machine", or "system" for a mix or for instances."""
-    if INSTANCES in report.grouping or SOME_ALONE in report.grouping:
-        return "system"
-    return "machine" if ALONE in report.grouping else "cluster"
-
-
-def counted_in_words(report: Any) -> str:
-    """Return the number of deployments with its noun, for the title of a report."""
-    return many(report.deployments, noun_of(report))
+    return [" ".join([_worst(answers, report.deployments), *other_statuses(answers)])]
 
 
 def no_release(report: Any) -> str | None:
@@ -65,20 +52,20 @@ def no_release(report: Any) -> str | None:
     where = (
         f"check the column `{report.likely_column}` in the mapping" if report.likely_column else "no column appears to contain a release"
     )
-    return f"No release was found for {many(report.deployments, noun_of(report))}, so no end-of-support date is known: {where}."
+    return f"No release was found for {many(report.deployments)}, so no end-of-support date is known: {where}."
 
 
 def without_release(report: Any) -> Iterator[str]:
     """Yield a sentence if some, but not all, deployments have no release."""
     if 0 < report.without_release < report.deployments:
-        yield f"No release was found for {many(report.without_release, noun_of(report))}."
+        yield f"No release was found for {many(report.without_release)}."
 
 
 def _any_fails(answers: FleetAnswers | None) -> bool:
     return answers is not None and bool(answers.matters)
 
 
-def _worst(answers: FleetAnswers, whole: int, noun: str) -> str:
+def _worst(answers: FleetAnswers, whole: int) -> str:
     bad, limited, ended = answers.statuses["not-supported"], answers.statuses["limited"], answers.ended
     counted = (
         (bad, f"{_are(bad)} not supported"),
@@ -87,9 +74,9 @@ def _worst(answers: FleetAnswers, whole: int, noun: str) -> str:
     )
     parts = [(number(count), words) for count, words in counted if count]
     if not parts:
-        return f"{f'The {noun} is not' if whole == 1 else f'None of {many(whole, noun)} is'} known to be unsupported."
+        return f"{'The system is not' if whole == 1 else f'None of {many(whole)} is'} known to be unsupported."
     (first, words), *others = parts
-    return ", ".join([f"{first} of {many(whole, noun)} {words}", *map(" ".join, others)]) + "."
+    return ", ".join([f"{first} of {many(whole)} {words}", *map(" ".join, others)]) + "."
 
 
 def counts_by_displayed_status(answers: FleetAnswers) -> dict[str, int]:
@@ -122,13 +109,12 @@ def other_statuses(answers: FleetAnswers) -> Iterator[str]:
 
 def forecast_headline(found: FleetForecast) -> str:
     """Describe the next loss of support in one sentence."""
-    noun = noun_of(found.report)
     for issuer, turn in drops_without_end_of_support(found)[:1]:
         if not found.losses or turn.day <= found.losses[0].day:
-            return f"{fall_words(issuer, turn)}, affecting {many(turn.falling, noun)}."
+            return f"{fall_words(issuer, turn)}, affecting {many(turn.falling)}."
     if not found.losses:
-        return no_release(found.report) or f"No known component of these {noun}s reaches end of support by {day_in_words(found.until)}."
-    return f"{loss_words(found.losses[0], noun, found.answers)}."
+        return no_release(found.report) or f"No known component of these systems reaches end of support by {day_in_words(found.until)}."
+    return f"{loss_words(found.losses[0], found.answers)}."
 
 
 def drops_without_end_of_support(found: FleetForecast) -> list[tuple[str, ChangeDate]]:
@@ -175,7 +161,7 @@ def diff_headline(found: FleetDiff) -> str:
     """Summarise a comparison in one sentence."""
     if found.changed is None:
         moved = max((sum(change.move.deployments for change in issuer.changes) for issuer in found.issuers), default=0)
-        return f"At least {many(moved, 'cluster')} changed." if moved else "Nothing changed."
+        return f"At least {many(moved)} changed." if moved else "Nothing changed."
     counts: dict[str, int] = {}
     for change in found.changed:
         counts[change.kind] = counts.get(change.kind, 0) + change.deployments
@@ -183,7 +169,7 @@ def diff_headline(found: FleetDiff) -> str:
         return "No answer changed." if any(issuer.changes for issuer in found.issuers) else "Nothing changed."
     phrases: list[str] = []
     for kind, count in counts.items():
-        what = many(count, noun_of(found.reports[-1])) if not phrases else number(count)
+        what = many(count) if not phrases else number(count)
         phrases.append(f"{what} {_CHANGED_VERBS[kind][count != 1]}")
     return f"{', '.join(phrases)}."
 
@@ -194,16 +180,16 @@ def skipped_rows_by_side(found: FleetDiff) -> list[str]:
     return [f"{side}{skipped_rows(report)}." for side, report in zip(sides, found.reports, strict=False) if report.rows_set_aside]
 
 
-def loss_words(loss: EndOfSupport, noun: str = "cluster", answers: FleetAnswers | None = None) -> str:
+def loss_words(loss: EndOfSupport, answers: FleetAnswers | None = None) -> str:
     """Describe an end of support and whom it affects. `answers` shows whether the groups are customers.
 
     >>> loss_words(EndOfSupport("2027-01-12", "Windows Server 2016 reaches end of support", 5, ()))
-    'Windows Server 2016 reaches end of support on 12 January 2027, affecting 5 clusters'
+    'Windows Server 2016 reaches end of support on 12 January 2027, affecting 5 systems'
     """
     customers = f" of {many(len(loss.groups), 'customer')}" if len(loss.groups) > 1 else f" of {loss.groups[0][0]}" if loss.groups else ""
     if len(loss.groups) > 1 and answers is not None and answers.label.lower() != "customer":
         customers = f" of {groups_words(loss.groups, 2)}"
-    return f"{loss.text} on {day_in_words(loss.day)}, affecting {many(loss.deployments, noun)}{customers}"
+    return f"{loss.text} on {day_in_words(loss.day)}, affecting {many(loss.deployments)}{customers}"
 
 
 def groups_words(groups: Groups, shown: int = _GROUPS_SHOWN) -> str:
@@ -246,7 +232,7 @@ def after_headline(found: FleetCheck) -> Iterator[str]:
         yield found.unanswered
     yield from data_caveats(found.report)
     if found.losses:
-        yield f"Next: {loss_words(found.losses[0], noun_of(found.report), found.answers)}."
+        yield f"Next: {loss_words(found.losses[0], found.answers)}."
 
 
 def _are(count: int) -> str:

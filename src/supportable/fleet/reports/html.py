@@ -27,7 +27,6 @@ from supportable.fleet.reports.headline import (
     fall_words,
     forecast_headline,
     no_release,
-    noun_of,
     open_points,
     other_statuses,
     skipped_rows_by_side,
@@ -161,10 +160,9 @@ def _by_status(answers: FleetAnswers | None) -> dict[str, list[DeploymentAnswer]
 
 
 def _page(template: str, found: Any, **values: Any) -> str:
-    noun = noun_of(values["reports"][-1][1])
-    words = {**_FILTERS, "many": lambda count, what=noun: many(count, what)}
+    words = {**_FILTERS, "many": many}
     values["day_in_words"] = day_in_words
-    return page(template, words, found=found, noun=noun, bar=_bar, folded_after=FOLDED_AFTER, listed=LISTED_AT_MOST, **values)
+    return page(template, words, found=found, bar=_bar, folded_after=FOLDED_AFTER, listed=LISTED_AT_MOST, **values)
 
 
 def _bar(levels: Mapping[str, int], whole: int | None = None) -> tuple[Part, ...]:

@@ -16,7 +16,7 @@ from supportable.errors import SupportableError
 from supportable.evidence.names import issuer_name
 from supportable.facts.dates import add_days
 from supportable.files.installation import install_command
-from supportable.fleet.reports.headline import groups_words, noun_of
+from supportable.fleet.reports.headline import groups_words
 from supportable.fleet.reports.text import clause_words
 from supportable.fleet.reports.words import change_in_words, kind_of, turn_words
 from supportable.fleet.results import ChangeDate, FleetForecast, Reason
@@ -43,15 +43,14 @@ def render_forecast(found: FleetForecast) -> str:
     ends = {loss.day for loss in found.losses}
     # An end of support is shown on its last day, so the level drop on the next day gets no second event.
     change_days = {turn.day for issuer in found.issuers for turn in issuer.turns if add_days(turn.day, -1) not in ends}
-    days, noun = sorted({*ends, *change_days}), noun_of(found.report)
+    days = sorted({*ends, *change_days})
     for day in days:
         turns = [(issuer.issuer, turn) for issuer in found.issuers for turn in issuer.turns if turn.day == day and day in change_days]
         losses = [loss for loss in found.losses if loss.day == day]
         event = Event()
-        summary = "; ".join(f"{loss.text}: {many(loss.deployments, noun)}" for loss in losses) or _summary(turns)
+        summary = "; ".join(f"{loss.text}: {many(loss.deployments)}" for loss in losses) or _summary(turns)
         lines = [
-            f"{loss.text}: {many(loss.deployments, noun)}, {groups_words(loss.groups, CLAUSES_SHOWN) or ', '.join(loss.keys)}"
-            for loss in losses
+            f"{loss.text}: {many(loss.deployments)}, {groups_words(loss.groups, CLAUSES_SHOWN) or ', '.join(loss.keys)}" for loss in losses
         ]
         _fill(
             event,
@@ -65,7 +64,7 @@ def render_forecast(found: FleetForecast) -> str:
     if not days:
         note = Journal()
         summary = f"No support changes up to {day_in_words(found.until)}"
-        _fill(note, found, found.first, summary, f"No deployment in {printable(found.where)} changes its support level.")
+        _fill(note, found, found.first, summary, f"No system in {printable(found.where)} changes its support level.")
         calendar.add_component(note)
     made: bytes = calendar.to_ical()
     return made.decode()

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from supportable.fleet.plan_results import FleetPlan
-from supportable.fleet.reports.headline import answers_in_words, noun_of
+from supportable.fleet.reports.headline import answers_in_words
 from supportable.fleet.reports.plan_words import ESTIMATES, beside, by_day, head, headline, lists, takes, which, why
 from supportable.pages.html import page
 from supportable.pages.parts import FILTERS
@@ -19,7 +19,6 @@ def render(planned: FleetPlan) -> str:
         "fleet/reports/plan.html.jinja",
         {**FILTERS, "why": why, "takes": takes, "which": which, "how_long": how_long},
         found=planned,
-        noun=noun_of(planned.report),
         asked=head(planned),
         headline=headline(planned),
         answers=answers_in_words(planned.answers, planned.report),

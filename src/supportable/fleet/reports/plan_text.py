@@ -8,11 +8,11 @@ from supportable.fleet.plan_results import FleetPlan
 from supportable.fleet.reports.headline import answers_in_words
 from supportable.fleet.reports.plan_words import ESTIMATES, beside, by_day, head, headline, lists, takes, which, why
 from supportable.fleet.reports.text import data_quality_lines
-from supportable.pages.numbers import number
+from supportable.pages.numbers import many, number
 from supportable.pages.words import printable, wrap_lines
 
 SHOWN = 8
-_COUNT = 7
+_COUNT = 14
 """The width of the column of counts."""
 
 
@@ -34,7 +34,7 @@ def render(planned: FleetPlan, width: int = 80) -> str:
 
 
 def _counted(count: int, text: str, width: int) -> list[str]:
-    return wrap_lines(f"{number(count):>{_COUNT}}  {text}", width, 0, _COUNT + 2)
+    return wrap_lines(f"{many(count):>{_COUNT}}  {text}", width, 0, _COUNT + 2)
 
 
 def _more(count: int) -> Iterator[str]:

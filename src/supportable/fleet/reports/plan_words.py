@@ -13,7 +13,7 @@ from supportable.fleet.configuration_plans import PlannedChanges
 from supportable.fleet.impact import Change
 from supportable.fleet.plan_results import ChangeReport, FleetPlan
 from supportable.fleet.plan_schedule import Job
-from supportable.fleet.reports.headline import groups_words, no_release, noun_of, skipped_rows, without_release
+from supportable.fleet.reports.headline import groups_words, no_release, skipped_rows, without_release
 from supportable.pages.html import sentence
 from supportable.pages.numbers import many, number
 from supportable.pages.words import printable
@@ -33,7 +33,7 @@ _OUTCOME_SENTENCES = {
 
 ESTIMATES = (
     "Effort figures are our estimates, not the vendor's. Facts missing from the inventory are assumed, as in `check`. "
-    "`-o plan.csv` writes the steps for each deployment."
+    "`-o plan.csv` writes the steps for each system."
 )
 _WHY_MAX = 3
 
@@ -84,8 +84,7 @@ def head(planned: FleetPlan) -> str:
 
 def headline(planned: FleetPlan) -> str:
     """Summarise the plan in one sentence."""
-    noun = noun_of(planned.report)
-    whole = many(planned.report.deployments, noun)
+    whole = many(planned.report.deployments)
     now = sum(job.deployments for job in planned.jobs if job.by is None)
     later = planned.lifted - now
     now += sum(count for _, count, _ in planned.waiting)
@@ -96,7 +95,7 @@ def headline(planned: FleetPlan) -> str:
             return printable(unread)
         if planned.planned or planned.lasting:
             return f"No change is known to be needed for {whole}."
-        return f"No policy covers these {noun}s." if planned.report.deployments else "No cluster could be read."
+        return "No policy covers these systems." if planned.report.deployments else "No system could be read."
     needs = f"{number(now or later)} of {whole} need{'s' if (now or later) == 1 else ''} a change"
     if now:
         return f"{needs} now" + (f", {number(later)} more later." if later else ".")
@@ -105,17 +104,14 @@ def headline(planned: FleetPlan) -> str:
 
 def beside(planned: FleetPlan) -> Iterator[str]:
     """Yield sentences about the remaining clusters and the skipped rows."""
-    noun = noun_of(planned.report)
     if planned.lasting:
-        yield f"No change is needed for {many(planned.lasting, noun)}."
+        yield f"No change is needed for {many(planned.lasting)}."
     yield from (
-        words.format(many(planned.deployments[outcome], noun))
-        for outcome, words in _OUTCOME_SENTENCES.items()
-        if planned.deployments[outcome]
+        words.format(many(planned.deployments[outcome])) for outcome, words in _OUTCOME_SENTENCES.items() if planned.deployments[outcome]
     )
     silent = planned.report.deployments - planned.planned - planned.lasting
     if silent:
-        yield f"The selected policies do not cover {many(silent, noun)}."
+        yield f"The selected policies do not cover {many(silent)}."
     yield from without_release(planned.report)
     lost = skipped_rows(planned.report)
     if lost is not None:

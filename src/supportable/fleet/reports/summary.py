@@ -120,11 +120,11 @@ def terms(action: Action) -> Iterator[str]:
         yield groups_words(action.groups)
 
 
-def left_out(actions: Actions, noun: str) -> Iterator[str]:
+def left_out(actions: Actions) -> Iterator[str]:
     """Yield sentences on how many deployments the top actions cover, and which were not planned."""
     shown, others = actions.ranked[:ACTIONS_SHOWN], actions.ranked[ACTIONS_SHOWN:]
     helped, later = (sum(action.deployments for action in some) for some in (shown, others))
-    needs = f"{many(actions.needing, noun)} need{'s' if actions.needing == 1 else ''} work now or by {day_in_words(actions.until)}"
+    needs = f"{many(actions.needing)} need{'s' if actions.needing == 1 else ''} work now or by {day_in_words(actions.until)}"
     yield f"{needs}. The actions above cover {number(helped)}, each counted once." if shown else f"{needs}."
     if others:
         yield f"{many(len(others), 'smaller action')} cover{'s' if len(others) == 1 else ''} another {number(later)}."
@@ -134,4 +134,4 @@ def left_out(actions: Actions, noun: str) -> Iterator[str]:
         which = "them" if actions.unplanned == actions.needing else f"{number(actions.unplanned)} with rare configurations"
         yield f"To save time, no plan or estimate was made for {which}; use `supportable fleet plan`."
     if any(action.hours for action in shown):
-        yield f"Effort figures are our estimates, not the vendor's, summed over all {noun}s."
+        yield "Effort figures are our estimates, not the vendor's, summed over all systems."

@@ -11,7 +11,6 @@ from supportable.fleet.answered import ENDED, IN_SUPPORT, EndOfSupport, Groups
 from supportable.fleet.reports.headline import (
     after_headline,
     check_headline,
-    counted_in_words,
     counts_by_displayed_status,
     describe_problem,
     groups_words,
@@ -25,13 +24,14 @@ from supportable.pages.words import printable, wrap_lines
 
 SHOWN = 10
 GROUPS_SHOWN = 5
+COUNT_WIDTH = 14
 MORE = "Use `--full` for details by vendor, or `--format html` for a report page."
 
 
 def render_check(fleet: FleetCheck, width: int = 80, full: bool = False) -> str:
     """Render the summary. The details by issuer appear only with `full`, or if there are no answers."""
     dates = days_in_words(fleet.as_of, fleet.known)
-    lines = [*wrap_lines(f"{printable(fleet.where)}: {counted_in_words(fleet.report)}, {dates}", width, 0, 2)]
+    lines = [*wrap_lines(f"{printable(fleet.where)}: {many(fleet.report.deployments)}, {dates}", width, 0, 2)]
     lines += wrap_lines(printable(check_headline(fleet)), width, 0, 2)
     for sentence in after_headline(fleet):
         lines += wrap_lines(printable(sentence), width, 0, 2)
@@ -68,7 +68,7 @@ def _answers(fleet: FleetCheck, width: int) -> Iterator[str]:
         whole = sum(answers.statuses.values())
         for status, count in counts_by_displayed_status(answers).items():
             if count:
-                yield f"  {number(count):>12}  {share(count, whole):>7}  {STATUS_WORDS[status]}"
+                yield f"  {many(count):>{COUNT_WIDTH}}  {share(count, whole):>7}  {STATUS_WORDS[status]}"
     problems = fleet.ended if answers is None else answers.matters
     if problems:
         yield "Problems"
@@ -104,9 +104,9 @@ def _owners(groups: Groups, keys: Sequence[str]) -> str:
     return f"Affects {groups_words(groups)}." if groups else f"For example: {', '.join(keys[:3])}."
 
 
-def counted_line(count: int, text: str, width: int) -> Iterator[str]:
-    """Yield a right-aligned count followed by its wrapped description."""
-    yield from wrap_lines(f"{number(count):>12}  {text}", width, 2, 16)
+def counted_line(count: int, text: str, width: int, noun: str = "system") -> Iterator[str]:
+    """Yield a right-aligned count with its noun, followed by its wrapped description."""
+    yield from wrap_lines(f"{many(count, noun):>{COUNT_WIDTH}}  {text}", width, 2, COUNT_WIDTH + 4)
 
 
 def clause_words(clause: str, says: Mapping[str, str]) -> str:
@@ -127,14 +127,14 @@ def level_lines(levels: Iterable[tuple[str, int]], whole: int) -> Iterator[str]:
     """Yield a line for each level that any deployment has."""
     for level, count in levels:
         if count:
-            yield f"  {number(count):>12}  {share(count, whole):>7}  {level_words(level)}"
+            yield f"  {many(count):>{COUNT_WIDTH}}  {share(count, whole):>7}  {level_words(level)}"
 
 
 def _issuer(issuer_summary: IssuerSummary, says: Mapping[str, str], width: int) -> Iterator[str]:
     whole = sum(issuer_summary.levels.values())
     yield printable(issuer_name(issuer_summary.issuer))
     if not whole:
-        yield "  no deployment was checked"
+        yield "  no system was checked"
     yield from level_lines(issuer_summary.levels.items(), whole)
     if issuer_summary.failed:
         yield "Failed requirements"
@@ -154,7 +154,7 @@ def _issuer(issuer_summary: IssuerSummary, says: Mapping[str, str], width: int) 
             text = f"{printable(field)} alone would decide {share(count, issuer_summary.searched)} of the undecided results"
             yield from counted_line(count, text, width)
         if not issuer_summary.deciding:
-            yield from wrap_lines("no single fact decides any of them; `-o` lists the facts needed for each deployment", width, 2, 4)
+            yield from wrap_lines("no single fact decides any of them; `-o` lists the facts needed for each system", width, 2, 4)
         if issuer_summary.searched < undecided:
             share_searched = f"{number(issuer_summary.searched)} of {number(undecided)}"
             text = f"computed for {share_searched} undecided; the rest have too many distinct configurations"
@@ -179,7 +179,7 @@ def _groups(name: str, groups: Sequence[Group], width: int) -> Iterator[str]:
 
 def _more(ranked: Sequence[object], noun: str = "rule", shown: int = SHOWN) -> Iterator[str]:
     if len(ranked) > shown:
-        yield f"  {'':>12}  and {many(len(ranked) - shown, f'more {noun}')}"
+        yield f"  {'':>{COUNT_WIDTH}}  and {many(len(ranked) - shown, f'more {noun}')}"
 
 
 def data_quality_lines(report: Any, width: int) -> Iterator[str]:
@@ -193,11 +193,11 @@ def data_quality_lines(report: Any, width: int) -> Iterator[str]:
     for note in report.notes:
         yield from wrap_lines(printable(note), width, 2, 4)
     for reason, count in report.reasons[:SHOWN]:
-        yield from counted_line(count, printable(reason), width)
+        yield from counted_line(count, printable(reason), width, "row")
     for field, count in report.disagreements[:SHOWN]:
-        yield from counted_line(count, f"rows or columns disagree on `{printable(field)}`, so it is treated as unknown", width)
+        yield from counted_line(count, f"rows or columns disagree on `{printable(field)}`, so it is treated as unknown", width, "time")
     for name in report.unknown_names[:SHOWN]:
         text = f"`{printable(name.text)}` in column `{printable(name.column)}` was not recognised: add it to the mapping"
-        yield from counted_line(name.rows, text, width)
+        yield from counted_line(name.rows, text, width, "row")
     if len(report.unknown_names) > SHOWN:
-        yield f"  {'':>12}  and {many(len(report.unknown_names) - SHOWN, 'more value')}"
+        yield f"  {'':>{COUNT_WIDTH}}  and {many(len(report.unknown_names) - SHOWN, 'more value')}"

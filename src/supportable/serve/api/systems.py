@@ -31,7 +31,7 @@ def _plain(system: System) -> dict[str, Any]:
         **summary._asdict(),
         "status": summary.plain_status,
         "shown_status": summary.status,
-        "problems": [problem._asdict() for problem in summary.problems],
+        "problems": [{key: value for key, value in problem._asdict().items() if key != "last_day"} for problem in summary.problems],
         "endings": [end._asdict() for end in summary.endings],
         "as_of": system.day,
         "policy": system.policy,

@@ -39,6 +39,7 @@ class Finding(NamedTuple):
     fix: str | None
     unless: str | None
     clause: str = ""
+    last_day: str = ""
 
     @property
     def words(self) -> str:
@@ -66,10 +67,15 @@ class Summary(NamedTuple):
         """The status that the API reports."""
         return OPEN if self.status in OPEN_STATUSES else plain_status(self.status)
 
+    @property
+    def ended(self) -> Finding | None:
+        """The problem with the earliest past end of support."""
+        return min((problem for problem in self.problems if problem.last_day), key=lambda problem: problem.last_day, default=None)
+
     def as_answer(self) -> Answer:
         """Return an answer with the parts that the summary has."""
         findings = tuple(
-            Problem("", clause, status, text, fix, unless, "", "", "", ()) for status, text, fix, unless, clause in self.problems
+            Problem("", clause, status, text, fix, unless, "", "", "", ()) for status, text, fix, unless, clause, _ in self.problems
         )
         questions = tuple(OpenQuestion(text, (), "") for text in self.questions)
         assumed = tuple(Assumption(text, (), None, True, "", if_so=text) for text in self.conditions)
@@ -107,7 +113,7 @@ def summary_of(answer: Answer, deployment: Deployment, endings: Iterable[Ending]
     product, release, systems = (_names(deployment, field) for field in ("workload.product", "workload.release", "nodes.os.release"))
     platform = (*_names(deployment, "cluster.service"), *_names(deployment, "nodes.hypervisor"))
     problems = {
-        finding.text: Finding(finding.status, finding.text, finding.fix, finding.unless, finding.clause)
+        finding.text: Finding(finding.status, finding.text, finding.fix, finding.unless, finding.clause, finding.last_day)
         for finding in reversed(answer.findings)
     }
     return Summary(

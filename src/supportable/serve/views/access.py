@@ -1,4 +1,4 @@
-"""The Access page: who is signed in, and tokens for programs and nodes."""
+"""The Account page: who is signed in, and tokens for programs and nodes."""
 
 from __future__ import annotations
 

@@ -99,7 +99,7 @@ def _answer(call: Call) -> Response:
     values = overview.progress(call, fleet.id) | overview.status_summary(call, {"fleet": fleet.id}, ends=5)
     chosen, database = systems.selected(call, values["filters"]), call.database
     reading = sources.notes_of(database, sources.Source(call.who.tenant, fleet=fleet.id))
-    values |= {"notes": reading.notes, "headline": _headline(values["counts"], reading.noun)}
+    values |= {"notes": reading.notes, "headline": _headline(values["counts"])}
     values["problems"] = overview.problems(call, chosen)
     values["owners"] = overview.worst_first(selection.by_owner(database, chosen))
     if values["counts"] and not values["pending"] and clock.day_of(fleet.at) == clock.today():
@@ -110,8 +110,8 @@ def _answer(call: Call) -> Response:
     return _refreshing(reply, values["pending"])
 
 
-def _headline(counts: Mapping[str, int], noun: str) -> str:
-    whole = many(sum(counts.values()), noun)
+def _headline(counts: Mapping[str, int]) -> str:
+    whole = many(sum(counts.values()))
     for status, singular, several in _HEADLINES:
         if count := counts.get(status):
             return f"{number(count)} of {whole} {singular if count == 1 else several}"

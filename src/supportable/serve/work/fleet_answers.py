@@ -11,7 +11,7 @@ from supportable.facts.deployment import Deployment, derive
 from supportable.fleet import judging
 from supportable.fleet.engines.end_of_support import EndOfSupportCounter
 from supportable.fleet.inventory.doubts import with_doubts
-from supportable.fleet.reports.headline import data_caveats, no_release, noun_of
+from supportable.fleet.reports.headline import data_caveats, no_release
 from supportable.fleet.rows import KEY, deployment_of_row
 from supportable.pages.numbers import many
 from supportable.policy.load import compiled_packs
@@ -50,7 +50,8 @@ def renew_fleet(fleet: sources.StoredFleet, question: Question, policy: str, how
                     for place in places:
                         examples[kinds[place]][1].append(ending)
             report_progress(len(systems))
-        notes = sources.Notes(noun_of(report := opened.report()), [*filter(None, [no_release(report)]), *data_caveats(report)])
+        report = opened.report()
+        notes = sources.Notes("system", [*filter(None, [no_release(report)]), *data_caveats(report)])
     summaries = [summary_of(answer, *examples[kind]) for kind, answer in enumerate(answering.answers(report_progress))]
     report_progress(f"saving the answers of {many(len(systems), 'system')}")
     with open_database(fleet.database) as database:
