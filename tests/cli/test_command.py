@@ -131,6 +131,7 @@ def test_nothing_to_check_is_not_a_pass(command, tmp_path):
     run = command("check", tmp_path)
 
     assert run.returncode in (3, 11)
+    assert "read: nothing" not in run.stdout
 
 
 def test_a_closed_pipe_gives_no_traceback(command, file):
