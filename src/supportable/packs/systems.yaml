@@ -1,6 +1,6 @@
-# Typical clusters, each with the facts that a person would name first. `supportable policy coverage --systems` judges them, and
-# `docs/packs.md` shows how they come out. What is not said here is assumed, as in every answer.
-# `day` is the day that a question was about; without it the day is that on which the newest document of the packs was read.
+# Typical clusters, each with the facts that a user would state first. `supportable policy coverage --systems` evaluates them, and
+# `docs/packs.md` shows the results. Missing facts are assumed, as in every answer. `day` is the date that a question was about; by default
+# it is the date on which the packs' newest document was read.
 systems:
   # Exchange Server
   - system: Exchange SE, database availability group on Windows Server 2022

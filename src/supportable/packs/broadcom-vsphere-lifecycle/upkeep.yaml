@@ -1,6 +1,6 @@
-# What keeps this pack right; it decides nothing. docs/authoring.md says how it is used.
+# Maintenance data for this pack; it does not affect verdicts. See docs/pack-maintenance.md.
 
-# Where the text of a document is kept in public, where its address does not say it.
+# The public source of a document's text, if its address does not show it.
 kept_in:
   - document: endoflife-vmware-esxi
     repository: endoflife-date/endoflife.date

@@ -1,12 +1,12 @@
-# What keeps this pack right; it decides nothing. docs/authoring.md says how it is used.
+# Maintenance data for this pack; it does not affect verdicts. See docs/pack-maintenance.md.
 
-# Where the text of a document is kept in public, where its address does not say it.
+# The public source of a document's text, if its address does not show it.
 kept_in:
   - document: windows-security-updates
     repository: MicrosoftDocs/windowsserverdocs
     path: WindowsServerDocs/get-started/extended-security-updates-overview.md
 
-# What was looked for and not found, and the facts that it would be about.
+# Documents that were not found, and the facts that they would cover.
 looked_for:
   - text: the announcement of a cumulative update for Exchange Server SE, with its date and requirements
     day: "2026-12-25"

@@ -1,6 +1,6 @@
-# What keeps this pack right; it decides nothing. docs/authoring.md says how it is used.
+# Maintenance data for this pack; it does not affect verdicts. See docs/pack-maintenance.md.
 
-# Looked for and not found. Where one turns up, encode it and take the entry out.
+# Documents that were not found. If one turns up, encode it and remove its entry.
 looked_for:
   - text: Oracle's "Support Position for Oracle Products Running on VMWare" (Doc 249212.1) as revised in October 2019
     day: "2026-12-26"

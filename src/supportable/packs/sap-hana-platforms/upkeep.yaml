@@ -1,5 +1,5 @@
-# What keeps this pack right; it decides nothing. docs/authoring.md says how it is used.
-# Looked for and not found. Where one turns up, encode it and take the entry out.
+# Maintenance data for this pack; it does not affect verdicts. See docs/pack-maintenance.md.
+# Documents that were not found. If one turns up, encode it and remove its entry.
 looked_for:
   - text: SAP Note 2235581 on the operating systems of SAP HANA, which requires a login
     day: "2026-12-25"

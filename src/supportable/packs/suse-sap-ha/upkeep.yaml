@@ -1,5 +1,5 @@
-# What keeps this pack right; it decides nothing. docs/authoring.md says how it is used.
-# Looked for and not found. Where one turns up, encode it and take the entry out.
+# Maintenance data for this pack; it does not affect verdicts. See docs/pack-maintenance.md.
+# Documents that were not found. If one turns up, encode it and remove its entry.
 looked_for:
   - text: central services on one node, or on more than three, in "Supported High Availability Solutions by SLES for SAP Applications"
     day: "2026-12-26"

@@ -1,6 +1,6 @@
-# What keeps this pack right; it decides nothing. docs/authoring.md says how it is used.
+# Maintenance data for this pack; it does not affect verdicts. See docs/pack-maintenance.md.
 
-# Where the text of a document is kept in public, where its address does not say it.
+# The public source of a document's text, if its address does not show it.
 kept_in:
   - document: doc-sleha-requirements
     repository: SUSE/doc-sleha
@@ -30,7 +30,7 @@ kept_in:
     commit: 15217842730d
     branch: maintenance/SLEHA15SP6
 
-# Looked for and not found. Where one turns up, encode it and take the entry out.
+# Documents that were not found. If one turns up, encode it and remove its entry.
 looked_for:
   - text: SUSE's list of hosts for SLES 12 in a copy that goes beyond ESXi 6.7
     day: "2026-12-25"

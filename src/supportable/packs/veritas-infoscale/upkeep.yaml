@@ -1,6 +1,6 @@
-# What keeps this pack right; it decides nothing. docs/authoring.md says how it is used.
+# Maintenance data for this pack; it does not affect verdicts. See docs/pack-maintenance.md.
 
-# Looked for and not found. Where one turns up, encode it and take the entry out.
+# Documents that were not found. If one turns up, encode it and remove its entry.
 looked_for:
   - text: >-
       the release notes, compatibility lists and support periods of InfoScale and Cluster Server (only individual pages of old guides were

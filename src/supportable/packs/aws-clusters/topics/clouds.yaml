@@ -5,7 +5,7 @@ parts:
     examples:
       holds: [{nodes: [{cloud: openstack}, {cloud: aws}]}]
     rules:
-      # What the vendor of a Linux cluster says of such a volume is not for AWS to say.
+      # AWS does not speak for the Linux cluster vendor's position on such a volume.
       - {uses: multi-attach-volumes, applies: {cluster.service: none}, provided: "it is io1 or io2, within one zone",
          examples: {holds: [{cluster: {service: none}}]}}
       - {uses: ebs-io1, applies: {cluster.service: none},

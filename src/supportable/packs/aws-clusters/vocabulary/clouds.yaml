@@ -1,4 +1,4 @@
-# Words about zones, regions and shared storage in AWS.
+# Phrases for zones, regions and shared storage in AWS.
 
 terms:
   many: "[(two|three|multiple|several)] [(different|separate)]"

@@ -1,3 +1,3 @@
-# Where the issuer is involved.
+# When the issuer is involved.
 
 involved: {cluster.shared_storage: ebs-multi-attach, cluster.service: mscs}

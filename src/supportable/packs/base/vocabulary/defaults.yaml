@@ -1,4 +1,4 @@
-# What is assumed where nobody gave a fact.
+# Assumptions for facts that are not stated.
 
 defaults:
   - says: no application with its own support rules
@@ -169,7 +169,7 @@ defaults:
     source: our estimate
     rank: 230
 
-  # A default whose condition names its own field assumes nothing. It leaves other values not covered where no clause reads them.
+  # A default whose condition tests its own field assumes nothing. Other values are reported as not covered unless a clause reads them.
   - says: Corosync under Pacemaker
     when: {cluster.service: pacemaker, cluster.stack: {present: true}, nodes.os.release: [rhel-9, rhel-10, sles-12, sles-15, sles-16]}
     assume: {cluster.stack: corosync}

@@ -1,4 +1,4 @@
-# Facts that follow from other facts.
+# Facts that are derived from other facts.
 
 derived:
   - when: {workload.release: {family: mysql}}
@@ -100,7 +100,7 @@ derived:
     formerly: only SBD fences by the watchdog
     rank: 290
 
-  # Only usual: very old releases of both hypervisors are not in the programme.
+  # Only usual: very old releases of both hypervisors are not in the program.
   - when: {nodes.hypervisor: [vmware, hyper-v]}
     then: {nodes.hypervisor_validated: true}
     why: both hypervisors are in the Server Virtualization Validation Program

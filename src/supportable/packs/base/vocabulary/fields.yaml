@@ -1,6 +1,6 @@
 # The fields that no vendor owns. Packs add values to those with `values: []` or `families: {}`; so does `values.yaml`.
 
-# Where the commands under `collect` work. A command is left out of a hint where its condition is known to be false.
+# The platforms on which the commands under `collect` work. A hint omits a command whose condition is known to be false.
 platforms:
   windows:
     all:

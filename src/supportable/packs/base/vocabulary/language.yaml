@@ -1,4 +1,4 @@
-# Turns of speech, counts and words that say nothing. Nothing here is about a vendor.
+# Vendor-neutral idioms, counts and filler words.
 
 terms:
   kind: "(physical|virtual|cluster|mailbox|new|fresh|spare|identical|bare-metal|certified|validated|file|full|small|existing|production|failover|domain-joined|workgroup|ordinary|plain|dedicated|server)"
@@ -77,7 +77,7 @@ phrases:
 
   - {say: ["{=from {nodes.hypervisor_version} to} {version} {!<machine>}"], sets: {nodes.hypervisor_version: $2}}
 
-  # Words that would open or change a name beside them.
+  # Words that would otherwise be read as the start or a modifier of an adjacent name.
   - {say: [before, until, as, "on-prem", on-premises], sets: {}}
 
 implied:
@@ -94,7 +94,7 @@ pairs:
     near: ["(move|migrate|migration|switch|change|shift|go|went|re-host|re-platform|replace|swap|convert)"]
     unless: ["(live-migrate|live-migration|switch-over) ... from"]
   - {pair: [nodes.os.release, nodes.os.service_pack, nodes.os.minor_release, nodes.os.architecture], keeps: both, clustered: true, near: ["(and|und|plus)"], unless: [<upgrade>, "{nodes.os.release} ... (and|und) ... (distributed|clusters!)"]}
-  # The story's system is not replaced where the question compares with it, or is about one of its nodes.
+  # The system described earlier is not replaced if the question compares with it, or is about one of its nodes.
   - pair: any
     keeps: asked
     unless:

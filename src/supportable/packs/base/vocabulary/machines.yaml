@@ -1,4 +1,4 @@
-# Words about sites, machines and their hosts, whatever runs on them.
+# Phrases for sites, machines and their hosts, whatever runs on them.
 
 terms:
   host: "[(big|large|small|physical|underlying|hypervisor|virtualization)] {names} (host|hypervisor|{={nodes.hypervisor}} (server|box|machine))"
@@ -17,7 +17,7 @@ phrases:
       - "(in|at|to) (another|different|other) (<site>|city|town)"
     unless: [cluster to cluster, "(two|second|another) {names} clusters!", "(<witness>|qnetd|q-device|backup|user|client) ~ (another|different|other) <site>"]
     sets: {cluster.geographically_dispersed: true}
-  # One town says nothing. Two are two sites, unless one may be the place of something else than a node.
+  # One town implies nothing. Two towns mean two sites, unless one may be the location of something other than a node.
   - {say: ["{town}"], unless: ["{other-town}"], sets: {}, weak: true}
   - {say: ["{town}"], near: ["{other-town}"], unless: [<elsewhere>], clustered: true, sets: {cluster.geographically_dispersed: true}, also: ["(one [<machine>]|other) {=[is] (in|at) {town}}"]}
   - {say: ["{town} (and|und) [in] {other-town}"], unless: ["(user|mailboxes!|client|clusters!|distributed)"], clustered: true, sets: {cluster.geographically_dispersed: true}}

@@ -1,4 +1,5 @@
-# Questions that ask the vendor of a hypervisor or of cluster software, who promises nothing by running a system that others support.
+# Questions addressed to the vendor of a hypervisor or of cluster software. Running a system that others support is no commitment by that
+# vendor.
 
 topics:
   # No rule allows this topic, so the answer is "not covered". The packs of such vendors imply it where they are silent.

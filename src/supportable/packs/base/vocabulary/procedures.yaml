@@ -1,4 +1,4 @@
-# How changes are carried out.
+# Procedures for changes.
 
 procedures:
   - field: cluster.service

@@ -1,4 +1,4 @@
-# What must be answered before anything is called supported.
+# Questions that must be answered before anything is called supported.
 
 questions:
   # What Red Hat and SUSE do for SAP HANA does not depend on its release.
@@ -40,7 +40,7 @@ questions:
     fine: "{workload.release} is supported on {nodes.os.release}."
     rank: 10
 
-  # A clause that is about one hypervisor, and asks for something else, does not say that it is supported.
+  # A clause that applies to one hypervisor but requires something else does not show that the hypervisor is supported.
   - id: hypervisor
     when: {nodes.virtual: true, nodes.os.release: {present: true}}
     text: Is {nodes.os.release|this system} supported as a guest on {nodes.cloud|nodes.hypervisor|this hypervisor}[ {nodes.hypervisor_version}]?

@@ -1,7 +1,7 @@
-# What resources and packages show. Those of a product that has a pack are in that pack.
+# What resources and packages indicate. Signs of a product that has a pack are in that pack.
 
 signs:
-  # Addresses, storage, fencing and checks: they serve any application, and show none.
+  # Addresses, storage, fencing and health checks serve any application, so they indicate none.
   - agent: ["stonith:*", ocf:heartbeat:IPaddr, ocf:heartbeat:IPaddr2, ocf:heartbeat:IPsrcaddr, ocf:heartbeat:IPv6addr, ocf:heartbeat:Route,
       ocf:heartbeat:Filesystem, ocf:heartbeat:LVM, ocf:heartbeat:LVM-activate, ocf:heartbeat:Raid1, ocf:heartbeat:mdraid, ocf:heartbeat:MailTo,
       ocf:heartbeat:ethmonitor, ocf:heartbeat:portblock, ocf:heartbeat:azure-lb, ocf:heartbeat:aws-vpc-move-ip, ocf:heartbeat:awsvip,

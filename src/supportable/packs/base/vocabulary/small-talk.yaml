@@ -1,4 +1,4 @@
-# Words that say nothing together, though one of them would alone.
+# Expressions to ignore as a whole, although one of their words has a meaning on its own.
 
 phrases:
   - say:

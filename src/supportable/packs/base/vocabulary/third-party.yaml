@@ -62,7 +62,7 @@ component_kinds:
     aliases: [virtualization software, virtualisation software]
     single: true
     shown_by: {any: [{nodes.hypervisor: {present: true}}, {nodes.virtual: true}]}
-    # A cloud's customer neither installs its hypervisor nor can remove it.
+    # A cloud customer does not install the hypervisor and cannot remove it.
     unless: {nodes.cloud: {present: true}}
     implies: {nodes.virtual: true}
     other_product: {nodes.hypervisor: other}
@@ -113,6 +113,6 @@ third_party_products:
 phrases:
   - {say: ["[third-party] (anti-virus [(software|program)]|virus scanner)"], unless: ["(not|non) cluster-aware"], uses: antivirus}
   - {say: ["third-party (storage|mirroring) software"], sets: {nodes.third_party_storage_software: true}}
-  # Where a problem does not appear is a comparison, not the system that is asked about.
+  # A system on which a problem does not occur is a comparison, not the subject of the question.
   - say: ["(not|never) (fail|happen|occur|appear|reproduce|[be] reproduced) (on|with|under) ({cluster.service}|{nodes.hypervisor})"]
     sets: {}

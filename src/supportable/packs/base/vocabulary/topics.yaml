@@ -1,4 +1,4 @@
-# Topics that several vendors rule on. Their packs add the words that count for their products.
+# Topics on which several vendors have rules. Their packs add the phrases for their own products.
 topics:
   bitlocker: {name: BitLocker}
   antivirus: {name: antivirus software}

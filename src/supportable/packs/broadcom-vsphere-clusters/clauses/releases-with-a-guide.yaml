@@ -1,6 +1,6 @@
 document: KB313472
 
-# Which release of vSphere it is, is what is asked; what the guide of each says, the other clauses have.
+# This clause requires a covered vSphere release; the other clauses encode the guide for each release.
 applies:
   all:
     - {cluster.service: [mscs, pacemaker]}

@@ -1,6 +1,6 @@
 document: third-party-policy-later
 
-# Cluster services that no guide of this pack treats: neither Windows' own nor Pacemaker on Red Hat Enterprise Linux.
+# Cluster services that no guide in this pack covers: all except Windows failover clustering and Pacemaker on Red Hat Enterprise Linux.
 applies:
   all:
     - {some: {nodes: {nodes.hypervisor: vmware}}}

@@ -1,6 +1,6 @@
 document: wsfc-across-hosts
 
-# For questions that speak of shared disks and name no kind.
+# For questions that mention shared disks without a type.
 clauses:
   - id: wsfc-across-hosts.five-nodes
     kind: statement

@@ -1,6 +1,6 @@
 document: wsfc-limitations
 
-# For questions that name no release of vSphere and no kind of shared disk.
+# For questions that mention neither a vSphere release nor a shared disk type.
 clauses:
   - id: wsfc-limitations.in-short
     kind: statement

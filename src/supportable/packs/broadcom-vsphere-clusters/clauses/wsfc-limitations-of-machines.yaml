@@ -1,6 +1,6 @@
 document: wsfc-limitations
 
-# What the list rules out and a setting of a virtual machine shows. For 6.5 and 6.7 see mscs-setup-6.
+# Limitations in the list that can be checked from a virtual machine's settings. For 6.5 and 6.7, see mscs-setup-6.
 applies:
   all:
     - {cluster.service: mscs}

@@ -1,7 +1,7 @@
 document: wsfc-shared-storage
 
-# vSphere 6.0 to 8.x: the page is of 8.0, that of 7.0 says the same in its text, and both point to the guide of 6.x.
-# Of later versions nothing was read.
+# vSphere 6.0 to 8.x: the page is for 8.0, the 7.0 page says the same in its text, and both refer to the 6.x guide. Nothing was read on
+# later versions.
 applies:
   all:
     - {cluster.service: mscs}

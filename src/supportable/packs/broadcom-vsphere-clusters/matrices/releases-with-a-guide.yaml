@@ -1,4 +1,4 @@
-# For which releases of vSphere there is a guide on clusters with shared disks: KB 2147661, 313230, 313472 (Windows Server) and 326919 (RHEL).
+# The vSphere releases that have a guide for clusters with shared disks: KB 2147661, 313230, 313472 (Windows Server) and 326919 (RHEL).
 matrix: kb313472.releases
 document: KB313472
 section: title

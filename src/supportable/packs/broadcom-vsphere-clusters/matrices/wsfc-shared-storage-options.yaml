@@ -1,5 +1,5 @@
-# Clustered VMDKs and virtual volumes are from the sibling pages wsfc-clustered-vmdk (7.0) and wsfc-vvol (8.0, Windows Server 2012 and later; the guide of 6.7 has them, too).
-# The row of vSAN is from wsfc-vsan, that of iSCSI in the guest from mscs-setup-6.
+# Clustered VMDKs and virtual volumes are from the related pages wsfc-clustered-vmdk (7.0) and wsfc-vvol (8.0, Windows Server 2012 and
+# later; the 6.7 guide also has them). The vSAN row is from wsfc-vsan, and the in-guest iSCSI row from mscs-setup-6.
 matrix: wsfc-shared-storage.options
 document: wsfc-shared-storage
 section: Differences between Physical compatibility RDMs and Virtual compatibility RDMs

@@ -1,4 +1,4 @@
-# Windows clusters in virtual machines of vSphere.
+# Windows clusters in vSphere virtual machines.
 parts:
   - of: wsfc-shared-storage.cluster-in-a-box
     example: {cluster: {service: mscs, shared_storage: rdm-physical}, nodes: [{hypervisor: vmware, hypervisor_version: "6.0"}]}

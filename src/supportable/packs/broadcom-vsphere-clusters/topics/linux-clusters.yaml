@@ -1,4 +1,4 @@
-# Clusters of Linux on vSphere and vSAN.
+# Linux clusters on vSphere and vSAN.
 parts:
   - of: kb326919.in-short
     example: {cluster: {service: pacemaker}, nodes: [{hypervisor: vmware, os: {release: rhel-5}}]}

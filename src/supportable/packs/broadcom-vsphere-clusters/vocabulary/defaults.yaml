@@ -1,4 +1,4 @@
-# What is assumed where nobody gave a fact.
+# Assumptions for facts that are not stated.
 
 defaults:
   # No way of sharing disks is listed for these releases, so `as-required` would mean none.
@@ -85,7 +85,8 @@ defaults:
     source: KB433580 and KB326781, which are for vSAN
     rank: 120
 
-  # Where a role moves its disks, one listed way stands for all: `as-required` would mean none in a cluster that is too large for each.
+  # If a role moves its disks, one listed method represents all: `as-required` would mean none in a cluster that is too large for each
+  # method.
   - says: shared disks that the vendors list
     when: {nodes.hypervisor: vmware, cluster.storage_spaces_direct: true}
     assume: {cluster.shared_storage: as-required}

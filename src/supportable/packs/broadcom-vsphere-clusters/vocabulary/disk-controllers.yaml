@@ -1,4 +1,4 @@
-# Words about the virtual controllers of shared disks.
+# Phrases for the virtual controllers of shared disks.
 
 terms:
   controller: "[[virtual] [scsi] (controller|adapter)]"

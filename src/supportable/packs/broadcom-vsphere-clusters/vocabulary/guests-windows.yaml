@@ -1,4 +1,4 @@
-# Words about Windows clusters in virtual machines of vSphere.
+# Phrases for Windows clusters in vSphere virtual machines.
 
 context: {nodes.hypervisor: vmware, cluster.service: mscs, workload.product: {is_not: exchange-server}}
 
@@ -82,7 +82,7 @@ phrases:
   - {say: ["physical [scsi] bus sharing"], near: ["{=(rdm|p-rdm|vmdk|vvol|vsan)}"], sets: {cluster.scsi_bus_sharing: physical}}
 
 implied:
-  # What the guides rule out, they rule out for each way of sharing disks and each release that they describe.
+  # The guides' restrictions apply to every disk sharing method and release that they describe.
   - when:
       any:
         - {uses.fault-tolerance: true}

@@ -1,4 +1,4 @@
-# Words about the shared disks of Linux clusters on vSphere.
+# Phrases for the shared disks of Linux clusters on vSphere.
 
 context: {cluster.service: pacemaker}
 

@@ -1,4 +1,4 @@
-# Words about vSphere and its disks.
+# Phrases for vSphere and its disks.
 phrases:
   - {say: ["(v-motion|drs)"], unless: [storage v-motion], sets: {nodes.live_migration: true}, implies: {nodes.hypervisor: vmware}, also: ["((another|other) host|maintenance|move|migrate)"]}
   - {say: ["physical [compatibility] [mode] rdm", p-rdm, "rdm [in] physical [compatibility] [mode]"], sets: {cluster.shared_storage: rdm-physical}}

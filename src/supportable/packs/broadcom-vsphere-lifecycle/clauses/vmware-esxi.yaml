@@ -1,4 +1,4 @@
-# `applies` says which release it is, and a table of its own has the day: a range of versions needs two bounds, which no cell has.
+# `applies` selects the release, and a separate table has the date: a version range needs two bounds, which a cell cannot hold.
 document: endoflife-vmware-esxi
 
 clauses:

@@ -1,4 +1,4 @@
-# The last day of General Support for vSphere 9.1; the clause that asks is about this release alone.
+# The last day of General Support for vSphere 9.1; the clause that reads it applies only to this release.
 matrix: endoflife-vmware-esxi.general-support-9.1
 document: endoflife-vmware-esxi
 section: releases, eol

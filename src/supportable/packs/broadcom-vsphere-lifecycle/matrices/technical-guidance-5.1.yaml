@@ -1,4 +1,4 @@
-# The last day of Technical Guidance for vSphere 5.0 and 5.1; the clause that asks is about this release alone.
+# The last day of Technical Guidance for vSphere 5.0 and 5.1; the clause that reads it applies only to this release.
 matrix: endoflife-vmware-esxi.technical-guidance-5.1
 document: endoflife-vmware-esxi
 section: releases, technicalGuidance

@@ -1,4 +1,4 @@
-# The last day of Technical Guidance for vSphere 6.5 and 6.7; the clause that asks is about this release alone.
+# The last day of Technical Guidance for vSphere 6.5 and 6.7; the clause that reads it applies only to this release.
 matrix: endoflife-vmware-esxi.technical-guidance-6.7
 document: endoflife-vmware-esxi
 section: releases, technicalGuidance

@@ -1,4 +1,4 @@
-# What the answer and the tools need to know of single products.
+# Product details that the answer and the tools need.
 
 numbered_releases:
   - field: nodes.hypervisor_version

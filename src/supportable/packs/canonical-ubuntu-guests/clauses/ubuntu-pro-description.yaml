@@ -1,6 +1,6 @@
 document: ubuntu-pro-description
 
-# The vendors of SQL Server, Oracle Database and SAP have lists of their own, for which Canonical does not speak.
+# The vendors of SQL Server, Oracle Database and SAP have their own lists, for which Canonical does not speak.
 applies: {all: [{workload.product: [postgresql, mariadb, mysql, other]}, {some: {nodes: {nodes.os.release: {at_least: ubuntu-16.04}, nodes.virtual: true}}}]}
 
 clauses:

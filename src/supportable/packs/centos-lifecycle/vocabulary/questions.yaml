@@ -1,3 +1,3 @@
-# Where the issuer is involved.
+# When the issuer is involved.
 
 involved: {nodes.os.release: {family: [centos, centos-stream]}}

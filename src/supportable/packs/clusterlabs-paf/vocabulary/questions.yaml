@@ -1,4 +1,4 @@
-# Where the issuer is involved.
+# When the issuer is involved.
 
-# The documents speak of single practices, and promise nothing for a cluster as a whole.
+# The documents cover individual practices, and make no commitment for a cluster as a whole.
 involved: never

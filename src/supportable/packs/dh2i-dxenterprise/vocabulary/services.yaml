@@ -1,4 +1,4 @@
-# Words about what DxEnterprise makes highly available.
+# Phrases for what DxEnterprise makes highly available.
 context: {cluster.service: dxenterprise}
 
 topics:

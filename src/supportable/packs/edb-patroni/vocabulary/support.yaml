@@ -1,4 +1,4 @@
-# Words about EDB's support for Patroni.
+# Phrases for EDB's support for Patroni.
 
 context: {cluster.service: patroni}
 

@@ -1,4 +1,4 @@
-# Words about PRIMECLUSTER in virtual machines, and what questions about it leave unsaid.
+# Phrases for PRIMECLUSTER in virtual machines, and what questions about it imply.
 
 context: {cluster.service: primecluster}
 

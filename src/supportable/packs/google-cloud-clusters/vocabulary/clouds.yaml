@@ -1,4 +1,4 @@
-# Words about zones and shared disks in Google Cloud.
+# Phrases for zones and shared disks in Google Cloud.
 
 terms:
   zones: "([(two|three|multiple|several)] [(different|separate)] [availability] zones!|(multi|cross) zone)"

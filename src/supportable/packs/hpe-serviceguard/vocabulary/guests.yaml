@@ -1,4 +1,4 @@
-# Words about Serviceguard in virtual machines, and what questions about it leave unsaid.
+# Phrases for Serviceguard in virtual machines, and what questions about it imply.
 
 context: {cluster.service: serviceguard}
 

@@ -1,4 +1,4 @@
-# Words about Galera Cluster, and what questions about it leave unsaid.
+# Phrases for Galera Cluster, and what questions about it imply.
 
 context: {workload.topology: galera-cluster}
 

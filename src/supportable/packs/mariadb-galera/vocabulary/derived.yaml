@@ -1,4 +1,4 @@
-# Facts that follow from other facts.
+# Facts that are derived from other facts.
 
 derived:
   - when: {workload.release: {family: mariadb}}
@@ -14,7 +14,7 @@ derived:
     usual: true
     rank: 110
 
-  # As a topic, so that a cluster of three nodes is not asked whether it has one.
+  # A topic, so that a three-node cluster is not asked whether it has one.
   - when: {workload.topology: galera-cluster, cluster.quorum_devices: {at_least: 1}}
     then: {uses.galera-arbitrator: true}
     why: Galera's quorum device is an arbitrator

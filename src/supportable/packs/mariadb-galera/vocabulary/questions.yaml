@@ -1,4 +1,4 @@
-# What must be answered before anything is called supported.
+# Questions that must be answered before anything is called supported.
 
 questions:
   - id: galera-on-system

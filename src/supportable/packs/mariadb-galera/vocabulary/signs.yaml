@@ -1,4 +1,4 @@
-# How MariaDB shows on a cluster. Galera's own package comes with every server, and so shows nothing.
+# Signs of MariaDB on a cluster. Galera's own package is installed with every server, so it indicates nothing.
 
 signs:
   - {agent: [ocf:heartbeat:mariadb, "systemd:mariadb*"], application: mariadb, source: "ClusterLabs/resource-agents, heartbeat/mariadb"}

@@ -7,14 +7,14 @@ unlisted_why: Operating system vendors also ship MariaDB themselves.
 after_until: lapses
 columns: [workload.release, nodes.os.release, nodes.os.service_pack]
 rows:
-  # Days that are only planned end no row.
+  # A date that is only planned does not end a row.
   - {id: from-10.6, workload.release: [mariadb-10.6, mariadb-10.11, mariadb-11.4, mariadb-11.8, mariadb-12.3], nodes.os.release: [rhel-8, rhel-9, ubuntu-22.04, centos-stream-9]}
-  # Its deprecation was planned for October 2026, after the day of the text.
+  # Its deprecation was planned for October 2026, after the date of the text.
   - {id: windows-server-2022, workload.release: [mariadb-10.6, mariadb-10.11, mariadb-11.4, mariadb-11.8, mariadb-12.3], nodes.os.release: windows-server-2022, until: "2026-10-31"}
   - {id: from-10.11, workload.release: [mariadb-10.11, mariadb-11.4, mariadb-11.8, mariadb-12.3], nodes.os.release: [rhel-10, ubuntu-24.04, centos-stream-10, debian-12]}
   - {id: from-11.8, workload.release: [mariadb-11.8, mariadb-12.3], nodes.os.release: [sles-16, ubuntu-26.04, debian-13]}
   - {id: sles-15, workload.release: [mariadb-11.8, mariadb-12.3], nodes.os.release: sles-15, nodes.os.service_pack: 7}
-  # From the month after that of the deprecation.
+  # From the month after the deprecation.
   - {id: windows-server-2016, nodes.os.release: windows-server-2016, listed: false, from: "2022-03-01"}
   - {id: windows-server-2019, nodes.os.release: windows-server-2019, listed: false, from: "2024-02-01"}
   - {id: rhel-7, nodes.os.release: rhel-7, listed: false, from: "2024-09-01"}

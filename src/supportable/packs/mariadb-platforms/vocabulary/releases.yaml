@@ -1,4 +1,4 @@
-# Words for the releases of MariaDB.
+# Phrases for the releases of MariaDB.
 
 phrases:
   - {say: ["{=version} {version}", "{=mariadb {version} to} {version}"], when: {workload.product: mariadb}, release_of: mariadb}

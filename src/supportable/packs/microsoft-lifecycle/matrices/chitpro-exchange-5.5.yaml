@@ -1,4 +1,4 @@
-# What was written of Exchange 5.5 shortly before its end.
+# What was published about Exchange 5.5 shortly before its end of support.
 matrix: chitpro-2005-10-25.releases
 document: chitpro-2005-10-25
 section: article

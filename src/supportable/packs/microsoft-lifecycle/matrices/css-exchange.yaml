@@ -1,5 +1,5 @@
-# The end of each release that the script knows; those of 2013 to 2019 are the days of the life-cycle data.
-# A row without an end stands for the time in which none was published; without it the release would read as ended.
+# The end of each release that the script knows; those of 2013 to 2019 are the dates in the life-cycle data. A row without an end date
+# covers the period before one was published; without it, the release would count as out of support.
 matrix: css-exchange-health-checker.releases
 document: css-exchange-health-checker
 section: end dates by release

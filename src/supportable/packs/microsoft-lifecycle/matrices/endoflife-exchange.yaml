@@ -1,4 +1,4 @@
-# The releases of Exchange that the life-cycle data of Microsoft does not hold. Subscription Edition has no end (`eol: false`).
+# The releases of Exchange that Microsoft's life-cycle data does not include. Subscription Edition has no end (`eol: false`).
 matrix: endoflife-msexchange.releases
 document: endoflife-msexchange
 section: releases

@@ -1,5 +1,5 @@
-# The end of Mainstream support of Windows Server 2025; the pull request 10519 of endoflife-date/endoflife.date moved it with the last day.
-# A row without an end stands for the time in which none was published; without it the release would read as ended.
+# The end of Mainstream support for Windows Server 2025; the pull request 10519 of endoflife-date/endoflife.date moved it with the last day.
+# A row without an end date covers the period before one was published; without it, the release would count as out of support.
 matrix: endoflife-windows-server.mainstream
 document: endoflife-windows-server
 section: releases

@@ -1,6 +1,6 @@
-# The releases of Windows that the life-cycle data of Microsoft does not hold. Until the pull request 10519 of endoflife-date/endoflife.date
-# (2026-07-20) the end of Windows Server 2025 was the one projected before it was released (commits 446ac0edb56d and 027c7cc89d51).
-# A row without an end stands for the time in which none was published; without it the release would read as ended.
+# The releases of Windows that Microsoft's life-cycle data does not include. Until the pull request 10519 of endoflife-date/endoflife.date
+# (2026-07-20) the end of Windows Server 2025 was the one projected before it was released (commits 446ac0edb56d and 027c7cc89d51). A row
+# without an end date covers the period before one was published; without it, the release would count as out of support.
 matrix: endoflife-windows-server.releases
 document: endoflife-windows-server
 section: releases

@@ -1,4 +1,4 @@
-# The end of Mainstream support of each release of Exchange.
+# The end of Mainstream support for each release of Exchange.
 matrix: microsoft-lifecycle-data.exchange-mainstream
 document: microsoft-lifecycle-data
 section: supportDates of each product

@@ -1,4 +1,4 @@
-# The two periods in which Extended Security Updates of Exchange were sold.
+# The two periods in which Extended Security Updates for Exchange were sold.
 matrix: exchange-security-updates.periods
 document: exchange-security-updates
 section: opening, and the first announcement

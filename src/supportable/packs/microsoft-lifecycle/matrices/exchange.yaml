@@ -1,5 +1,5 @@
-# The end of Extended support of each release of Exchange, by service pack. Exchange 2013 is known by its updates:
-# the vendor's Health Checker dates CU4 2014-02-25, the day on which the file has Service Pack 1. From 2016 on there are no service packs.
+# The end of Extended support for each release of Exchange, by service pack. Exchange 2013 is known by its updates: the vendor's Health
+# Checker dates CU4 2014-02-25, the day on which the file has Service Pack 1. From 2016 on there are no service packs.
 matrix: microsoft-lifecycle-data.exchange
 document: microsoft-lifecycle-data
 section: releases of each product

@@ -1,4 +1,4 @@
-# What was known in 2012. The rows stand until the life-cycle data of Microsoft takes their place, with the same days.
+# What was known in 2012. The rows apply until Microsoft's life-cycle data replaces them, with the same dates.
 matrix: glo-lifecycle-dates.releases
 document: glo-lifecycle-dates
 section: table Microsoft Exchange Server

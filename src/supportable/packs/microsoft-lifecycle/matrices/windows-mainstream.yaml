@@ -1,5 +1,5 @@
-# The end of Mainstream support of each release of Windows.
-# A row without an end stands for the time in which none was published; without it the release would read as ended.
+# The end of Mainstream support for each release of Windows. A row without an end date covers the period before one was published; without
+# it, the release would count as out of support.
 matrix: microsoft-lifecycle-data.windows-mainstream
 document: microsoft-lifecycle-data
 section: supportDates of each product

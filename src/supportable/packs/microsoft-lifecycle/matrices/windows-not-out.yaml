@@ -1,4 +1,4 @@
-# Each release of Windows Server, until the day before its support began. The day of 2025 is that of endoflife.date.
+# Each release of Windows Server, until the day before its support began. The date for 2025 is from endoflife.date.
 matrix: microsoft-lifecycle-data.windows-not-out
 document: microsoft-lifecycle-data
 section: releases of each product
@@ -18,6 +18,6 @@ rows:
   - {id: windows-server-2019, nodes.os.release: windows-server-2019, until: "2018-11-12"}
   - {id: windows-server-2022, nodes.os.release: windows-server-2022, until: "2021-08-17"}
   - {id: windows-server-2025, nodes.os.release: windows-server-2025, until: "2024-10-31"}
-  # Until its life cycle was published, nobody knew that it would begin.
+  # It was not announced before its life cycle was published.
   - {id: windows-server-2022-unpublished, nodes.os.release: windows-server-2022, from: "2021-08-18", withdrawn: "2021-08-18"}
   - {id: windows-server-2025-unpublished, nodes.os.release: windows-server-2025, from: "2024-11-01", withdrawn: "2024-11-01"}

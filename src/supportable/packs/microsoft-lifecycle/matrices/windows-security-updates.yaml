@@ -1,6 +1,6 @@
-# The days for which Extended Security Updates of Windows can be had. Those of 2016 were known from 2026-05-27 on (endoflife-date/endoflife.date, 10174).
-# Their last day is the end of "ESU Year 3" on Microsoft's life-cycle page. The 2030-01-12 of endoflife.date is computed, as three years
-# after the end of support (its commit 027c7cc89d51).
+# The dates for which Extended Security Updates for Windows are available. Those of 2016 were known from 2026-05-27 on
+# (endoflife-date/endoflife.date, 10174). Their last day is the end of "ESU Year 3" on Microsoft's life-cycle page. The 2030-01-12 of
+# endoflife.date is computed, as three years after the end of support (its commit 027c7cc89d51).
 matrix: windows-security-updates.periods
 document: windows-security-updates
 section: What are Extended Security Updates?

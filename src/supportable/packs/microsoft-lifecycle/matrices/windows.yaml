@@ -1,6 +1,6 @@
-# The end of Extended support of each release of Windows, by service pack. For Windows Server 2008 the file names Service Pack 2 and the
-# original release alone, so whatever came before Service Pack 2 is the original release.
-# A row without an end stands for the time in which none was published; without it the release would read as ended.
+# The end of Extended support for each release of Windows, by service pack. For Windows Server 2008 the file names Service Pack 2 and the
+# original release alone, so whatever came before Service Pack 2 is the original release. A row without an end date covers the period before
+# one was published; without it, the release would count as out of support.
 matrix: microsoft-lifecycle-data.windows
 document: microsoft-lifecycle-data
 section: releases of each product

@@ -1,4 +1,4 @@
-# Words about the databases of SAP in Azure.
+# Phrases for the databases of SAP in Azure.
 topics:
   several-sap-database-instances:
     name: several SAP database instances in one cluster

@@ -1,4 +1,4 @@
-# Words about Pacemaker on virtual machines of Azure.
+# Phrases for Pacemaker on Azure virtual machines.
 
 context: {cluster.service: pacemaker, nodes.cloud: azure, workload.product: {is_not: sql-server}}
 

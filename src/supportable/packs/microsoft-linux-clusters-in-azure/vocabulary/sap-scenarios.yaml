@@ -1,4 +1,4 @@
-# Words about SAP on virtual machines of Azure.
+# Phrases for SAP on Azure virtual machines.
 
 context: {workload.product: [sap-hana, sap-s4hana, sap-netweaver], nodes.cloud: azure}
 

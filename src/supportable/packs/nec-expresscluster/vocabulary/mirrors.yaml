@@ -1,4 +1,4 @@
-# Words about the disks that EXPRESSCLUSTER mirrors, and its versions.
+# Phrases for the disks that EXPRESSCLUSTER mirrors, and its versions.
 
 context: {cluster.service: expresscluster}
 

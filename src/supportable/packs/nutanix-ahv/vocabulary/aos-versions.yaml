@@ -1,4 +1,4 @@
-# Words for the version of Nutanix AOS.
+# Phrases for the version of Nutanix AOS.
 
 phrases:
   - say: ["[nutanix] aos [(version|release)] {version} [(lts|sts|ests)]"]

@@ -1,4 +1,4 @@
-# Words about guests of Nutanix AHV, and what questions about it leave unsaid.
+# Phrases for guests of Nutanix AHV, and what questions about it imply.
 
 context: {nodes.hypervisor: nutanix-ahv}
 
@@ -10,7 +10,7 @@ topics:
 
 phrases:
   - {say: ["nested [(virtualization|virt|<vm>|hypervisor)]"], uses: nested-virtualisation}
-  # A hypervisor that is nested in AHV is not the one under the nodes.
+  # A hypervisor that is nested in AHV is not the one that runs the nodes.
   - {say: ["(esx|esxi|hyper-v|kvm)"], near: ["{=nested}", "{=(on|in|inside|under) (nutanix|ahv)}"], unless: ["(from|instead|than)"], sets: {}}
 
 implied:

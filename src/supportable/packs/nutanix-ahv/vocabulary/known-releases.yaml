@@ -1,7 +1,7 @@
 # Which releases exist. The upper bounds are ours: they leave room for the next two minor releases.
 
 known_releases:
-  # Older guides go by the number of AOS (AHV 6.6), and older builds by a date (20230302.207).
+  # Older guides use the AOS version number (AHV 6.6), and older builds use a date (20230302.207).
   - name: Nutanix AHV
     when: {nodes.hypervisor: nutanix-ahv}
     fields: [nodes.hypervisor_version]

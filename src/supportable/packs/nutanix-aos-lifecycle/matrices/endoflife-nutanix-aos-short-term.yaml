@@ -1,4 +1,4 @@
-# Rows lie within one another; the clause that asks keeps the long-term releases out.
+# The rows overlap; the clause that reads them excludes the long-term releases.
 matrix: endoflife-nutanix-aos.short-term
 document: endoflife-nutanix-aos
 section: releases, eol

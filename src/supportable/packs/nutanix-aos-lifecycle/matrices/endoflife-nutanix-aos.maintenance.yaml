@@ -1,4 +1,4 @@
-# Rows lie within one another; of those that fit, the one that ends first gives the date.
+# The rows overlap; among the matching rows, the one that ends first gives the date.
 matrix: endoflife-nutanix-aos.maintenance
 document: endoflife-nutanix-aos
 section: releases, eoas

@@ -1,4 +1,4 @@
-# Words about the maintenance of Nutanix AOS, which ends before its support does.
+# Phrases for the maintenance of Nutanix AOS, which ends before its support does.
 
 context: {nodes.nutanix_aos_version: {present: true}, nodes.os.release: none, workload.product: none}
 

@@ -1,4 +1,4 @@
-# The least minor releases are those of the client's guide (26/lacli), which names the same packages for the server.
+# The minimum minor releases are those of the client's guide (26/lacli), which names the same packages for the server.
 matrix: oracle-26ai-downloads.systems
 document: oracle-26ai-downloads
 section: Oracle AI Database 26ai (23.26.1) for Linux x86-64 (RPM)

@@ -10,7 +10,7 @@ rows:
   - {id: 19c, workload.release: oracle-database-19c, nodes.os.release: [oracle-linux-8, rhel-8, sles-12]}
   - {id: sles-15, nodes.os.release: sles-15}
   - {id: oracle-linux-7, nodes.os.release: oracle-linux-7, nodes.os.minor_release: {at_least: 4}}
-  # The least minor release of RHEL 7 was read in the guide of the client (19/lacli).
+  # The minimum minor release of RHEL 7 was read in the guide of the client (19/lacli).
   - {id: 19c-on-rhel-7, workload.release: oracle-database-19c, nodes.os.release: rhel-7, nodes.os.minor_release: {at_least: 5}}
   - {id: 19c-on-9, workload.release: oracle-database-19c, nodes.os.release: [oracle-linux-9, rhel-9], workload.version: {at_least: "19.19"}}
   # The version 19.0.0.0 does not show the release update.

@@ -1,4 +1,4 @@
-# Facts that follow from other facts.
+# Facts that are derived from other facts.
 
 derived:
   - when: {workload.topology: real-application-clusters}
@@ -14,7 +14,8 @@ derived:
     usual: true
     rank: 60
 
-  # "You must first install Oracle Grid Infrastructure" (RAC Administration and Deployment Guide 12.1); another's may run beside it.
+  # "You must first install Oracle Grid Infrastructure" (RAC Administration and Deployment Guide 12.1); third-party cluster software may run
+  # alongside it.
   - when: {workload.topology: real-application-clusters}
     then: {cluster.service: oracle-clusterware}
     why: RAC is installed on Oracle Clusterware

@@ -1,4 +1,4 @@
-# Where the issuer is involved.
+# When the issuer is involved.
 
 involved:
   any:

@@ -1,4 +1,4 @@
-# Words about the networks, storage and nodes of Oracle RAC.
+# Phrases for the networks, storage and nodes of Oracle RAC.
 
 context: {workload.product: oracle-database}
 

@@ -1,4 +1,4 @@
-# What questions about Oracle Database leave unsaid.
+# What questions about Oracle Database imply.
 implied:
   - {when: {workload.product: oracle-database}, unless: ["(rocky|alma|centos|debian|aix|solaris)"], tries: {nodes.os.release: oracle-linux}}
 

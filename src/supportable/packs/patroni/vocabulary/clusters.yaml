@@ -1,4 +1,4 @@
-# Words about clusters of Patroni, and what questions about them leave unsaid.
+# Phrases for Patroni clusters, and what questions about them imply.
 
 context: {cluster.service: patroni}
 

@@ -1,4 +1,4 @@
-# Words for the releases of PostgreSQL.
+# Phrases for the releases of PostgreSQL.
 
 phrases:
   - {say: ["{=pg} {version} {!<machine>}"], release_of: postgresql}

@@ -1,4 +1,4 @@
-# How PostgreSQL shows on a cluster. Only packages of the server count: clients and libraries are on many machines.
+# Signs of PostgreSQL on a cluster. Only server packages count: clients and libraries are on many machines.
 
 signs:
   - {agent: [ocf:heartbeat:pgsql, "systemd:postgresql*"], application: postgresql, source: "ClusterLabs/resource-agents, heartbeat/pgsql"}

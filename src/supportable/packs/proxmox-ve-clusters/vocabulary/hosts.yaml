@@ -1,5 +1,5 @@
-# Words about clusters of Proxmox VE hosts. Where a guest's system is named, nodes, latency and QDevice are those of the guests.
-# "Corosync" is read as "interconnect": see systems.yaml.
+# Phrases for clusters of Proxmox VE hosts. Where a guest's system is named, nodes, latency and QDevice are those of the guests. "Corosync"
+# is read as "interconnect": see systems.yaml.
 
 context: {nodes.hypervisor: proxmox-ve, nodes.os.release: none, workload.product: none}
 

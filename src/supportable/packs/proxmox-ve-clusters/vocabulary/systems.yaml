@@ -1,9 +1,9 @@
-# Words beside Proxmox VE, whatever runs on it.
+# Phrases that appear with Proxmox VE, whatever runs on it.
 
 context: {nodes.hypervisor: proxmox-ve}
 
 phrases:
-  # The hosts are built on Debian, which is no guest here.
+  # The hosts are based on Debian, which does not mean a guest here.
   - {say: ["{=(proxmox|pve) [ve] [{version}]} [(installed|based|built)] on [top of] {nodes.os.release=debian}"], sets: {}}
   # The hosts have a Corosync of their own, which does not mean Pacemaker.
   - {say: [corosync], unless: ["(pacemaker|linux|guest cluster|{nodes.os.release}|{workload.product})"], reads_as: interconnect}

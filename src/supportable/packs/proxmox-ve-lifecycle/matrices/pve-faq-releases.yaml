@@ -1,4 +1,4 @@
-# Rows lie within one another; of those that fit, the one that ends first gives the date.
+# The rows overlap; among the matching rows, the one that ends first gives the date.
 matrix: pve-faq.releases
 document: pve-faq
 section: How long will my Proxmox VE version be supported?

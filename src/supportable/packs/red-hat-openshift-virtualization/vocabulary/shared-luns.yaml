@@ -1,4 +1,4 @@
-# Words about disks that guests of OpenShift Virtualization share.
+# Phrases for disks that guests of OpenShift Virtualization share.
 
 context: {nodes.hypervisor: openshift-virtualization}
 

@@ -2,7 +2,7 @@ document: article-1409973
 
 applies:
   all:
-    # The text is about every system. One that meets it is not thereby a cluster that Red Hat supports.
+    # The text applies to every system. Meeting it does not make a system a cluster that Red Hat supports.
     - any: [{cluster.service: [pacemaker, red-hat-cluster-suite]}, {hardware.rhel_certified: false}]
     - {some: {nodes: {nodes.os.release: {at_least: rhel-6}}}}
 

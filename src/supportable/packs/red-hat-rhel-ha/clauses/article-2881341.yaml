@@ -46,7 +46,7 @@ clauses:
     requires:
       any:
         - {cluster.watchdog_fencing: true}
-        # Which nodes a device can fence is not written in every configuration; `stonith_admin --list` tells it.
+        # Not every configuration records which nodes a device can fence; `stonith_admin --list` shows it.
         - all:
             - {cluster.fencing_devices: {at_least: 1}}
             - {every: {nodes: {nodes.fencing_device: true}}}

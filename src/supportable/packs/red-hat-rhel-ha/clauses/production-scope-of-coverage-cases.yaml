@@ -1,6 +1,6 @@
 document: production-scope-of-coverage
 
-# The duties in a support case hold for RHEL itself, whatever cluster service runs on it.
+# The duties in a support case apply to RHEL itself, whatever cluster service runs on it.
 applies: {some: {nodes: {nodes.os.release: {at_least: rhel-6}}}}
 
 clauses:

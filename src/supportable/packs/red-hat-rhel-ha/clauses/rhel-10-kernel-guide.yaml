@@ -2,7 +2,7 @@ document: rhel-10-kernel-guide
 
 applies:
   all:
-    # The text is about every system. One that meets it is not thereby a cluster that Red Hat supports.
+    # The text applies to every system. Meeting it does not make a system a cluster that Red Hat supports.
     - any: [{cluster.service: [pacemaker, red-hat-cluster-suite]}, {some: {nodes: {nodes.third_party_live_patch: true}}}]
     - {some: {nodes: {nodes.os.release: {at_least: rhel-6}}}}
 

@@ -1,4 +1,4 @@
-# From which release SBD is supported.
+# The first releases in which SBD is supported.
 matrix: article-2800691.releases
 document: article-2800691
 section: Policies, Available/Supported Releases

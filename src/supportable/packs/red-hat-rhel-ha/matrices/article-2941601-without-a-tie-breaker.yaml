@@ -1,4 +1,4 @@
-# On which releases two nodes may use SBD without a disk and without a third vote.
+# The releases on which two nodes may use SBD without a disk and without a third vote.
 matrix: article-2941601.without-a-tie-breaker
 document: article-2941601
 section: Is the cluster compatible with sbd

@@ -1,4 +1,4 @@
-# On which releases SBD may run without a watchdog.
+# The releases on which SBD may run without a watchdog.
 matrix: article-2941601.without-a-watchdog
 document: article-2941601
 section: Is the cluster compatible with sbd

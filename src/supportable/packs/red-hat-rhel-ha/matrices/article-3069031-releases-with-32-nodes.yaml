@@ -1,4 +1,4 @@
-# From which releases a cluster may have 32 members instead of 16.
+# The first releases in which a cluster may have 32 members instead of 16.
 matrix: article-3069031.releases-with-32-nodes
 document: article-3069031
 section: Policies, Maximum cluster size

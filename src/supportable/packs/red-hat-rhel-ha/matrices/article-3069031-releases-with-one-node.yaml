@@ -1,4 +1,4 @@
-# From which releases a cluster may have one member.
+# The first releases in which a cluster may have one member.
 matrix: article-3069031.releases-with-one-node
 document: article-3069031
 section: Policies, Minimum cluster size

@@ -13,7 +13,7 @@ rows:
   - {id: vmware, nodes.hypervisor: vmware, nodes.hypervisor_version: {below: "8"}}
   - {id: vmware-before-5, nodes.hypervisor: vmware, nodes.hypervisor_version: {below: "5"}, nodes.cloud: none, listed: false}
   - {id: openstack, nodes.cloud: openstack, nodes.os.release: [rhel-8, rhel-9]}
-  # Article 7137046 names the clouds and releases, and supports clusters there even while their nodes are migrated live.
+  # Article 7137046 names the clouds and releases, and supports clusters there even while their nodes are live-migrated.
   - {id: public-clouds, nodes.cloud: [aws, azure, google-cloud, alibaba-cloud, ibm-cloud], nodes.os.release: [rhel-7, rhel-8, rhel-9, rhel-10]}
   # IBM reports that Red Hat's article 5651561 supports it (powervs-tiebreaker). That a platform has a policy page does not show it.
   - {id: power-virtual-server, nodes.cloud: ibm-power-virtual-server, nodes.os.release: rhel-9}

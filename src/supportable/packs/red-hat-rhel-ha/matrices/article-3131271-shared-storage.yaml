@@ -1,4 +1,4 @@
-# How shared disks may reach VMware members.
+# The supported types of shared disk for members on VMware.
 matrix: article-3131271.shared-storage
 document: article-3131271
 section: Policies, Cluster-shared-storage configurations

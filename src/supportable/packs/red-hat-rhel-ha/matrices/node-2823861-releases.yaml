@@ -1,4 +1,4 @@
-# From which release a quorum device is supported.
+# The first releases in which a quorum device is supported.
 matrix: node-2823861.releases
 document: node-2823861
 section: Policies, Available/Supported Releases

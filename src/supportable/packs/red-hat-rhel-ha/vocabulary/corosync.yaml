@@ -1,4 +1,4 @@
-# Words about the network of corosync: transports, links, bonds, addresses and the token.
+# Phrases for the network of corosync: transports, links, bonds, addresses and the token.
 
 context: {cluster.service: [none, pacemaker, red-hat-cluster-suite, other]}
 

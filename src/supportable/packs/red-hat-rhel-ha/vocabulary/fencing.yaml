@@ -1,4 +1,4 @@
-# Words about fencing and SBD in clusters of Pacemaker, on any distribution.
+# Phrases for fencing and SBD in Pacemaker clusters, on any distribution.
 
 terms:
   fencing: "(fencing!|stonith)"
@@ -112,11 +112,11 @@ phrases:
   - {say: ["<no> vcenter (account|credential|user|login|access)"], near: [physical], when: {nodes.os.release: {family: [rhel, sles]}}, sets: {}}
   - {say: [by hand], near: [<fencing>], unknown: true}
 
-  # No device at all. Fencing by hand or by SSH is for tests, and counts as none.
+  # No device at all. Manual or SSH fencing is for testing, and counts as none.
   - say: ["(<no>|zero) <device>", "[only] manual fencing [only]", fence-manual, "external ssh [<fencing>] [plug-in]", "ssh [based] (<fencing> [(plug-in|device|agent)]|plug-in)", "<fencing> (via|over|by) ssh"]
     unless: ["(with|by|via|use|using|but|have|only|just) [(disk-less|only)] (sbd|watchdog)", "sbd (with|on|only|instead|fencing)", "(disk-less|fence) sbd", "sbd ... <no> <device>", ", sbd", <agent>, "(and|with|plus) <bmc>"]
     sets: {cluster.fencing_devices: 0, nodes.fencing_device: false, cluster.watchdog_fencing: false, cluster.sbd: false}
-  # A vote is no fencing.
+  # A quorum vote is not fencing.
   - say:
       - "(take place of|replace|stand in for|make up for|substitute [for]|(replacement|alternative) (for|to)|(count|serve|act|enough) as|instead of|remove need for) [node] <fencing>"
       - "make <fencing> (unnecessary|optional|obsolete)"

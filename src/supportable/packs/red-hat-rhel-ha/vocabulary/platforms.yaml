@@ -1,4 +1,4 @@
-# Words about the clouds and hypervisors under clusters of RHEL.
+# Phrases for the clouds and hypervisors under RHEL clusters.
 
 context: {nodes.os.release: {family: rhel}}
 

@@ -1,4 +1,4 @@
-# Words about quorum and quorum devices in clusters of Pacemaker, on any distribution.
+# Phrases for quorum and quorum devices in Pacemaker clusters, on any distribution.
 
 context: {cluster.service: [none, pacemaker, red-hat-cluster-suite, other]}
 

@@ -1,4 +1,4 @@
-# Words about what a cluster of Pacemaker consists of and manages.
+# Phrases for what a Pacemaker cluster consists of and manages.
 
 terms:
   remote: "(pacemaker (remote|remoted) [node]|(remote|guest) node)"
@@ -75,7 +75,7 @@ phrases:
   - {say: [corosync conf, "pcs (cluster setup|property set)", "crm (configure [property]|cluster init)"], sets: {cluster.service: pacemaker}, also: ["(totem|section)"]}
   - {say: ["[(on|in)] one node {={names} [(production|test)] cluster}"], when: {cluster.service: pacemaker}, sets: {nodes: 1}}
   - {say: ["(16|32) <node> {=(limit|maximum)}"], near: [<remote>], sets: {}}
-  # No document of Red Hat that was read speaks of SUSE's tools.
+  # No Red Hat document that was read mentions SUSE's tools.
   - {say: ["(crmsh|crm shell|hawk [2])"], near: ["{nodes.os.release=rhel}"], unless: ["{nodes.os.release=sles}"], unknown: true}
   - say: ["(failure|survive|prevent|quarterly|monthly|restart service|(two|three|third|one) (room|rack)|default {=(knet|transport|setting)})"]
     when: {cluster.service: pacemaker, workload.product: {is_not: sql-server}}

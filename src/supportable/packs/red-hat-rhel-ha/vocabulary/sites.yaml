@@ -1,4 +1,4 @@
-# Words about clusters of RHEL and SLES at several sites. Where each site has a cluster of its own, none is stretched.
+# Phrases for RHEL and SLES clusters at several sites. Where each site has a cluster of its own, none is stretched.
 
 context: {nodes.os.release: {family: [rhel, sles]}, workload.product: [none, other, file-server, postgresql, mariadb]}
 

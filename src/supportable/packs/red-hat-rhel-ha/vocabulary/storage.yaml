@@ -1,4 +1,4 @@
-# Words about the storage of clusters on RHEL and SLES.
+# Phrases for the storage of clusters on RHEL and SLES.
 
 context: {cluster.service: [none, pacemaker, red-hat-cluster-suite], workload.topology: {is_not: real-application-clusters}}
 
@@ -112,7 +112,7 @@ topics:
     unless: [<ram>]
 
 phrases:
-  # Beside SBD these count only where they hold the data: they may be meant for the disk of SBD.
+  # Next to SBD, these count only if they hold the data: they may refer to the SBD disk.
   - {say: ["[(ha|shared!|cluster|clustered!)] lvm [volume [group]]"], near: ["{=sbd}", <for-data>], unless: [snapshot], when: {workload.product: {is_not: sql-server}}, uses: cluster-lvm}
   - {say: [drbd], near: ["{=sbd}", <for-data>], when: {workload.product: {is_not: sap-hana}}, uses: drbd}
   - say: ["(xfs|ext4) [file-system]"]

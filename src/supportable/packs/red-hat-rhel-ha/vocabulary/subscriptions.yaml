@@ -1,4 +1,4 @@
-# Words about what was bought for RHEL and SLES: the add-on for clusters, and longer support.
+# Phrases for what was bought for RHEL and SLES: the add-on for clusters, and longer support.
 
 terms:
   add-on: "(high-availability|ha) (add-on [subscription]|subscription)"
@@ -37,7 +37,7 @@ phrases:
   - {say: ["(<els>|<ltss>|<eus>) <gone>"], sets: {nodes.os.extended_support: none}}
   - {say: [<eus>], sets: {nodes.os.extended_support: eus}, denied: {nodes.os.extended_support: none}, also: ["(pinned|locked)"]}
   - {say: [<e4s>], sets: {nodes.os.extended_support: update-services-for-sap}, denied: {nodes.os.extended_support: none}, also: ["(pinned|locked)"]}
-  # These offers end by minor release, and no days are known for the enhanced one.
+  # These offers end by minor release, and no dates are known for the enhanced one.
   - {say: [<eus>, <e4s>], near: [<ending>], clustered: true, when: {nodes.os.minor_release: none}, unknown: true}
   - {say: ["(enhanced <eus>|eeus)"], unknown: true}
   - say: ["<no> [(buy|pay [for]|order|sign)] <more>", "nothing (extra|on top)", "(only|just) [have] (standard|regular|normal|base|basic) support [contract]"]

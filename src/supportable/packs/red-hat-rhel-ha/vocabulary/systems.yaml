@@ -1,4 +1,4 @@
-# What questions about Pacemaker leave unsaid.
+# What questions about Pacemaker imply.
 implied:
   - {clustered: true, when: {nodes.os.release: {family: [rhel, sles]}}, sets: {cluster.service: pacemaker}, because: a cluster on RHEL or SLES}
   - {near: ["(red-hat|{=(leapp|resilient storage|e4s)})"], tries: {nodes.os.release: rhel}}

@@ -1,4 +1,4 @@
-# Words about updates, upgrades and live migration of the nodes of RHEL and SLES clusters.
+# Phrases for updates, upgrades and live migration of the nodes of RHEL and SLES clusters.
 
 context: {nodes.os.release: {family: [rhel, sles]}, cluster.service: [none, pacemaker]}
 

@@ -1,5 +1,5 @@
-# Until when a minor release gets fixes, by itself and with what is sold for it.
-# Each rule that can fail reads one table, so that it names the right day. The lists are the minor releases for which offers have days.
+# How long a minor release receives fixes, with and without paid extensions. Each rule that can fail reads one table, so that it gives the
+# right date. The lists are the minor releases for which the offers have dates.
 parts:
   - of: rhel-roadmap.last-days
     example: {as_of: 2019-06-01, nodes: [{os: {release: rhel-8, minor_release: 0, extended_support: eus}}]}
@@ -108,7 +108,7 @@ parts:
             - {nodes: [{os: {minor_release: 1, extended_support: extended-security-updates}}]}
             - {nodes: [{os: {extended_support: update-services-for-sap}}]}
             - {nodes: [{os: {extended_support: update-services-for-sap, minor_release: 1, release: rhel-9}}]}
-      # While the minor release gets fixes by itself, what was bought only moves the last day.
+      # While the minor release still receives standard fixes, a purchased extension only moves the end date.
       - uses: minor-release-fixes
         id: current
         applies: {some: {nodes: {in_matrix: rhel-roadmap.standard}}}

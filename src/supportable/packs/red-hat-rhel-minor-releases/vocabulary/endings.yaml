@@ -1,4 +1,4 @@
-# How a plan speaks of an end that is still to come.
+# How a plan describes a future end of support.
 
 endings:
   - says: "fixes for {nodes.os.release}, {nodes.os.minor_release}, end"

@@ -1,4 +1,4 @@
-# On which releases a scale-up cluster of SAP HANA may have more than two nodes.
+# The releases on which a scale-up cluster of SAP HANA may have more than two nodes.
 matrix: course-rh445.more-than-two-nodes
 document: course-rh445
 section: Supported scenario

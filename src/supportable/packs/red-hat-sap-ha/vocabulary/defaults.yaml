@@ -1,4 +1,4 @@
-# What is assumed where nobody gave a fact.
+# Assumptions for facts that are not stated.
 
 defaults:
   - says: the resource agents for SAP HANA that come with the release

@@ -1,4 +1,4 @@
-# Facts that follow from other facts.
+# Facts that are derived from other facts.
 
 derived:
   - when: {workload.product: sap-hana, nodes.os.release: {at_least: rhel-9}}

@@ -1,4 +1,4 @@
-# The clause that asks is about SAP HANA 1.0 alone.
+# The clause that reads it applies only to SAP HANA 1.0.
 matrix: hana-1-maintenance.releases
 document: hana-1-maintenance
 section: The end of SAP HANA 1.0 support

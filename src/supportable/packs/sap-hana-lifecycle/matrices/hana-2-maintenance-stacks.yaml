@@ -12,5 +12,5 @@ rows:
   - {id: sps-06, workload.service_pack: 6, until: "2023-12-31"}
   - {id: sps-07, workload.service_pack: 7, until: "2028-04-30"}
   - {id: sps-08, workload.service_pack: 8, until: "2028-11-30"}
-  # They ended earlier; the source says only that they are over on its day.
+  # They ended earlier; the source says only that they had ended by its date.
   - {id: earlier, workload.service_pack: [0, 1, 2, 3], listed: false, from: "2026-10-05", published: "2026-10-05"}

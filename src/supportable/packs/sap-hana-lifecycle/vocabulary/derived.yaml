@@ -1,4 +1,4 @@
-# Facts that follow from other facts.
+# Facts that are derived from other facts.
 
 derived:
   - when: {workload.product: sap-hana, workload.version: {at_least: "1", below: "2"}}

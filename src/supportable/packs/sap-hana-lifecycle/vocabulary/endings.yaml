@@ -1,4 +1,4 @@
-# How a plan speaks of an end that is still to come.
+# How a plan describes a future end of support.
 
 endings:
   - says: "mainstream maintenance for SAP HANA 1.0 ends"

@@ -12,7 +12,7 @@ rows:
   - {id: rhel-8, nodes.os.release: rhel-8, nodes.os.minor_release: [0, 1, 2, 4, 6, 8, 10]}
   - {id: rhel-9, nodes.os.release: rhel-9, nodes.os.minor_release: [0, 2, 4, 6]}
   - {id: rhel-10, nodes.os.release: rhel-10, nodes.os.minor_release: 0}
-  # Those that the lists pass over.
+  # Releases that the lists skip.
   - {id: rhel-8-between, nodes.os.release: rhel-8, nodes.os.minor_release: [3, 5, 7, 9], listed: false}
   - {id: rhel-9-between, nodes.os.release: rhel-9, nodes.os.minor_release: [1, 3, 5], listed: false}
   - {id: windows, nodes.os.release: {at_least: windows-server-2012}, listed: false}

@@ -1,4 +1,4 @@
-# Words about the central services of SAP, and about any SAP system in a cluster.
+# Phrases for the central services of SAP, and about any SAP system in a cluster.
 
 terms:
   services: "([sap] ascs [[and] ers]|ers|[sap] central services)"

@@ -1,4 +1,4 @@
-# What can be chosen when a fact is asked for.
+# The options offered when a fact is asked for.
 
 choices:
   - field: workload.hana_scenario

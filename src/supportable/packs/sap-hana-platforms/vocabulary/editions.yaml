@@ -1,4 +1,4 @@
-# Words about the editions of RHEL and SLES for SAP.
+# Phrases for the editions of RHEL and SLES for SAP.
 
 context: {nodes.os.release: {family: [rhel, sles]}}
 

@@ -1,4 +1,4 @@
-# Words about the resource agents and hooks for SAP HANA. They belong to Pacemaker, so each implies it.
+# Phrases for the resource agents and hooks for SAP HANA. They belong to Pacemaker, so each implies it.
 
 terms:
   package: "(package|[resource] agent|ra)"

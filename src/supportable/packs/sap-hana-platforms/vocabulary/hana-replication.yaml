@@ -1,4 +1,4 @@
-# Words about SAP HANA and its system replication in a cluster.
+# Phrases for SAP HANA and its system replication in a cluster.
 
 context: {workload.product: sap-hana}
 

@@ -1,4 +1,4 @@
-# What the answer and the tools need to know of single products.
+# Product details that the answer and the tools need.
 
 impossible:
   - when: {workload.product: sap-hana, nodes.os.release: {family: [windows, azure-local]}}

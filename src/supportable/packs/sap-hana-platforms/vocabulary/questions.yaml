@@ -1,4 +1,4 @@
-# Who is involved, and what must be answered before anything is called supported.
+# When the issuer is involved, and the questions that must be answered before anything is called supported.
 
 involved:
   any:

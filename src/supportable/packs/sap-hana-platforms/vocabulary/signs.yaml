@@ -1,5 +1,5 @@
-# How SAP's products show on a cluster. SAPHanaController is in both generations of agents, and in the newer one for both topologies.
-# Red Hat's names of the agents (ocf:heartbeat) are in sap-linuxlab/community.sap_install, roles/sap_ha_pacemaker_cluster/vars/RedHat.yml.
+# Signs of SAP products on a cluster. SAPHanaController is in both generations of agents, and in the newer one for both topologies. Red
+# Hat's agent names (ocf:heartbeat) are in sap-linuxlab/community.sap_install, roles/sap_ha_pacemaker_cluster/vars/RedHat.yml.
 
 signs:
   - agent: [ocf:suse:SAPHana, ocf:heartbeat:SAPHana]

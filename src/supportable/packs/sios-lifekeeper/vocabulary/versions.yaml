@@ -1,4 +1,4 @@
-# Words about the versions of LifeKeeper, and questions that ask SIOS.
+# Phrases for the versions of LifeKeeper, and questions that ask SIOS.
 
 context: {cluster.service: lifekeeper}
 

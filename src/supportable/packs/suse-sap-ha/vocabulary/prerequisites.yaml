@@ -1,4 +1,4 @@
-# Words about the prerequisites in SUSE's setup guides for SAP HANA.
+# Phrases for the prerequisites in SUSE's setup guides for SAP HANA.
 
 context: {workload.product: sap-hana, nodes.os.release: {family: sles}}
 

@@ -1,4 +1,4 @@
-# What questions about SAP on SLES leave unsaid.
+# What questions about SAP on SLES imply.
 implied:
   # Only SLES for SAP has these agents, hooks and offers.
   - near: ["{=(angi|saphanasr scale-out|sushanasr|suschksrv|sustkover|suscostopt|saphanasrmultitarget|espos)}"]

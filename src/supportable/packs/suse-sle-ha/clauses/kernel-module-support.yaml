@@ -1,6 +1,6 @@
 document: kernel-module-support
 
-# The topic is about every kernel of SLES. Without Pacemaker it can only rule out: a clean kernel says nothing of the cluster.
+# The topic applies to every SLES kernel. Without Pacemaker it can only fail: an untainted kernel says nothing about the cluster.
 applies:
   all:
     - {any: [{cluster.service: pacemaker}, {some: {nodes: {nodes.kernel_module_support: not-set}}}]}

@@ -1,4 +1,4 @@
-# The note is about every guest, whatever clusters it.
+# The note applies to every guest, regardless of the cluster software.
 document: sles-15-virtualisation
 
 clauses:

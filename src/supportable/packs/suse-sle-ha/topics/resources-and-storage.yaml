@@ -1,4 +1,4 @@
-# What the cluster manages, and where its data lies.
+# The resources that the cluster manages, and where its data is stored.
 parts:
   - of: doc-sleha-concepts.guests
     example: {cluster: {service: pacemaker}, nodes: [{os: {release: sles-15}}]}

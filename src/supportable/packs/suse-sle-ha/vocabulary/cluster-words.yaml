@@ -1,4 +1,4 @@
-# Words about what only SUSE's guides rule on: nodes, resources and storage.
+# Phrases for what only SUSE's guides rule on: nodes, resources and storage.
 
 context: {nodes.os.release: {family: sles}, cluster.service: [none, pacemaker]}
 

@@ -1,4 +1,4 @@
-# Words about the arbitrator of a Geo cluster.
+# Phrases for the arbitrator of a Geo cluster.
 
 context: {nodes.os.release: {family: sles}, workload.product: {is_not: [sap-hana, sap-s4hana, sap-netweaver]}}
 

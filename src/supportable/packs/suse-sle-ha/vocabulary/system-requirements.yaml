@@ -1,4 +1,4 @@
-# Words about the system requirements of SLE High Availability.
+# Phrases for the system requirements of SLE High Availability.
 
 context: {nodes.os.release: {family: sles}, cluster.service: pacemaker}
 

@@ -1,3 +1,3 @@
-# What questions about SLES leave unsaid.
+# What questions about SLES imply.
 phrases:
   - {say: ["(12|15) {=sp}"], when: {workload.product: {is_not: [sql-server, exchange-server]}}, release_of: sles}

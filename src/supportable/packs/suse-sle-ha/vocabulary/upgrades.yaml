@@ -1,4 +1,4 @@
-# Words about upgrades and updates of clusters on SLES.
+# Phrases for upgrades and updates of clusters on SLES.
 
 context: {nodes.os.release: {family: sles}}
 

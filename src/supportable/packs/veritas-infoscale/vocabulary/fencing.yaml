@@ -1,4 +1,4 @@
-# Words about the cluster file system of Veritas and its fencing.
+# Phrases for the cluster file system of Veritas and its fencing.
 context: {cluster.service: veritas-cluster-server}
 
 topics:

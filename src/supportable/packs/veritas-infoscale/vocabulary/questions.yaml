@@ -1,4 +1,4 @@
-# Where the issuer is involved.
+# When the issuer is involved.
 
 # Only single pages of its guides were found, which promise nothing for a cluster as a whole.
 involved: never

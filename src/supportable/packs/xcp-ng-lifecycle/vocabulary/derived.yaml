@@ -1,4 +1,4 @@
-# Facts that follow from other facts.
+# Facts that are derived from other facts.
 
 derived:
   - when: {nodes.hypervisor_host: true, nodes.hypervisor: xcp-ng}

@@ -1,4 +1,4 @@
-# Words beside XCP-ng.
+# Phrases that appear with XCP-ng.
 
 context: {nodes.hypervisor: xcp-ng}
 
