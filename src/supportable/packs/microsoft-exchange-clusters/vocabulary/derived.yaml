@@ -36,7 +36,7 @@ derived:
   - when: {workload.topology: database-availability-group}
     then: {cluster.san_in_pool: false, cluster.storage_spaces_direct: false}
     why: members of a database availability group do not pool disks
-    formerly: members of a database availability group pool no disks
+    formerly: [members of a database availability group pool no disks, members of a database availability group pool no disks of a SAN]
     rank: 220
 
   - when: {workload.product: exchange-server, workload.release: {below: "2007"}, cluster.service: {present: true}}
