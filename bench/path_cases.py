@@ -164,7 +164,7 @@ class _Plain:
             nodes = dict(zip(self.names, done, strict=True))
             out = self.names[len(state[1]) :]
             made = self.tasks.deployment(state[0], nodes, out, Records())
-            found = self.tasks.space.in_the_way(made.values, listings_of(made))
+            found = self.tasks.space.blocking(made.values, listings_of(made))
             self._below[state] = None if any(number in self.tasks.rules for number in found) else int(bool(found))
         return self._below[state]
 

@@ -280,7 +280,7 @@ def test_packs_judge_otherwise_exactly_if_a_deployment_is_judged_otherwise(appli
     found = pack_effects(before, after, DAY)
 
     assert found.whole
-    assert found.judged_otherwise == any(level_of(before, deployment) != level_of(after, deployment) for deployment in EVERY)
+    assert found.changes_a_verdict == any(level_of(before, deployment) != level_of(after, deployment) for deployment in EVERY)
     for effect in found.effects:
         if effect.witness is not None:
             levels = [verdict.level if verdict.applies else None for verdict in (effect.before, effect.after)]

@@ -147,7 +147,7 @@ def test_every_step_and_clause_appears_in_every_format(name, form):
     if path is not None:
         walked = path_page(path)
         told += [walked.answer, *walked.notes, walked.unknown_facts_note, walked.until, *(deadline.text for deadline in walked.deadlines)]
-        told += [clause_name(unmet.requirement) for step in path.steps for unmet in step.after.in_the_way]
+        told += [clause_name(unmet.requirement) for step in path.steps for unmet in step.after.blocking]
         for stage in walked.stages:
             told += [*stage.does, stage.title, stage.throughout]
             told += [text for step in stage.steps for text in (step.title, *step.beside)]
@@ -281,12 +281,12 @@ def shown_name(name: str) -> str:
 
 def dated(path: Way, days: list[str | None]) -> Way:
     """Return a path on which each deployment, from the start on, is at the level until a day; `None`: nothing known ends it."""
-    then = tuple(unmet.requirement for unmet in path.steps[0].after.in_the_way[:1])
+    then = tuple(unmet.requirement for unmet in path.steps[0].after.blocking[:1])
     left = iter(days)
 
     def until(at: EvaluatedState) -> EvaluatedState:
         day = next(left)
-        return at._replace(in_the_way=(), no_policy_applies=False, last=LastDay(day, then if day else ()))
+        return at._replace(blocking=(), no_policy_applies=False, last=LastDay(day, then if day else ()))
 
     start = until(path.start)
     stages = tuple(stage._replace(steps=tuple(step._replace(after=until(step.after)) for step in stage.steps)) for stage in path.stages)

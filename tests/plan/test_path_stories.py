@@ -77,7 +77,7 @@ def test_exchange_2007_leaves_veritas_by_one_change_with_its_resets():
     path = story("exchange-2007-off-veritas", "2008-09-01").path
     assert path is not None
     assert told(path) == [("whole", [("cluster.service", "mscs")])]
-    assert "kb810986.own-cluster-service" in {unmet.requirement.clause.id for unmet in path.start.in_the_way}
+    assert "kb810986.own-cluster-service" in {unmet.requirement.clause.id for unmet in path.start.blocking}
 
 
 def test_exchange_2016_moves_to_subscription_edition_on_windows_server_2025():
@@ -91,7 +91,7 @@ def test_exchange_2016_moves_to_subscription_edition_on_windows_server_2025():
     ).path
     assert path is not None
     assert path.below
-    assert all("exchange-matrix.windows" in {unmet.requirement.clause.id for unmet in step.after.in_the_way} for step in path.below)
+    assert all("exchange-matrix.windows" in {unmet.requirement.clause.id for unmet in step.after.blocking} for step in path.below)
     assert max(len(step.out) for step in path.steps) == 1
     assert path.beside is not None
     assert not path.beside.below
@@ -142,6 +142,6 @@ def test_a_driver_change_is_followed_by_the_required_validation():
     path = path_to(space, {("nodes.storage_drivers_signed", name): True for name in ("A", "B")})
 
     asks = "validate-hardware.changes-validated"
-    after = [(step.kind, asks in {unmet.requirement.clause.id for unmet in step.after.in_the_way}) for step in path.steps]
+    after = [(step.kind, asks in {unmet.requirement.clause.id for unmet in step.after.blocking}) for step in path.steps]
     assert after[-1] == ("validate", False)
     assert {asked for kind, asked in after if kind == "back"} == {True}

@@ -62,7 +62,7 @@ def spaces(draw):
     return space, {slot: draw(st.sampled_from(VALUES[slot[0]])) for slot in slots}
 
 
-def in_the_way(space: SearchSpace, deployment):
+def blocking(space: SearchSpace, deployment):
     """The unmet requirements according to the reference evaluator, and whether an issuer that must apply does not."""
     found, harmless, speaks = set(), set(), False
     for compiled in space.requirement_set.packs:
@@ -84,8 +84,8 @@ def check(space, path, choice, out_at_once=1):
         assert [(levels.issuer, levels.worst, levels.best) for levels in at.levels_by_issuer] == [
             (verdict.issuer, verdict.worst, verdict.best) for verdict in found
         ]
-        told = {(unmet.requirement.clause.id, unmet.fails) for unmet in at.in_the_way}
-        assert (told, at.no_policy_applies) == in_the_way(space, at.deployment)
+        told = {(unmet.requirement.clause.id, unmet.fails) for unmet in at.blocking}
+        assert (told, at.no_policy_applies) == blocking(space, at.deployment)
         names = [item.name for item in space.deployment.listing("nodes").items if item.name not in out]
         assert [item.name for item in at.deployment.listing("nodes").items] == names
         assert len(out) <= out_at_once
@@ -121,7 +121,7 @@ def test_a_broken_rule_is_on_no_path(drawn):
     for step in path.steps:
         made = step.after.deployment
         listings = {name: (tuple(item.values for item in found.items), found.complete) for name, found in made.listings.items()}
-        assert not tasks.rules & set(space.in_the_way(made.values, listings))
+        assert not tasks.rules & set(space.blocking(made.values, listings))
     assert path.blocked or path.stages or path.end == path.start
     assert all(block.rule.number in tasks.rules and block.by for block in path.blocked)
 
@@ -177,7 +177,7 @@ def test_where_no_order_stays_at_the_level_the_path_says_where_it_is_below_and_b
 
     assert [(step.kind, step.after.met) for step in path.steps] == [
         ("out", True), ("back", False), ("out", False), ("back", False), ("out", True), ("back", True)]  # fmt: skip
-    assert {unmet.requirement.clause.id for step in path.below for unmet in step.after.in_the_way} == {"d1.c0"}
+    assert {unmet.requirement.clause.id for step in path.below for unmet in step.after.blocking} == {"d1.c0"}
     assert path.beside is not None
     assert [(stage.kind, stage.steps[0].after.met) for stage in path.beside.stages] == [("together", True)]
 
@@ -264,7 +264,7 @@ def test_the_last_day_at_the_level_is_the_one_before_the_first_that_judging_find
 
     def met(day: str) -> bool:
         space = SearchSpace(Requirements([compile_pack(select(pack, (), day, known))], Level.FULL), deployment, MODEL)
-        return in_the_way(space, deployment) == (set(), False)
+        return blocking(space, deployment) == (set(), False)
 
     assume(met(as_of))
     requirement_set = Requirements([compile_pack(select(pack, (), as_of, known))], Level.FULL)

@@ -51,5 +51,5 @@ def test_a_release_goes_through_its_states():
 
     assert [releases["SQL Server 2016 SP3"].state(day)[0] for day in days] == ["not-out", "supported", "ends-soon", "paid", "ended"]
     assert releases["VMware vSphere 7.0"].state("2026-01-01") == ("limited", "Technical Guidance")
-    assert releases["SQL Server 2005 SP4"].out_since != releases["SQL Server 2005 (no service pack)"].out_since
+    assert releases["SQL Server 2005 SP4"].released_on != releases["SQL Server 2005 (no service pack)"].released_on
     assert names.index("SQL Server 2019") < names.index("SQL Server 2016 SP3") < names.index("SQL Server 2016 SP2")

@@ -44,10 +44,10 @@ def waived(pack: Pack, names: set[str]) -> Pack:
 def test_the_deployment_judged_again_by_the_edited_pack_reaches_the_level(pack, deployment, level):
     """Each reading with the other clauses waived, and the cheapest choice alone, reach the level; without any, the level is not reached."""
     for point in other_readings(deployment, [compile_pack(pack)], level):
-        names = {blocker.finding.clause.id for blocker in point.in_the_way}
+        names = {blocker.finding.clause.id for blocker in point.blocking}
         assert bool(names) is any(finding.clause.id in names for finding in point.verdict.failed)
         assert reaches([pack], deployment, level) is not bool(names) or not point.verdict.surely_applies
-        for blocker in point.in_the_way:
+        for blocker in point.blocking:
             for reading in blocker.readings:
                 (made,) = edited([pack], [reading])
                 assert reaches([waived(made, names - {blocker.finding.clause.id})], deployment, level)
@@ -65,7 +65,7 @@ def test_the_deployment_judged_again_by_the_edited_pack_reaches_the_level(pack, 
 def test_readings_are_listed_cheapest_first_and_the_waiver_last(pack, deployment, level):
     """Fewer edits come first, then what is asked before whom it is asked of; the last reading, and only it, waives the whole clause."""
     for point in other_readings(deployment, [compile_pack(pack)], level):
-        for blocker in point.in_the_way:
+        for blocker in point.blocking:
             *milder, last = blocker.readings
             keys = [(len(reading.edits), PARTS.index(reading.part), cost_of(reading.edits)) for reading in milder]
             assert keys == sorted(keys)
@@ -95,8 +95,8 @@ def variants(condition: Condition) -> Iterator[Condition]:
 def test_no_reading_is_larger_than_it_need_be(pack, deployment):
     """Where one other value or bound in what a clause requires would do, the cheapest reading is one edit."""
     for point in other_readings(deployment, [compile_pack(pack)], Level.FULL):
-        names = {blocker.finding.clause.id for blocker in point.in_the_way}
-        for blocker in point.in_the_way:
+        names = {blocker.finding.clause.id for blocker in point.blocking}
+        for blocker in point.blocking:
             name = blocker.finding.clause.id
             others = waived(pack, names - {name})
             for other in variants(blocker.finding.clause.requires):
@@ -126,15 +126,15 @@ def test_a_scope_change_that_activates_a_stricter_clause_is_not_proposed():
     alone = judged(later, earlier._replace(requires=Present("cluster.service")), facts=FACTS)
     yielding = judged(later, earlier._replace(yields_to=(YieldsTo(later.id, "later-document", "so"),)), facts=FACTS)
 
-    assert [reading.part for reading in alone.in_the_way[0].readings] == ["requires", "applies", "waived"]
-    assert [reading.part for reading in yielding.in_the_way[0].readings] == ["requires", "waived"]
+    assert [reading.part for reading in alone.blocking[0].readings] == ["requires", "applies", "waived"]
+    assert [reading.part for reading in yielding.blocking[0].readings] == ["requires", "waived"]
 
 
 def test_a_change_that_leaves_no_applicable_document_is_not_proposed():
     """Narrowing the only requirement until it does not apply would leave the deployment uncovered."""
     only = clause(0, "requirement", Is("cluster.service", ("mscs", "veritas-cluster-server")), Is("workload.service_pack", (2,)), "worst")
 
-    assert [reading.part for reading in judged(only, facts=FACTS).in_the_way[0].readings] == ["requires", "waived"]
+    assert [reading.part for reading in judged(only, facts=FACTS).blocking[0].readings] == ["requires", "waived"]
 
 
 def test_the_nearest_row_is_widened_first_and_a_table_change_applies_to_all_its_clauses():
@@ -147,7 +147,7 @@ def test_the_nearest_row_is_widened_first_and_a_table_change_applies_to_all_its_
     asks = [clause(number, "requirement", SERVICE, InMatrix("top"), "worst") for number in range(2)]
     point = judged(*asks, facts=FACTS, matrices=(table,))
 
-    first, second, third, *_ = point.in_the_way[0].readings
+    first, second, third, *_ = point.blocking[0].readings
     assert [(reading.edits[0].kind, reading.edits[0].row) for reading in (first, second, third)] == [
         ("cell", "near"),
         ("cell", "far"),
@@ -164,8 +164,8 @@ def test_an_unknown_requirement_is_listed_for_checking_and_has_no_readings():
 
     point = judged(known, unknown, facts=FACTS)
 
-    assert [blocker.finding.clause.id for blocker in point.in_the_way] == [known.id]
-    assert [(finding.clause.id, [read.field for read in finding.missing]) for finding in point.look_first] == [
+    assert [blocker.finding.clause.id for blocker in point.blocking] == [known.id]
+    assert [(finding.clause.id, [read.field for read in finding.missing]) for finding in point.to_check] == [
         (unknown.id, ["cluster.geographically_dispersed"])
     ]
 
@@ -174,8 +174,8 @@ def test_a_bound_is_moved_just_past_the_fact_and_once_for_all_machines():
     """A numeric bound moves to the fact's value; for an absent fact, `none` is allowed instead."""
     asks = clause(0, "requirement", SERVICE, Order("workload.service_pack", "above", 2), "worst")
 
-    moved = judged(asks, facts=FACTS).in_the_way[0].readings[0]
-    none = judged(asks, facts={**FACTS, "workload.service_pack": Absent()}).in_the_way[0].readings[0]
+    moved = judged(asks, facts=FACTS).blocking[0].readings[0]
+    none = judged(asks, facts={**FACTS, "workload.service_pack": Absent()}).blocking[0].readings[0]
 
     assert moved.clause.requires == Order("workload.service_pack", "at_least", 1)
     assert moved.edits[0].kind == "bound"
@@ -192,7 +192,7 @@ def test_a_cap_that_is_high_enough_is_a_reading_and_the_best_one_is_the_waiver()
     parts = {}
     for level in (Level.LIMITED, Level.FULL):
         (point,) = other_readings(deployment, [compile_pack(pack)], level)
-        parts[level] = [(reading.part, reading.clause.caps) for reading in point.in_the_way[0].readings]
+        parts[level] = [(reading.part, reading.clause.caps) for reading in point.blocking[0].readings]
 
     assert parts[Level.LIMITED] == [("requires", "worst"), ("caps", "other"), ("waived", "best")]
     assert parts[Level.FULL] == [("requires", "worst"), ("waived", "best")]
@@ -206,6 +206,6 @@ def test_every_blocking_clause_needs_its_own_change():
     )
     point = judged(*asks, facts=FACTS)
 
-    assert [blocker.finding.clause.id for blocker in point.in_the_way] == [blocker.id for blocker in asks]
-    assert all(reading.also == () for blocker in point.in_the_way for reading in blocker.readings)
+    assert [blocker.finding.clause.id for blocker in point.blocking] == [blocker.id for blocker in asks]
+    assert all(reading.also == () for blocker in point.blocking for reading in blocker.readings)
     assert [reading.clause.id for reading in point.together] == [reading.id for reading in asks]

@@ -48,7 +48,7 @@ def collect_question(deployment: Deployment) -> OpenQuestion:
 
 def gaps_in_words(deployment: Deployment, unread: Sequence[Unread], questions: Sequence[OpenQuestion]) -> Iterator[str]:
     """Yield sentences about unread files, uncollected files, and uncollected nodes that no question mentions."""
-    collected = {f"{bundle.folder}/{name}".removeprefix("/") for bundle in deployment.collected for name, _ in bundle.kept}
+    collected = {f"{bundle.folder}/{name}".removeprefix("/") for bundle in deployment.collected for name, _ in bundle.file_hashes}
     unasked = {f"{bundle.folder}/{name}".removeprefix("/") for bundle in deployment.collected for name in bundle.unasked}
     lacking = {file for bundle in deployment.collected for file, _ in bundle.lacking}
     manifests = {bundle.source.file for bundle in deployment.collected}

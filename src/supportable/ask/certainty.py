@@ -47,9 +47,9 @@ def is_recognised(engine: Answer, parsed: Parsed, found: Found, index: Index) ->
         return False
     # A bare description may be asked which system it runs on. A question may not: that is rarely its point.
     if engine.status == OPEN and any(question.fields[0] in _IDENTITY for question in engine.questions):
-        return not asking and not parsed.passed_over and not found.query.is_story
+        return not asking and not parsed.passed_over and not found.query.is_long_post
     # "Is that supported?" may refer to any word of the surrounding text, so none may have been ignored.
-    return not (found.query.is_story and parsed.passed_over) or any(words in sentence for words in stated for sentence in asking)
+    return not (found.query.is_long_post and parsed.passed_over) or any(words in sentence for words in stated for sentence in asking)
 
 
 def _names_an_uncovered_system(engine: Answer, parsed: Parsed) -> bool:
@@ -58,7 +58,7 @@ def _names_an_uncovered_system(engine: Answer, parsed: Parsed) -> bool:
     return engine.status == NOT_COVERED and bool(left) and all(other_systems(Deployment("", words=(words,))) for words in left)
 
 
-def misses_the_point(engine: Answer, judgement: Judgement) -> bool:
+def ignores_part_of_question(engine: Answer, judgement: Judgement) -> bool:
     """Return whether a "supported" answer ignores something that the question mentions.
 
     That is a feature that no clause reads, or the absence of a topic that clauses only allow. A deployment file may state either without
@@ -83,7 +83,7 @@ def misses_the_point(engine: Answer, judgement: Judgement) -> bool:
     return any(read.isdisjoint(dict(words.fields)) for words in features)
 
 
-def asks_beyond(engine: Answer, parsed: Parsed, found: Found, index: Index) -> bool:
+def asks_about_unused_rule(engine: Answer, parsed: Parsed, found: Found, index: Index) -> bool:
     """Return whether the closest rule is one the engine did not use, found mostly through words that gave no fact."""
     used = {finding.rule for finding in engine.findings} | {
         id_ for check in engine.fine for id_ in (check.clause, check.clause.rpartition(".")[0])
@@ -105,7 +105,7 @@ def trusted_findings(engine: Answer, parsed: Parsed, found: Found, *, compiled: 
     """Return the findings that remain valid although the text was only partly recognised."""
     clauses = {clause.id: (clause, pack.pack) for pack in compiled for clause in pack.pack.clauses}
     engine = engine._replace(findings=tuple(finding for finding in engine.findings if finding.clause in clauses))
-    if found.query.is_story:
+    if found.query.is_long_post:
         unread = set(words_of(" ".join((*engine.not_understood, *parsed.passed_over))))
         return tuple(
             finding for finding in engine.findings if _is_described(finding, *clauses[finding.clause], parsed, found.query, unread)

@@ -49,7 +49,7 @@ def on_families(answer: Answer, releases: Sequence[str]) -> Answer:
     if answer.status != SUPPORTED or len(releases) < 2:
         return answer
     names = joined([family_name(_SYSTEM, family_of(release, _SYSTEM)) for release in releases], "or")
-    return answer._replace(assumed=(_only(_SYSTEM, names), *answer.assumed))
+    return answer._replace(assumed=(_release_assumption(_SYSTEM, names), *answer.assumed))
 
 
 def of_candidates(field: str, by_name: Mapping[str, Answer], unanswered: Answer) -> Answer:
@@ -63,7 +63,7 @@ def of_candidates(field: str, by_name: Mapping[str, Answer], unanswered: Answer)
     whole = of_alternatives(good)
     # If the only supported family already has a condition on its releases, add no second one.
     is_stated = len(good) == 1 and any(assumed.ask and field in assumed.fields for assumed in whole.assumed)
-    only = () if is_stated else (_only(field, joined(list(good), "or")),)
+    only = () if is_stated else (_release_assumption(field, joined(list(good), "or")),)
     return whole._replace(headline="", assumed=(*only, *whole.assumed), questions=unanswered.questions)
 
 
@@ -74,7 +74,9 @@ def of_releases(field: str, by_release: Mapping[str, Answer], *, in_support: int
         # Show the release whose first problem is shared by most releases.
         faults = Counter(clause for answer in by_release.values() for clause in {finding.clause for finding in answer.findings})
         release = max(reversed(list(by_release)), key=lambda release: faults[by_release[release].findings[0].clause])
-        return _for_the_family(by_release[release], field, release, alike=faults[by_release[release].findings[0].clause] == in_support > 1)
+        return _for_the_family(
+            by_release[release], field, release, all_same=faults[by_release[release].findings[0].clause] == in_support > 1
+        )
     if found & REFUSED:
         on, what = ("on", "the operating system") if field == _SYSTEM else ("for", "the product's release")
         questions = (
@@ -87,15 +89,15 @@ def of_releases(field: str, by_release: Mapping[str, Answer], *, in_support: int
         )._replace(understood=by_release[newest].understood, not_understood=by_release[newest].not_understood)
     good = [release for release, answer in by_release.items() if answer.status == SUPPORTED]
     if len(good) in (0, in_support):
-        answer = _for_the_family(by_release[newest], field, newest, alike=len(by_release) == in_support > 1 and len(found) == 1)
+        answer = _for_the_family(by_release[newest], field, newest, all_same=len(by_release) == in_support > 1 and len(found) == 1)
         text = f"a release of {family_name(field, family_of(newest, field))} in support"
         return answer._replace(assumed=(Assumption(text, (field,), None, ask=False, why="No release was named."), *answer.assumed))
-    best = _for_the_family(by_release[good[-1]], field, good[-1], alike=False) if len(good) > 1 else by_release[good[-1]]
-    only = _only(field, _in_short([name_of(field, release) for release in good]))
+    best = _for_the_family(by_release[good[-1]], field, good[-1], all_same=False) if len(good) > 1 else by_release[good[-1]]
+    only = _release_assumption(field, _release_choice([name_of(field, release) for release in good]))
     return best._replace(headline="", assumed=(only, *best.assumed), about=SEVERAL)
 
 
-def _only(field: str, names: str) -> Assumption:
+def _release_assumption(field: str, names: str) -> Assumption:
     text = f"it {'runs on' if field.startswith('nodes.') else 'is'} {names}"
     return condition(text, why="The question does not say so.", fields=(field,))
 
@@ -107,20 +109,20 @@ def _by_status(by_name: Mapping[str, Answer], preposition: str) -> str:
     return "; ".join(f"{words} {preposition} {joined(own)}" for words, own in names.items())
 
 
-def _in_short(names: Sequence[str]) -> str:
+def _release_choice(names: Sequence[str]) -> str:
     """Return releases of one family as a choice.
 
-    >>> _in_short(["Acme 8", "Acme 9"])
+    >>> _release_choice(["Acme 8", "Acme 9"])
     'Acme 8 or 9'
     """
     family = names[0].rpartition(" ")[0]
     return joined([names[0], *(name.removeprefix(f"{family} ") for name in names[1:])], "or")
 
 
-def _for_the_family(answer: Answer, field: str, release: str, *, alike: bool) -> Answer:
-    """Mark an answer as covering several releases, and use the family's name if all are `alike`."""
+def _for_the_family(answer: Answer, field: str, release: str, *, all_same: bool) -> Answer:
+    """Mark an answer as covering several releases, and use the family's name if all are `all_same`."""
     name = name_of(field, release)
-    family = family_name(field, family_of(release, field)) if alike else name
+    family = family_name(field, family_of(release, field)) if all_same else name
     return answer._replace(
         headline=answer.headline.replace(name, family),
         notes=tuple(note.replace(name, family) for note in answer.notes),

@@ -20,7 +20,7 @@ from supportable.policy.required_questions import RequiredQuestion, required_que
 
 _OF_A_PAIR = ("product", "release", "service_pack", "cumulative_update", "workload.version", "topology", "cluster.service")
 _EDITION = "nodes.os.edition"
-_ASKED = Source("(asked)")
+_QUESTION_SOURCE = Source("(asked)")
 
 
 def product_on_system() -> RequiredQuestion:
@@ -67,8 +67,11 @@ def compatible_releases(deployment: Deployment, packs: Sequence[Compiled]) -> An
 
 def _with(deployment: Deployment, values: Mapping[str, str]) -> Deployment:
     """Return the deployment of one node with these values and the question's other facts."""
-    whole = {**deployment.facts, **{name: Known(value, (_ASKED,)) for name, value in values.items() if FIELDS[name].listing is None}}
-    own = {name: Known(value, (_ASKED,)) for name, value in values.items() if FIELDS[name].listing is not None}
+    whole = {
+        **deployment.facts,
+        **{name: Known(value, (_QUESTION_SOURCE,)) for name, value in values.items() if FIELDS[name].listing is None},
+    }
+    own = {name: Known(value, (_QUESTION_SOURCE,)) for name, value in values.items() if FIELDS[name].listing is not None}
     node = Item("a node", own, values_of(own))
     nodes = deployment.listing("nodes")._replace(items=(node,), complete=True, reason="")
     return deployment_of(deployment.name, whole, {**deployment.listings, "nodes": nodes})
@@ -95,7 +98,9 @@ def _by_edition(deployment: Deployment, packs: Sequence[Compiled]) -> dict[str, 
     )
     if all(read.field != _EDITION for missing in waiting for read in missing):
         return {}
-    by_edition = {edition: _answered(with_fact(deployment, _EDITION, edition, source=_ASKED), packs) for edition in FIELDS[_EDITION].values}
+    by_edition = {
+        edition: _answered(with_fact(deployment, _EDITION, edition, source=_QUESTION_SOURCE), packs) for edition in FIELDS[_EDITION].values
+    }
     return {edition: judged for edition, judged in by_edition.items() if judged and judged.code == TRUE}
 
 

@@ -103,7 +103,7 @@ class Resolver:
             for side in sides:
                 label = self.read.written(side.statements[0].first, side.statements[0].last)
                 label = name_of(field, side.statements[0].fields[field]) if field in RELEASES else label
-                yield _keeping(system, field, side, sides)._replace(label=(*system.label, label))
+                yield _with_only_side(system, field, side, sides)._replace(label=(*system.label, label))
         else:
             yield _without_contradiction(system, field, sides)
 
@@ -121,22 +121,22 @@ class Resolver:
             if not any(kinds):
                 return None
             last = max(side.statements[0].last for side in sides)
-            made = _keeping(system, field, sides[0], sides)
+            made = _with_only_side(system, field, sides[0], sides)
             found = [
                 _without(statement, set().union(*kinds)) if statement in sides[0].statements else statement for statement in made.found
             ]
             return made._replace(found=(*found, Statement(first, last, {}, differ=kinds), *added))
-        kept = self._kept(pair.keeps, field, sides)
-        if kept is None:
+        preferred = self._preferred_side(pair.keeps, field, sides)
+        if preferred is None:
             return None
-        left = [side for side in sides if side is not kept][-1]
+        left = [side for side in sides if side is not preferred][-1]
         span = left.statements[0].first, left.statements[0].last
         mapped = _mapped(_facts_of(left, field), pair, keep=False)
-        made = _keeping(system, field, kept, sides)
+        made = _with_only_side(system, field, preferred, sides)
         found = [*made.found, *([Statement(*span, mapped, phrase=pair)] if mapped else []), *added]
         return made._replace(found=tuple(found), left_out=made.left_out if mapped else (*made.left_out, span))
 
-    def _kept(self, keeps: str, field: str, sides: Sequence[_Side]) -> _Side | None:
+    def _preferred_side(self, keeps: str, field: str, sides: Sequence[_Side]) -> _Side | None:
         if keeps in ("first", "last"):
             return sides[0 if keeps == "first" else -1]
         if keeps in ("newer", "older"):
@@ -145,8 +145,8 @@ class Resolver:
                 return None
             return sides[keys.index((max if keeps == "newer" else min)(keys))]
         if keeps == "asked":
-            asked = [side for side in sides if any(self.is_asked(statement.first) for statement in side.statements)]
-            return asked[0] if len(asked) == 1 else None
+            asked_about = [side for side in sides if any(self.is_asked(statement.first) for statement in side.statements)]
+            return asked_about[0] if len(asked_about) == 1 else None
         targets = {last for _, last in self.read.cues.get(TOWARDS, ())}
         starts = {statement.last: statement.first for statement in self.read.found if field not in _stated(statement)}
         return next((side for side in reversed(sides) if any(_follows(own.first, targets, starts) for own in side.statements)), None)
@@ -196,9 +196,9 @@ def _without(statement: Statement, fields: set[str]) -> Statement:
     return statement._replace(fields=next(kept), implied=next(kept))
 
 
-def _keeping(system: Resolved, field: str, kept: _Side, sides: Sequence[_Side]) -> Resolved:
+def _with_only_side(system: Resolved, field: str, preferred: _Side, sides: Sequence[_Side]) -> Resolved:
     """Return the system without what the other sides say."""
-    dropped = [statement for side in sides if side is not kept for statement in side.statements]
+    dropped = [statement for side in sides if side is not preferred for statement in side.statements]
     own = {field, *DEPENDENT_FIELDS.get(field, ())}
     return system._replace(found=tuple(_without(statement, own) if statement in dropped else statement for statement in system.found))
 
@@ -209,9 +209,9 @@ def _without_contradiction(system: Resolved, field: str, sides: Sequence[_Side])
     is_switch = field.startswith("cluster.") and FIELDS[field].kind == "boolean"
     denied = [side for side in sides if (is_switch and side.value is False) or any(statement.denied for statement in side.statements)]
     if denied and all(own.last - own.first == 1 for side in sides if side is not denied[0] for own in side.statements):
-        return _keeping(system, field, denied[0], sides)
+        return _with_only_side(system, field, denied[0], sides)
     by_phrase = [side for side in sides if any(statement.phrase for statement in side.statements)]
     with_release = [side for side in sides if field == _PRODUCT and any(RELEASES[0] in own.fields for own in side.statements)]
-    kept = next(iter(with_release or by_phrase or (sides if field == _PRODUCT else ())), _Side(ABSENT, ()))
-    lost = [own for side in sides if side is not kept for own in side.statements if not own.phrase or len(own.fields) == 1]
-    return _keeping(system, field, kept, sides)._replace(doubtful=(*system.doubtful, *((own.first, own.last) for own in lost)))
+    preferred = next(iter(with_release or by_phrase or (sides if field == _PRODUCT else ())), _Side(ABSENT, ()))
+    lost = [own for side in sides if side is not preferred for own in side.statements if not own.phrase or len(own.fields) == 1]
+    return _with_only_side(system, field, preferred, sides)._replace(doubtful=(*system.doubtful, *((own.first, own.last) for own in lost)))

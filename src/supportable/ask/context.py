@@ -15,7 +15,7 @@ from supportable.policy.phrases import COUNTS, Formula, Phrase, Setting, Setting
 VARIANTS_MAX = 8
 
 
-class _Named(dict[str, Value | _Absent]):
+class _NamedFacts(dict[str, Value | _Absent]):
     """A mapping of facts in which every unnamed field is `none`."""
 
     def __contains__(self, field: object) -> bool:
@@ -63,12 +63,12 @@ class Context:
         return {place for template in (*phrase.near, *phrase.also) for match in self.text.matches(template) for place in match.taken}
 
 
-def _with_derived(named: Fields) -> _Named:
+def _with_derived(named: Fields) -> _NamedFacts:
     facts: dict[str, Fact] = {field: Absent(()) if isinstance(value, _Absent) else Known(value) for field, value in named.items()}
     node = {field: fact for field, fact in facts.items() if FIELDS[field].listing}
     whole = {field: fact for field, fact in facts.items() if field not in node}
     conclude(whole, [node], usual=True)
-    return _Named({field: fact.value if isinstance(fact, Known) else ABSENT for field, fact in (whole | node).items()} | dict(named))
+    return _NamedFacts({field: fact.value if isinstance(fact, Known) else ABSENT for field, fact in (whole | node).items()} | dict(named))
 
 
 def facts_of(settings: Settings, match: Match | None = None, nodes: int | None = None) -> dict[str, Value | _Absent]:

@@ -67,8 +67,8 @@ def product_alone(system: System, unanswered: Answer, engine: Engine) -> Answer 
     settled = apply_defaults(context)
     packs = tuple(pack for verdict in judgement.verdicts for pack in verdict.packs if pack.skipped is None)
     every = Context(known=settled.deployment, involved=(), packs=packs, waived={}).run(settled.deployment)
-    speaking = [judged for judged in every if judged.clause.part_of or judged.clause.id in (system.alone or ())]
-    holding = sorted((judged for judged in speaking if judged.code == TRUE), key=lambda judged: not judged.clause.part_of)
+    applicable = [judged for judged in every if judged.clause.part_of or judged.clause.id in (system.alone or ())]
+    holding = sorted((judged for judged in applicable if judged.code == TRUE), key=lambda judged: not judged.clause.part_of)
     read = {
         field for judged in (*holding, *settled.judged) if judged.code == TRUE for field in fields_read(judged.clause, judged.pack.matrices)
     }
@@ -78,7 +78,7 @@ def product_alone(system: System, unanswered: Answer, engine: Engine) -> Answer 
         not holding
         or unanswered.not_understood
         or not stated <= {*read, *IDENTIFYING_FIELDS, *_OF_RELEASES}
-        or any(_is_against(judged, stated) for judged in (*speaking, *settled.judged))
+        or any(_rules_out(judged, stated) for judged in (*applicable, *settled.judged))
     ):
         return None
     if system.alone and not any(judged.clause.id in system.alone for judged in holding):
@@ -90,7 +90,7 @@ def product_alone(system: System, unanswered: Answer, engine: Engine) -> Answer 
     return engine.headed(answer._replace(understood=unanswered.understood, read_on=unanswered.read_on))
 
 
-def _is_against(judged: Judged, stated: set[str]) -> bool:
+def _rules_out(judged: Judged, stated: set[str]) -> bool:
     """Return whether a requirement fails, or a life cycle does not know a release that is stated."""
     if judged.clause.kind != "requirement" or judged.code != UNKNOWN:
         return judged.clause.kind == "requirement" and judged.code == FALSE

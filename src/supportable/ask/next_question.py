@@ -51,13 +51,13 @@ class NextQuestion(NamedTuple):
         choices = [{"text": choice.text, "facts": dict(choice.facts)} for choice in self.choices]
         return {"text": self.text, "field": self.field, "how": self.how, "why": self.why, "kind": self.kind, "choices": choices}
 
-    def read(self, said: Value | None) -> dict[str, Value | None]:
+    def read(self, reply: Value | None) -> dict[str, Value | None]:
         """Return the facts in a reply: a choice, a product name, yes, a number, or `None` for "don't know".
 
         Raise `UsageError` if the reply is not recognised.
         """
         nothing: dict[str, Value | None] = dict.fromkeys(self.fields)
-        text = ("yes" if said else "no") if isinstance(said, bool) else "" if said is None else str(said).strip()
+        text = ("yes" if reply else "no") if isinstance(reply, bool) else "" if reply is None else str(reply).strip()
         if text.casefold() in DONT_KNOW:
             return nothing
         chosen = next((choice for choice in self.choices if choice.text.casefold() == text.casefold()), None)
@@ -82,13 +82,13 @@ class NextQuestion(NamedTuple):
 def questions_left(answer: Answer, judgement: Judgement, answers: Answers) -> Iterator[NextQuestion]:
     """Yield the remaining questions that could change the result, the most useful first."""
     known = _known(judgement)
-    for question, field in _left(answer, known, answers):
+    for question, field in _remaining_questions(answer, known, answers):
         yield _question(question, field, known, judgement)
 
 
 def fields_left(answer: Answer, judgement: Judgement) -> list[OpenQuestion]:
     """Return only the text and the field of each of `questions_left`, which takes far less work."""
-    return [OpenQuestion(_text(question, field), (field,), "") for question, field in _left(answer, _known(judgement), {})]
+    return [OpenQuestion(_text(question, field), (field,), "") for question, field in _remaining_questions(answer, _known(judgement), {})]
 
 
 def _known(judgement: Judgement) -> dict[str, Value | _Absent]:
@@ -96,11 +96,11 @@ def _known(judgement: Judgement) -> dict[str, Value | _Absent]:
     return {**judgement.deployment.values, **(nodes[0].values if nodes else {})}
 
 
-def _text(asked: OpenQuestion, field: str) -> str:
-    return asked.text if has_options(field) else written_question(field) or asked.text
+def _text(question: OpenQuestion, field: str) -> str:
+    return question.text if has_options(field) else written_question(field) or question.text
 
 
-def _left(answer: Answer, known: Mapping[str, Value | _Absent], answers: Answers) -> Iterator[tuple[OpenQuestion, str]]:
+def _remaining_questions(answer: Answer, known: Mapping[str, Value | _Absent], answers: Answers) -> Iterator[tuple[OpenQuestion, str]]:
     for question in (*_leading(answer, known), *answer.questions):
         # Split a question about several facts, keeping only the fields that can be asked on their own.
         fields = (
@@ -146,11 +146,11 @@ def rule_waiting_for(judgement: Judgement, field: str) -> str:
     return f"{issuer_name(worst.pack.issuer)}: {worst.clause.says}" if worst is not None else ""
 
 
-def _question(asked: OpenQuestion, field: str, known: Mapping[str, Value | _Absent], judgement: Judgement) -> NextQuestion:
+def _question(question: OpenQuestion, field: str, known: Mapping[str, Value | _Absent], judgement: Judgement) -> NextQuestion:
     return NextQuestion(
-        text=_text(asked, field),
+        text=_text(question, field),
         field=field,
-        fields=asked.fields if has_options(field) else (field,),
+        fields=question.fields if has_options(field) else (field,),
         # Users need no hint to find out which application they run.
         how="" if field == "workload.product" else how_to_find(field, judgement.deployment),
         kind=FIELDS[field].kind if field in FIELDS else "integer",

@@ -33,7 +33,7 @@ from supportable.search.query import Query
 from supportable.verdict.judge import Judgement, judge
 
 _ONLY_THIS = Assumption("the other rules are met; they were not checked", (), None, ask=False, why="Only one rule was selected.")
-_ALIKE = Assumption("all nodes are configured alike", ("nodes",), None, ask=False, why="Nodes are not asked about one by one.")
+_IDENTICAL_NODES = Assumption("all nodes are configured alike", ("nodes",), None, ask=False, why="Nodes are not asked about one by one.")
 _QUESTIONS = {question.field: question.question for question in IDENTITY if not written_question(question.field)}
 
 
@@ -53,7 +53,7 @@ def judge_rule(
     answer = answer._replace(
         involved=(pack.pack.issuer,),
         understood=tuple(part for part in reply.understood if any(field in read and field not in given for field in part.fields)),
-        assumed=(_ONLY_THIS, *([_ALIKE] if "nodes" in read else [])) if answer.status == SUPPORTED else (),
+        assumed=(_ONLY_THIS, *([_IDENTICAL_NODES] if "nodes" in read else [])) if answer.status == SUPPORTED else (),
         read_on=pack.pack.document(clause.citation.document).retrieved,
         passages=reply.passages,
         only_rule=clause.id,
@@ -75,10 +75,10 @@ def with_asked_rule(judgement: Judgement) -> Judgement:
             outcome for outcome in context.run(_with_all_nodes(context.known)) if outcome.clause.id == rule.clause and outcome.clause.judged
         ]
         # A requirement on products and releases alone is met by most systems, and is not what a question is about.
-        asked = [
+        matching = [
             outcome for outcome in met if outcome.code == TRUE and not stated.isdisjoint(fields_required(outcome.clause, outcome.pack))
         ]
-        passed = (passed or [PassedCheck(rule.issuer, rule.clause, rule.text)]) if asked else [] if met else passed
+        passed = (passed or [PassedCheck(rule.issuer, rule.clause, rule.text)]) if matching else [] if met else passed
     if not passed:
         return judgement
     # Without findings, the passed checks come first anyway.
@@ -102,13 +102,15 @@ def _stated(parsed: Parsed, query: Query | None) -> Deployment:
     def written(sources: Sequence[Source]) -> bool:
         return any(source.place and source.place in parsed.text for source in sources)
 
-    def kept(facts: Mapping[str, Fact]) -> dict[str, Fact]:
+    def stated_only(facts: Mapping[str, Fact]) -> dict[str, Fact]:
         return {field: fact for field, fact in facts.items() if written(fact.sources) and (query is None or query.is_certain(field))}
 
     nodes = parsed.deployment.listing("nodes")
-    items = tuple(Item(node.name, kept(node.facts), values_of(kept(node.facts))) for node in nodes.items)
+    items = tuple(Item(node.name, stated_only(node.facts), values_of(stated_only(node.facts))) for node in nodes.items)
     listing = nodes._replace(items=items) if written(nodes.sources) else Listing(items)
-    return derive(deployment_of(parsed.deployment.name, kept(parsed.deployment.facts), {**parsed.deployment.listings, "nodes": listing}))
+    return derive(
+        deployment_of(parsed.deployment.name, stated_only(parsed.deployment.facts), {**parsed.deployment.listings, "nodes": listing})
+    )
 
 
 def _counts_nodes(clause: Clause, pack: Compiled) -> bool:

@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import cycle
 
-from supportable.answer.parts import Assumption, Interpretation
+from supportable.answer.parts import Assumption
+from supportable.answer.parts import Interpretation as Remark
 from supportable.answer.sentences import day_in_words
 from supportable.answer.topics import condition
 from supportable.ask.conflicts import Resolved, Resolver
@@ -20,8 +21,7 @@ from supportable.ask.times import DAY, time_asked
 from supportable.ask.unrecognised import Unrecognised, unrecognised_in
 from supportable.evidence.names.descriptions import describe_values
 from supportable.facts.deployment import Deployment, assemble
-from supportable.facts.fact import ABSENT, QUESTION, USER_INPUT, Listed, Observation, Source
-from supportable.facts.fact import Interpretation as Words
+from supportable.facts.fact import ABSENT, QUESTION, USER_INPUT, Interpretation, Listed, Observation, Source
 from supportable.facts.fields import FIELDS, family_of
 from supportable.facts.named_components import Found
 from supportable.facts.tuples import NamedTuple
@@ -34,7 +34,7 @@ NODES_MAX = 200
 
 _SYSTEM = "nodes.os.release"
 
-_Seen = Observation | Listed | Words
+_ReadItem = Observation | Listed | Interpretation
 
 
 class System(NamedTuple):
@@ -62,7 +62,7 @@ class Parsed(NamedTuple):
     cues: frozenset[str]
     passed_over: tuple[str, ...] = ()
     left_out: tuple[str, ...] = ()
-    remarks: tuple[Interpretation, ...] = ()
+    remarks: tuple[Remark, ...] = ()
     day: str = ""
 
     @property
@@ -70,7 +70,7 @@ class Parsed(NamedTuple):
         """The deployment of the first system."""
         return self.systems[0].deployment
 
-    def of_its_day(self, question: Question) -> Question:
+    def dated_question(self, question: Question) -> Question:
         """Return the question with the date that the text asks about."""
         return question._replace(as_of=self.day, now="") if self.day else question
 
@@ -78,12 +78,12 @@ class Parsed(NamedTuple):
 def parse(words: str, today: str = "") -> Parsed:
     """Parse a question; without `today`, dates in it are not recognised."""
     typed = clean_post(words[:TEXT_MAX])
-    remarks = [Interpretation(word, f"read as `{meant}`", {}) for word, meant in typos_in(typed).items()]
+    remarks = [Remark(word, f"read as `{meant}`", {}) for word, meant in typos_in(typed).items()]
     text = correct_typos(typed)
     time = time_asked(text, today) if today else None
     if time:
         text = " ".join("".join(text.rsplit(time.words, 1)).split())
-        remarks.append(Interpretation(time.words, f"the date to check for, {day_in_words(time.day)}", {}))
+        remarks.append(Remark(time.words, f"the date to check for, {day_in_words(time.day)}", {}))
     if today:
         text = DAY.sub(
             lambda day: "" if day[2] == today[:4] or (day[1].lower() in ("after", "since") and day[2] < today[:4]) else day[0], text
@@ -101,8 +101,8 @@ def parse(words: str, today: str = "") -> Parsed:
     made = [_system(own, labelled, cut) for system in resolved for own, labelled in _by_family(read, system)]
     left_out = tuple(read.written(*span) for span in (*read.skipped, *resolved[0].left_out))
     passed_over = made[0][1].passed_over
-    remarks += [Interpretation(part, "about another system and was not checked", {}) for part in left_out]
-    remarks += [Interpretation(", ".join(passed_over), "not relevant and was not checked", {})] if passed_over else []
+    remarks += [Remark(part, "about another system and was not checked", {}) for part in left_out]
+    remarks += [Remark(", ".join(passed_over), "not relevant and was not checked", {})] if passed_over else []
     day = time.day if time and time.day != today else ""
     return Parsed(read.words, tuple(system for system, _ in made), frozenset(read.cues), passed_over, left_out, tuple(remarks), day)
 
@@ -140,7 +140,7 @@ def _system(read: Statements, system: Resolved, cut: tuple[str, ...]) -> tuple[S
     size = 1 if is_single else count or max([2, *(len(statement.differ) for statement in kinds)])
     nodes = tuple(f"node {number}" for number in range(1, size + 1))
     sourced = [*((read.written(statement.first, statement.last), facts) for statement, facts in stated), *added]
-    seen: list[_Seen] = []
+    seen: list[_ReadItem] = []
     if counting or is_single:
         single = next((words for words, facts in sourced if facts.get("cluster.service") is ABSENT), "")
         seen.append(Listed("nodes", nodes, Source(USER_INPUT, None, read.written(counting.first, counting.last) if counting else single)))
@@ -152,7 +152,7 @@ def _system(read: Statements, system: Resolved, cut: tuple[str, ...]) -> tuple[S
     accounted = system.accounted.union(*(implied.context.accounted_for(entry) for entry, _ in implied.entries))
     left = unrecognised_in(read, system._replace(accounted=accounted, doubtful=(*system.doubtful, *miscounted)))
     other_families = [] if _are_of_one_family(read, named) else ["two operating systems"]
-    seen += [Words(words, "", (), Source(USER_INPUT, None, read.words)) for words in (*cut, *left.words, *other_families)]
+    seen += [Interpretation(words, "", (), Source(USER_INPUT, None, read.words)) for words in (*cut, *left.words, *other_families)]
     conditions = tuple(
         condition(entry.provided, why="The question does not say so.", fields=tuple(facts))
         for entry, facts in implied.entries
@@ -164,13 +164,13 @@ def _system(read: Statements, system: Resolved, cut: tuple[str, ...]) -> tuple[S
     return made._replace(alone=tuple(clause for clauses in alone for clause in clauses) if alone else None), left
 
 
-def _with_components(seen: Sequence[_Seen], components: Mapping[str, Found]) -> list[_Seen]:
+def _with_components(seen: Sequence[_ReadItem], components: Mapping[str, Found]) -> list[_ReadItem]:
     """Add the third-party components to the observations, described by their kind instead of the facts they imply."""
-    kept = [part for part in seen if not (isinstance(part, Words) and part.words in components)]
+    kept = [part for part in seen if not (isinstance(part, Interpretation) and part.words in components)]
     for words, found in components.items():
         source = Source(USER_INPUT, None, words)
         text = found.component.noun if words.casefold() == found.item.casefold() else f"{found.item} ({found.component.noun})"
-        kept += [*found.observations(source), Words(words, text, tuple(found.implies.items()), source)]
+        kept += [*found.observations(source), Interpretation(words, text, tuple(found.implies.items()), source)]
     return kept
 
 
@@ -186,13 +186,13 @@ def _are_of_one_family(read: Statements, named: Sequence[Fields]) -> bool:
 def _count(found: Sequence[Statement]) -> tuple[int | None, Statement | None, list[tuple[int, int]]]:
     """Return the number of nodes, the statement that gives it, and the places of other numbers of nodes."""
 
-    def giving(key: str) -> list[tuple[int, Statement]]:
+    def statements_with(key: str) -> list[tuple[int, Statement]]:
         stated = [(statement.fields.get(key), statement) for statement in found]
         weak = [(statement.implied.get(key), statement) for statement in found]
         numbers = [[(number, statement) for number, statement in pairs if isinstance(number, int)] for pairs in (stated, weak)]
         return numbers[0] or numbers[1][:1]
 
-    now, added, final = giving(NODES), giving(NODES_ADDED), giving(NODES_IN_THE_END)
+    now, added, final = statements_with(NODES), statements_with(NODES_ADDED), statements_with(NODES_IN_THE_END)
     if not (now or final):
         return None, None, [(statement.first, statement.last) for number, statement in added if number > 1]
     count, statement = final[-1] if final else (now[0][0] + sum(number for number, _ in added), now[0][1])
@@ -211,18 +211,18 @@ def _stated(found: Sequence[Statement]) -> Iterator[tuple[Statement, Fields]]:
             yield statement, new
 
 
-def _observed(words: str, facts: Fields, nodes: Sequence[str], *, implied: bool) -> Iterator[_Seen]:
+def _observed(words: str, facts: Fields, nodes: Sequence[str], *, implied: bool) -> Iterator[_ReadItem]:
     source = Source(USER_INPUT, None, words)
     for field, value in facts.items():
         yield from (Observation(field, value, source, item) for item in _items(field, nodes))
-    yield Words(words, describe_values(facts), tuple(facts.items()), source, implied)
+    yield Interpretation(words, describe_values(facts), tuple(facts.items()), source, implied)
 
 
-def _observed_kinds(words: str, kinds: Sequence[Fields], nodes: Sequence[str]) -> Iterator[_Seen]:
+def _observed_kinds(words: str, kinds: Sequence[Fields], nodes: Sequence[str]) -> Iterator[_ReadItem]:
     source = Source(USER_INPUT, None, words)
     for node, kind in zip(nodes, cycle(kinds), strict=False):
         yield from (Observation(field, value, source, node) for field, value in kind.items() if FIELDS[field].listing)
-    yield Words(words, " and ".join(map(describe_values, kinds)), tuple(kinds[0].items()), source)
+    yield Interpretation(words, " and ".join(map(describe_values, kinds)), tuple(kinds[0].items()), source)
 
 
 def _items(field: str, nodes: Sequence[str]) -> Sequence[str | None]:

@@ -40,7 +40,7 @@ def redundant_spans(text: str, understood: Sequence[Span], *, numbers: Collectio
             before, after = text[clause.start() : word.start()], text[word.end() : clause.end()]
             nearby = before[-40:]
             if _DENIAL.fullmatch(word[0]):
-                is_redundant = not technical and _denies_no_part(before, after)
+                is_redundant = not technical and _is_personal_negation(before, after)
             elif stem_of(word[0].lower()) in map(str, numbers):
                 is_redundant = not _MORE.search(nearby) and (
                     _stands_alone(after) or bool(_POINTING.search(nearby) and _OF_THE_NODES.match(after))
@@ -58,7 +58,7 @@ def _stands_alone(after: str) -> bool:
     return following is None or (is_plain(following[0]) and not is_part(following[0]))
 
 
-def _denies_no_part(before: str, after: str) -> bool:
+def _is_personal_negation(before: str, after: str) -> bool:
     """Return whether a person is the subject of a negation with an explicit, non-technical object."""
     words = _WORD.findall(f"{before} {after}")
     is_non_technical = all((is_plain(word) or is_everyday(word)) and not is_part(word) for word in words)

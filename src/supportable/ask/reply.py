@@ -11,7 +11,7 @@ from collections.abc import Callable, Sequence
 from supportable.answer.headline import UNSIGNED
 from supportable.answer.parts import LIMITED, NOT_SUPPORTED, OPEN, PROCESS, RULES, Answer, Problem, Rule
 from supportable.answer.required_questions import is_life_cycle
-from supportable.ask.certainty import asks_beyond, is_recognised, misses_the_point, trusted_findings
+from supportable.ask.certainty import asks_about_unused_rule, ignores_part_of_question, is_recognised, trusted_findings
 from supportable.ask.one_rule import judge_rule, with_asked_rule
 from supportable.ask.reading import Parsed, parse
 from supportable.ask.verdicts import judge_question
@@ -59,7 +59,7 @@ def reply(
     `rule` asks for a verdict on one rule alone: its clause id, or its number in the reply to the same words.
     """
     parsed = parse(words, question.as_of)
-    question = parsed.of_its_day(question)
+    question = parsed.dated_question(question)
     # A pack can be skipped only by facts that hold for every system that is tried.
     closed = len(parsed.systems) == 1 and not given and rule is None and parsed.cues.isdisjoint((WHICH, MOST_NODES))
     compiled = packs(question, parsed.deployment if closed else None)
@@ -99,19 +99,19 @@ def _chosen(
     engine: Answer, parsed: Parsed, found: Found, *, compiled: Sequence[Compiled], judgement: Judgement, index: Index, question: Question
 ) -> Answer:
     passages = found.rules[:PASSAGES_MAX]
-    recognised = is_recognised(engine, parsed, found, index) and not misses_the_point(engine, judgement)
+    recognised = is_recognised(engine, parsed, found, index) and not ignores_part_of_question(engine, judgement)
     findings = engine.findings if recognised else trusted_findings(engine, parsed, found, compiled=compiled, index=index)
     document = _procedure(found, recognised=recognised)
-    is_asked = not found.query.is_story and findings == engine.findings and _is_the_point(engine, found)
+    is_asked = not found.query.is_long_post and findings == engine.findings and _failure_is_top_result(engine, found)
     allowed = _rules(_allowing_topics(engine, compiled)[:1], found, index=index, question=question)
     if (recognised or is_asked) and document is None and not found.documents:
-        if asks_beyond(engine, parsed, found, index):
+        if asks_about_unused_rule(engine, parsed, found, index):
             return engine._replace(passages=passages, asked_about=passages[0].clause)
         if allowed and engine.findings and all(_is_end_of_support(finding, compiled) for finding in engine.findings):
             # Support has ended, which is not what the question is about.
             return engine._replace(passages=tuple(dict.fromkeys((*allowed, *passages)))[:PASSAGES_MAX], asked_about=allowed[0].clause)
         return engine._replace(passages=_deciding_first(engine, found, index=index, question=question))
-    if not found.query.is_story and not found.documents:
+    if not found.query.is_long_post and not found.documents:
         passages = tuple(dict.fromkeys((*passages[: LEADING - 1], *allowed, *passages)))[:PASSAGES_MAX]
     status = engine.status if recognised and document else _status(findings)
     kept = Answer(
@@ -167,7 +167,7 @@ def _rules(clauses: Sequence[str], found: Found, *, index: Index, question: Ques
     return [as_shown(entries[clause], found.query, question) for clause in clauses if clause in entries]
 
 
-def _is_the_point(engine: Answer, found: Found) -> bool:
+def _failure_is_top_result(engine: Answer, found: Found) -> bool:
     """Return whether the engine's first failure is also a top search result. Unrecognised words cannot undo such a failure."""
     closest = {rule.clause for rule in found.rules[:LEADING]}
     return engine.status in (NOT_SUPPORTED, LIMITED) and engine.findings[0].rule in closest
@@ -182,14 +182,14 @@ def _procedure(found: Found, *, recognised: bool) -> str | None:
     """Return the document whose support procedure a question is about, `None` where it is about something else."""
     hits = found.hits
     named = [hit.entry.document for hit in hits if hit.entry.document in found.documents and hit.rule.stance == PROCESS]
-    if len(named) > 1 and hits[0].entry.document == named[0] and not found.query.is_story:
+    if len(named) > 1 and hits[0].entry.document == named[0] and not found.query.is_long_post:
         return named[0]
     leading = [hit for hit in hits[:LEADING] if hit.rule.stance == PROCESS]
     if not leading or word_list("support").isdisjoint(words_of(found.query.text)):
         return None
     # Where the engine has an answer, or the text is a story, one good match is too little.
     is_clear = hits[0] in leading and (
-        len(hits) < 2 or hits[0].score > CLEAR_LEAD * hits[1].score or not (recognised or found.query.is_story)
+        len(hits) < 2 or hits[0].score > CLEAR_LEAD * hits[1].score or not (recognised or found.query.is_long_post)
     )
     if len(leading) < 2 and not is_clear:
         return None

@@ -24,8 +24,8 @@ def typos_in(text: str) -> dict[str, str]:
 
 def correct_typos(text: str) -> str:
     """Return the text with its typos corrected."""
-    slips = typos_in(text)
-    return _WORD.sub(lambda word: slips.get(word[0], word[0]), text)
+    typos = typos_in(text)
+    return _WORD.sub(lambda word: typos.get(word[0], word[0]), text)
 
 
 def _meant(word: str) -> str | None:

@@ -46,19 +46,19 @@ def start_file(
     unwritten = [words.words for words in deployment.words if not words.fields and not words.text and words.source.file == USER_INPUT]
     implied = [words for words in deployment.words if words.implied]
     deployment = _without_what_follows(deployment)
-    asked = {field: question.text for question in reversed(questions) for field in question.fields if field in FIELDS}
+    question_texts = {field: question.text for question in reversed(questions) for field in question.fields if field in FIELDS}
     nodes = deployment.listing("nodes").items or (Item("node 1", {}, {}), Item("node 2", {}, {}))
     fewest = fewest_nodes(deployment.values)
     if fewest > 2 and not partial and not deployment.listing("nodes").complete:
         # The list will count as complete, and each replica needs a node.
         nodes = (*nodes, *(nodes[0]._replace(name=f"node {number + 1}") for number in range(len(nodes), fewest)))
     around = {**deployment.values, **nodes[0].values}
-    shown = {field: value for field in asked for value in _likely(field, around)} | dict(examples or {})
+    shown = {field: value for field in question_texts for value in _likely(field, around)} | dict(examples or {})
     lines = [HEAD.format(file=file).rstrip(), f"deployment: {_text(deployment.name)}"]
     lines += [f"# `{printable(words)}` was not recognised: a check of this file ignores it." for words in unwritten]
     lines += [f"# Implied, not stated ({words.words}): {words.text}." for words in implied]
     for group in dict.fromkeys(field.partition(".")[0] for field, of in FIELDS.items() if of.listing is None):
-        below = list(_lines(_tree(group, deployment.values, asked, shown), 2))
+        below = list(_lines(_tree(group, deployment.values, question_texts, shown), 2))
         known = any(not line.lstrip().startswith("#") for line in below)
         lines += [f"{group}:", *below] if known else [f"# {group}:", *below] if below else []
     used = [
@@ -77,7 +77,7 @@ def start_file(
         lines.append("nodes:" if deployment.listing("nodes").complete else f"{'nodes:':<{WIDTH}}# all of them, one entry each")
     for number, node in enumerate(nodes):
         # Questions about every node are shown only on the first.
-        lines += [f"  - name: {_text(node.name)}", *_lines(_tree("nodes", node.values, asked if number == 0 else {}, shown), 4)]
+        lines += [f"  - name: {_text(node.name)}", *_lines(_tree("nodes", node.values, question_texts if number == 0 else {}, shown), 4)]
     return "\n".join(lines) + "\n"
 
 
@@ -127,11 +127,11 @@ Leaf = tuple[str, str]
 Tree = dict[str, "Leaf | Tree"]
 
 
-def _tree(group: str, values: Mapping[str, Value | _Absent], asked: Mapping[str, str], examples: Mapping[str, Value]) -> Tree:
+def _tree(group: str, values: Mapping[str, Value | _Absent], question_texts: Mapping[str, str], examples: Mapping[str, Value]) -> Tree:
     """Return what is known of a group and what is asked, by key."""
     top: Tree = {}
-    for field in (field for field in FIELDS if field.startswith(f"{group}.") and (field in values or field in asked)):
-        leaf = (_value(field, values[field]), "") if field in values else (_example(field, examples), asked[field])
+    for field in (field for field in FIELDS if field.startswith(f"{group}.") and (field in values or field in question_texts)):
+        leaf = (_value(field, values[field]), "") if field in values else (_example(field, examples), question_texts[field])
         *path, last = field.removeprefix(f"{group}.").split(".")
         tree = top
         for part in path:

@@ -137,7 +137,7 @@ def _matched(text: Text, phrases: Sequence[Phrase]) -> tuple[list[tuple[Phrase, 
         found.sort(key=lambda pair: (-len(pair[1].taken), pair[0].weak, not pair[0].near, pair[0].when == ALWAYS))
         before, taken, chosen, cues = (chosen, cues), set[int](), [], {}
         for phrase, match in found:
-            if not taken.isdisjoint(match.taken) and not (phrase.cue == CLUSTER and _is_cue(phrase) and _is_stating(match, chosen)):
+            if not taken.isdisjoint(match.taken) and not (phrase.cue == CLUSTER and _is_cue(phrase) and _states_facts(match, chosen)):
                 continue
             if phrase.cue:
                 cues.setdefault(phrase.cue, []).append((match.taken[0], match.taken[-1] + 1))
@@ -154,10 +154,10 @@ def _is_cue(phrase: Phrase) -> bool:
     return bool(phrase.cue) and phrase.sets is None and not (phrase.implies or phrase.differ)
 
 
-def _is_stating(match: Match, chosen: Sequence[tuple[Phrase, Match]]) -> bool:
+def _states_facts(match: Match, chosen: Sequence[tuple[Phrase, Match]]) -> bool:
     """Return whether the phrases that took some words state something about a cluster, and do not just hide them."""
-    takers = [phrase for phrase, other in chosen if not set(other.taken).isdisjoint(match.taken)]
-    return all(phrase.sets != () and ("cluster.service", ABSENT) not in (phrase.sets or ()) for phrase in takers)
+    matching_phrases = [phrase for phrase, other in chosen if not set(other.taken).isdisjoint(match.taken)]
+    return all(phrase.sets != () and ("cluster.service", ABSENT) not in (phrase.sets or ()) for phrase in matching_phrases)
 
 
 def _may_take(phrase: Phrase, match: Match, text: Text) -> bool:

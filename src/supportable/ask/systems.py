@@ -84,7 +84,7 @@ class Engine:
         product = str(derive(deployment, for_answer=True).values.get("workload.product"))
         if RELEASE not in deployment.values and len(releases := FIELDS[RELEASE].family(product)) > 2:
             found = self._over_releases(deployment, RELEASE, releases, candidates)
-            return found if found.status not in (OPEN, NOT_COVERED) or found.findings or not _is_alike(found, answer) else answer
+            return found if found.status not in (OPEN, NOT_COVERED) or found.findings or not _adds_no_information(found, answer) else answer
         waiting = {field for question in answer.questions for field in question.fields} if answer.status != SUPPORTED else set()
         if answer.status == OPEN and PRODUCT in waiting and PRODUCT not in deployment.facts:
             found = self.meant(with_fact(deployment, PRODUCT, ANY_APPLICATION, source=TRIED), candidates)
@@ -164,7 +164,7 @@ def without_special_application(deployment: Deployment) -> Deployment:
     return with_fact(deployment, PRODUCT, ANY_APPLICATION, source=TRIED)._replace(words=(*deployment.words, implied))
 
 
-def _is_alike(found: Answer, unanswered: Answer) -> bool:
+def _adds_no_information(found: Answer, unanswered: Answer) -> bool:
     """Return whether the answers for all releases tell no more than the one without a release."""
     return not found.questions or found.questions[0].fields != (RELEASE,) or found.headline == unanswered.headline
 

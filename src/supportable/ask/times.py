@@ -62,7 +62,7 @@ def time_asked(text: str, today: str) -> Time | None:
             before = sentence[: found.start()]
             # An invalid date stays unrecognised.
             with suppress(ValueError):
-                day = (_ahead if "unit" in found.re.groupindex else _named)(found, date.fromisoformat(today), before=before)
+                day = (_future_date if "unit" in found.re.groupindex else _named)(found, date.fromisoformat(today), before=before)
                 if day is not None and (_THEN.match(before) or not _DATING.search(before)):
                     return Time(found[0], day.isoformat())
     is_past = any(asks(sentence) and _THEN.search(sentence) for sentence in sentences) or not _OF_NOW.search(text)
@@ -117,7 +117,7 @@ def _period(found: re.Match[str], today: date) -> tuple[date, date]:
     return (date(year, month, int(day)),) * 2 if day else (date(year, month, 1), _last(year, month))
 
 
-def _ahead(found: re.Match[str], today: date, *, before: str) -> date | None:
+def _future_date(found: re.Match[str], today: date, *, before: str) -> date | None:
     if not _OF_SUPPORT.search(before) or _MIXED.search(found.string):
         return None
     unit, count = (found["next"] or found["unit"]).casefold(), (found["count"] or "a").casefold()

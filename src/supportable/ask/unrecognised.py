@@ -92,12 +92,12 @@ def _strictness(read: Statements, system: Resolved) -> dict[Span, _Strictness]:
     asking = [span for span in sentences if asks(text[slice(*span)])] or sentences
     question = " ".join(text[slice(*span)] for span in asking)
     inside = [own for own in system.found if any(start <= read.text.tokens[own.first].start < end for start, end in asking)]
-    asked = {field for statement in inside for field in statement.fields}
+    question_fields = {field for statement in inside for field in statement.fields}
     has_a_point, points_back = (
-        any(field not in IDENTIFYING_FIELDS and not field.endswith(("edition", "nodes")) for field in asked),
+        any(field not in IDENTIFYING_FIELDS and not field.endswith(("edition", "nodes")) for field in question_fields),
         _BACK.search(question),
     )
-    named = len(asked - {"workload.product", "nodes.virtual"})
+    named = len(question_fields - {"workload.product", "nodes.virtual"})
     # "Is this release supported?" refers to the whole text.
     is_whole = named > 1 or (named == 1 and (END_OF_SUPPORT in read.cues or re.search(r"(?i)\bit\b", question)))
     last = next((span for span, following in pairwise(sentences) if following in asking), None)

@@ -36,10 +36,10 @@ def judge_question(parsed: Parsed, packs: Sequence[Compiled], *, question: Quest
     """Return the judgement, with its answer, by packs that are ready; facts that are `given` count in place of the words."""
     systems = [system._replace(deployment=with_answers(system.deployment, given)) for system in parsed.systems]
     engine = Engine(packs, question)
-    answer = _of_systems(systems, parsed, engine)
+    answer = _answer_for_systems(systems, parsed, engine)
     if answer.status == NOT_COVERED and len(answer.involved) > 1 and (vendor := _addressed(parsed.text, answer.involved)):
         # The gap may be another vendor's only. A failure by that vendor would already have counted.
-        own = _of_systems(systems, parsed, Engine(of_issuers(packs, (vendor,)), question))
+        own = _answer_for_systems(systems, parsed, Engine(of_issuers(packs, (vendor,)), question))
         if own.status in (SUPPORTED, *REFUSED):
             answer = _with_note(own, f"Not covered by the other vendors' documents: {answer.not_covered[0]}")._replace(about=POINT)
     elif (
@@ -49,7 +49,7 @@ def judge_question(parsed: Parsed, packs: Sequence[Compiled], *, question: Quest
         and (vendor := _uninvolved_vendor(parsed.text, answer, packs))
     ):
         # The answer of the vendors involved is not that of the vendor who is asked.
-        own = _of_systems(systems, parsed, Engine(of_issuers(packs, (vendor,)), question))
+        own = _answer_for_systems(systems, parsed, Engine(of_issuers(packs, (vendor,)), question))
         if own.status == NOT_COVERED:
             others = joined([issuer_name(issuer) for issuer in answer.involved])
             note = f"No rule of {issuer_name(vendor)} is known to apply. Ask without naming a vendor to get the answer of {others}."
@@ -69,8 +69,8 @@ def judge_question(parsed: Parsed, packs: Sequence[Compiled], *, question: Quest
 
 def _addressed(text: str, vendors: Iterable[str]) -> str | None:
     """Return the vendor that a question addresses, if it is exactly one of these."""
-    asked = set(vendors_addressed(text).values()).intersection(vendors)
-    return asked.pop() if len(asked) == 1 else None
+    addressed = set(vendors_addressed(text).values()).intersection(vendors)
+    return addressed.pop() if len(addressed) == 1 else None
 
 
 def _uninvolved_vendor(text: str, answer: Answer, packs: Sequence[Compiled]) -> str | None:
@@ -79,15 +79,15 @@ def _uninvolved_vendor(text: str, answer: Answer, packs: Sequence[Compiled]) -> 
     return None if vendor in answer.involved else vendor
 
 
-def _of_systems(systems: Sequence[System], parsed: Parsed, engine: Engine) -> Answer:
-    by_label = {system.label: _of_system(system, parsed, engine) for system in systems}
+def _answer_for_systems(systems: Sequence[System], parsed: Parsed, engine: Engine) -> Answer:
+    by_label = {system.label: _answer_for_system(system, parsed, engine) for system in systems}
     if len(by_label) == 1:
         return by_label[systems[0].label]
     families = dict.fromkeys(family for system in systems if len(own := system.candidates.get(SYSTEM, ())) == 1 for family in own)
     return engine.headed(on_families(of_alternatives(by_label), [family[-1] for family in families]))
 
 
-def _of_system(system: System, parsed: Parsed, engine: Engine) -> Answer:
+def _answer_for_system(system: System, parsed: Parsed, engine: Engine) -> Answer:
     deployment = system.deployment
     looked_up = compatible_releases(deployment, engine.packs) if WHICH in parsed.cues else None
     looked_up = looked_up or (life_cycle(engine.judged(deployment)) if END_OF_SUPPORT in parsed.cues else None)

@@ -127,7 +127,9 @@ class _Shown(NamedTuple):
 
 def _examples(mapping: CatalogueMapping, entries: Sequence[Entry], retrieved: str) -> dict[str, list[str]]:
     around = [
-        (sample, _kind(mapping, entries, sample)) for entry in entries[:EXAMPLE_ROWS_MAX] for sample in _around(mapping, entry, retrieved)
+        (sample, _kind(mapping, entries, sample))
+        for entry in entries[:EXAMPLE_ROWS_MAX]
+        for sample in _boundary_examples(mapping, entry, retrieved)
     ]
     found: dict[str, list[str]] = {"holds": [], "fails": [], "unknown": [], "not-applicable": []}
     for sample, kind in around:
@@ -140,9 +142,9 @@ def _examples(mapping: CatalogueMapping, entries: Sequence[Entry], retrieved: st
         if failing is not None:
             found["fails"].append(_example(mapping, [first, failing]))
         for field, value in mapping.only:
-            found[_kind(mapping, entries, first)].append(_example(mapping, [_Shown({field: _other(field, value)}, first.day), first]))
+            found[_kind(mapping, entries, first)].append(_example(mapping, [_Shown({field: _other_value(field, value)}, first.day), first]))
     for number, (field, value) in enumerate(mapping.applies):
-        changed = [*mapping.applies[:number], (field, _other(field, value)), *mapping.applies[number + 1 :]]
+        changed = [*mapping.applies[:number], (field, _other_value(field, value)), *mapping.applies[number + 1 :]]
         found["not-applicable"].append(_example(mapping._replace(applies=tuple(changed)), [first]))
     return found
 
@@ -155,7 +157,7 @@ def _kind(mapping: CatalogueMapping, entries: Sequence[Entry], shown: _Shown) ->
     return "holds" if _lists(mapping, entries, shown) else mapping.unlisted
 
 
-def _around(mapping: CatalogueMapping, entry: Entry, retrieved: str) -> Iterator[_Shown]:
+def _boundary_examples(mapping: CatalogueMapping, entry: Entry, retrieved: str) -> Iterator[_Shown]:
     """Yield examples for a row: the row itself, both sides of each date, and each cell just across its boundary."""
     day = _day(entry, retrieved)
     row = _row(mapping, entry, day)
@@ -165,7 +167,7 @@ def _around(mapping: CatalogueMapping, entry: Entry, retrieved: str) -> Iterator
     yield from (row._replace(day=date) for date in (*first, *([next_date(dates.until)] if dates.until is not None else [])))
     for column, text in zip(mapping.columns, entry.cells, strict=True):
         if text is not None:
-            for other in [_other(column.field, text)] if column.match == "exactly" else [f"{text}.1", "0"]:
+            for other in [_other_value(column.field, text)] if column.match == "exactly" else [f"{text}.1", "0"]:
                 if column.match == "exactly" or FIELDS[column.field].kind == "version":
                     yield row._replace(texts={**row.texts, column.field: other})
 
@@ -201,7 +203,7 @@ def _matches(column: Column, text: str | None, value: str | None) -> bool:
     return keys[0] is not None and keys[1] is not None and keys[1] >= keys[0]  # type: ignore[operator]
 
 
-def _other(field: str, text: str) -> str:
+def _other_value(field: str, text: str) -> str:
     """Return another value of the field."""
     kind = FIELDS[field]
     if kind.kind == "name":

@@ -18,8 +18,8 @@ def clause_status(clause: Clause, pack: Pack, as_of: str, known: str) -> str:
         return f"{when}: not in force (document {document}: {aside[document]})"
     if clause.id in aside:
         return f"{when}: not in force ({aside[clause.id]})"
-    kept = {clause.id: clause for clause in pack.clauses if clause.id not in aside and clause.citation.document not in aside}
-    prevailing = [other.clause for other in clause.yields_to if other.clause in kept]
+    active = {clause.id: clause for clause in pack.clauses if clause.id not in aside and clause.citation.document not in aside}
+    prevailing = [other.clause for other in clause.yields_to if other.clause in active]
     through = f"; where {' or '.join(prevailing)} applies, it takes precedence" if prevailing else ""
     return f"{when}: in force{through}"
 

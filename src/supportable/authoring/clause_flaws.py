@@ -58,9 +58,9 @@ def clause_flaws(pack: Pack, limit: int = TRIES_MAX) -> Flaws:
         if not shown & {"holds", "fails"} and tables and all(finder.ask([clause.applies], table).impossible for table in tables):
             dead.add(clause.id)
             message = f"`{clause.id}` applies to no deployment"
-            found.append(_about(clause, ERROR, "dead clause", message, "fix `applies` in the clause or at the top of the file"))
+            found.append(_clause_flaw(clause, ERROR, "dead clause", message, "fix `applies` in the clause or at the top of the file"))
         elif clause.requires is not None:
-            found += _always_alike(clause, clause.requires, shown, tables, finder)
+            found += _constant_outcome_flaws(clause, clause.requires, shown, tables, finder)
         found += _yields_to_missing_clause(clause, clauses, pack, finder)
     found += _tiers(pack, dead, finder)
     return Flaws(tuple(found), finder.searches, finder.unfinished)
@@ -81,7 +81,7 @@ def _tables_of(clause: Clause, pack: Pack) -> list[tuple[Matrix, ...]]:
     return [tuple(table.on(*day) for table in tables) for day in days] if len(days) <= DAYS_MAX else []
 
 
-def _always_alike(
+def _constant_outcome_flaws(
     clause: Clause, requires: Condition, shown: set[str], tables: Sequence[tuple[Matrix, ...]], finder: _Finder
 ) -> Iterator[Flaw]:
     """Yield a flaw if a clause can never hold or never fail, unless it explicitly says `never` or `always`."""
@@ -91,11 +91,11 @@ def _always_alike(
 
     if "holds" not in shown and requires != Always(FALSE) and impossible(requires):
         message = f"`{clause.id}` never holds where it applies"
-        yield _about(clause, ERROR, "never holds", message, "fix `requires`, or write `requires: never` if that is intended")
+        yield _clause_flaw(clause, ERROR, "never holds", message, "fix `requires`, or write `requires: never` if that is intended")
     open_ended = any(table.unlisted is UNKNOWN for some in tables for table in some)
     if "fails" not in shown and requires != Always(TRUE) and not open_ended and impossible(Not(requires)):
         message = f"`{clause.id}` never fails where it applies"
-        yield _about(clause, ERROR, "never fails", message, "fix `requires`, or make it a statement if it requires nothing")
+        yield _clause_flaw(clause, ERROR, "never fails", message, "fix `requires`, or make it a statement if it requires nothing")
 
 
 def _yields_to_missing_clause(clause: Clause, clauses: dict[str, Clause], pack: Pack, finder: _Finder) -> Iterator[Flaw]:
@@ -103,10 +103,10 @@ def _yields_to_missing_clause(clause: Clause, clauses: dict[str, Clause], pack: 
         prevailing = clauses[other.clause]
         if not _periods_meet(_period(clause, pack), _period(prevailing, pack)):
             message = f"`{clause.id}` yields to `{other.clause}`, but the two are never in force on the same date"
-            yield _about(clause, NOTE, "yields to nobody", message, "remove `yields_to`, or fix the dates")
+            yield _clause_flaw(clause, NOTE, "yields to nobody", message, "remove `yields_to`, or fix the dates")
         elif finder.ask([clause.applies, prevailing.applies], pack.matrices).impossible:
             message = f"`{clause.id}` yields to `{other.clause}`, but the two never apply to the same deployment"
-            yield _about(clause, ERROR, "yields to nobody", message, "remove `yields_to`, or fix one of the conditions")
+            yield _clause_flaw(clause, ERROR, "yields to nobody", message, "remove `yields_to`, or fix one of the conditions")
 
 
 def _tiers(pack: Pack, dead: set[str], finder: _Finder) -> Iterator[Flaw]:
@@ -135,11 +135,11 @@ def _tiers(pack: Pack, dead: set[str], finder: _Finder) -> Iterator[Flaw]:
 
 
 def _masked(clause: Clause, worse: Sequence[Clause], pack: Pack, finder: _Finder) -> bool:
-    rivals = [rival for rival in worse if not _apart(clause.applies, rival.applies) and _always_beside(rival, clause, pack)]
+    rivals = [rival for rival in worse if not _are_disjoint(clause.applies, rival.applies) and _in_force_whenever(rival, clause, pack)]
     return bool(rivals) and finder.ask([fails(clause), *map(not_failed, rivals)], pack.matrices).impossible
 
 
-def _always_beside(clause: Clause, other: Clause, pack: Pack) -> bool:
+def _in_force_whenever(clause: Clause, other: Clause, pack: Pack) -> bool:
     """Whether a clause is in force, and known, whenever another is."""
     inner, outer = _period(other, pack), _period(clause, pack)
     since = [document.published or document.not_before or "" for document in (pack.document(c.citation.document) for c in (clause, other))]
@@ -161,11 +161,11 @@ def disagreements(packs: Sequence[Pack], limit: int = TRIES_MAX) -> Flaws:
         for clause in pack.clauses
         if clause.kind == "requirement" and dated.isdisjoint(matrices_read(clause))
     ]
-    for (first, its_pack), (other, other_pack) in combinations(every, 2):
-        if first.citation.document == other.citation.document or _apart(first.applies, other.applies):
+    for (first, pack), (other, other_pack) in combinations(every, 2):
+        if first.citation.document == other.citation.document or _are_disjoint(first.applies, other.applies):
             continue
-        matrices = tuple({table.id: table for table in (*its_pack.matrices, *other_pack.matrices)}.values())
-        flaw = _contradiction(first, other, matrices, finder) or _other_levels(first, its_pack, other, other_pack, matrices, finder)
+        matrices = tuple({table.id: table for table in (*pack.matrices, *other_pack.matrices)}.values())
+        flaw = _contradiction(first, other, matrices, finder) or _other_levels(first, pack, other, other_pack, matrices, finder)
         if flaw is not None:
             found.append(flaw)
     return Flaws(tuple(found), finder.searches, finder.unfinished)
@@ -195,14 +195,14 @@ def _contradiction(clause: Clause, other: Clause, matrices: tuple[Matrix, ...], 
 
 
 def _other_levels(
-    clause: Clause, its_pack: Pack, other: Clause, other_pack: Pack, matrices: tuple[Matrix, ...], finder: _Finder
+    clause: Clause, pack: Pack, other: Clause, other_pack: Pack, matrices: tuple[Matrix, ...], finder: _Finder
 ) -> Flaw | None:
     """Return a flaw if two clauses have the same requirement but cap at different levels."""
     if clause.requires != other.requires or clause.caps is None or other.caps is None:
         return None
     if clause.requires == Always(FALSE) and _parts(clause.applies) != _parts(other.applies):
         return None
-    levels = its_pack.tier(clause.caps).level, other_pack.tier(other.caps).level
+    levels = pack.tier(clause.caps).level, other_pack.tier(other.caps).level
     if levels[0] == levels[1]:
         return None
     shown = finder.ask([fails(clause), fails(other)], matrices)
@@ -234,7 +234,7 @@ def _parts(condition: Condition) -> frozenset[Condition]:
     return frozenset(inner for part in condition.parts for inner in _parts(part)) if isinstance(condition, All) else frozenset((condition,))
 
 
-def _apart(condition: Condition, other: Condition) -> bool:
+def _are_disjoint(condition: Condition, other: Condition) -> bool:
     """Whether two conditions exclude each other by requiring different values of a deployment-wide field."""
     named: dict[str, set[Value | _Absent]] = {}
     for part in _parts(condition):
@@ -261,5 +261,5 @@ def _periods_meet(first: _Period, other: _Period) -> bool:
     return max(first[0], other[0]) <= min(first[1], other[1])
 
 
-def _about(clause: Clause, severity: str, kind: str, message: str, hint: str) -> Flaw:
+def _clause_flaw(clause: Clause, severity: str, kind: str, message: str, hint: str) -> Flaw:
     return Flaw(severity=severity, kind=kind, message=message, hint=hint, place=clause.place, clauses=(clause.id,))

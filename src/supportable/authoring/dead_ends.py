@@ -52,7 +52,7 @@ def dead_ends(
     supported = WitnessQuery(
         [Any(tuple(clause.applies for clause, _ in requirements)), *(not_failed(clause) for clause, _ in requirements)], matrices
     )
-    ends = _Ends(packs, day)
+    ends = _EndOfSupportFinder(packs, day)
     requirement_sets: dict[str, Requirements] = {}
     found: dict[tuple[str, tuple[str, ...]], list[tuple[Start, Witness]]] = {}
     clauses: dict[str, Clause] = {}
@@ -85,11 +85,13 @@ def dead_ends(
         ]
         clauses.update((clause.id, clause) for clause in core)
         found.setdefault((end, tuple(clause.id for clause in core)), []).append((start, search.witness))
-    flaws = (_flaw(packs[0].issuer, alike, [clauses[clause_id] for clause_id in core], day, end) for (end, core), alike in found.items())
+    flaws = (
+        _flaw(packs[0].issuer, similar, [clauses[clause_id] for clause_id in core], day, end) for (end, core), similar in found.items()
+    )
     return DeadEnds(tuple(flaws), looked_at, tuple(unfinished))
 
 
-class _Ends:
+class _EndOfSupportFinder:
     """Finds the first date on which a supported deployment loses support, by today's policy data."""
 
     def __init__(self, packs: Sequence[Pack], day: str) -> None:
@@ -115,13 +117,13 @@ class _Ends:
         return evaluate_clause(clause, deployment, matrices)[1].truth is FALSE
 
 
-def _flaw(issuer: str, alike: Sequence[tuple[Start, Witness]], core: Sequence[Clause], day: str, end: str) -> Flaw:
-    values = "; ".join(in_words(start) for start, _ in alike)
+def _flaw(issuer: str, similar: Sequence[tuple[Start, Witness]], core: Sequence[Clause], day: str, end: str) -> Flaw:
+    values = "; ".join(in_words(start) for start, _ in similar)
     message = (
         f"{issuer}: a deployment with {values} is supported from {day} until {add_days(end, -1)}, and no change in the cost "
         "model keeps it supported"
     )
-    facts = alike[0][1] or shown(alike[0][0])
+    facts = similar[0][1] or shown(similar[0][0])
     return Flaw(
         severity=NOTE,
         kind="dead end",

@@ -52,8 +52,10 @@ def witness_file(witness: Witness, name: str) -> str:
     items: dict[str, list[dict[str, Value | _Absent]]] = {}
     for (field, item), value in witness:
         if field in LISTINGS and item is None:
-            kept = [{of: fact for (of, number), fact in witness if number == index and of.startswith(f"{field}.")} for index in ("1", "2")]
-            items[field] = [kept[min(number, 1)] for number in range(int(value) if value is not ABSENT else 0)]
+            item_facts = [
+                {of: fact for (of, number), fact in witness if number == index and of.startswith(f"{field}.")} for index in ("1", "2")
+            ]
+            items[field] = [item_facts[min(number, 1)] for number in range(int(value) if value is not ABSENT else 0)]
     return _written(name, [(field, value) for (field, item), value in witness if item is None and field not in LISTINGS], items)
 
 

@@ -50,11 +50,11 @@ def pack_changes(before: Pack, after: Pack) -> list[Change]:
     head = [Part(name, getattr(before, name), getattr(after, name)) for name in ("id", "issuer", "subject", "revision")]
     differing = tuple(part for part in head if part.before != part.after)
     found += [Change(what="pack", id=after.id, how=CHANGED, parts=differing)] if differing else []
-    found += _of_all("tier", {tier.id: tier for tier in before.tiers}, {tier.id: tier for tier in after.tiers})
+    found += _changes_by_name("tier", {tier.id: tier for tier in before.tiers}, {tier.id: tier for tier in after.tiers})
     order = [tier.id for tier in before.tiers], [tier.id for tier in after.tiers]
     if sorted(order[0]) == sorted(order[1]) and order[0] != order[1]:
         found.append(Change(what="pack", id=after.id, how=CHANGED, parts=(Part("order of tiers", *order),)))
-    found += _of_all(
+    found += _changes_by_name(
         "document", {document.id: document for document in before.documents}, {document.id: document for document in after.documents}
     )
     found += _clauses(before, after)
@@ -62,7 +62,7 @@ def pack_changes(before: Pack, after: Pack) -> list[Change]:
     return found
 
 
-def _of_all(what: str, before: Mapping[str, _Named], after: Mapping[str, _Named]) -> Iterator[Change]:
+def _changes_by_name(what: str, before: Mapping[str, _Named], after: Mapping[str, _Named]) -> Iterator[Change]:
     for name, new in after.items():
         if name not in before:
             yield Change(what, name, ADDED)
@@ -80,11 +80,11 @@ _OF_THE_CITATION = ("document", "section", "words", "sentences")
 def _clauses(before: Pack, after: Pack) -> Iterator[Change]:
     old = {clause.id: _Flat(_parts_of(clause)) for clause in before.clauses}
     new = {clause.id: _Flat(_parts_of(clause)) for clause in after.clauses}
-    yield from _of_all("clause", old, new)
+    yield from _changes_by_name("clause", old, new)
 
 
 class _Flat:
-    """The parts of a clause by name, as `_of_all` compares them."""
+    """The parts of a clause by name, as `_changes_by_name` compares them."""
 
     def __init__(self, parts: dict[str, object]) -> None:
         self.parts = parts
@@ -109,7 +109,7 @@ def _tables(before: Pack, after: Pack) -> Iterator[Change]:
         if differing:
             yield Change(what="table", id=name, how=CHANGED, parts=differing)
         rows = {row.id: _row_of(row, old[name]) for row in old[name].rows}, {row.id: _row_of(row, table) for row in table.rows}
-        for change in _of_all("row", *rows):
+        for change in _changes_by_name("row", *rows):
             # A row has no descriptive text, so show its cells.
             cells = rows[change.how == ADDED].get(change.id) if change.how != CHANGED else None
             known = [(key, value) for key, value in (cells.parts if cells else {}).items() if value is not None and value != UNDATED]

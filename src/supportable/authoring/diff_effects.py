@@ -44,7 +44,7 @@ class Effects(NamedTuple):
     searches: int
 
     @property
-    def judged_otherwise(self) -> bool:
+    def changes_a_verdict(self) -> bool:
         """Whether the verdict of some deployment changes."""
         return any(effect.witness is not None for effect in self.effects)
 

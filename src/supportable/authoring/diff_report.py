@@ -179,7 +179,7 @@ def render_json(names: tuple[str, str], changes: Sequence[Change], effects: Effe
             }
             for change in changes
         ],
-        "judged_otherwise": effects.judged_otherwise,
+        "judged_otherwise": effects.changes_a_verdict,
         "whole": effects.whole,
         "conclusion": conclusion(effects),
         "days": list(effects.days),

@@ -173,7 +173,7 @@ def _compared(
         missing = [
             AffectedClause(clause.id, "its quotation is not in the text")
             for clause in clauses
-            if _quote(clause, pack) and not _holding(clause, pack, new)
+            if _quote(clause, pack) and not _paragraphs_with_quotation(clause, pack, new)
         ]
         if not missing and any(paragraph.is_release for paragraph in new):
             return DocumentComparison(pack.id, source, NOT_COMPARED, note=_NO_DAYS.format(source.repository))
@@ -195,7 +195,7 @@ def _touched(clauses: Sequence[Clause], pack: Pack, old: Sequence[Paragraph], ne
     rows_differ = {paragraph.words for paragraph in old if paragraph.is_row} != {paragraph.words for paragraph in new if paragraph.is_row}
     tables = {name for name, citation in pack.matrix_citations if clauses and citation.document == clauses[0].citation.document}
     for clause in clauses:
-        before, after = _holding(clause, pack, old), _holding(clause, pack, new)
+        before, after = _paragraphs_with_quotation(clause, pack, old), _paragraphs_with_quotation(clause, pack, new)
         if rows_differ and not tables.isdisjoint(matrices_read(clause)):
             yield AffectedClause(clause.id, "a table in the document has changed")
         elif not before:
@@ -211,7 +211,7 @@ def _quote(clause: Clause, pack: Pack) -> str:
     return words_of(cited(clause, pack).quote)
 
 
-def _holding(clause: Clause, pack: Pack, text: Sequence[Paragraph]) -> set[str]:
+def _paragraphs_with_quotation(clause: Clause, pack: Pack, text: Sequence[Paragraph]) -> set[str]:
     """Return the paragraphs that contain a clause's quotation."""
     quote = _quote(clause, pack)
     return {paragraph.words for paragraph in text if f" {quote} " in f" {paragraph.words} "} if quote else set()

@@ -23,7 +23,11 @@ def render(report: Freshness, width: int) -> str:
         _section("Quotations that are not in their document:", _misquoted(found), width),
         _section(
             "Changed outside the cited passages. Read for new rules:",
-            [f"{document.source.document}: {_to_see(document)}" for document in found if document.state == UNCHANGED and document.lines],
+            [
+                f"{document.source.document}: {_diff_command(document)}"
+                for document in found
+                if document.state == UNCHANGED and document.lines
+            ],
             width,
         ),
         _section(
@@ -33,7 +37,7 @@ def render(report: Freshness, width: int) -> str:
         ),
         _section("Clones, oldest first. Changes after these dates are not visible:", _ages(report.clones), width),
         _clone_commands(report),
-        _section("Not in a repository; check these by hand. Least recently read first:", _to_read(report.unwatched), width),
+        _section("Not in a repository; check these by hand. Least recently read first:", _manual_check_lines(report.unwatched), width),
     ]
     return "\n\n".join("\n".join(lines) for lines in sections if lines) + "\n"
 
@@ -77,7 +81,7 @@ def _clone_commands(report: Freshness) -> list[str]:
     return [f"Create these clones, then run again with `--sources {report.sources}`:", *commands] if commands else []
 
 
-def _to_read(unwatched: Sequence[ManualDocument]) -> list[str]:
+def _manual_check_lines(unwatched: Sequence[ManualDocument]) -> list[str]:
     return [f"{document.read_on} {document.document} {document.address}" for document in unwatched]
 
 
@@ -91,10 +95,10 @@ def _document(followed: DocumentComparison, width: int) -> Iterator[str]:
     for line in followed.lines[:LINES_MAX]:
         yield from wrap_lines(printable(line), width, 4, 6)
     if len(followed.lines) > LINES_MAX:
-        yield from wrap_lines(f"and {len(followed.lines) - LINES_MAX} more: {_to_see(followed)}", width, 4, 6)
+        yield from wrap_lines(f"and {len(followed.lines) - LINES_MAX} more: {_diff_command(followed)}", width, 4, 6)
 
 
-def _to_see(followed: DocumentComparison) -> str:
+def _diff_command(followed: DocumentComparison) -> str:
     """Return the command that shows the whole difference, to be run in the clone."""
     newest = f"origin/{followed.source.branch}" if followed.source.branch else "HEAD"
     return f"`git diff {followed.source.commit[:12]} {newest} -- {followed.source.path}`"

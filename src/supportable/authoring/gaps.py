@@ -93,33 +93,38 @@ def witness_of(facts: Facts, name: str = "witness") -> Deployment:
 
 def find_gaps(packs: Sequence[Compiled], limit: int = COMBINATIONS_MAX) -> FoundGaps:
     """Return the support gaps of these packs, checking at most `limit` combinations of facts."""
-    worlds = [_PartyDuties(packs, component) for component in _kinds_named(packs)]
+    duties_models = [_PartyDuties(packs, component) for component in _kinds_named(packs)]
     gaps: dict[tuple[str, str, str, tuple[str, ...]], SupportGap] = {}
     groups: set[tuple[str, str, tuple[_Truths, ...]]] = set()
     count = 0
-    every = ((world, issuer, facts) for world in worlds for issuer in world.issuers for facts in world.combinations(issuer))
-    for world, provider, facts in islice(every, limit):
+    every = (
+        (duties_model, issuer, facts)
+        for duties_model in duties_models
+        for issuer in duties_model.issuers
+        for facts in duties_model.combinations(issuer)
+    )
+    for duties_model, provider, facts in islice(every, limit):
         count += 1
-        duties = world.duties(provider, facts)
-        group = (provider, world.component.id, _truths(duties))
-        if group in groups or not world.speaks(provider, facts):
+        duties = duties_model.duties(provider, facts)
+        group = (provider, duties_model.component.id, _truths(duties))
+        if group in groups or not duties_model.may_apply(provider, facts):
             continue
         groups.add(group)
-        for issue, kind, clauses in world.gaps(provider, duties):
+        for issue, kind, clauses in duties_model.gaps(provider, duties):
             key = (provider, issue, kind, clauses)
             seen = gaps.get(key)
             if seen is None:
-                witness, gap = world.smallest(provider, facts, (issue, kind, clauses))
-                gaps[key] = SupportGap(provider=provider, issue=issue, gap=gap, witness=witness, groups=1, component=world.component)
+                witness, gap = duties_model.smallest(provider, facts, (issue, kind, clauses))
+                gaps[key] = SupportGap(provider=provider, issue=issue, gap=gap, witness=witness, groups=1, component=duties_model.component)
             else:
                 gaps[key] = seen._replace(groups=seen.groups + 1)
     found = sorted(gaps.values(), key=lambda gap: (KINDS.index(gap.gap.kind), gap.issue != "yes"))
     silence, looked_at, sets = _silence(packs)
     return FoundGaps(
         gaps=(*found, *silence),
-        fields=tuple(dict.fromkeys(name for world in worlds for values in world.values.values() for name in values)),
+        fields=tuple(dict.fromkeys(name for duties_model in duties_models for values in duties_model.values.values() for name in values)),
         combinations=count,
-        of=sum(world.number(issuer) for world in worlds for issuer in world.issuers),
+        of=sum(duties_model.number(issuer) for duties_model in duties_models for issuer in duties_model.issuers),
         groups=len(groups),
         silent_sets=looked_at,
         silent_of=sets,
@@ -203,7 +208,7 @@ class _PartyDuties:
         codes = (code for compiled in self.compiled for code in compiled.run(deployment.values, listings).outcomes)
         return [TRUE if code == APPLIES else FALSE if code == NOT_APPLICABLE else UNKNOWN for code in codes]
 
-    def speaks(self, issuer: str, facts: Facts) -> bool:
+    def may_apply(self, issuer: str, facts: Facts) -> bool:
         """Return whether an issuer is involved in a deployment and its rules may apply."""
         involved = involved_issuers()
         if issuer in involved and not any(fits(when, dict(facts)) for when in involved[issuer]):
@@ -220,19 +225,19 @@ class _PartyDuties:
     def smallest(self, issuer: str, facts: Facts, key: _Key) -> tuple[Facts, Gap]:
         """Return the facts without those that the gap does not need, and the gap as it is then."""
         duties = self.duties(issuer, facts)
-        kept, gap = facts, self.gaps(issuer, duties)[key]
+        minimal, gap = facts, self.gaps(issuer, duties)[key]
         cited = [duty for duty in duties if duty.clause in gap.clauses]
         # Drop the last facts first: the fewest clauses read them.
         for fact in reversed(facts):
-            fewer = tuple(other for other in kept if other != fact)
-            if fact[0] in NEEDED or not self.speaks(issuer, fewer):
+            fewer = tuple(other for other in minimal if other != fact)
+            if fact[0] in NEEDED or not self.may_apply(issuer, fewer):
                 continue
             duties = self.duties(issuer, fewer)
             # A witness keeps the facts that make the cited clauses apply, such as the hypervisor for VMware's.
             found = self.gaps(issuer, duties).get(key) if all(duty in duties for duty in cited) else None
             if found is not None:
-                kept, gap = fewer, found
-        return kept, gap
+                minimal, gap = fewer, found
+        return minimal, gap
 
 
 def _duties_in(pack: Pack, component: Component) -> Iterator[Clause]:

@@ -53,7 +53,7 @@ def render(
         lines += [line for text in not_found for line in wrap_lines(f"- {text}", width, 2, 4)]
     for number, gap in enumerate(found.gaps, 1):
         lines += ["", *_gap(number, gap, sources, width)]
-    return "\n".join([*lines, "", *wrap_lines(f"checked: {_looked_at(found)}", width, 0, 0)]) + "\n"
+    return "\n".join([*lines, "", *wrap_lines(f"checked: {_search_coverage(found)}", width, 0, 0)]) + "\n"
 
 
 def _makers(makers: Sequence[str], packs: Sequence[Pack], width: int) -> Iterator[str]:
@@ -66,7 +66,7 @@ def _makers(makers: Sequence[str], packs: Sequence[Pack], width: int) -> Iterato
             yield from wrap_lines(f"- {issuer_name(pack.issuer)} says: {clause.says} ({clause.id})", width, 2, 4)
 
 
-def _looked_at(found: FoundGaps) -> str:
+def _search_coverage(found: FoundGaps) -> str:
     some = "all" if found.combinations == found.of else f"the first {found.combinations} of"
     silent = "all" if found.silent_sets == found.silent_of else f"the first {found.silent_sets} of"
     return (

@@ -30,37 +30,37 @@ def import_dates(paths: Sequence[Path], folder: Path, retrieved: str, published:
     `published` and `revision` apply to undated files. Without `published`, their git history dates the rows.
     """
     problems = Problems()
-    lives: list[LifeCycle] = []
+    life_cycles: list[LifeCycle] = []
     for path in paths:
         found = Problems()
         tree = read_tree(path, found)
         read = parse_document if tree is not None and is_openeox(tree) else parse_life_cycle
-        life = read(tree, path.stem, found) if tree is not None else None
+        life_cycle = read(tree, path.stem, found) if tree is not None else None
         problems.extend(found)
-        if life is not None:
-            lives.append(life if published or life.published else _dated(life, path, retrieved))
+        if life_cycle is not None:
+            life_cycles.append(life_cycle if published or life_cycle.published else _dated(life_cycle, path, retrieved))
     if problems:
         raise LifeCycleError(problems)
-    lives = joined(lives)
-    _check_documents(lives)
-    _check_together(lives)
+    life_cycles = joined(life_cycles)
+    _check_documents(life_cycles)
+    _check_together(life_cycles)
     name = folder.resolve().name
-    files = pack_files(name, lives, retrieved, published, revision)
+    files = pack_files(name, life_cycles, retrieved, published, revision)
     run = run_examples(parse_files([(f"{name}/{file}", text.encode()) for file, text in files.items()], name))
     if run.problems:
         raise PackError(run.problems)
     save_pack(folder, files)
-    return _import_report(lives, folder, run.examples)
+    return _import_report(life_cycles, folder, run.examples)
 
 
-def _dated(life: LifeCycle, path: Path, retrieved: str) -> LifeCycle:
+def _dated(life_cycle: LifeCycle, path: Path, retrieved: str) -> LifeCycle:
     """Return a life cycle dated by its file's git history, if the file is in a checkout."""
     checkout = checkout_around(path)
     if checkout is None:
-        return life
-    dated = with_history(life, checkout.revisions(path.resolve().name), retrieved)
-    if dated == life:
-        return life
+        return life_cycle
+    dated = with_history(life_cycle, checkout.revisions(path.resolve().name), retrieved)
+    if dated == life_cycle:
+        return life_cycle
     commit = checkout.newest()
     return dated._replace(revision=f"commit {commit[:12]} of {checkout.day(commit)}", cut_off=checkout.is_shallow())
 
@@ -115,25 +115,25 @@ def import_catalogue(path: Path, mapping_path: Path, folder: Path, retrieved: st
     return f"{summary}\nwrote the pack `{folder}` ({run.examples} examples); use it with `--pack {folder}`\n"
 
 
-def _check_documents(lives: Sequence[LifeCycle]) -> None:
+def _check_documents(life_cycles: Sequence[LifeCycle]) -> None:
     """Raise `LifeCycleError` for problems that appear only when single-release documents are combined."""
-    for life in lives:
-        named = [(row.release, row.service_pack) for row in life.rows]
-        twice = next((row.cycle for row, release in zip(life.rows, named, strict=True) if named.count(release) > 1), None)
-        file = Place(f"{life.product.name}@*.json")
+    for life_cycle in life_cycles:
+        named = [(row.release, row.service_pack) for row in life_cycle.rows]
+        twice = next((row.cycle for row, release in zip(life_cycle.rows, named, strict=True) if named.count(release) > 1), None)
+        file = Place(f"{life_cycle.product.name}@*.json")
         if twice is not None:
             raise LifeCycleError([Problem(f"two documents describe the release `{twice}`", file, "keep one of them")])
-        if all(row.until is None for row in life.rows):
+        if all(row.until is None for row in life_cycle.rows):
             raise LifeCycleError(
                 [Problem("no document gives an end-of-support date for a known release", file, "import it when one is announced")]
             )
 
 
-def _check_together(lives: Sequence[LifeCycle]) -> None:
-    if not lives:
+def _check_together(life_cycles: Sequence[LifeCycle]) -> None:
+    if not life_cycles:
         raise UsageError("no file was given", None, "specify endoflife.date product files or API responses")
-    names = [life.product.name for life in lives]
-    issuers = list(dict.fromkeys(life.product.issuer for life in lives))
+    names = [life_cycle.product.name for life_cycle in life_cycles]
+    issuers = list(dict.fromkeys(life_cycle.product.issuer for life_cycle in life_cycles))
     if len(issuers) > 1:
         raise UsageError(
             f"a pack has one issuer, but these files have {' and '.join(issuers)}", None, "import the files of each issuer separately"
@@ -143,17 +143,17 @@ def _check_together(lives: Sequence[LifeCycle]) -> None:
         raise UsageError(f"two files describe the product `{twice}`", None, "specify only one of them")
 
 
-def _import_report(lives: Sequence[LifeCycle], folder: Path, examples: int) -> str:
+def _import_report(life_cycles: Sequence[LifeCycle], folder: Path, examples: int) -> str:
     lines = []
-    for life in lives:
-        ends = sorted(row.until for row in life.rows if row.until is not None)
+    for life_cycle in life_cycles:
+        ends = sorted(row.until for row in life_cycle.rows if row.until is not None)
         span = f", end-of-support dates from {ends[0]} to {ends[-1]}" if ends else ""
-        lines.append(f"{life.product.name}: {len(life.rows)} releases{span}")
-        known = sorted(day for row in life.rows for day in (row.known, row.added_known) if day is not None)
+        lines.append(f"{life_cycle.product.name}: {len(life_cycle.rows)} releases{span}")
+        known = sorted(day for row in life_cycle.rows for day in (row.known, row.added_known) if day is not None)
         if known:
             lines.append(f"  each date counts as known from the oldest commit that contains it: {known[0]} to {known[-1]}")
-        if life.cut_off:
+        if life_cycle.cut_off:
             lines.append("  the clone is shallow, so these dates may be too late; run `git fetch --unshallow`")
-        lines += [f"  skipped: {skipped.place}: `{skipped.cycle}`: {skipped.reason}" for skipped in life.left_out]
+        lines += [f"  skipped: {skipped.place}: `{skipped.cycle}`: {skipped.reason}" for skipped in life_cycle.left_out]
     lines.append(f"wrote the pack `{folder}` ({examples} examples); use it with `--pack {folder}`")
     return "\n".join(lines) + "\n"

@@ -57,9 +57,9 @@ def save_pack(folder: Path, files: Mapping[str, str]) -> None:
     """
     if folder.exists() and not _is_imported(folder):
         raise UsageError(f"`{folder}` already exists and is not an imported pack", None, "specify a folder that does not exist")
-    kept = [path for part in _WRITTEN_BY_HAND for path in folder.glob(part)]
+    hand_written = [path for part in _WRITTEN_BY_HAND for path in folder.glob(part)]
     try:
-        by_hand = {path.relative_to(folder).as_posix(): path.read_text(encoding="utf-8") for path in kept}
+        by_hand = {path.relative_to(folder).as_posix(): path.read_text(encoding="utf-8") for path in hand_written}
     except (OSError, UnicodeDecodeError) as error:
         raise UsageError(f"the vocabulary or topics of `{folder}` cannot be read: {error}", None, "nothing was changed") from None
     write_folder(folder, {**by_hand, **files}, replace=True)

@@ -27,7 +27,7 @@ class Entry(NamedTuple):
     days: dict[str, str]
 
 
-class _Seen(NamedTuple):
+class _ReleaseRevision(NamedTuple):
     """A release in one revision: the commit date, its identifiers, and its end dates."""
 
     day: str
@@ -50,39 +50,39 @@ def entries(text: str) -> list[Entry]:
     return found
 
 
-def with_history(life: LifeCycle, revisions: Iterable[tuple[str, str]], otherwise: str) -> LifeCycle:
+def with_history(life_cycle: LifeCycle, revisions: Iterable[tuple[str, str]], otherwise: str) -> LifeCycle:
     """Return a life cycle in which each date is known from the oldest revision that has it, or else from `otherwise`.
 
     It is unchanged if no revision names any of its releases.
     """
-    seen = [sighting for day, text in revisions for entry in entries(text) for sighting in _seen(life.product, entry, day)]
+    seen = [sighting for day, text in revisions for entry in entries(text) for sighting in _seen(life_cycle.product, entry, day)]
     if not seen:
-        return life
+        return life_cycle
     rows = []
-    for row in life.rows:
+    for row in life_cycle.rows:
         own = [sighting for sighting in seen if _is_of(sighting, row)]
         known = min((sighting.day for sighting in own if row.until is None or row.until in sighting.ends), default=otherwise)
         sold = (
             sighting.day
             for sighting in own
             for end in sighting.ends
-            if at_most(end, row.until, life.product.addition_years) == row.added_until
+            if at_most(end, row.until, life_cycle.product.addition_years) == row.added_until
         )
         rows.append(row._replace(known=known, added_known=max(known, min(sold, default=otherwise)) if row.added_until else None))
-    return life._replace(rows=tuple(rows))
+    return life_cycle._replace(rows=tuple(rows))
 
 
-def _seen(product: Product, entry: Entry, day: str) -> list[_Seen]:
+def _seen(product: Product, entry: Entry, day: str) -> list[_ReleaseRevision]:
     cycle = _NOT_THE_NUMBER.sub("", entry.cycle) or entry.cycle
     named = product.translate(cycle, entry.label or cycle) or product.translate(cycle, cycle)
     if named is None and (first := product.translate(f"{cycle}.0", cycle)):
         # SLES had one entry for a release before it had one for each service pack.
         named = first[0], None
     ends = frozenset(text for key, text in entry.days.items() if is_date(text) and not key.startswith("release"))
-    return [_Seen(day, *named, ends)] if named else []
+    return [_ReleaseRevision(day, *named, ends)] if named else []
 
 
-def _is_of(sighting: _Seen, row: ReleaseRow) -> bool:
+def _is_of(sighting: _ReleaseRevision, row: ReleaseRow) -> bool:
     """Whether an entry describes a row. An entry without a service pack covers all that were released by then."""
     whole = sighting.service_pack is None and (not row.service_pack or (row.since or "") <= sighting.day)
     return sighting.release == row.release and (whole or sighting.service_pack == row.service_pack)

@@ -137,14 +137,14 @@ def _release(
     if not isinstance(cycle, Scalar) or not cycle.text:
         problems.add(f"a release has no `{shape.cycle}`", entry.place, f"write `{shape.cycle}: ...`")
         return
-    until, ended_some_day = _end(entry, cycle.text, shape, problems)
+    until, ended_without_date = _end(entry, cycle.text, shape, problems)
     if product is None:
         return
     text = label.text if isinstance(label, Scalar) else cycle.text
     named, why = named_release(product, cycle.text, text)
     if named is None:
         left_out.append(SkippedCycle(place=cycle.place, cycle=cycle.text, reason=why, release=None))
-    elif ended_some_day:
+    elif ended_without_date:
         left_out.append(
             SkippedCycle(place=cycle.place, cycle=cycle.text, reason="support has ended, but the file gives no date", release=named[0])
         )
@@ -202,22 +202,22 @@ def _end(entry: Table, cycle: str, shape: _Shape, problems: Problems) -> tuple[s
     return end.text, False
 
 
-def joined(lives: Sequence[LifeCycle]) -> list[LifeCycle]:
+def joined(life_cycles: Sequence[LifeCycle]) -> list[LifeCycle]:
     """Merge the OpenEoX life cycles of each product.
 
     Each document describes one release. Together they count as known from the latest of their dates.
     """
     found: dict[str, LifeCycle] = {}
     others = []
-    for life in lives:
-        if life.origin != OPENEOX:
-            others.append(life)
+    for life_cycle in life_cycles:
+        if life_cycle.origin != OPENEOX:
+            others.append(life_cycle)
             continue
-        before = found.get(life.product.name, life._replace(rows=(), left_out=()))
-        published = max(before.published or "", life.published or "")
-        rows = before.rows + life.rows
-        found[life.product.name] = life._replace(rows=rows, left_out=before.left_out + life.left_out, published=published)
-    return [*others, *(life._replace(rows=numbered(life.rows)) for life in found.values())]
+        before = found.get(life_cycle.product.name, life_cycle._replace(rows=(), left_out=()))
+        published = max(before.published or "", life_cycle.published or "")
+        rows = before.rows + life_cycle.rows
+        found[life_cycle.product.name] = life_cycle._replace(rows=rows, left_out=before.left_out + life_cycle.left_out, published=published)
+    return [*others, *(life_cycle._replace(rows=numbered(life_cycle.rows)) for life_cycle in found.values())]
 
 
 def numbered(rows: Sequence[ReleaseRow]) -> tuple[ReleaseRow, ...]:

@@ -59,7 +59,7 @@ def mutants(clause: Clause, pack: Pack) -> Iterator[Mutant]:
     for name in _matrices_of(clause.requires):
         for number, matrix in enumerate(pack.matrices):
             if matrix.id == name:
-                for changed_matrix, change in _of_matrix(matrix):
+                for changed_matrix, change in _matrix_mutants(matrix):
                     changed_all = (*pack.matrices[:number], changed_matrix, *pack.matrices[number + 1 :])
                     yield Mutant(clause, changed_all, f"matrix {name}: {change}")
 
@@ -133,13 +133,13 @@ def _neighbours(field: str, bound: object) -> list[str | int]:
     return []
 
 
-def _of_matrix(matrix: Matrix) -> Iterator[tuple[Matrix, str]]:
+def _matrix_mutants(matrix: Matrix) -> Iterator[tuple[Matrix, str]]:
     for number, row in enumerate(matrix.rows):
         rest = (*matrix.rows[:number], *matrix.rows[number + 1 :])
         yield matrix._replace(rows=rest), f"row {row.id} dropped"
-        for changed, change in _of_row(row):
+        for changed, change in _row_mutants(row):
             hidden = changed.dates.published != row.dates.published and any(_hides(other, changed, row) for other in rest)
-            hidden = hidden or any(_outlived(other, changed, row) for other in rest)
+            hidden = hidden or any(_is_superseded(other, changed, row) for other in rest)
             if not hidden and not any(_rules_out_anyway(other, changed, row) for other in rest):
                 yield matrix._replace(rows=(*matrix.rows[:number], changed, *matrix.rows[number + 1 :])), f"row {row.id}: {change}"
 
@@ -152,7 +152,7 @@ def _hides(other: Row, changed: Row, row: Row) -> bool:
     return earlier and same and other.dates.withdrawn == row.dates.published and (other.dates.until or NO_DATE) <= until
 
 
-def _outlived(other: Row, changed: Row, row: Row) -> bool:
+def _is_superseded(other: Row, changed: Row, row: Row) -> bool:
     """Whether withdrawing an open-ended row too late is undetectable, because its replacement decides anyway."""
     later = (changed.dates.withdrawn or "") > (row.dates.withdrawn or "")
     same = (other.cells, other.listed, other.dates.since) == (row.cells, row.listed, row.dates.since)
@@ -166,7 +166,7 @@ def _rules_out_anyway(other: Row, changed: Row, row: Row) -> bool:
     return longer and not other.listed and wider and (other.dates.since or "") <= (changed.dates.until or "")
 
 
-def _of_row(row: Row) -> Iterator[tuple[Row, str]]:
+def _row_mutants(row: Row) -> Iterator[tuple[Row, str]]:
     for name, day in row.dates._asdict().items():
         if day is not None:
             for days, words in ((-1, "a day earlier"), (1, "a day later")):

@@ -43,10 +43,10 @@ def file_name(product: str, row: ReleaseRow) -> str:
 
 def document_of(row: ReleaseRow, updated: str) -> str:
     """Return the document of a row; `updated` is a date. An end date is written as its last second in UTC."""
-    life = row.until if row.added_until is None else row.added_until
+    end_of_life = row.until if row.added_until is None else row.added_until
     values = {
         "$schema": SCHEMA,
-        "end_of_life": _moment(life),
+        "end_of_life": _moment(end_of_life),
         "end_of_security_support": _moment(row.until),
         "last_updated": f"{updated}T00:00:00Z",
     }
@@ -60,7 +60,7 @@ def parse_document(tree: Node, stem: str, problems: Problems) -> LifeCycle | Non
     schema = required_scalar(tree, "$schema", problems)
     if schema is not None and schema.text not in (SCHEMA, EARLIER_SCHEMA):
         problems.add(f"`{schema.text}` is not a supported version of OpenEoX", schema.place, f"supported: Core 1.0: {SCHEMA}")
-    life, security = (_day(tree, key, problems) for key in ("end_of_life", "end_of_security_support"))
+    end_of_life, security = (_day(tree, key, problems) for key in ("end_of_life", "end_of_security_support"))
     updated = _day(tree, "last_updated", problems)
     name, at, cycle = stem.partition("@")
     product = PRODUCTS.get(name)
@@ -68,13 +68,13 @@ def parse_document(tree: Node, stem: str, problems: Problems) -> LifeCycle | Non
         hint = f"name the file PRODUCT@RELEASE.json, for example rhel@7.json; known products: {', '.join(PRODUCTS)}"
         problems.add(f"the file name `{stem}` does not identify a product and release", tree.place, near(name, PRODUCTS, hint))
         return None
-    if life is None or security is None or updated is None:
+    if end_of_life is None or security is None or updated is None:
         return None
     if not _in_order(tree, problems):
         return None
     # If no end of security fixes is announced, use the end of life. Take the minimum, because time zones can reverse the order of two
     # dates.
-    first = life if security == NO_DATE else min(life, security)
+    first = end_of_life if security == NO_DATE else min(end_of_life, security)
     until = None if first == NO_DATE else first
     named, why = named_release(product, cycle, cycle)
     if named is None:
@@ -87,7 +87,7 @@ def parse_document(tree: Node, stem: str, problems: Problems) -> LifeCycle | Non
         )
     return LifeCycle(
         product=product,
-        rows=(ReleaseRow(cycle, *named, until, life if until is not None and life > until else None),),
+        rows=(ReleaseRow(cycle, *named, until, end_of_life if until is not None and end_of_life > until else None),),
         left_out=(),
         published=updated,
         origin=OPENEOX,
@@ -145,7 +145,7 @@ def rows_of(pack: Pack) -> dict[str, tuple[ReleaseRow, ...]]:
             if not later and "security-support-ended" in caps:
                 # The table of final end dates is absent if none is announced.
                 ends = {row.id: NO_DATE for row in listed}
-            rows = [cell for row in listed if (cell := _cell(row, ends)) and _is_found_again(product, cell)]
+            rows = [cell for row in listed if (cell := _cell(row, ends)) and _round_trips(product, cell)]
             if rows:
                 found[product] = tuple(rows)
     return found
@@ -165,7 +165,7 @@ def _cell(row: Row, ends: Mapping[str, str]) -> ReleaseRow:
     )
 
 
-def _is_found_again(product: str, row: ReleaseRow) -> bool:
+def _round_trips(product: str, row: ReleaseRow) -> bool:
     """Whether a document's file name maps back to the row. If not, the row was not imported."""
     cycle = _cycle(product, row)
     named, _ = named_release(PRODUCTS[product], cycle, cycle)

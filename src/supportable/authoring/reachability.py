@@ -43,13 +43,13 @@ def reachability_of(packs: Sequence[Pack], day: str, limit: int = WAYS_MAX) -> R
     """Return the values of the main fields for which no combination of all other facts meets every requirement of the issuer."""
     requirements = [(clause, pack) for pack in packs for clause in pack.clauses if clause.kind == "requirement"]
     matrices = tuple({table.id: table for pack in packs for table in pack.matrices}.values())
-    speaking = WitnessQuery([Any(tuple(clause.applies for clause, _ in requirements))], matrices)
-    every = WitnessQuery([*speaking.conditions, *(not_failed(clause) for clause, _ in requirements)], matrices)
+    applicability = WitnessQuery([Any(tuple(clause.applies for clause, _ in requirements))], matrices)
+    every = WitnessQuery([*applicability.conditions, *(not_failed(clause) for clause, _ in requirements)], matrices)
     found: dict[tuple[object, ...], tuple[list[Start], list[Clause]]] = {}
     unfinished: list[str] = []
     looked_at = 0
     for start in starts(requirements):
-        if speaking.ask(start, limit, smallest=False).witness is None:
+        if applicability.ask(start, limit, smallest=False).witness is None:
             continue
         looked_at += 1
         search = every.ask(start, limit, smallest=False)
@@ -59,17 +59,17 @@ def reachability_of(packs: Sequence[Pack], day: str, limit: int = WAYS_MAX) -> R
             unfinished.append(in_words(start))
             continue
         against = [requirements[number - 1][0] for number in search.against if number]
-        core = _core(against, speaking.conditions, matrices, start, limit)
+        core = _core(against, applicability.conditions, matrices, start, limit)
         key = tuple(start), start.get((PRODUCT, None)) if (RELEASE, None) in start else None
         found.setdefault((*key, *(clause.id for clause in core)), ([], core))[0].append(start)
-    flaws = (_flaw(packs[0].issuer, alike, core, day) for alike, core in found.values())
-    stuck = tuple(shown(start) for alike, _ in found.values() for start in alike)
+    flaws = (_flaw(packs[0].issuer, similar, core, day) for similar, core in found.values())
+    stuck = tuple(shown(start) for similar, _ in found.values() for start in similar)
     return Reachability(flaws=tuple(flaws), stuck=stuck, looked_at=looked_at, unfinished=tuple(unfinished))
 
 
-def _flaw(issuer: str, alike: Sequence[Start], core: Sequence[Clause], day: str) -> Flaw:
-    others = [_value(list(start.values())[-1]) for start in alike[1:]]
-    values = ", ".join([in_words(alike[0]), *others])
+def _flaw(issuer: str, similar: Sequence[Start], core: Sequence[Clause], day: str) -> Flaw:
+    others = [_value(list(start.values())[-1]) for start in similar[1:]]
+    values = ", ".join([in_words(similar[0]), *others])
     message = f"{issuer}: no deployment with {values} reaches the best tier on {day}"
     return Flaw(
         severity=NOTE,
@@ -78,7 +78,7 @@ def _flaw(issuer: str, alike: Sequence[Start], core: Sequence[Clause], day: str)
         hint=_HINT,
         place=core[0].place if core else None,
         clauses=tuple(clause.id for clause in core),
-        facts=shown(alike[0]),
+        facts=shown(similar[0]),
     )
 
 
@@ -87,12 +87,12 @@ _HINT = "expected if the issuer has ended support; otherwise check the listed cl
 
 def _core(against: Sequence[Clause], also: Sequence[Condition], matrices: Sequence[Matrix], start: Start, limit: int) -> list[Clause]:
     """Return an irreducible set of clauses that block the best tier."""
-    kept = list(against)
+    core = list(against)
     for clause in against:
-        fewer = [other for other in kept if other is not clause]
+        fewer = [other for other in core if other is not clause]
         if WitnessQuery([*also, *map(not_failed, fewer)], matrices).ask(start, limit, smallest=False).impossible:
-            kept = fewer
-    return kept
+            core = fewer
+    return core
 
 
 def starts(requirements: Sequence[tuple[Clause, Pack]]) -> Iterator[Start]:

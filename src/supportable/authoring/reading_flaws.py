@@ -164,11 +164,11 @@ def _wide_rows(clause: Clause, pack: Pack) -> Iterator[tuple[Matrix, Row, str]]:
             for family in families if row.listed and row.cells[column] is None else ():
                 made = _deployment({**_facts(table, row), _RELEASE: family[-1]})
                 without = table._replace(rows=tuple(other for other in table.rows if other != row))
-                if _scope(clause, pack, made) is not FALSE and _says_yes(table, made) and not _says_yes(without, made):
+                if _scope(clause, pack, made) is not FALSE and _allows(table, made) and not _allows(without, made):
                     yield table, row, family[-1]
 
 
-def _says_yes(table: Matrix, made: Deployment) -> bool:
+def _allows(table: Matrix, made: Deployment) -> bool:
     return evaluate(InMatrix(table.id), made, {table.id: table}, made.listing("nodes").items[0]).truth is TRUE
 
 

@@ -54,7 +54,7 @@ def release_gaps(packs: Sequence[Pack], looked_for: Sequence[LookedFor] = ()) ->
         for subject in _subjects(packs):
             if all(field in _fields_of_scope(clause, pack) for clause, pack in subject.clauses):
                 covered = {release for release, made in supported.items() if any(_in_scope(*clause, made) for clause in subject.clauses)}
-                missing = _missing(field, supported, covered, _sought(subject, looked_for))
+                missing = _missing(field, supported, covered, _recorded_searches(subject, looked_for))
                 if missing:
                     yield _flaw(NOTE, "release not covered", subject.clauses[0][0], field, missing)
 
@@ -69,7 +69,7 @@ def table_gaps(packs: Sequence[Pack], looked_for: Sequence[LookedFor], severity:
                 continue
             tables = [table for clause, pack in subject.clauses for table in _tables(clause, pack, field)]
             covered = {release for release, made in supported.items() if any(_names(table, field, made) for table in tables)}
-            missing = _missing(field, supported, covered, _sought(subject, looked_for))
+            missing = _missing(field, supported, covered, _recorded_searches(subject, looked_for))
             if missing:
                 holding = [clause for clause in subject.clauses if _tables(*clause, field)]
                 worst = severity[holding[0][1].id]
@@ -126,7 +126,7 @@ def _missing(field: str, supported: Mapping[str, Deployment], covered: set[str],
     ]
 
 
-def _sought(subject: Subject, looked_for: Sequence[LookedFor]) -> list[LookedFor]:
+def _recorded_searches(subject: Subject, looked_for: Sequence[LookedFor]) -> list[LookedFor]:
     names = {clause.id for clause, _ in subject.clauses}
     return [entry for entry in looked_for if not names.isdisjoint(entry.clauses)]
 

@@ -26,8 +26,8 @@ def summary(found: Sequence[Outcome]) -> str:
     decided = sum(outcome.decided for outcome in found)
     waiting = sum(outcome.answer.status == OPEN for outcome in found)
     missing = sum(outcome.unexplained for outcome in found)
-    looked = len(found) - decided - waiting - missing
-    parts = [f"{decided} decided", f"{looked} not covered by any document that could be found", f"{waiting} in need of more information"]
+    searched = len(found) - decided - waiting - missing
+    parts = [f"{decided} decided", f"{searched} not covered by any document that could be found", f"{waiting} in need of more information"]
     parts += [f"{missing} not covered, with no recorded search for a document"] if missing else []
     return f"{counted(len(found), 'typical system')}: {', '.join(parts)}."
 

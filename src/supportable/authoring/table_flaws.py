@@ -53,7 +53,7 @@ class Grid:
         return (*sizes, *(((column, None if FIELDS[column].listing is None else "1"), value) for column, value in found))
 
 
-def _both(box: Box, other: Box) -> Box:
+def _intersection(box: Box, other: Box) -> Box:
     return tuple(a & b for a, b in zip(box, other, strict=True))
 
 
@@ -77,7 +77,7 @@ def left_of(box: Box, others: Sequence[Box]) -> Box | None:
 
 def _cut(piece: Box, other: Box) -> Iterator[Box]:
     """Subtract a box from a piece, yielding disjoint parts."""
-    if not all(_both(piece, other)):
+    if not all(_intersection(piece, other)):
         yield piece
         return
     head: Box = ()
@@ -93,7 +93,7 @@ def table_flaws(matrix: Matrix, place: Place | None = None) -> list[Flaw]:
     shadowed: dict[str, list[bool]] = {}
     for table in _tables(matrix):
         grid = Grid(table)
-        for key, flaw in _of_pairs(grid, place):
+        for key, flaw in _row_pair_flaws(grid, place):
             found.setdefault(key, flaw)
         for row in table.rows:
             others = [
@@ -131,21 +131,21 @@ def _tables(matrix: Matrix) -> Iterator[Matrix]:
     seen = set()
     for as_of, day in product(starts, known):
         table = matrix.on(as_of, day)
-        kept = tuple(row for row in table.rows if not row.over)
-        if kept and kept not in seen:
-            seen.add(kept)
-            yield table._replace(rows=kept)
+        current_rows = tuple(row for row in table.rows if not row.over)
+        if current_rows and current_rows not in seen:
+            seen.add(current_rows)
+            yield table._replace(rows=current_rows)
 
 
 _Keyed = tuple[tuple[str, ...], Flaw]
 
 
-def _of_pairs(grid: Grid, place: Place | None) -> Iterator[_Keyed]:
+def _row_pair_flaws(grid: Grid, place: Place | None) -> Iterator[_Keyed]:
     table = grid.matrix
     for listed in (row for row in table.rows if row.listed):
         for out in (row for row in table.rows if not row.listed):
             box, other = grid.boxes[listed.id], grid.boxes[out.id]
-            common = _both(box, other)
+            common = _intersection(box, other)
             if not all(common) or (_within(other, box) and not _within(box, other)):
                 continue
             facts = grid.facts(common)

@@ -81,8 +81,8 @@ def over(base: Example, example: Example) -> Example:
 def _merged(base: Node | None, own: Node, key: str = "") -> Node:
     """Merge mappings key by key, and listings item by item. The last item of `base` is reused for any further ones."""
     if isinstance(base, Table) and isinstance(own, Table):
-        kept = [pair for pair in base.pairs if own.get(pair[0].text) is None]
-        return own._replace(pairs=[*kept, *((name, _merged(base.get(name.text), node, name.text)) for name, node in own.pairs)])
+        inherited = [pair for pair in base.pairs if own.get(pair[0].text) is None]
+        return own._replace(pairs=[*inherited, *((name, _merged(base.get(name.text), node, name.text)) for name, node in own.pairs)])
     if key in LISTINGS and isinstance(base, Items) and isinstance(own, Items) and base.items:
         return own._replace(items=[_merged(base.items[min(at, len(base.items) - 1)], item) for at, item in enumerate(own.items)])
     return own

@@ -97,9 +97,9 @@ def undo_updates(folder: Path) -> str:
     try:
         for leftover in filter(Path.exists, (set_aside(folder), folder)):
             # Renamed first, so that an interruption leaves no pack without some of its rules.
-            doomed = folder.with_name(f".{folder.name}.removed")
-            shutil.rmtree(doomed, ignore_errors=True)
-            shutil.rmtree(leftover.rename(doomed))
+            to_remove = folder.with_name(f".{folder.name}.removed")
+            shutil.rmtree(to_remove, ignore_errors=True)
+            shutil.rmtree(leftover.rename(to_remove))
     except OSError as error:
         raise SupportableError(f"`{folder}` cannot be removed: {reason_of(error)}", None, "remove it by hand") from None
     return f"removed {', '.join(names) or 'an empty folder'}; the built-in packs are in use\n"

@@ -90,20 +90,20 @@ def _listed(where: str) -> tuple[list[str], int]:
     kept: list[str] = []
     left = 0
     # One more than the limit, to distinguish a directory that is exactly at the limit from one that exceeds it.
-    most = entries_max()
+    limit = entries_max()
     with os.scandir(where) as listing:
         for entry in listing:
             kept.append(entry.name)
-            if len(kept) > 2 * most:
-                left += _shorten(kept, most)
-    left += _shorten(kept, most)
+            if len(kept) > 2 * limit:
+                left += _shorten(kept, limit)
+    left += _shorten(kept, limit)
     return kept, left
 
 
-def _shorten(names: list[str], most: int) -> int:
+def _shorten(names: list[str], limit: int) -> int:
     names.sort(key=reading_order)
-    left = max(0, len(names) - most)
-    del names[most:]
+    left = max(0, len(names) - limit)
+    del names[limit:]
     return left
 
 

@@ -51,11 +51,11 @@ def _resolved(found: Sequence[Found]) -> list[Found]:
 
     # A package of a cluster service that is not in use does not give this cluster's version either.
     overruled = {hint.source for hint in hints if hint.field == _SERVICE and reported.get(_SERVICE, {hint.value}) != {hint.value}}
-    firm = {*reported, *(hint.field for hint in hints if hint.rank != INSTALLED and fits(hint))}
+    definite_fields = {*reported, *(hint.field for hint in hints if hint.rank != INSTALLED and fits(hint))}
 
     def decided(hint: Hint) -> Iterator[Observation]:
         if hint.field != PRODUCT:
-            given = hint.field in firm and hint.item is None
+            given = hint.field in definite_fields and hint.item is None
             if fits(hint) and hint.source not in overruled and not (hint.rank == INSTALLED and given):
                 yield Observation(*hint[:6])
         elif len(applications) > 1 or any(len(application) == 1 for application in applications):

@@ -76,7 +76,7 @@ def mismatches(manifest: Collected, digests: dict[str, str]) -> dict[str, str]:
     Unlisted files are allowed next to the manifest, but not in `FOLDERS`.
     """
     inside, file = _inside(manifest), manifest.source.file
-    named = {f"{inside}{name}": digest for name, digest in manifest.kept}
+    named = {f"{inside}{name}": digest for name, digest in manifest.file_hashes}
     found: dict[str, str] = {}
     for name, digest in named.items():
         if name not in digests:

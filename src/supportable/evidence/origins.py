@@ -54,12 +54,12 @@ def origins(name: str, observations: Iterable[Observation | Listed | Collected |
     owners = iter(named)
     owned = [(observation, next(owners).item) for observation in found if id(observation) not in unattributed]
     listing_name = name if name in LISTINGS else FIELDS[name].listing
-    mine = [(observation, item) for observation, item in owned if observation.field == name]
+    matching = [(observation, item) for observation, item in owned if observation.field == name]
     stray = tuple(observation for observation in left if observation.field == name)
     if listing_name is None:
         return Origins(
             field=name,
-            origins=(_origin(name, None, deployment.fact(name), tuple(observation for observation, _ in mine), stray),),
+            origins=(_origin(name, None, deployment.fact(name), tuple(observation for observation, _ in matching), stray),),
             listing=None,
             listed=(),
             stray=(),
@@ -67,13 +67,13 @@ def origins(name: str, observations: Iterable[Observation | Listed | Collected |
     listing = deployment.listing(listing_name)
     made = []
     for item in listing.items:
-        its = tuple(
+        item_observations = tuple(
             observation
-            for observation, owner in mine
+            for observation, owner in matching
             if owner is not None and item_key(listing_name, owner) == item_key(listing_name, item.name)
         )
-        fact = Known(item.name, tuple(observation.source for observation in its)) if name in LISTINGS else item.fact(name)
-        made.append(_origin(name, item.name, fact, its, stray))
+        fact = Known(item.name, tuple(observation.source for observation in item_observations)) if name in LISTINGS else item.fact(name)
+        made.append(_origin(name, item.name, fact, item_observations, stray))
     return Origins(
         field=name,
         origins=tuple(made),

@@ -67,7 +67,7 @@ class _Entry(NamedTuple):
     size: int
 
 
-class _Plain:
+class _UncompressedTar:
     """An uncompressed tar file, in which seeking is free."""
 
     sorts = True
@@ -157,7 +157,7 @@ class _Xz(io.RawIOBase):
 
 def plain_members(file: BinaryIO, name: str, quota: Quota) -> Iterator[Member | Unopened]:
     """Yield the members of a tar archive in name order. Malformed content never raises an exception."""
-    return _members(_Plain(file, quota), name, quota)
+    return _members(_UncompressedTar(file, quota), name, quota)
 
 
 def packed_members(file: BinaryIO, kind: str, name: str, quota: Quota) -> Iterator[Member | Unopened]:
@@ -182,7 +182,7 @@ def _decompressed(file: BinaryIO, kind: str) -> BinaryIO:
     return BZ2File(file) if kind == "bzip2" else io.BufferedReader(_Xz(file))  # type: ignore[return-value]
 
 
-def _members(stream: _Plain | _Packed, name: str, quota: Quota) -> Iterator[Member | Unopened]:
+def _members(stream: _UncompressedTar | _Packed, name: str, quota: Quota) -> Iterator[Member | Unopened]:
     waiting: list[_Entry] = []
     seen: set[str] = set()
     fault: str | None = None
@@ -208,7 +208,7 @@ def _members(stream: _Plain | _Packed, name: str, quota: Quota) -> Iterator[Memb
         yield Unopened(name, fault)
 
 
-def _member(stream: _Plain | _Packed, entry: _Entry, name: str, seen: set[str]) -> Member | Unopened:
+def _member(stream: _UncompressedTar | _Packed, entry: _Entry, name: str, seen: set[str]) -> Member | Unopened:
     inner, reason = inside(name, entry.name, backslash_separates=False)
     reason = reason or ("its name appears twice in the archive, and only the first entry was read" if inner in seen else None)
     seen.add(inner)
@@ -229,7 +229,7 @@ def _member(stream: _Plain | _Packed, entry: _Entry, name: str, seen: set[str]) 
     return Unopened(inner, reason) if reason else Member(inner, data)
 
 
-def _unpacked(stream: _Plain | _Packed, entry: _Entry) -> bytes:
+def _unpacked(stream: _UncompressedTar | _Packed, entry: _Entry) -> bytes:
     end = entry.start + entry.size
     # Allow for the decompressor's read-ahead of one chunk, or the first bytes of a file would have an infinite ratio.
     before = stream.consumed() - CHUNK_BYTES
@@ -246,7 +246,7 @@ def _unpacked(stream: _Plain | _Packed, entry: _Entry) -> bytes:
     return read_limited(read)
 
 
-def _entries(stream: _Plain | _Packed) -> Iterator[_Entry]:
+def _entries(stream: _UncompressedTar | _Packed) -> Iterator[_Entry]:
     """Yield the entries, and raise `Stopped` if the archive does not end with an end marker."""
     extended: dict[str, str] = {}
     while any(block := _exactly(stream, _BLOCK)):
@@ -281,14 +281,14 @@ def _kind(info: tarfile.TarInfo, name: str, size: int, extended: dict[str, str])
     return info.type
 
 
-def _skip_sparse_map(stream: _Plain | _Packed, info: tarfile.TarInfo, block: bytes) -> None:
+def _skip_sparse_map(stream: _UncompressedTar | _Packed, info: tarfile.TarInfo, block: bytes) -> None:
     """GNU tar puts more of a sparse file's map between its header and its data."""
     continues = info.type == tarfile.GNUTYPE_SPARSE and block[482]
     while continues:
         continues = _exactly(stream, _BLOCK)[504]
 
 
-def _extension(stream: _Plain | _Packed, info: tarfile.TarInfo) -> dict[str, str]:
+def _extension(stream: _UncompressedTar | _Packed, info: tarfile.TarInfo) -> dict[str, str]:
     """Read an extended header, which describes the next entry. Global headers hold only comments and are ignored."""
     _check_size(info.size)
     if info.size > _EXTENSION_BYTES_MAX:
@@ -318,7 +318,7 @@ def _pax(body: bytes) -> dict[str, str]:
     return found
 
 
-def _exactly(stream: _Plain | _Packed, count: int) -> bytes:
+def _exactly(stream: _UncompressedTar | _Packed, count: int) -> bytes:
     data = stream.read(count)
     if len(data) < count:
         raise Stopped("the tar archive has no end marker: it may be truncated")

@@ -39,7 +39,7 @@ _FAULTS = (
 )  # fmt: skip
 
 
-class _Counted:
+class _CountingFile:
     """A file wrapper that counts the bytes read and rejects an oversized central directory."""
 
     def __init__(self, file: BinaryIO) -> None:
@@ -58,7 +58,7 @@ class _Counted:
 
 def zip_members(file: BinaryIO, name: str, quota: Quota) -> Iterator[Member | Unopened]:
     """Yield the members of a zip archive. Malformed content never raises an exception."""
-    counted = _Counted(file)
+    counted = _CountingFile(file)
     try:
         archive = ZipFile(counted)
     except Refused as refused:
@@ -77,7 +77,7 @@ def zip_members(file: BinaryIO, name: str, quota: Quota) -> Iterator[Member | Un
                 yield _member(archive, info, name, counted, quota, seen)
 
 
-def _member(archive: ZipFile, info: ZipInfo, name: str, counted: _Counted, quota: Quota, seen: set[str]) -> Member | Unopened:
+def _member(archive: ZipFile, info: ZipInfo, name: str, counted: _CountingFile, quota: Quota, seen: set[str]) -> Member | Unopened:
     inner, reason = inside(name, info.orig_filename, backslash_separates=True)
     reason = reason or ("its name appears twice in the archive, and only the first entry was read" if inner in seen else _refusal(info))
     seen.add(inner)
@@ -110,7 +110,7 @@ def _refusal(info: ZipInfo) -> str | None:
     return None
 
 
-def _unpacked(archive: ZipFile, info: ZipInfo, counted: _Counted, quota: Quota) -> bytes:
+def _unpacked(archive: ZipFile, info: ZipInfo, counted: _CountingFile, quota: Quota) -> bytes:
     counted.count = 0
     unpacked = 0
     with archive.open(info) as member:

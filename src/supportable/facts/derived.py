@@ -127,8 +127,8 @@ def conclude(whole: Facts, nodes: Sequence[Facts], *, usual: bool = False) -> bo
                 # A derived value does not override a conflict between sources.
                 if given is not None and (not isinstance(given, Unknown) or given.sources or given.disputed):
                     continue
-                asked = (0, number) if number else range(len(owners))
-                if fact := _concluded(rule, bits, [(owners[owner], passed[owner]) for owner in asked]):
+                owner_numbers = (0, number) if number else range(len(owners))
+                if fact := _concluded(rule, bits, [(owners[owner], passed[owner]) for owner in owner_numbers]):
                     owners[number][rule.field] = fact
                     if more := tests.passed({rule.field: fact}):
                         passed[number], anywhere, again = passed[number] | more, anywhere | more, True

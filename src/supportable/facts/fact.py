@@ -100,12 +100,12 @@ class Listed(NamedTuple):
 class Collected(NamedTuple):
     """A bundle manifest: all files in its folder were collected on `machine` (`THIS_MACHINE` if unnamed).
 
-    `kept` holds the relative name and SHA-256 hash of each collected file, and `lacking` the missing items with their reasons.
+    `file_hashes` holds the relative name and SHA-256 hash of each collected file, and `lacking` the missing items with their reasons.
     """
 
     machine: str
     source: Source
-    kept: tuple[tuple[str, str], ...] = ()
+    file_hashes: tuple[tuple[str, str], ...] = ()
     lacking: tuple[tuple[str, str], ...] = ()
     host: str = ""
     """The host name, which can differ from the node name in `machine`."""

@@ -62,9 +62,9 @@ if TYPE_CHECKING:
     from typing import NamedTuple as NamedTuple
 else:
 
-    class _Defining(type):
+    class _NamedTupleMeta(type):
         def __new__(cls, name: str, bases: tuple[type, ...], body: dict[str, Any]) -> type:
             return _defined(name, body) if bases else super().__new__(cls, name, bases, body)
 
-    class NamedTuple(metaclass=_Defining):
+    class NamedTuple(metaclass=_NamedTupleMeta):
         """The base class for defining a named tuple."""

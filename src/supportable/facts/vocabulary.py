@@ -14,7 +14,7 @@ from typing import Any, TypeVar
 from supportable.facts.fields import FIELDS, LISTINGS, TOPICS, Field, ListingKind
 from supportable.facts.tuples import NamedTuple
 
-_Made = TypeVar("_Made")
+_Result = TypeVar("_Result")
 
 ISSUER = "issuer"
 """The value of `Name.field` for the name of an issuer."""
@@ -85,7 +85,7 @@ ON_ADDITION: list[Callable[[], None]] = []
 LOCK = RLock()
 
 
-def per_catalogue(make: Callable[..., _Made]) -> Callable[..., _Made]:
+def per_catalogue(make: Callable[..., _Result]) -> Callable[..., _Result]:
     """Cache a function's results until a vocabulary is added."""
     cached = cache(make)
     ON_ADDITION.append(cached.cache_clear)

@@ -27,7 +27,7 @@ PREBUILT = PACKAGE / "prebuilt"
 PARSER = tuple(str(PACKAGE / package) for package in ("policy", "facts", "language", "files"))
 """The folders of the code that parses and compiles packs. Everything built from packs depends on them."""
 
-_Made = TypeVar("_Made")
+_Result = TypeVar("_Result")
 _INSIDE = f"{PACKAGE}{os.sep}"
 _SOURCES = (".yaml", ".py", ".txt", ".onnx")
 _OWN_STAMPS: dict[str, str] = {}
@@ -125,10 +125,10 @@ class Entries:
         return ""
 
 
-def cached(name: str, folders: Sequence[str], also: object, make: Callable[[], _Made]) -> _Made:
+def cached(name: str, folders: Sequence[str], also: object, make: Callable[[], _Result]) -> _Result:
     """Return the result of `make`, cached for as long as the package `folders` and `also` are unchanged."""
     entries = Entries(cache_folder(os.environ), [str(PACKAGE / folder) for folder in folders], also)
-    value: _Made | None = entries.load(name)
+    value: _Result | None = entries.load(name)
     if value is None:
         value = make()
         entries.save(name, value)

@@ -53,9 +53,9 @@ def run_process(
     environment: Mapping[str, str],
     outputs: tuple[OutputSink, OutputSink],
     limit_s: float,
-    is_given_up: Callable[[], bool],
+    is_cancelled: Callable[[], bool],
 ) -> ProcessResult:
-    """Run a process until it exits. Kill its process group if it reaches the time limit or `is_given_up` returns true."""
+    """Run a process until it exits. Kill its process group if it reaches the time limit or `is_cancelled` returns true."""
     started = time.monotonic()
     try:
         process = subprocess.Popen(
@@ -70,7 +70,7 @@ def run_process(
     except (OSError, ValueError) as error:
         return ProcessResult(None, f"could not be started: {getattr(error, 'strerror', None) or error}")
     try:
-        why, timed_out = _supervise(process, outputs, started + limit_s, is_given_up, limit_s)
+        why, timed_out = _supervise(process, outputs, started + limit_s, is_cancelled, limit_s)
     except BaseException:
         _end(process)
         raise
@@ -88,7 +88,7 @@ def _supervise(
     process: subprocess.Popen[bytes],
     outputs: tuple[OutputSink, OutputSink],
     deadline: float,
-    is_given_up: Callable[[], bool],
+    is_cancelled: Callable[[], bool],
     limit_s: float,
 ) -> tuple[str, bool]:
     """Collect output until the command ends; return why it was killed (`""` if it was not) and whether it timed out."""
@@ -105,7 +105,7 @@ def _supervise(
                 _wait(process)
             over = process.poll() is not None
             why, timed_out = "", False
-            if not over and is_given_up():
+            if not over and is_cancelled():
                 why = "was interrupted"
             elif not over and time.monotonic() >= deadline:
                 why, timed_out = f"reached its time limit of {limit_s:g} s", True

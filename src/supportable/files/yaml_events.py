@@ -49,7 +49,7 @@ def _joined(found: re.Match[bytes]) -> bytes:
     return found[1] + rb"\U%08X" % (0x10000 + ((int(found[2], 16) - 0xD800) << 10) + int(found[3], 16) - 0xDC00)
 
 
-class _Open(NamedTuple):
+class _OpenCollection(NamedTuple):
     """An unfinished sequence or mapping, with the locations of its keys so far."""
 
     node: Items | Table
@@ -63,7 +63,7 @@ class _Builder:
         self.file = file
         self.problems = problems
         self.root: Node | None = None
-        self.stack: list[_Open] = []
+        self.stack: list[_OpenCollection] = []
         self.keys: list[Scalar | None] = []
         self.skipped = 0
 
@@ -109,7 +109,7 @@ class _Builder:
         else:
             node: Items | Table = Items([], place) if isinstance(event, yaml.SequenceStartEvent) else Table([], place)
             self.attach(node)
-            self.stack.append(_Open(node, {}))
+            self.stack.append(_OpenCollection(node, {}))
             self.keys.append(None)
 
     def end(self) -> None:

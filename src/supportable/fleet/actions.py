@@ -43,7 +43,7 @@ Planner = Callable[[int, Answer], FirstTask | None]
 def actions_of(kinds: Sequence[tuple[Answer, DeploymentGroup]], until: str, planner: Planner, plans_max: int) -> Actions:
     """Return the actions for current problems and for support that ends by `until`, calling `planner` at most `plans_max` times."""
     needing = {
-        at: alike.labels.total() for at, (answer, alike) in enumerate(kinds) if answer.findings or (answer.until and answer.until <= until)
+        at: group.labels.total() for at, (answer, group) in enumerate(kinds) if answer.findings or (answer.until and answer.until <= until)
     }
     whole = sum(needing.values())
     frequent = sorted(needing, key=lambda at: -needing[at])[:plans_max]
@@ -53,33 +53,33 @@ def actions_of(kinds: Sequence[tuple[Answer, DeploymentGroup]], until: str, plan
     plain = {(issuer, fix): min(other for by, other in fixes if by == issuer and fix.startswith(other)) for issuer, fix in fixes}
     together: dict[object, list[tuple[FirstTask, DeploymentGroup]]] = {}
     for at in needing:
-        answer, alike = kinds[at]
+        answer, group = kinds[at]
         worst = worst_finding(answer)
         work = planner(at, answer) if at in planned else None
         if work is not None and (work.by or "") <= until:
-            together.setdefault(work.steps, []).append((work, alike))
+            together.setdefault(work.steps, []).append((work, group))
         elif worst is not None and worst.fix:
             # A generic fix such as "upgrade to a supported release" is a separate action for each vendor.
             fix = plain[worst.issuer, worst.fix]
-            together.setdefault((worst.issuer, fix), []).append((FirstTask((fix,), None, worst.text, None), alike))
+            together.setdefault((worst.issuer, fix), []).append((FirstTask((fix,), None, worst.text, None), group))
     found = sorted(map(_action, together.values()), key=lambda action: (-action.deployments, -action.now, action.by or "", action.steps))
     return Actions(tuple(found), whole, whole - sum(needing[at] for at in planned), until)
 
 
 def _action(having: Sequence[tuple[FirstTask, DeploymentGroup]]) -> Action:
     why, labels = Counter[str](), Counter[str | None]()
-    for work, alike in having:
-        why[work.why] += alike.labels.total()
-        labels.update(alike.labels)
+    for work, group in having:
+        why[work.why] += group.labels.total()
+        labels.update(group.labels)
     first = having[0][0]
     return Action(
         steps=first.steps,
         deployments=labels.total(),
-        now=sum(alike.labels.total() for work, alike in having if work.by is None),
+        now=sum(group.labels.total() for work, group in having if work.by is None),
         by=min((work.by for work, _ in having if work.by), default=None),
         why=ranked(why),
         groups=ranked({name: count for name, count in labels.items() if name is not None}),
-        hours=None if first.hours is None else sum((work.hours or 0) * alike.labels.total() for work, alike in having),
+        hours=None if first.hours is None else sum((work.hours or 0) * group.labels.total() for work, group in having),
     )
 
 

@@ -32,29 +32,29 @@ def change_between(before: Answer | None, after: Answer | None) -> tuple[str, st
         there = after or before
         assert there is not None
         return ("new" if before is None else "gone"), _status_reason(there)
-    came = [finding.text for finding in after.findings if finding.text not in {other.text for other in before.findings}]
-    went = [finding.text for finding in before.findings if finding.text not in {other.text for other in after.findings}]
-    hoped = {finding.text for finding in before.findings if finding.unless} - {
+    added = [finding.text for finding in after.findings if finding.text not in {other.text for other in before.findings}]
+    resolved = [finding.text for finding in before.findings if finding.text not in {other.text for other in after.findings}]
+    conditional = {finding.text for finding in before.findings if finding.unless} - {
         finding.text for finding in before.findings if not finding.unless
     }
-    came += [
+    added += [
         f"{finding.text} Extended support no longer covers it."
         for finding in after.findings
-        if finding.text in hoped and not finding.unless
+        if finding.text in conditional and not finding.unless
     ]
     certain_before, certain_after = ({finding.text for finding in answer.findings if not finding.unless} for answer in (before, after))
-    if came and certain_after < certain_before and went:
+    if added and certain_after < certain_before and resolved:
         # An upgrade to a release that has also ended, but for which extended support is available.
-        return "better", f"Resolved: {went[0]} Now: {came[0]}"
+        return "better", f"Resolved: {resolved[0]} Now: {added[0]}"
     if before.status == after.status:
-        return ("worse", came[0]) if came else ("better", f"Resolved: {went[0]}") if went else None
+        return ("worse", added[0]) if added else ("better", f"Resolved: {resolved[0]}") if resolved else None
     if after.status in (OPEN, NOT_COVERED):
-        asked = after.questions[0].text if after.questions else next(iter(after.not_covered), after.headline)
-        return ("worse", came[0]) if came else ("open", asked)
+        missing = after.questions[0].text if after.questions else next(iter(after.not_covered), after.headline)
+        return ("worse", added[0]) if added else ("open", missing)
     worse = _SEVERITY[after.status] > _SEVERITY.get(before.status, 0)
     if worse:
-        return "worse", came[0] if came else _status_reason(after)
-    return "better", f"Resolved: {went[0]}" if went else _status_reason(after)
+        return "worse", added[0] if added else _status_reason(after)
+    return "better", f"Resolved: {resolved[0]}" if resolved else _status_reason(after)
 
 
 def _status_reason(answer: Answer) -> str:

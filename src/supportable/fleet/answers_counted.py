@@ -56,19 +56,19 @@ def count_answers(answers: Iterable[tuple[Answer, DeploymentGroup]], life_cycles
     shown: dict[str | None, Counter[str]] = {}
     doubtful: set[str] = set()
     conditional: Counter[str | None] = Counter()
-    for answer, alike in answers:
-        count = alike.labels.total()
+    for answer, group in answers:
+        count = group.labels.total()
         statuses[answer.status] += count
         displayed[refined_status(answer)] += count
-        for name, own in alike.labels.items():
+        for name, own in group.labels.items():
             shown.setdefault(name, Counter())[displayed_status(answer)] += own
             if name is not None:
                 groups.setdefault(name, Counter())[answer.status] += own
         findings = _current(answer.findings, life_cycles)
         for finding in findings:
-            problems.setdefault((finding.text, finding.unless), []).append((finding, alike))
+            problems.setdefault((finding.text, finding.unless), []).append((finding, group))
         if (first := worst_finding(answer)) is not None:
-            worst.setdefault((first.text, first.unless), []).append((first, alike))
+            worst.setdefault((first.text, first.unless), []).append((first, group))
             also.setdefault((first.text, first.unless), Counter()).update(
                 {finding.text: count for finding in findings if finding.text != first.text}
             )
@@ -78,7 +78,7 @@ def count_answers(answers: Iterable[tuple[Answer, DeploymentGroup]], life_cycles
         elif answer.status == SUPPORTED:
             assumed.update({assumption.text: count for assumption in answer.assumed})
             doubtful.update(assumption.text for assumption in answer.assumed if assumption.ask)
-            conditional.update(alike.labels if answer.conditions else {})
+            conditional.update(group.labels if answer.conditions else {})
     return FleetAnswers(
         statuses={status: statuses[status] for status in STATUSES},
         matters=_in_order(map(_problem_count, problems.values())),
@@ -109,14 +109,14 @@ def _in_order(problems: Iterable[ProblemCount]) -> tuple[ProblemCount, ...]:
 def _problem_count(having: Sequence[tuple[Problem, DeploymentGroup]]) -> ProblemCount:
     worst = min((finding for finding, _ in having), key=lambda finding: (STATUSES.index(finding.status), finding.fix is None, finding.fix))
     labels: Counter[str | None] = Counter()
-    for _, alike in having:
-        labels.update(alike.labels)
+    for _, group in having:
+        labels.update(group.labels)
     return ProblemCount(
         status=worst.status,
         text=worst.text,
         fix=worst.fix,
         deployments=labels.total(),
-        keys=tuple(sorted(key for _, alike in having for key in alike.keys)[:KEYS_MAX]),
+        keys=tuple(sorted(key for _, group in having for key in group.keys)[:KEYS_MAX]),
         groups=ranked({name: own for name, own in labels.items() if name is not None}),
         unless=worst.unless,
     )

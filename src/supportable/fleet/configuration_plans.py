@@ -77,7 +77,7 @@ def summarise_plan(planned: Planned) -> ConfigurationPlan:
     return ConfigurationPlan(
         outcome=outcome,
         status=advice.before.status,
-        way=_way(plan.ways[0]) if plan.ways else None,
+        way=_alternative(plan.ways[0]) if plan.ways else None,
         cost=plan.ways[0].cost if plan.ways else 0,
         proven=outcome in ("proven", "no way"),
         tasks=tuple(_tasks(planned, described)),
@@ -122,7 +122,7 @@ def _tasks(planned: Planned, described: PlanSummary) -> Iterator[Task]:
         )
 
 
-def _way(way: Alternative) -> PlannedChanges:
+def _alternative(way: Alternative) -> PlannedChanges:
     changes: dict[Change, tuple[FactRef, ...]] = {}
     clauses: dict[Change, tuple[str, ...]] = {}
     for step in (step for step in way.steps if step.kind != "choose"):

@@ -58,15 +58,15 @@ class ChangeRanker:
     """Stores plans as bit sets, so that testing one against a set of changes is a single operation."""
 
     def __init__(self, found: Iterable[Liftable]) -> None:
-        alike: dict[tuple[frozenset[frozenset[Change]], int], int] = {}
+        grouped: dict[tuple[frozenset[frozenset[Change]], int], int] = {}
         for liftable in found:
             if liftable.ways:
                 key = (frozenset(liftable.ways), liftable.cost)
-                alike[key] = alike.get(key, 0) + liftable.deployments
-        self.changes = sorted({change for ways, _ in alike for way in ways for change in way}, key=order_of)
+                grouped[key] = grouped.get(key, 0) + liftable.deployments
+        self.changes = sorted({change for ways, _ in grouped for way in ways for change in way}, key=order_of)
         bit = {change: 1 << at for at, change in enumerate(self.changes)}
         self.ways = [
-            (tuple(sorted(sum(bit[change] for change in way) for way in ways)), count, cost) for (ways, cost), count in alike.items()
+            (tuple(sorted(sum(bit[change] for change in way) for way in ways)), count, cost) for (ways, cost), count in grouped.items()
         ]
 
     def lifted_by(self, chosen: int) -> int:
@@ -90,10 +90,16 @@ class ChangeRanker:
             left = [entry for entry in left if all(way & ~chosen for way in entry[0])]
             lifts, points = sum(entry[1] for entry in lifted), sum(entry[1] * entry[2] for entry in lifted)
             in_all, steps = in_all + lifts, chosen.bit_count()
-            most, other = max((result for size, result in best.items() if size <= steps), default=(None, 0)) if best else (None, 0)
+            best_count, other = max((result for size, result in best.items() if size <= steps), default=(None, 0)) if best else (None, 0)
             made.append(
                 Round(
-                    changes=self._named(added), lifts=lifts, in_all=in_all, points=points, steps=steps, most=most, best=self._named(other)
+                    changes=self._named(added),
+                    lifts=lifts,
+                    in_all=in_all,
+                    points=points,
+                    steps=steps,
+                    most=best_count,
+                    best=self._named(other),
                 )
             )
         return tuple(made)

@@ -173,29 +173,29 @@ def _write_rows(buffer: JudgedRows, writer: Output, judges: Sequence[IssuerJudge
 
 
 @contextmanager
-def opened_fleet(asked: FleetQuestion) -> Iterator[tuple[Fleet | NormalFleet, Path]]:
+def opened_fleet(question: FleetQuestion) -> Iterator[tuple[Fleet | NormalFleet, Path]]:
     """Open the inventory, through its mapping unless it is normalised, together with a temporary folder."""
-    if asked.mapping == NORMAL:
+    if question.mapping == NORMAL:
         require_libraries()
         from supportable.fleet.engines.arrow import columns_of
 
-        fleet = NormalFleet(asked.inventory)
-        columns_of(fleet.schema, asked.inventory)
+        fleet = NormalFleet(question.inventory)
+        columns_of(fleet.schema, question.inventory)
         with tempfile.TemporaryDirectory(prefix="supportable-") as folder:
             yield fleet, Path(folder)
         return
-    mapping = asked.load_mapping()
-    with open_mapped(asked.inventory, mapping) as inventory:
+    mapping = question.load_mapping()
+    with open_mapped(question.inventory, mapping) as inventory:
         yield Fleet(inventory, mapping), inventory.workspace.folder
 
 
-def topics_of_fleet(asked: FleetQuestion) -> list[str]:
+def topics_of_fleet(question: FleetQuestion) -> list[str]:
     """Return the topics that the deployments of an inventory may state."""
-    if asked.mapping != NORMAL:
-        return asked.load_mapping().topics
+    if question.mapping != NORMAL:
+        return question.load_mapping().topics
     require_libraries()
-    load_vocabularies(asked.packs)
-    return topics_among(NormalFleet(asked.inventory).schema.names)
+    load_vocabularies(question.packs)
+    return topics_among(NormalFleet(question.inventory).schema.names)
 
 
 def _engine(name: str, batches: Iterable[Any]) -> tuple[EngineMaker, Iterable[Any]]:
@@ -209,9 +209,9 @@ def _engine(name: str, batches: Iterable[Any]) -> tuple[EngineMaker, Iterable[An
     return by_tables, batches
 
 
-def normalise(asked: FleetQuestion, output: Path) -> InventoryReport:
+def normalise(question: FleetQuestion, output: Path) -> InventoryReport:
     """Write an inventory atomically as normalised Parquet, and return the report on its rows."""
-    with opened_fleet(asked) as (fleet, _):
+    with opened_fleet(question) as (fleet, _):
         from supportable.fleet.engines.arrow import save_parquet
 
         refuse_to_overwrite_inventory(fleet, output)
@@ -253,20 +253,20 @@ def clause_texts(issuers: Sequence[IssuerSummary], compiled: Iterable[Compiled])
     return {clause.id: clause.says for prepared in compiled for clause in prepared.pack.clauses if clause.id in named}
 
 
-def explain_key(asked: FleetQuestion, key: str, cache: Path | None) -> Judgement:
+def explain_key(question: FleetQuestion, key: str, cache: Path | None) -> Judgement:
     """Return the answer and verdicts of one deployment, as `check` would; raise `UsageError` if the key is not found."""
-    mapping = asked.load_mapping()
-    compiled = compiled_packs(asked.question(cache))
-    with open_mapped(asked.inventory, mapping) as inventory:
+    mapping = question.load_mapping()
+    compiled = compiled_packs(question.question(cache))
+    with open_mapped(question.inventory, mapping) as inventory:
         for batch in with_doubts(Fleet(inventory, mapping)):
             keys = batch.column(KEY).to_pylist()
             if key in keys:
                 row = batch.slice(keys.index(key), 1).to_pylist()[0]
-                deployment = derive(doubted_deployment(row, Source(asked.inventory, None, f"key {key}")))
+                deployment = derive(doubted_deployment(row, Source(question.inventory, None, f"key {key}")))
                 made = Judgement(
-                    deployment=deployment, verdicts=judge_deployment(deployment, compiled), as_of=asked.as_of, known=asked.known
+                    deployment=deployment, verdicts=judge_deployment(deployment, compiled), as_of=question.as_of, known=question.known
                 )
-                return made if asked.documents else made._replace(answer=answer_of(made))
+                return made if question.documents else made._replace(answer=answer_of(made))
     raise UsageError(f"no deployment has the key `{key}`", None, "keys come from the column that the mapping specifies as `key`")
 
 
@@ -303,30 +303,30 @@ def _ranked(counted: Counter[str]) -> tuple[tuple[str, int], ...]:
     return tuple(sorted(counted.items(), key=lambda entry: (-entry[1], entry[0])))
 
 
-def answering_for(asked: FleetQuestion, compiled: Sequence[Compiled], list_each: bool) -> AnswerCollector | None:
+def answering_for(question: FleetQuestion, compiled: Sequence[Compiled], list_each: bool) -> AnswerCollector | None:
     """Return the collector of answers, or `None` with `--document`. With `list_each`, it answers every deployment without a limit."""
-    if asked.documents:
+    if question.documents:
         if list_each:
             raise UsageError("`--answers` cannot be used with `--document`", None, "use only one of them")
         return None
     if list_each:
-        return AnswerCollector(compiled, asked.as_of, keys_max=sys.maxsize, different_max=sys.maxsize)
-    return AnswerCollector(compiled, asked.as_of, different_max=asked.different_max)
+        return AnswerCollector(compiled, question.as_of, keys_max=sys.maxsize, different_max=sys.maxsize)
+    return AnswerCollector(compiled, question.as_of, different_max=question.different_max)
 
 
-def actions_for(asked: FleetQuestion, answering: AnswerCollector | None, on_progress: Progress, cache: Path | None) -> Actions | None:
+def actions_for(question: FleetQuestion, answering: AnswerCollector | None, on_progress: Progress, cache: Path | None) -> Actions | None:
     """Return the top actions, or `None` if there are no answers."""
     if answering is None or answering.too_many:
         return None
-    topics = topics_of_fleet(asked) if asked.plans_max else []
-    return fleet_actions(answering, asked.question(cache), topics, asked.plans_max, on_progress)
+    topics = topics_of_fleet(question) if question.plans_max else []
+    return fleet_actions(answering, question.question(cache), topics, question.plans_max, on_progress)
 
 
-def why_unanswered(asked: FleetQuestion, answering: AnswerCollector | None) -> str | None:
+def why_unanswered(question: FleetQuestion, answering: AnswerCollector | None) -> str | None:
     """Explain why a fleet has no answers, unless the user turned them off."""
-    if answering is None or not answering.too_many or not asked.different_max:
+    if answering is None or not answering.too_many or not question.different_max:
         return None
-    limit = number(asked.different_max)
+    limit = number(question.different_max)
     return f"More than {limit} clusters differ, so only definite results are counted. Use `--different all` to get an answer for each."
 
 

@@ -104,14 +104,14 @@ def check_fleet(
 
 
 def _compute_answers(
-    asked: judging.FleetQuestion, compiled: Sequence[Compiled], batches: Iterable[Any], answers: str | None
+    question: judging.FleetQuestion, compiled: Sequence[Compiled], batches: Iterable[Any], answers: str | None
 ) -> tuple[AnswerCollector | None, EndOfSupportCounter]:
     """Compute answers and end-of-support dates for the batches, and write the table of answers to `answers` if given."""
     from supportable.fleet.engines.derived import with_derived
 
     answering, endings = (
-        judging.answering_for(asked, compiled, answers is not None),
-        EndOfSupportCounter(compiled, asked.as_of, asked.known),
+        judging.answering_for(question, compiled, answers is not None),
+        EndOfSupportCounter(compiled, question.as_of, question.known),
     )
     with judging.answers_output(answers) as writer:
         for batch in batches:
@@ -152,18 +152,18 @@ def _session(cluster: Cluster) -> Iterator[SparkSession]:
 
 
 @contextmanager
-def _frame(session: SparkSession, asked: judging.FleetQuestion, cluster: Cluster) -> Iterator[tuple[DataFrame, Any, Path | None]]:
+def _frame(session: SparkSession, question: judging.FleetQuestion, cluster: Cluster) -> Iterator[tuple[DataFrame, Any, Path | None]]:
     """Yield the normalised inventory as a data frame, the report on its rows, and its local file if it has one."""
     from supportable.fleet.engines.spark_fleet import frame_of, read_frame
 
-    if asked.mapping == judging.NORMAL:
-        local = Path(asked.inventory)
+    if question.mapping == judging.NORMAL:
+        local = Path(question.inventory)
         here = local if cluster.here and local.exists() else None
-        yield read_frame(session, asked.inventory if here is None else here.absolute().as_uri()), None, here
+        yield read_frame(session, question.inventory if here is None else here.absolute().as_uri()), None, here
         return
     with tempfile.TemporaryDirectory(prefix="supportable-") as folder:
         normal = Path(folder) / "normal.parquet"
-        report = judging.normalise(asked, normal)
+        report = judging.normalise(question, normal)
         if cluster.here:
             yield read_frame(session, normal.as_uri()), report, normal
         else:

@@ -58,28 +58,28 @@ ANSWERED_MAX = 2_000
 """A forecast includes the answers for its first day only up to this many configurations; more would dominate its run time."""
 
 
-def forecast_fleet(asked: FleetQuestion, until: str, on_progress: Progress, cache: Path | None = None) -> FleetForecast:
+def forecast_fleet(question: FleetQuestion, until: str, on_progress: Progress, cache: Path | None = None) -> FleetForecast:
     """Evaluate an inventory for each date from `asked.as_of` to `until` on which a document, clause or table row starts or ends."""
-    mapping = asked.load_mapping()
-    issuers = _by_issuer([with_topics(pack, mapping.topics) for pack in whole_packs(asked.packs, asked.documents, cache)])
-    made = {issuer: _forecast_tables(issuer, packs, asked, until) for issuer, packs in issuers.items()}
-    compiled = compiled_packs(asked.question(cache))
-    endings = EndOfSupportCounter(compiled, asked.as_of, asked.known)
-    answering = answering_for(asked._replace(different_max=min(asked.different_max, ANSWERED_MAX)), compiled, list_each=False)
-    with open_mapped(asked.inventory, mapping) as inventory:
+    mapping = question.load_mapping()
+    issuers = _by_issuer([with_topics(pack, mapping.topics) for pack in whole_packs(question.packs, question.documents, cache)])
+    made = {issuer: _forecast_tables(issuer, packs, question, until) for issuer, packs in issuers.items()}
+    compiled = compiled_packs(question.question(cache))
+    endings = EndOfSupportCounter(compiled, question.as_of, question.known)
+    answering = answering_for(question._replace(different_max=min(question.different_max, ANSWERED_MAX)), compiled, list_each=False)
+    with open_mapped(question.inventory, mapping) as inventory:
         fleet = Fleet(inventory, mapping)
         observers: list[BatchObserver] = [endings] if answering is None else [endings, answering]
         patterns = _patterns({issuer: tables for issuer, (tables, _) in made.items()}, fleet, on_progress, observers)
         courses = tuple(_issuer_forecast(issuer, *made[issuer], patterns[issuer]) for issuer in issuers)
         named = {reason.clause for course in courses for turn in course.turns for reason in (*turn.falls_because, *turn.others_because)}
         return FleetForecast(
-            where=asked.inventory,
+            where=question.inventory,
             report=fleet.report(),
-            issuers=with_findings(courses, issuers, with_doubts(Fleet(inventory, mapping)), asked.known),
+            issuers=with_findings(courses, issuers, with_doubts(Fleet(inventory, mapping)), question.known),
             says=_clause_texts(issuers.values(), named),
-            first=asked.as_of,
+            first=question.as_of,
             until=until,
-            known=asked.known,
+            known=question.known,
             losses=endings.losses(until),
             answers=answering.found(on_progress) if answering is not None else None,
         )
@@ -97,13 +97,13 @@ def _clause_texts(packs: Iterable[Iterable[Pack]], named: set[str]) -> dict[str,
     return {clause.id: clause.says for some in packs for pack in some for clause in pack.clauses if clause.id in named}
 
 
-def _forecast_tables(issuer: str, packs: Sequence[Pack], asked: FleetQuestion, until: str) -> tuple[MomentTables, tuple[str, ...]]:
+def _forecast_tables(issuer: str, packs: Sequence[Pack], question: FleetQuestion, until: str) -> tuple[MomentTables, tuple[str, ...]]:
     from supportable.fleet.engines.snapshots import compile_moments
 
     dated = [PackSelector(pack) for pack in packs]
-    turns = {day for pack in dated for day in pack.calendar.as_of if asked.as_of < day <= until}
-    days = (asked.as_of, *sorted(turns))
-    return compile_moments(join(issuer, [[pack.on(as_of=day, known=asked.known) for pack in dated] for day in days])), days
+    turns = {day for pack in dated for day in pack.calendar.as_of if question.as_of < day <= until}
+    days = (question.as_of, *sorted(turns))
+    return compile_moments(join(issuer, [[pack.on(as_of=day, known=question.known) for pack in dated] for day in days])), days
 
 
 def _issuer_forecast(issuer: str, made: MomentTables, days: Sequence[str], table: Any) -> IssuerForecast:
@@ -210,11 +210,16 @@ def diff_fleets(
     """Compare two sides, with the named packs (`PACK@REVISION`) replacing the built-in ones."""
     whole = whole_packs(before.packs, ())
     sides = []
-    for asked, named in ((before, named_before), (after, named_after)):
-        packs, description = side_packs(whole, named, asked.documents)
+    for question, named in ((before, named_before), (after, named_after)):
+        packs, description = side_packs(whole, named, question.documents)
         sides.append(
             ComparisonSide(
-                inventory=asked.inventory, mapping=asked.mapping, packs=packs, description=description, as_of=asked.as_of, known=asked.known
+                inventory=question.inventory,
+                mapping=question.mapping,
+                packs=packs,
+                description=description,
+                as_of=question.as_of,
+                known=question.known,
             )
         )
     return diff_fleet(sides[0], sides[1], on_progress)

@@ -45,27 +45,29 @@ CONFIGURATIONS_MAX = 2_000
 """The number of configurations that get a plan, most common first."""
 
 
-def plan_fleet(asked: FleetQuestion, request: Request, output: str | Path | None, on_progress: Progress, cache: Path | None) -> FleetPlan:
+def plan_fleet(
+    question: FleetQuestion, request: Request, output: str | Path | None, on_progress: Progress, cache: Path | None
+) -> FleetPlan:
     """Plan each configuration as `plan` does, to last three years or until `request.until`, and aggregate the work.
 
     The table is written to `output` if given (see `fleet/output/outputs.py`).
     """
     if output is None:
-        return _planned(asked, request, None, None, on_progress, cache)
+        return _planned(question, request, None, None, on_progress, cache)
     require_libraries()
     from supportable.fleet.engines.levels import ROWS
 
     with open_output(str(output), ROWS) as opened:
-        return _planned(asked, request, output, opened, on_progress, cache)
+        return _planned(question, request, output, opened, on_progress, cache)
 
 
 def _planned(
-    asked: FleetQuestion, request: Request, output: str | Path | None, writer: Any, on_progress: Progress, cache: Path | None
+    question: FleetQuestion, request: Request, output: str | Path | None, writer: Any, on_progress: Progress, cache: Path | None
 ) -> FleetPlan:
-    planning = Planning(request._replace(reasons=False), asked.question(cache), topics=topics_of_fleet(asked))
-    model, issuers = planning.model, by_issuer(planning.asked)
-    requirements = Requirements(planning.asked, request.level, request.issuers, model.rules)
-    with opened_fleet(asked) as (fleet, folder):
+    planning = Planning(request._replace(reasons=False), question.question(cache), topics=topics_of_fleet(question))
+    model, issuers = planning.model, by_issuer(planning.selected_packs)
+    requirements = Requirements(planning.selected_packs, request.level, request.issuers, model.rules)
+    with opened_fleet(question) as (fleet, folder):
         from supportable.fleet.engines.configurations import Configurations
         from supportable.fleet.engines.levels import TargetLevelJudge
 
@@ -73,8 +75,8 @@ def _planned(
         judging = TargetLevelJudge({name: issuers[name] for name in requirements.issuers}, request.level, requirements.named)
         known = Configurations(FactCodes([*planning.whole, requirements.rules.pack], model, (*request.allow, *planning.topics)))
         buffer = JudgedRows(folder / "planned")
-        compiled = [pack for pack in compiled_packs(asked.question(cache)) if not request.issuers or pack.pack.issuer in request.issuers]
-        answering = answering_for(asked, compiled, list_each=False)
+        compiled = [pack for pack in compiled_packs(question.question(cache)) if not request.issuers or pack.pack.issuer in request.issuers]
+        answering = answering_for(question, compiled, list_each=False)
         counted, kind_of = _sorted_rows(fleet, judging, known, answering, buffer if writer is not None else None, on_progress)
         answers = answering.answers(on_progress) if answering is not None else []
         plans = _plans(planning, known, {number: answers[kind] for number, kind in kind_of.items()} if answers else {}, on_progress)
@@ -83,15 +85,15 @@ def _planned(
         if writer is not None:
             on_progress("writing the rows")
             for _, rows in buffer.read():
-                writer.write(_finished(rows, plans, answers, asked.as_of))
+                writer.write(_finished(rows, plans, answers, question.as_of))
         says = {requirement.clause.id: requirement.clause.says for requirement in requirements.requirements}
-        standings = {standing: counted[standing] for standing in STANDINGS}
+        status_counts = {status: counted[status] for status in STANDINGS}
         outcomes, deployments = weighted.outcomes(weighed=False), weighted.outcomes(weighed=True)
         return FleetPlan(
-            where=asked.inventory,
+            where=question.inventory,
             level=request.level.word,
             issuers=request.issuers or requirements.issuers,
-            standings=standings,
+            standings=status_counts,
             outcomes=outcomes,
             deployments=deployments,
             lifts=weighted.lifts(),
@@ -100,8 +102,8 @@ def _planned(
             says=says,
             report=fleet.report(),
             model=model.name,
-            as_of=asked.as_of,
-            known=asked.known,
+            as_of=question.as_of,
+            known=question.known,
             until=planning.until,
             named=request.issuers,
             first=tallied((configuration.plan.first, configuration.deployments) for configuration in found),
@@ -184,9 +186,9 @@ def render(found: FleetPlan, form: str, width: int) -> str:
     return str(module.render(found, width) if form == "text" else module.render(found))
 
 
-def plan_fleet_as_csv(asked: FleetQuestion, request: Request, on_progress: Progress, cache: Path | None) -> tuple[FleetPlan, str]:
+def plan_fleet_as_csv(question: FleetQuestion, request: Request, on_progress: Progress, cache: Path | None) -> tuple[FleetPlan, str]:
     """Return the result, and its table as CSV."""
     with tempfile.TemporaryDirectory(prefix="supportable-") as folder:
         path = Path(folder) / "rows.csv"
-        found = plan_fleet(asked, request, path, on_progress, cache)
+        found = plan_fleet(question, request, path, on_progress, cache)
         return found, path.read_text(encoding="utf-8")

@@ -39,17 +39,17 @@ class Job(NamedTuple):
 
 def jobs_of(found: Iterable[Configuration]) -> tuple[Job, ...]:
     """Return the work in the order in which it is due."""
-    alike: dict[object, list[tuple[Task, Configuration]]] = {}
+    grouped: dict[object, list[tuple[Task, Configuration]]] = {}
     for configuration in found:
         for task in configuration.plan.tasks:
-            alike.setdefault((task.by, tuple(step.title for step in task.steps)), []).append((task, configuration))
+            grouped.setdefault((task.by, tuple(step.title for step in task.steps)), []).append((task, configuration))
 
     def urgency(pairs: Sequence[tuple[Task, Configuration]]) -> tuple[str, int, int, int]:
         by = pairs[0][0].by
         worst = 0 if by else min(STATUSES.index(configuration.plan.status) for _, configuration in pairs)
         return by or "", worst, -sum(configuration.deployments for _, configuration in pairs), pairs[0][0].hours
 
-    return tuple(map(_job, sorted(alike.values(), key=urgency)))
+    return tuple(map(_job, sorted(grouped.values(), key=urgency)))
 
 
 def _job(pairs: Sequence[tuple[Task, Configuration]]) -> Job:

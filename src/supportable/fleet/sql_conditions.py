@@ -252,7 +252,7 @@ class Conditions:
                 words.setdefault(place.word, []).append(f"({self._item_code(field)}) * {1 << place.first}")
         sums = [" + ".join(terms) for terms in words.values()]
         body = sums[0] if len(sums) == 1 else self.dialect.struct_of({f"w{word}": text for word, text in zip(words, sums, strict=True)})
-        return self.dialect.each(self.read(listing), "item", body)
+        return self.dialect.map_items(self.read(listing), "item", body)
 
     def _code(self, field: str, listing: str | None) -> str:
         """Return the class code of a field; inside a listing, that of the current item."""
@@ -309,7 +309,7 @@ class Conditions:
         body = self._truth(part, listing)
         if "item" not in body:
             return body
-        return join(self.dialect.each(self.read(f"p{self.listings[listing]}"), "item", body))
+        return join(self.dialect.map_items(self.read(f"p{self.listings[listing]}"), "item", body))
 
     def _size(self, listing: str) -> str:
         return f"coalesce({self.dialect.size(self.read(listing))}, 0)" if listing in self.columns.whole else "0"
@@ -347,8 +347,8 @@ class Conditions:
             tests += f" WHEN {self.dialect.member('item', absent_column(field))} THEN 'absent'"
         if not tests:
             return f"CASE WHEN {complete} AND {size} < 2 THEN 2 ELSE 1 END"
-        keys = self.dialect.each(self.read(listing), "item", f"CASE{tests} END")
-        unknown = self.dialect.largest(self.dialect.each(keys, "shown", "CASE WHEN shown IS NULL THEN 1 ELSE 0 END"))
+        keys = self.dialect.map_items(self.read(listing), "item", f"CASE{tests} END")
+        unknown = self.dialect.largest(self.dialect.map_items(keys, "shown", "CASE WHEN shown IS NULL THEN 1 ELSE 0 END"))
         return (
             f"CASE WHEN {self.dialect.smallest(keys)} <> {self.dialect.largest(keys)} THEN 0 "
             f"WHEN {complete} AND {size} < 2 THEN 2 WHEN NOT {complete} OR {unknown} = 1 THEN 1 ELSE 2 END"

@@ -46,7 +46,7 @@ class Dialect(NamedTuple):
         """Return how many items a list has; NULL for no list."""
         return f"len({items})" if self.name == "duckdb" else f"size({items})"
 
-    def each(self, items: str, variable: str, body: str) -> str:
+    def map_items(self, items: str, variable: str, body: str) -> str:
         """Return the list of `body` evaluated for each item, bound to `variable`."""
         if self.name == "duckdb":
             return f"list_transform({items}, lambda {variable}: {body})"
@@ -73,8 +73,8 @@ class Dialect(NamedTuple):
     def let(self, variable: str, value: str, body: str) -> str:
         """Return `body` with `variable` bound to `value`; SQL has no other way to name a value inside a list expression."""
         if self.name == "duckdb":
-            return f"list_extract({self.each(f'[{value}]', variable, body)}, 1)"
-        return f"element_at({self.each(f'array({value})', variable, body)}, 1)"
+            return f"list_extract({self.map_items(f'[{value}]', variable, body)}, 1)"
+        return f"element_at({self.map_items(f'array({value})', variable, body)}, 1)"
 
     def lookup(self, table: tuple[int, ...], index: str) -> str:
         """Return an entry of a table of small numbers. `index` counts from 0, and must be in range and not NULL."""
@@ -117,10 +117,10 @@ class Dialect(NamedTuple):
         )
         if self.name == "duckdb":
             parts, has_digit = f"regexp_extract_all({text}, '[0-9]+|[A-Za-z]+')", f"regexp_matches({text}, '[0-9]')"
-            joined = f"array_to_string({self.each(parts, 'part', part)}, '')"
+            joined = f"array_to_string({self.map_items(parts, 'part', part)}, '')"
         else:
             parts, has_digit = f"regexp_extract_all({text}, '([0-9]+|[A-Za-z]+)', 1)", f"{text} RLIKE '[0-9]'"
-            joined = f"array_join({self.each(parts, 'part', part)}, '')"
+            joined = f"array_join({self.map_items(parts, 'part', part)}, '')"
         return f"CASE WHEN length({text}) <= 200 AND {has_digit} THEN regexp_replace({joined}, '(#000)+$', '') END"
 
     @property

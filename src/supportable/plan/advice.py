@@ -147,8 +147,8 @@ def _phases(way: Alternative, planner: Planner, *, answers: ResultEvaluator, bou
     schedule = Schedule(way, planner, answers)
     while waiting:
         due = waiting.pop(0)
-        instead = _instead(schedule.fork(), due)
-        steps, rest = _carried_out(schedule, due, answer_each=len(work) <= JUDGED_MAX)
+        instead = _rolling_alternative(schedule.fork(), due)
+        steps, rest = _scheduled_steps(schedule, due, answer_each=len(work) <= JUDGED_MAX)
         if due.by is None and all(step.field != SYSTEM for step in due.steps) and all(step.field != MINOR for step in work):
             update = minor_update(schedule, work[0])
             steps += [update] if update is not None else []
@@ -159,7 +159,7 @@ def _phases(way: Alternative, planner: Planner, *, answers: ResultEvaluator, bou
             yield Phase(due.by, (*steps[:-1], steps[-1]._replace(after=after)), after, schedule.choice(), due.because, instead=instead)
 
 
-def _carried_out(schedule: Schedule, due: DueWork, *, answer_each: bool) -> tuple[list[ScheduledStep], DueWork | None]:
+def _scheduled_steps(schedule: Schedule, due: DueWork, *, answer_each: bool) -> tuple[list[ScheduledStep], DueWork | None]:
     """Return the steps of a phase, and the remainder that can wait because an intermediate release is supported long enough."""
     steps: list[ScheduledStep] = []
     wanted = any(requirement.pack.issuer == YOU for step in due.steps for requirement in step.needed)
@@ -174,7 +174,7 @@ def _carried_out(schedule: Schedule, due: DueWork, *, answer_each: bool) -> tupl
     return steps, None
 
 
-def _instead(schedule: Schedule, due: DueWork) -> tuple[ScheduledStep, ...]:
+def _rolling_alternative(schedule: Schedule, due: DueWork) -> tuple[ScheduledStep, ...]:
     """Return the rolling upgrade that can replace a migration to a new operating system."""
     large = [step for step in due.steps if step.field in MIGRATION_FIELDS]
     if [step.field for step in large] != [SYSTEM] or not schedule.needs_new_cluster(due.steps):

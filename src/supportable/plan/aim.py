@@ -133,12 +133,12 @@ class TargetSearch:
     def _open(self, way: TargetResult, answers: ResultEvaluator) -> int:
         """Count the questions that remain after a plan, except those that a setting resolves."""
         moves, answer = self.terms.model.moves, _answer_after(way, answers)
-        asked = [
+        candidates = [
             question
             for question in answer.questions
             if not all(field in moves and moves[field].work in SETTINGS for field in question.fields)
         ]
-        return len(answer.not_covered) + len(asked)
+        return len(answer.not_covered) + len(candidates)
 
     def today(self, answers: ResultEvaluator, before: Answer) -> TargetResult:
         """Return the cheapest plan for today, preferring one that leaves no more questions uncovered than `before`."""
@@ -319,8 +319,8 @@ def _fields(way: TargetResult) -> set[str]:
 
 def may_be_silent(requirement: Requirement) -> bool:
     """Whether a requirement can stay unknown even if all facts are known, because its document is not exhaustive."""
-    clause, asked = requirement.clause, set(matrices_read(requirement.clause))
+    clause, matrix_ids = requirement.clause, set(matrices_read(requirement.clause))
     conditions = (part for whole in (clause.applies, clause.requires) if whole is not None for part in walk(whole))
-    return any(matrix.unlisted is UNKNOWN for matrix in requirement.pack.matrices if matrix.id in asked) or any(
+    return any(matrix.unlisted is UNKNOWN for matrix in requirement.pack.matrices if matrix.id in matrix_ids) or any(
         isinstance(condition, Always) and condition.truth is UNKNOWN for condition in conditions
     )

@@ -249,5 +249,5 @@ def _derived_fields() -> frozenset[str]:
 def _values(entry: Default, field: str, requirement_set: Requirements) -> Iterable[Value | _Absent]:
     """Return a default's usual values; for `as-required`, the values that the documents name."""
     if entry.values[field] is AS_REQUIRED:
-        return [value for value in requirement_set.values(field) if not requirement_set.made_up(field, value)]
+        return [value for value in requirement_set.values(field) if not requirement_set.is_placeholder(field, value)]
     return entry.usual(field)

@@ -20,7 +20,7 @@ WIDTH = 60
 
 def render(planned: Planned) -> str:
     """Return the flowchart."""
-    lines = [*_lines(planned), *(f"classDef {name} {look}" for name, look in COLOURS.items())]
+    lines = [*_lines(planned), *(f"classDef {name} {style}" for name, style in COLOURS.items())]
     return "\n    ".join(["flowchart TD", *lines]) + "\n"
 
 

@@ -25,12 +25,12 @@ class Price(NamedTuple):
     licence: int = 0
 
     def plus(self, other: Price) -> Price:
-        return Price(*(mine + two for mine, two in zip(self, other, strict=True)))
+        return Price(*(own + added for own, added in zip(self, other, strict=True)))
 
     def times(self, number: int) -> Price:
         return Price(*(points * number for points in self))
 
-    def each(self, number: int) -> Price:
+    def per_item(self, number: int) -> Price:
         """Return the price per item."""
         return Price(*(round(points / number) for points in self))
 
@@ -108,7 +108,7 @@ class Model(NamedTuple):
         return self._replace(day=day, not_yet=later, rules=tuple(rule for rule in self.rules if not rule.before or day < rule.before))
 
     @property
-    def look(self) -> Price:
+    def check_price(self) -> Price:
         return self.work[LOOK].price
 
     def is_unusual(self, field: str, value: Value | _Absent) -> bool:
@@ -117,7 +117,7 @@ class Model(NamedTuple):
 
     def looking(self, field: str, value: Value | _Absent) -> Price:
         """Return the price of checking a field and relying on a value."""
-        return self.look.plus(self.work[UNUSUAL].price) if self.is_unusual(field, value) else self.look
+        return self.check_price.plus(self.work[UNUSUAL].price) if self.is_unusual(field, value) else self.check_price
 
     def price(self, move: Move, old: Value | _Absent | None, new: Value | _Absent, far: int | None = None) -> Price:
         """Return the price of a move from one value to another; `None` is an unknown one. `far` replaces the count of `steps`."""

@@ -12,7 +12,7 @@ from supportable.plan.summary import summary_of
 from supportable.plan.text import render as screen
 from supportable.plan.words import DUTIES_HEADING, Page, RequirementLines, StepLines, page_of
 
-_ASKED_MAX, _NAMED_MAX = 3, 16
+_REQUIREMENTS_MAX, _NAMED_MAX = 3, 16
 
 
 def render(planned: Planned, width: int = 80) -> str:
@@ -25,14 +25,14 @@ def render(planned: Planned, width: int = 80) -> str:
         lines += wrap_lines(page.unknown_facts_note, width, 0, 2)
     if page.first:
         lines += ["", *(line for step in page.first for line in _step(step, width))]
-    lines += _way(page, width)
+    lines += _alternative(page, width)
     caution = summary_of(planned).rollout_caution
     lines += ["", *wrap_lines(caution, width)] if caution else []
     lines += _path(path_page(planned.path), width) if planned.path is not None else ()
     if page.duties:
         lines += ["", DUTIES_HEADING]
         lines += [line for duty in page.duties for line in wrap_lines(f"- {duty.says} ({duty.clause})", width, 0, 2)]
-    lines += _others(page, width)
+    lines += _other_alternatives(page, width)
     if page.core:
         lines += ["", *wrap_lines(page.core_head[:1].upper() + page.core_head[1:], width, 0, 2)]
         for blocker in page.core:
@@ -45,7 +45,7 @@ def render(planned: Planned, width: int = 80) -> str:
     return "\n".join([*lines, "", *wrap_lines(page.model, width, 0, 2)]) + "\n"
 
 
-def _way(page: Page, width: int) -> Iterator[str]:
+def _alternative(page: Page, width: int) -> Iterator[str]:
     if not page.ways:
         return
     first = page.ways[0]
@@ -61,14 +61,14 @@ def _way(page: Page, width: int) -> Iterator[str]:
 def _step(step: StepLines, width: int) -> Iterator[str]:
     room = len(f"{step.number}. ")
     yield from wrap_lines(f"{step.number}. {step.title}", width, 0, room)
-    for text in (*step.now, step.must, f"how to find it: {step.get_it}" if step.get_it else "", step.otherwise):
+    for text in (*step.now, step.must, f"how to find it: {step.how_to_find}" if step.how_to_find else "", step.otherwise):
         if text:
             yield from wrap_lines(text, width, room, room + 2)
     yield from wrap_lines(step.costs, width, room, room + 2)
-    for rule in step.required_by[:_ASKED_MAX]:
+    for rule in step.required_by[:_REQUIREMENTS_MAX]:
         yield from wrap_lines(f"required by {rule.clause}: " + (f'"{rule.quote}"' if rule.quote else rule.says), width, room, room + 2)
-    if len(step.required_by) > _ASKED_MAX:
-        further = [rule.clause for rule in step.required_by[_ASKED_MAX:]]
+    if len(step.required_by) > _REQUIREMENTS_MAX:
+        further = [rule.clause for rule in step.required_by[_REQUIREMENTS_MAX:]]
         names = ", ".join(further[:_NAMED_MAX]) + (f" and {len(further) - _NAMED_MAX} more" if len(further) > _NAMED_MAX else "")
         yield from wrap_lines(f"and by {names}", width, room, room + 2)
 
@@ -78,7 +78,7 @@ def _path(path: PathPage, width: int) -> Iterator[str]:
     for text in (sentence(path.answer), *path.notes, path.unknown_facts_note, *(deadline.text for deadline in path.deadlines), path.until):
         if text:
             yield from wrap_lines(text, width, 0, 2)
-    yield from _at("at the start", path.start, 0, width)
+    yield from _state_lines("at the start", path.start, 0, width)
     for stage in path.stages:
         yield ""
         yield from _stage(stage, width)
@@ -103,16 +103,16 @@ def _stage(stage: StageLines, width: int) -> Iterator[str]:
         for text in step.beside:
             yield from wrap_lines(text, width, 4, 6)
         if not step.same:
-            yield from _at(step.while_out or "then", step.after, 4, width)
+            yield from _state_lines(step.during_outage or "then", step.after, 4, width)
 
 
-def _at(when: str, at: StateLines, room: int, width: int) -> Iterator[str]:
+def _state_lines(when: str, at: StateLines, room: int, width: int) -> Iterator[str]:
     yield from wrap_lines(f"{when}: {at.says}{until(at)}", width, room, room + 2)
-    if at.in_the_way:
-        yield from wrap_lines(f"not met: {', '.join(at.in_the_way)}", width, room, room + 2)
+    if at.blocking:
+        yield from wrap_lines(f"not met: {', '.join(at.blocking)}", width, room, room + 2)
 
 
-def _others(page: Page, width: int) -> Iterator[str]:
+def _other_alternatives(page: Page, width: int) -> Iterator[str]:
     if page.others:
         yield ""
         yield from wrap_lines(page.others[:1].upper() + page.others[1:], width, 0, 2)

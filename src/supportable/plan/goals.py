@@ -37,21 +37,21 @@ from supportable.verdict.deciding import FactRef
 
 
 class TruthTarget:
-    """A target for a condition: its truth must equal `truth` or, with `isnt`, differ from it. Only four instances exist."""
+    """A target for a condition: its truth must equal `truth` or, with `negated`, differ from it. Only four instances exist."""
 
-    def __init__(self, truth: Truth, isnt: bool) -> None:
-        self.truth, self.isnt = truth, isnt
-        self.together = (truth is TRUE) is not isnt
+    def __init__(self, truth: Truth, negated: bool) -> None:
+        self.truth, self.negated = truth, negated
+        self.together = (truth is TRUE) is not negated
         """Whether an "and" meets the target only if all its parts do."""
         self.opposite: TruthTarget
         """The target for the operand of a "not"."""
 
     def fits(self, truth: Truth) -> bool:
-        return (truth is self.truth) is not self.isnt
+        return (truth is self.truth) is not self.negated
 
 
-HOLDS, FAILS, HOLDS_NOT, FAILS_NOT = TruthTarget(TRUE, False), TruthTarget(FALSE, False), TruthTarget(TRUE, True), TruthTarget(FALSE, True)
-HOLDS.opposite, FAILS.opposite, HOLDS_NOT.opposite, FAILS_NOT.opposite = FAILS, HOLDS, FAILS_NOT, HOLDS_NOT
+HOLDS, FAILS, NOT_TRUE, NOT_FALSE = TruthTarget(TRUE, False), TruthTarget(FALSE, False), TruthTarget(TRUE, True), TruthTarget(FALSE, True)
+HOLDS.opposite, FAILS.opposite, NOT_TRUE.opposite, NOT_FALSE.opposite = FAILS, HOLDS, NOT_FALSE, NOT_TRUE
 
 
 class Leaf:
@@ -89,58 +89,56 @@ class Goals:
 
     def __init__(self, space: SearchSpace) -> None:
         self.space, self.requirement_set = space, space.requirement_set
-        self._made: dict[object, Goal] = {}
+        self._cache: dict[object, Goal] = {}
         self._pack: Pack
 
     def requirement(self, number: int) -> Goal:
         """Return the goal that a requirement does not apply, or holds; for a rule of the model, that it is not broken."""
-        if number not in self._made:
+        if number not in self._cache:
             requirement = self.requirement_set.requirements[number]
             if number in self.space.exceptions.lifted:
                 return YES
             self._pack = requirement.pack
             assert requirement.clause.requires is not None
             aims = (
-                (HOLDS_NOT, FAILS_NOT)
-                if number in self.requirement_set.of_rules or number in self.space.exceptions.open
-                else (FAILS, HOLDS)
+                (NOT_TRUE, NOT_FALSE) if number in self.requirement_set.of_rules or number in self.space.exceptions.open else (FAILS, HOLDS)
             )
             parts = zip((requirement.clause.applies, requirement.clause.requires), aims, strict=True)
-            self._made[number] = _join(False, (self._goal(condition, aim, None) for condition, aim in parts))
-        return self._made[number]
+            self._cache[number] = _join(False, (self._goal(condition, aim, None) for condition, aim in parts))
+        return self._cache[number]
 
     def harmless(self, number: int) -> Goal:
         """Return the goal that a requirement does not apply, or that another requirement of its issuer surely does."""
         requirement = self.requirement_set.requirements[number]
-        speaks = self.speaking((requirement.pack.issuer,))
+        applies = self.policy_applies((requirement.pack.issuer,))
         self._pack = requirement.pack
-        return _join(False, (self._goal(requirement.clause.applies, FAILS, None), speaks))
+        return _join(False, (self._goal(requirement.clause.applies, FAILS, None), applies))
 
-    def speaking(self, issuers: tuple[str, ...]) -> Goal:
+    def policy_applies(self, issuers: tuple[str, ...]) -> Goal:
         """Return the goal that a requirement of one of these issuers surely applies."""
-        if issuers not in self._made:
-            self._made[issuers] = _join(False, self._applying(issuers))
-        return self._made[issuers]
+        if issuers not in self._cache:
+            self._cache[issuers] = _join(False, self._applying(issuers))
+        return self._cache[issuers]
 
-    def heard(self) -> Goal:
+    def covered_by_policy(self) -> Goal:
         """Return the goal that every named issuer, or else any issuer, has a requirement that applies."""
         if not self.requirement_set.named:
-            return self.speaking(self.requirement_set.issuers)
-        if "heard" not in self._made:
-            self._made["heard"] = _join(True, (self.speaking((issuer,)) for issuer in self.requirement_set.named))
-        return self._made["heard"]
+            return self.policy_applies(self.requirement_set.issuers)
+        if "covered" not in self._cache:
+            self._cache["covered"] = _join(True, (self.policy_applies((issuer,)) for issuer in self.requirement_set.named))
+        return self._cache["covered"]
 
     def _applying(self, issuers: Iterable[str]) -> Iterable[Goal]:
         for issuer in issuers:
-            for applies, pack in self.requirement_set.speaking[issuer]:
+            for applies, pack in self.requirement_set.applicability[issuer]:
                 self._pack = pack
                 yield self._goal(applies, HOLDS, None)
 
     def _goal(self, condition: Condition, aim: TruthTarget, item: str | None) -> Goal:
         key = (id(condition), self._pack.id, aim, item)
-        found = self._made.get(key)
+        found = self._cache.get(key)
         if found is None:
-            found = self._made[key] = self._goal_of(condition, aim, item)
+            found = self._cache[key] = self._goal_of(condition, aim, item)
         return found
 
     def _goal_of(self, condition: Condition, aim: TruthTarget, item: str | None) -> Goal:
@@ -181,18 +179,18 @@ class Goals:
             self.requirement_set.fitting[key] = fits
         return self._leaf(slot, fits, len(fits) == len(states))
 
-    def _leaf(self, slot: FactRef, fits: frozenset[Current], any_does: bool) -> Goal:
+    def _leaf(self, slot: FactRef, fits: frozenset[Current], any_value_fits: bool) -> Goal:
         """Return the goal that a slot takes one of these values."""
-        if any_does or not fits:
-            return YES if any_does else NO
+        if any_value_fits or not fits:
+            return YES if any_value_fits else NO
         key = (slot, fits)
-        found = self._made.get(key)
+        found = self._cache.get(key)
         if found is None:
             own = next((option for option in self.space.options(slot) if option.value in fits), None)
             again = next((option for option in self.space.again(slot) if option.value in fits), None)
             if again is None and None in fits and self.space.resetters(slot):
                 again = Option(ABSENT, 0)
-            found = self._made[key] = Leaf(slot, fits, own, again)
+            found = self._cache[key] = Leaf(slot, fits, own, again)
         return found
 
     def _where(self, slot: FactRef, fits: Callable[[Current], bool]) -> Goal:
@@ -231,7 +229,7 @@ class Goals:
 
         if aim is HOLDS:
             return _join(True, (whole, YES if alone else _join(False, (_join(True, [at(slot, key) for slot in slots]) for key in keys))))
-        if aim is FAILS_NOT:
+        if aim is NOT_FALSE:
             return YES if alone or not keys else _join(False, (_join(True, [not_apart(slot, key) for slot in slots]) for key in keys))
         differ: Goal = NO
         if not alone:

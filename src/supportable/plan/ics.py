@@ -27,7 +27,7 @@ if TYPE_CHECKING:
 PRODUCT = "-//supportable//plan//EN"
 
 
-class _Day(NamedTuple):
+class _Event(NamedTuple):
     day: str
     kind: str
     summary: str
@@ -46,7 +46,7 @@ def render(planned: Planned) -> str:
     calendar.add("version", "2.0")
     calendar.add("x-wr-calname", f"Plan for {summary.name}")
     # A phase replaces the rollout steps that are due on the same date.
-    days = {(due.day, due.kind): due for due in (*_of_path(planned, summary), *_of_advice(planned, summary))}
+    days = {(due.day, due.kind): due for due in (*_rollout_events(planned, summary), *_advice_events(planned, summary))}
     for day in sorted(days.values()):
         event = Event()
         _fill(event, planned, day.day, f"{summary.name} - {day.summary}", "\n".join(filter(None, day.lines)), day.kind)
@@ -61,7 +61,7 @@ def render(planned: Planned) -> str:
     return made.decode()
 
 
-def _of_advice(planned: Planned, summary: PlanSummary) -> Iterator[_Day]:
+def _advice_events(planned: Planned, summary: PlanSummary) -> Iterator[_Event]:
     """Yield the work due now, each later deadline, and the date on which the result expires."""
     advice = planned.advice
     assert advice is not None
@@ -70,7 +70,7 @@ def _of_advice(planned: Planned, summary: PlanSummary) -> Iterator[_Day]:
             " ".join(filter(None, (f"{step.number}. {step.title}.", step.how, f"{sentence(step.takes)}."))) for step in phase_summary.steps
         )
         work = "; ".join(inside(step.title) for step in phase_summary.steps)
-        yield _Day(
+        yield _Event(
             day=phase.by or planned.as_of,
             kind="deadline" if phase.by else "now",
             summary=f"{'deadline' if phase.by else 'due now'}: {work}",
@@ -79,16 +79,16 @@ def _of_advice(planned: Planned, summary: PlanSummary) -> Iterator[_Day]:
     last = advice.last
     if last.until is not None and (advice.phases or planned.plan.met):
         lines = ("The planned configuration is supported until this date. Plan again well in advance.", *summary.notes)
-        yield _Day(day=last.until, kind="end", summary=printable(last.ends or "support ends"), lines=lines)
+        yield _Event(day=last.until, kind="end", summary=printable(last.ends or "support ends"), lines=lines)
 
 
-def _of_path(planned: Planned, plan_summary: PlanSummary) -> Iterator[_Day]:
+def _rollout_events(planned: Planned, plan_summary: PlanSummary) -> Iterator[_Event]:
     """Yield the deadlines of single rollout steps."""
     if planned.path is not None:
         path = path_page(planned.path)
         for deadline in path.deadlines:
             summary = f"complete step {deadline.step}: {_step(path, deadline.step)}"
-            yield _Day(day=deadline.day, kind="deadline", summary=summary, lines=(_description(plan_summary.headline, path, deadline),))
+            yield _Event(day=deadline.day, kind="deadline", summary=summary, lines=(_description(plan_summary.headline, path, deadline),))
 
 
 def _fill(component: Component, planned: Planned, day: str, summary: str, description: str, kind: str = "deadline") -> None:

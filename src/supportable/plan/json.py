@@ -44,7 +44,7 @@ def render(planned: Planned) -> str:
         "at_least": plan.at_least if plan.ways or plan.met else None,
         "now": [_verdict(verdict) for verdict in plan.now if verdict.applies],
         "first": [_step(step) for step in plan.first],
-        "ways": [_way(way) for way in plan.ways],
+        "ways": [_alternative(way) for way in plan.ways],
         "minding": [requirement(duty) for duty in plan.duties],
         "core": [_blocked(blocker) for blocker in plan.core],
         "core_smallest": plan.core_smallest,
@@ -128,7 +128,7 @@ def _verdict(verdict: Verdict) -> Json:
     }
 
 
-def _way(way: Alternative) -> Json:
+def _alternative(way: Alternative) -> Json:
     return {
         "cost": way.cost,
         "price": way.price._asdict(),

@@ -65,12 +65,12 @@ class Bounds:
         if isinstance(goal, Leaf):
             slot = goal.slot
             value = state.held[slot] if slot in state.held else None if slot in state.reset else self.space.current_value(slot)
-            return DONE if value in goal.fits else self._settling(goal, state)
+            return DONE if value in goal.fits else self._slot_bound(goal, state)
         # Lazy, because one part often decides.
         ways = (self.ask(part, state) for part in goal.parts)
         return _together(ways) if goal.together else _either(ways)
 
-    def _settling(self, goal: Leaf, state: State) -> LowerBound:
+    def _slot_bound(self, goal: Leaf, state: State) -> LowerBound:
         """Return the lowest cost of a slot: by changing it directly, or through work that resets it."""
         slot, own, again = goal.slot, goal.own, goal.again
         if slot in state.settled:

@@ -79,12 +79,12 @@ class Request(NamedTuple):
 
 
 def plan(
-    paths: Sequence[Path | str] | Reading, wish: Request, question: Question, on_progress: Callable[[str], None] | None = None
+    paths: Sequence[Path | str] | Reading, request: Request, question: Question, on_progress: Callable[[str], None] | None = None
 ) -> Planned:
     """Plan for evidence, given as paths or already read. `on_progress` receives progress messages."""
     reading = paths if isinstance(paths, Reading) else read_evidence(paths)
     deployment = reading.deployment
-    planning = Planning(wish, question, waivers=reading.waivers, name=deployment.name, topics=topics_of(deployment), about=deployment)
+    planning = Planning(request, question, waivers=reading.waivers, name=deployment.name, topics=topics_of(deployment), about=deployment)
     return planning.plan(deployment, on_progress=on_progress or _quietly)._replace(read=reading.read, unread=reading.unread)
 
 
@@ -97,7 +97,7 @@ class Planning:
 
     def __init__(
         self,
-        wish: Request,
+        request: Request,
         question: Question,
         *,
         waivers: Sequence[Waiver] = (),
@@ -110,16 +110,16 @@ class Planning:
         If all plans are `about` one deployment, the packs of uninvolved issuers are not loaded.
         """
         self.topics = topics
-        self.wish, self.question, self._waivers, self._name = wish, question, waivers, name
-        model = load_model(wish.cost, min(question.as_of, question.known))
-        self.until = wish.until or years_after(question.as_of, YEARS)
+        self.wish, self.question, self._waivers, self._name = request, question, waivers, name
+        model = load_model(request.cost, min(question.as_of, question.known))
+        self.until = request.until or years_after(question.as_of, YEARS)
         self.packs = PacksByDay(question, topics, None if waivers else about)
         self.model = with_topic_moves(
             with_releases(model, (compiled.pack for compiled in self.packs.today)), topics, (pack.whole for pack in self.packs.dated())
         )
-        _check_issuers(wish.issuers, {compiled.pack.issuer for compiled in self.packs.today})
-        self.asked = [compiled for compiled in self.packs.today if not wish.issuers or compiled.pack.issuer in wish.issuers]
-        self._issuers = tuple(dict.fromkeys(compiled.pack.issuer for compiled in self.asked))
+        _check_issuers(request.issuers, {compiled.pack.issuer for compiled in self.packs.today})
+        self.selected_packs = [compiled for compiled in self.packs.today if not request.issuers or compiled.pack.issuer in request.issuers]
+        self._issuers = tuple(dict.fromkeys(compiled.pack.issuer for compiled in self.selected_packs))
         self._requirement_sets: dict[object, RequirementsByDate] = {}
         self._days: dict[object, ExpiryFinder] = {}
         self._shared: dict[tuple[str, bool], SharedAnswers] = {}
@@ -154,55 +154,57 @@ class Planning:
         self, known: Deployment, *, on_progress: Callable[[str], None] = _quietly, among_many: bool = False, before: Answer | None = None
     ) -> Planned:
         """Return one deployment's plan. With `among_many`, a named issuer need not apply; `before` is the current answer, if known."""
-        wish, question, model = self.wish, self.question, self.model
+        request, question, model = self.wish, self.question, self.model
         read = with_active_contracts(with_unused(known, self.topics), question.as_of)
         waivers = self._waivers_on(question.as_of)
-        judgement = Judgement(known, judge(read, self.asked, waivers), question.as_of, question.known, waivers=waivers)
+        judgement = Judgement(known, judge(read, self.selected_packs, waivers), question.as_of, question.known, waivers=waivers)
         # As in the answer, an unnamed placeholder machine represents every node.
         deployment = with_unattributed(read)[0]
         memory = self._shared_on(question.as_of, brief=among_many).memory
-        baseline = baseline_of(judgement._replace(deployment=deployment), model, wish.want, wish.certain, memory=memory)
+        baseline = baseline_of(judgement._replace(deployment=deployment), model, request.want, request.certain, memory=memory)
         # If the model lets plans guess the identifying fields, any issuer may turn out to be involved.
         first = baseline.first if model.first else ()
-        named = () if among_many else wish.issuers
+        named = () if among_many else request.issuers
         involved = named or (baseline.context.involved if first == baseline.first else self._issuers)
         answers_on = partial(self._answers_on, deployment=deployment, involved=involved, brief=among_many)
         answers, key = answers_on(question.as_of), (named, involved)
-        terms = Constraints(wish.level, named, wish.keep, wish.allow, model, (wanted(wish.want),) if wish.want else ())
+        terms = Constraints(request.level, named, request.keep, request.allow, model, (wanted(request.want),) if request.want else ())
         aims = TargetSearch(
             baseline, answers.packs, lambda day: answers_on(day).packs, terms, planner_for, self._requirement_sets.setdefault(key, {})
         )
         if not among_many:
             _check_conflicts(judgement, aims.requirement_set.fields)
         if key not in self._days:
-            self._days[key] = ExpiryFinder(aims.requirement_set, self.packs.dated(involved), question.as_of, question.known, surely=True)
+            self._days[key] = ExpiryFinder(
+                aims.requirement_set, self.packs.dated(involved), question.as_of, question.known, definitely=True
+            )
         answers.documents, answers.days = question.documents, self._days[key]
         on_progress(f"searching for changes that stay supported until {self.until}")
-        longer = () if wish.until else tuple(years_after(question.as_of, years) for years in LONGER)
+        longer = () if request.until else tuple(years_after(question.as_of, years) for years in LONGER)
         # `check` has no answer for single documents, and a fleet shares its answers.
         before = answers.answer_for(deployment, before) if among_many or question.documents else answer_of(judgement)
         now = aims.today(answers, before)
         reached = aims.reach(now, self.until, longer=longer, answers=answers)
-        if wish.reasons:
+        if request.reasons:
             on_progress("searching for alternatives and ruling out cheaper plans")
-        found = plan_of(reached.planner, answers.packs, reached.found, first=first, reasons=wish.reasons)
+        found = plan_of(reached.planner, answers.packs, reached.found, first=first, reasons=request.reasons)
         way = found.ways[0] if found.ways else None
         advice = advice_of(way, reached.planner, answers, answers_on, self.until, before=before)
         advice = advice._replace(stopgap=stopgap_of(advice, now, answers=answers))
         path = None
-        if wish.path and way is not None:
+        if request.path and way is not None:
             on_progress("ordering the steps")
             # Work that is due later is ordered by the plan that is made then.
             chosen = advice.leading.choice if advice.leading is not None else way.choice
             due = {slot: value for slot, value in chosen.items() if slot[0] != MINOR or slot in way.choice}
             small = [step.field for step in takewhile(lambda step: step.field not in MIGRATION_FIELDS, advice.first)]
-            path = path_to(*aims.walk(reached.opened, due, first=small), wish.out_at_once, answers.days)
+            path = path_to(*aims.walk(reached.opened, due, first=small), request.out_at_once, answers.days)
         return Planned(
             plan=found._replace(ways=(as_advised(way, advice), *found.ways[1:])) if way is not None else found,
             model=model,
             as_of=question.as_of,
             known=question.known,
-            certain=wish.certain,
+            certain=request.certain,
             read=(),
             unread=(),
             path=path,

@@ -18,7 +18,7 @@ from supportable.report.markdown import code, prose
 def render(planned: Planned) -> str:
     """Return the report: the steps, then the details."""
     page, summary = page_of(planned), summary_of(planned)
-    lines = [f"# {prose(page.name)}", "", f"**{prose(summary.headline)}**", "", f"{prose(sentence(page.asked))}."]
+    lines = [f"# {prose(page.name)}", "", f"**{prose(summary.headline)}**", "", f"{prose(sentence(page.target))}."]
     lines += ["", prose(summary.answer)] if summary.answer else []
     for title, body in (
         ("What to do", [*_phases(summary), *(f"- {prose(note)}" for note in summary.notes)]),
@@ -37,7 +37,7 @@ def render(planned: Planned) -> str:
             "Rollout, step by step",
             [*reversed(_after(summary.rollout_caution)), *_path(path_page(planned.path))] if planned.path is not None else [],
         ),
-        ("Alternatives", [*_others(page)]),
+        ("Alternatives", [*_other_alternatives(page)]),
         ("Why there is no cheaper plan" if page.ways else "Why there is no plan", [*_core(page)]),
         ("Not read", [f"- {code(file)}: {prose(reason)}" for file, reason in page.unread]),
     ):
@@ -101,8 +101,8 @@ def _steps(page: Page) -> Iterator[str]:
 
 def _step(step: StepLines) -> Iterator[str]:
     yield f"{step.number}. [ ] **{prose(step.title)}**"
-    get_it = f"how to find it: {step.get_it}" if step.get_it else ""
-    for text in (*step.now, step.must, get_it, step.otherwise, step.costs):
+    how_to_find = f"how to find it: {step.how_to_find}" if step.how_to_find else ""
+    for text in (*step.now, step.must, how_to_find, step.otherwise, step.costs):
         if text:
             yield f"    - {prose(text)}"
     for rule in step.required_by:
@@ -114,7 +114,7 @@ def _path(path: PathPage) -> Iterator[str]:
         path.answer,
         *path.notes,
         path.unknown_facts_note,
-        f"at the start: {_at(path.start)}",
+        f"at the start: {_state_lines(path.start)}",
         *(deadline.text for deadline in path.deadlines),
         path.until,
     ):
@@ -132,8 +132,8 @@ def _path(path: PathPage) -> Iterator[str]:
             yield f"{step.number}. [ ] {prose(step.title)}"
             yield from (f"    - {prose(text)}" for text in step.beside)
             if not step.same:
-                when = step.while_out or "then"
-                yield f"    - {prose(f'{when}: {_at(step.after)}')}"
+                when = step.during_outage or "then"
+                yield f"    - {prose(f'{when}: {_state_lines(step.after)}')}"
     for rule, by in path.blocked:
         yield f"- {_requirement(rule)}; {prose(by)}"
     if path.clauses:
@@ -145,11 +145,11 @@ def _path(path: PathPage) -> Iterator[str]:
         )
 
 
-def _at(at: StateLines) -> str:
-    return f"{at.says}{until(at)}" + (f"; not met: {', '.join(at.in_the_way)}" if at.in_the_way else "")
+def _state_lines(at: StateLines) -> str:
+    return f"{at.says}{until(at)}" + (f"; not met: {', '.join(at.blocking)}" if at.blocking else "")
 
 
-def _others(page: Page) -> Iterator[str]:
+def _other_alternatives(page: Page) -> Iterator[str]:
     if page.others:
         yield f"{prose(sentence(page.others))}."
     for number, way in enumerate(page.ways[1:]):

@@ -131,7 +131,7 @@ class _Formula:
         goals = self.planner.goals
         for number in numbers:
             if number == NO_POLICY_APPLIES:
-                goal = goals.heard()
+                goal = goals.covered_by_policy()
             elif number not in self._written:
                 goal = goals.requirement(number)
             else:
@@ -164,10 +164,10 @@ class _Formula:
     def _of(self, slot: FactRef) -> tuple[_State, ...]:
         """Return the states of a slot, of which it is in exactly one."""
         if slot not in self._states:
-            self._states[slot] = self._made_of(slot)
+            self._states[slot] = self._build_states(slot)
         return self._states[slot]
 
-    def _made_of(self, slot: FactRef) -> tuple[_State, ...]:
+    def _build_states(self, slot: FactRef) -> tuple[_State, ...]:
         now, options = self.space.current_value(slot), self.space.options(slot)
         resetters = self.space.resetters(slot)
         if not options and not resetters:

@@ -21,12 +21,12 @@ def render(planned: Planned) -> str:
     path = path_page(planned.path) if planned.path is not None else None
     later = summary_of(planned).phases[1:] if path is not None else ()
     lines = ["flowchart TD", *(f"    {line}" for line in _lines(page_of(planned), path, later))]
-    return "\n".join([*lines, *(f"    classDef {name} {look}" for name, look in COLOURS.items())]) + "\n"
+    return "\n".join([*lines, *(f"    classDef {name} {style}" for name, style in COLOURS.items())]) + "\n"
 
 
 def _lines(page: Page, path: PathPage | None, later: Sequence[PhaseSummary]) -> Iterator[str]:
     now = [f"{levels.issuer}: {levels.now}" for levels in page.levels_by_issuer] or ["no document applies"]
-    yield f"now[{label([page.name, page.asked, *now])}]:::{worst_of(levels.now_state for levels in page.levels_by_issuer)}"
+    yield f"now[{label([page.name, page.target, *now])}]:::{worst_of(levels.now_state for levels in page.levels_by_issuer)}"
     if page.ways:
         yield from _chain(page, path, later)
     else:
@@ -96,7 +96,7 @@ def _chain(page: Page, path: PathPage | None, later: Sequence[PhaseSummary]) -> 
 
 def _begun(path: PathPage) -> Iterator[str]:
     yield from (text for text in (path.answer, *path.notes, path.unknown_facts_note) if text)
-    yield from _at("at the start", path.start)
+    yield from _state_lines("at the start", path.start)
     yield from (deadline.text for deadline in path.deadlines)
     yield from (f"{rule.clause}: {rule.quote or rule.says}; {by}" for rule, by in path.blocked)
 
@@ -106,16 +106,16 @@ def _stage(stage: StageLines) -> Iterator[str]:
     yield f"subgraph stage{stage.number}[{label(title)}]"
     for step in stage.steps:
         does = stage.does if step is stage.steps[0] else ()
-        state_lines = () if step.same else _at(step.while_out or "then", step.after)
+        state_lines = () if step.same else _state_lines(step.during_outage or "then", step.after)
         lines = [*does, f"step {step.number}: {step.title}", *step.beside, *state_lines]
         yield f"    walk{step.number}[{label(lines)}]:::{step.after.state}"
     yield "end"
 
 
-def _at(when: str, at: StateLines) -> Iterator[str]:
+def _state_lines(when: str, at: StateLines) -> Iterator[str]:
     yield f"{when}: {at.says}{until(at)}"
-    if at.in_the_way:
-        yield f"not met: {', '.join(at.in_the_way)}"
+    if at.blocking:
+        yield f"not met: {', '.join(at.blocking)}"
 
 
 def _step(step: StepLines) -> Iterator[str]:

@@ -52,7 +52,7 @@ def parse_changing(tree: Node, under: Model, problems: Problems) -> Model:
                 problems.add(
                     f"`{key.text}` is listed under `given` without a reason", node.place, "give the reason why it cannot be changed"
                 )
-    _no_circles(tree, moves, problems)
+    _check_cycles(tree, moves, problems)
     weights = tree.get("weights")
     own = _rules(tree, problems)
     return Model(
@@ -98,7 +98,7 @@ def _usual(tree: Table, problems: Problems) -> dict[str, tuple[Value | _Absent, 
     return found
 
 
-def _no_circles(tree: Table, moves: dict[str, Move], problems: Problems) -> None:
+def _check_cycles(tree: Table, moves: dict[str, Move], problems: Problems) -> None:
     """Report cycles in `resets`: in a cycle, no order determines a field's final value."""
     for key, _ in _pairs(tree, "fields", problems):
         reached, waiting = set[str](), [key.text]

@@ -72,7 +72,7 @@ def route(change: Change, known: Known, *, goal: Known, model: Model, beside: bo
             continue
         between = () if path.via else releases_between(field, known, target)
         via = {field: between[0]} if between else path.via
-        if not _is_on_the_way(via, known, change):
+        if not _is_intermediate(via, known, change):
             continue
         first = route(via, known, goal={}, model=model, used=(*used, number))
         for hop in first:
@@ -86,7 +86,7 @@ def _ahead(change: Change, known: Known) -> Change:
     return {field: value for field, value in change.items() if is_later(field, known.get(field), value)}
 
 
-def _is_on_the_way(via: Change, known: Known, change: Change) -> bool:
+def _is_intermediate(via: Change, known: Known, change: Change) -> bool:
     """Return whether `via` lies after what is known and before the change."""
     field = next(iter(via), "")
     return field in _ahead(via, known) and (field != next(iter(change)) or next(iter(_ahead(change, via)), None) in via)

@@ -87,10 +87,10 @@ def with_releases(model: Model, packs: Iterable[Pack]) -> Model:
         for entry in entries
         if entry.work in model.work and entry.field not in model.given
     }
-    return model._replace(moves={**moves, **model.moves}, rules=(*model.rules, *_rules(entries), *_not_out(packs)))
+    return model._replace(moves={**moves, **model.moves}, rules=(*model.rules, *_rules(entries), *_unreleased_rules(packs)))
 
 
-def _not_out(packs: Iterable[Pack]) -> Iterator[Rule]:
+def _unreleased_rules(packs: Iterable[Pack]) -> Iterator[Rule]:
     for pack in packs:
         for clause in (clause for clause in pack.clauses if UNRELEASED in clause.answers):
             for table in (table for table in pack.matrices if table.id in matrices_read(clause)):

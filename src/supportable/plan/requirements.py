@@ -112,22 +112,22 @@ class Requirements:
             self.by_pack.append(tuple(self._add(index)))
         # Collected before the model's rules are added, so that it has only the values that documents name.
         self._names: dict[str, frozenset[Value | _Absent]] = {field: _named(atoms) for field, atoms in self._atoms.items()}
-        wishes = (
+        requested = (
             condition
             for requirement in self.requirements
             if requirement.pack.issuer == YOU
             for condition in conditions_read(requirement.clause, ())
         )
-        self.wanted = {wish.field: wish.values for wish in wishes if isinstance(wish, Is)}
+        self.wanted = {condition.field: condition.values for condition in requested if isinstance(condition, Is)}
         self.rules = _compiled_rules(rules)
         of_rules = _index_of(self.rules.pack, level)
         self.by_rule = tuple(self._add(of_rules))
         self.of_rules = frozenset(number for _, number in self.by_rule)
         issuers = dict.fromkeys(pack.pack.issuer for pack in self.packs)
         self.issuers = tuple(issuer for issuer in issuers if issuer != YOU)
-        self.speaking: dict[str, list[tuple[Condition, Pack]]] = {issuer: [] for issuer in issuers}
+        self.applicability: dict[str, list[tuple[Condition, Pack]]] = {issuer: [] for issuer in issuers}
         for index in indexes:
-            self._add_speaking(index)
+            self._add_applicability(index)
         self.packs_and_rules = (*self.packs, self.rules)
         """The packs, the rules of the model last."""
         self.readers: dict[str, list[int]] = {}
@@ -159,10 +159,10 @@ class Requirements:
             self._atoms.setdefault(field, {}).update(atoms)
         self.compared.update(tests.compared)
 
-    def _add_speaking(self, index: _Index) -> None:
+    def _add_applicability(self, index: _Index) -> None:
         """Record when the issuer's policy applies: wherever any requirement does, even one that cannot lower the level."""
         pack = index.pack
-        self.speaking[pack.issuer] += [(clause.applies, pack) for clause in pack.clauses if clause.kind == "requirement"]
+        self.applicability[pack.issuer] += [(clause.applies, pack) for clause in pack.clauses if clause.kind == "requirement"]
         self._ask(index.by_applying)
 
     @property
@@ -193,7 +193,7 @@ class Requirements:
             self._values[field] = tuple(sorted(dict.fromkeys(found), key=lambda value: 0 if value in named else 1))
         return self._values[field]
 
-    def made_up(self, field: str, value: Value | _Absent) -> bool:
+    def is_placeholder(self, field: str, value: Value | _Absent) -> bool:
         """Whether a value only represents others that no document names, such as an in-between version or a future release."""
         counted = FIELDS[field].kind in ("version", "text") or FIELDS[field].ordered
         return counted and value is not ABSENT and value not in self._names.get(field, ())

@@ -86,8 +86,8 @@ class Schedule:
     def answer(self) -> Answer:
         """Return the answer for the deployment at this point."""
         # Values that the plan only expects from a check must still be asked for.
-        hoped = {slot for step in self.way.steps if step.kind == "look" for slot in slots_of(step)}
-        chosen = {slot: value for slot, value in self.choice().items() if slot not in hoped}
+        unchecked = {slot for step in self.way.steps if step.kind == "look" for slot in slots_of(step)}
+        chosen = {slot: value for slot, value in self.choice().items() if slot not in unchecked}
         return self.answers.answer(self.planner, chosen, made=self._settings)
 
     def needs_new_cluster(self, steps: Sequence[Step]) -> bool:
@@ -104,7 +104,7 @@ class Schedule:
         steps = _one_system(steps) if new else steps
         moving = [step for step in steps if new and (step.field == SYSTEM or is_for_new_system(step, steps, planner=self.planner))]
         # An update that the vendor wants installed on the new cluster directly follows its operating system.
-        carried = [step for step in steps if new and step.field in UPDATES_OF and self._has_way_beside(step, steps)]
+        carried = [step for step in steps if new and step.field in UPDATES_OF and self._can_use_new_cluster(step, steps)]
         steps = [part for step in steps if step not in carried for part in (step, *(carried if step.field == SYSTEM else ()))]
         moving += carried
         for step in steps:
@@ -132,7 +132,7 @@ class Schedule:
         self._interim = {**self._interim, **stays, **{slot: part.values[0] for part in (own, *along) for slot in slots_of(part)}}
         return self._done(own, tuple(along), (own, *along), beside=False)._replace(path=hop.path, interim=True)
 
-    def _has_way_beside(self, step: Step, steps: Sequence[Step]) -> bool:
+    def _can_use_new_cluster(self, step: Step, steps: Sequence[Step]) -> bool:
         return procedure_for(step.field, before=self.facts(step.items), after=self._after(step, steps), beside=True) is not None
 
     def _route(self, step: Step, steps: Sequence[Step], *, beside: bool) -> list[Hop]:
@@ -258,7 +258,7 @@ def _one_system(steps: Sequence[Step]) -> list[Step]:
 
 def _price(step: Step, how: Procedure | None, *, model: Model, beside: bool, takes_over: bool) -> tuple[Price, bool]:
     """Return a step's price and whether it is per node. The step that `takes_over` is the cutover to a new cluster."""
-    price, per_node = step.price.each(max(1, len(step.items))), len(step.items) > 1
+    price, per_node = step.price.per_item(max(1, len(step.items))), len(step.items) > 1
     if how is not None and how.work in model.work:
         own = model.work[how.work].price
         return own._replace(effort=own.effort * how.times), per_node or not (step.items or how.beside)

@@ -51,7 +51,7 @@ class SearchResult(NamedTuple):
 class _NodeEvaluation(NamedTuple):
     """The evaluation of a node: its unmet requirements with their bounds, the total bound, and where to branch."""
 
-    in_the_way: dict[int, LowerBound]
+    blocking: dict[int, LowerBound]
     bound: int
     first: LowerBound
 
@@ -76,7 +76,7 @@ class Planner:
     def __init__(self, space: SearchSpace, fall_back: Solver | None = None) -> None:
         self.space = space
         self.fall_back = fall_back
-        self._handed_over = False
+        self._solver_started = False
         self.bounds = Bounds(space)
         self.goals = Goals(space)
         base = space.deployment
@@ -96,13 +96,13 @@ class Planner:
 
         After `nodes_max` states, the result is unproven: whatever a greedy search finds if `quickly`, otherwise no choice.
         """
-        if self._handed_over and self.fall_back is not None:
+        if self._solver_started and self.fall_back is not None:
             return self.fall_back.cheapest(self, below, only)
         found = self._search(below, only, nodes_max, 1, None if self.fall_back is None else self.bounds.evaluations + EVALUATIONS_MAX)
         if found.proven or (self.fall_back is None and not quickly):
             return found
         if self.fall_back is not None:
-            self._handed_over = True
+            self._solver_started = True
             proven = self.fall_back.cheapest(self, below, only)
             return proven._replace(looked_at=found.looked_at + proven.looked_at)
         quick = self._search(below, only, DIVE_MAX, GREED)
@@ -122,10 +122,10 @@ class Planner:
                 looked_at += 1
                 if looked_at > nodes_max or (evaluations_max is not None and self.bounds.evaluations > evaluations_max):
                     return SearchResult(choice=None, cost=NEVER, proven=False, at_least=rank, looked_at=looked_at)
-                seen = self._look(node, only)
+                seen = self._evaluate(node, only)
                 if seen is None or node.cost + seen.bound >= below:
                     continue
-                if not seen.in_the_way:
+                if not seen.blocking:
                     return SearchResult(choice=_chosen(node), cost=node.cost, proven=greed == 1, at_least=node.cost, looked_at=looked_at)
                 whole = node.cost + greed * seen.bound
                 if whole > rank and queue and queue[0][0] < whole:
@@ -179,7 +179,7 @@ class Planner:
         fields = {
             field for number in found if number != NO_POLICY_APPLIES for field in self.space.requirement_set.requirements[number].fields
         }
-        return tuple(slot for slot in self.space.what_runs() if NO_POLICY_APPLIES in found or slot[0] in fields)
+        return tuple(slot for slot in self.space.unknown_identity() if NO_POLICY_APPLIES in found or slot[0] in fields)
 
     def reset_slots(self, choice: Choice) -> list[FactRef]:
         """Return the slots that a choice resets."""
@@ -231,7 +231,7 @@ class Planner:
                 listings[name] = (done, complete or (name, None) in new)
         return values, listings
 
-    def _look(self, node: _Node, only: Collection[int] | None) -> _NodeEvaluation | None:
+    def _evaluate(self, node: _Node, only: Collection[int] | None) -> _NodeEvaluation | None:
         """Evaluate a node, or return `None` if it is a dead end."""
         found = self._left(node.held, node.direct_changes)
         if only is not None:
@@ -243,21 +243,21 @@ class Planner:
             if repair.cost == NEVER:
                 return None
             self._use(repair, state.used)
-        dearest = max(
+        most_expensive = max(
             (repair for repair in repairs.values() if repair.slot is not None), key=lambda candidate: candidate.cost, default=None
         )
-        if found and dearest is None:
+        if found and most_expensive is None:
             slot = self._any_slot(found, node)
             if slot is None:
                 return None
-            dearest = LowerBound(0, slot)
-        return _NodeEvaluation(repairs, sum(repair.cost for repair in repairs.values()), dearest or DONE)
+            most_expensive = LowerBound(0, slot)
+        return _NodeEvaluation(repairs, sum(repair.cost for repair in repairs.values()), most_expensive or DONE)
 
     def _as_before(self, found: Sequence[int], node: _Node, used: dict[FactRef, int]) -> tuple[dict[int, LowerBound], list[int]]:
         """Return the parent's bounds that the last decision does not affect, and the requirements to re-evaluate."""
         repairs: dict[int, LowerBound] = {}
         again: list[int] = []
-        before = node.before.in_the_way if node.before is not None else {}
+        before = node.before.blocking if node.before is not None else {}
         for number in found:
             repair = before.get(number)
             # A zero bound may rise now that other requirements claim less of the cost.
@@ -275,7 +275,7 @@ class Planner:
 
     def _repair(self, number: int, state: State) -> LowerBound:
         if number == NO_POLICY_APPLIES:
-            return self.bounds.ask(self.goals.heard(), state)
+            return self.bounds.ask(self.goals.covered_by_policy(), state)
         found = self.bounds.ask(self.goals.requirement(number), state)
         if found is DONE:
             # It holds but may not apply, so another requirement of its issuer must. Other bounds may already include that cost.
@@ -286,7 +286,7 @@ class Planner:
     def _slots(self, number: int) -> Mapping[FactRef, None]:
         """Return the slots that could satisfy a requirement, and those that reset them."""
         if number not in self._shared:
-            goal = self.goals.heard() if number == NO_POLICY_APPLIES else self.goals.requirement(number)
+            goal = self.goals.covered_by_policy() if number == NO_POLICY_APPLIES else self.goals.requirement(number)
             slots = slots_in(goal)
             self._shared[number] = dict.fromkeys([*slots, *(by for slot in slots for by in self.space.resetters(slot))])
         return self._shared[number]
@@ -309,7 +309,7 @@ class Planner:
                 break
             slot = by
         settled = node.settled | {slot}
-        kept = _Node(held=node.held, settled=settled, direct_changes=node.direct_changes, cost=node.cost, last=slot, before=seen)
+        unchanged = _Node(held=node.held, settled=settled, direct_changes=node.direct_changes, cost=node.cost, last=slot, before=seen)
         direct_changes = (
             (*node.direct_changes, slot) if self._moves(slot) and not self._is_reset(slot, node.direct_changes) else node.direct_changes
         )
@@ -327,7 +327,7 @@ class Planner:
             )
             for option in options
         ]
-        return [*made, kept] if slot != wanted else [kept, *made]
+        return [*made, unchanged] if slot != wanted else [unchanged, *made]
 
 
 class Solver(Protocol):

@@ -110,11 +110,11 @@ class SearchSpace:
         """Return the options, cached across all slots and deployments with the same field and current value."""
         field = slot[0]
         if slot in self.excluded or field in LISTINGS or field in self.keep or field in self.allow or slot in self._given:
-            return self._made(slot, reset)
+            return self._build_options(slot, reset)
         known = self.requirement_set.options_of(self.model)
         key = (field, self.current_value(slot), reset, self.certain, self._held(field), self._families(field), id(self._releases(slot)))
         if key not in known:
-            known[key] = self._made(slot, reset)
+            known[key] = self._build_options(slot, reset)
         return known[key]
 
     def again(self, slot: FactRef) -> tuple[Option, ...]:
@@ -130,12 +130,12 @@ class SearchSpace:
             found = self._states[slot] = tuple(dict.fromkeys([*values, None] if self.resetters(slot) else values))
         return found
 
-    def _made(self, slot: FactRef, reset: bool) -> tuple[Option, ...]:
+    def _build_options(self, slot: FactRef, reset: bool) -> tuple[Option, ...]:
         field, now = slot[0], self.current_value(slot)
         if field in LISTINGS:
-            return () if now is not None or slot in self.excluded else (Option(True, self.model.cost(self.model.look)),)
+            return () if now is not None or slot in self.excluded else (Option(True, self.model.cost(self.model.check_price)),)
         families = self._families(field)
-        move, kept = self.move(field), field in self.keep
+        move, is_kept = self.move(field), field in self.keep
         found: list[Option] = []
         certain = self.is_set_by_plan(slot)
         real = reset or now is not None or certain
@@ -154,7 +154,7 @@ class SearchSpace:
                 continue
             if (
                 real
-                and self.requirement_set.made_up(field, value)
+                and self.requirement_set.is_placeholder(field, value)
                 and value not in self._held(field)
                 and value not in self.allow.get(field, ())
             ):
@@ -165,7 +165,7 @@ class SearchSpace:
             elif now is None and not certain:
                 if not families or family(field, value) in families:
                     found.append(Option(value, self.model.cost(self.model.looking(field, value))))
-            elif value != now and move is not None and not kept and reaches(move, now, value):
+            elif value != now and move is not None and not is_kept and reaches(move, now, value):
                 found.append(Option(value, self.model.cost(self.price(slot, now, value))))
         if not reset and slot in self.excluded:
             out = [self.requirement_set.apart(field, value) for value in self.excluded[slot] if value is not CHECKED]
@@ -179,7 +179,7 @@ class SearchSpace:
 
         def nearest(option: Option) -> tuple[int, int, int]:
             place = first.index(option.value) if option.value in first else len(first)
-            return option.cost, self._far(field, now, option.value, reset), place
+            return option.cost, self._distance(field, now, option.value, reset), place
 
         for option in sorted(found, key=nearest):
             best.setdefault(self.requirement_set.apart(field, option.value), option)
@@ -187,7 +187,7 @@ class SearchSpace:
         return tuple(option for apart, option in best.items() if apart != own or field in self.requirement_set.compared)
 
     @staticmethod
-    def _far(field: str, now: Current, value: Value | _Absent, reset: bool) -> int:
+    def _distance(field: str, now: Current, value: Value | _Absent, reset: bool) -> int:
         """Return a value's distance from the current one. A reset slot prefers its current value, or the latest update."""
         if reset and field in RELEASE_SPECIFIC:
             return -int(value) if isinstance(value, int) else 0
@@ -215,7 +215,7 @@ class SearchSpace:
         if not entries:
             return None
         values = [release.value for entry in entries for release in entry.releases if release.out <= self.model.day]
-        named = [value for value in self.requirement_set.values(field) if not self.requirement_set.made_up(field, value)]
+        named = [value for value in self.requirement_set.values(field) if not self.requirement_set.is_placeholder(field, value)]
         updates = [value for value in named if own is not None and not reset and is_update(own, now, value)]
         return list(
             dict.fromkeys([*self.allow.get(field, ()), *self.requirement_set.wanted.get(field, ()), *values, *updates, *self._held(field)])
@@ -244,7 +244,7 @@ class SearchSpace:
         found = {family(field, fact.value) for fact in (item.fact(field) for item in items) if isinstance(fact, Known)}
         return frozenset() if None in found else frozenset(found)
 
-    def what_runs(self) -> tuple[FactRef, ...]:
+    def unknown_identity(self) -> tuple[FactRef, ...]:
         """Return the identifying slots that are unknown for every item. A plan never guesses them."""
         found: list[FactRef] = []
         for field in self.model.first:
@@ -256,10 +256,10 @@ class SearchSpace:
     def price(self, slot: FactRef, old: Current, new: Value | _Absent) -> Price:
         """Return the price of one change, including a check if the old value is unknown."""
         move = self.move(slot[0])
-        looked = self.model.look if old is None else Price()
+        check_price = self.model.check_price if old is None else Price()
         releases = self._releases(slot)
         far = None if releases is None else len(later_releases(releases, old, new))
-        return looked if move is None else looked.plus(self.model.price(move, old, new, far))
+        return check_price if move is None else check_price.plus(self.model.price(move, old, new, far))
 
     def resetters(self, slot: FactRef) -> tuple[FactRef, ...]:
         """Return the slots whose change resets this one."""
@@ -305,7 +305,7 @@ class SearchSpace:
         unset = [slot for slot in reset if slot not in chosen]
         return changed(self.deployment, chosen, unset)
 
-    def in_the_way(self, values: Mapping[str, Value | _Absent], listings: Listings) -> list[int]:
+    def blocking(self, values: Mapping[str, Value | _Absent], listings: Listings) -> list[int]:
         """Return the numbers of the unmet requirements, plus -1 if an issuer that must have an applicable requirement has none.
 
         A requirement that may or may not apply is unmet too, unless it holds and another of its issuer surely applies. So is a
@@ -316,11 +316,11 @@ class SearchSpace:
     def left_by(self, runs: Sequence[Outcomes]) -> list[int]:
         """Return the unmet requirements from the outcomes of the packs, in the order of `Requirements.packs_and_rules`."""
         found: list[int] = []
-        speaking = dict.fromkeys(self.requirement_set.speaking, False)
+        policy_applies = dict.fromkeys(self.requirement_set.applicability, False)
         harmless: dict[str, list[int]] = {}
         for place, (compiled, run) in enumerate(zip(self.requirement_set.packs, runs, strict=False)):
             issuer = compiled.pack.issuer
-            speaking[issuer] = speaking[issuer] or run.applies
+            policy_applies[issuer] = policy_applies[issuer] or run.applies
             for number, code in self.requirement_set.unmet(place, run.outcomes):
                 if number in self.exceptions.lifted or (code != FALSE and number in self.exceptions.open):
                     continue
@@ -330,9 +330,9 @@ class SearchSpace:
                     harmless.setdefault(issuer, []).append(number)
         codes = runs[-1].outcomes
         found += [number for place, number in self.requirement_set.by_rule if codes[place] == FALSE and number not in self.broken]
-        found += [number for issuer, numbers in harmless.items() if not speaking[issuer] for number in numbers]
+        found += [number for issuer, numbers in harmless.items() if not policy_applies[issuer] for number in numbers]
         named, issuers = self.requirement_set.named, self.requirement_set.issuers
-        if not (all(speaking[issuer] for issuer in named) if named else any(speaking[issuer] for issuer in issuers)):
+        if not (all(policy_applies[issuer] for issuer in named) if named else any(policy_applies[issuer] for issuer in issuers)):
             found.append(NO_POLICY_APPLIES)
         return found
 

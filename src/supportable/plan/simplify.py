@@ -22,14 +22,14 @@ def simplified(planner: Planner, choice: Choice) -> Choice:
     for field in dict.fromkeys(slot[0] for slot in free):
         slots = [slot for slot in free if slot[0] == field and slot in choice]
         for value in _likely(planner, slots):
-            alike = _settled(planner, {**choice, **dict.fromkeys(slots, value)})
-            if alike is not None:
-                choice = alike
+            uniform = _settled(planner, {**choice, **dict.fromkeys(slots, value)})
+            if uniform is not None:
+                choice = uniform
                 break
-    return _alike(planner, choice)
+    return _uniform_values(planner, choice)
 
 
-def _alike(planner: Planner, choice: Choice) -> Choice:
+def _uniform_values(planner: Planner, choice: Choice) -> Choice:
     """Give all changed items the same value, and numbers the nearest one, if that costs the same."""
     space, changed = planner.space, planner.direct_changes(choice)
     for field in dict.fromkeys(slot[0] for slot in changed):
@@ -40,9 +40,9 @@ def _alike(planner: Planner, choice: Choice) -> Choice:
             values = [*sorted(far, key=far.__getitem__)]
         for value in values if len(values) > 1 else ():
             possible = all(any(option.value == value for option in space.options(slot)) for slot in slots)
-            alike = _settled(planner, {**choice, **dict.fromkeys(slots, value)}) if possible else None
-            if alike is not None and planner.cost(alike) == planner.cost(choice):
-                choice = alike
+            uniform = _settled(planner, {**choice, **dict.fromkeys(slots, value)}) if possible else None
+            if uniform is not None and planner.cost(uniform) == planner.cost(choice):
+                choice = uniform
                 break
     return choice
 

@@ -69,7 +69,7 @@ class StepWords:
         else:
             lacking = NO_DOCUMENT_FOR_PATH if done.path is not None and not done.path.source.vendor else ""
         entries = (done.path, procedure, *done.notes, *done.settings)
-        sources = [*(_rules_asking(done.step) if procedure is None or not procedure.source.vendor else ())]
+        sources = [*(_requiring_documents(done.step) if procedure is None or not procedure.source.vendor else ())]
         sources += [_cited(entry.source) for entry in entries if entry is not None]
         return StepSummary(
             number=number,
@@ -90,26 +90,26 @@ class StepWords:
         names, every = named(step.items), len(step.items) == self._nodes
         many = every and len(names) > NAMED_MAX
         unnamed = "the machine" if self._machine else "the nodes" if every else "the affected nodes"
-        whom = f"all {self._nodes} nodes" if many else joined(names) or unnamed
+        targets = f"all {self._nodes} nodes" if many else joined(names) or unnamed
         if done.beside:
             alone = "" if any(other.beside and other.step.field == RELEASE for other in phase) else ", and migrate"
             new, members = ("machine", "machine a member server") if self._machine else ("cluster", "machines member servers")
             titles = {
-                SYSTEM: f"Build a new {new} on {value}{f' to replace {whom}' if names else ''}{alone}",
+                SYSTEM: f"Build a new {new} on {value}{f' to replace {targets}' if names else ''}{alone}",
                 ROLE: f"Make the new {members} of the domain",
                 SERVICE: f"On the new {new}, use {value}",
                 RELEASE: f"Migrate to {value}",
             }
             return titles.get(step.field, f"On the new {new}, before the cutover: {f'install {value}' if done.name else inside(does)}")
         if done.procedure is not None and done.procedure.title:
-            return done.procedure.title.format(value=value, nodes=whom, each=" each" if done.per_node else "")
+            return done.procedure.title.format(value=value, nodes=targets, each=" each" if done.per_node else "")
         if done.hosts:
-            return f"Upgrade the hosts{'' if every else f' of {whom}'} to {value}"
+            return f"Upgrade the hosts{'' if every else f' of {targets}'} to {value}"
         if step.field == SYSTEM:
-            return f"Reinstall {whom} with {value}"
+            return f"Reinstall {targets} with {value}"
         if done.name:
-            return f"Update {whom} to {value}" if step.items else f"Update to {value}"
-        return f"On {whom}: {inside(does)}" if names else does
+            return f"Update {targets} to {value}" if step.items else f"Update to {value}"
+        return f"On {targets}: {inside(does)}" if names else does
 
     def after(self, answer: Answer) -> str:
         """Describe the status after a step."""
@@ -163,7 +163,7 @@ def _cited(source: Source) -> str:
     return f"{source.name} ({source.address})" if source.address else source.name
 
 
-def _rules_asking(step: Step) -> Iterator[str]:
+def _requiring_documents(step: Step) -> Iterator[str]:
     """Yield the document of the first rule that requires a step."""
     documents = (document for rule in step.needed for document in rule.pack.documents if document.id == rule.clause.citation.document)
     if (first := next(documents, None)) is not None:

@@ -130,10 +130,10 @@ def plan_of(
         core=(),
         core_smallest=True,
     )
-    in_the_way = planner.unmet_after({})
-    if first and not set(in_the_way) - {NO_POLICY_APPLIES}:
+    blocking = planner.unmet_after({})
+    if first and not set(blocking) - {NO_POLICY_APPLIES}:
         return plan._replace(proven=False, all_listed=False, first=tuple(_first(planner, space.slots_of(first))))
-    if not in_the_way:
+    if not blocking:
         return plan._replace(met=True)
     if not named and not any(verdict.applies for verdict in now):
         # The user did not ask for changes that merely make some policy apply.
@@ -151,7 +151,7 @@ def plan_of(
     explained = found.proven and (reasons or found.choice is None)
     core, smallest = core_of(planner, found.cost, NODES_MAX // 3) if explained else ((), False)
     blocked = tuple(_blocked(planner, number) for number in core if number != NO_POLICY_APPLIES)
-    minding = tuple(_duties((*now, *ways[0].verdicts))) if ways and any(step.kind == "change" for step in ways[0].steps) else ()
+    duties = tuple(_duties((*now, *ways[0].verdicts))) if ways and any(step.kind == "change" for step in ways[0].steps) else ()
     return plan._replace(
         ways=ways,
         proven=found.proven,
@@ -159,7 +159,7 @@ def plan_of(
         at_least=found.at_least,
         core=blocked,
         core_smallest=smallest,
-        duties=minding,
+        duties=duties,
     )
 
 
@@ -195,15 +195,15 @@ def alternative_of(planner: Planner, choice: Choice, packs: Sequence[Compiled], 
 def _first(planner: Planner, slots_asked: Iterable[FactRef]) -> Iterator[Step]:
     """Yield the facts that must be known before planning, one step per field."""
     space = planner.space
-    alike: dict[str, list[FactRef]] = {}
+    grouped: dict[str, list[FactRef]] = {}
     for slot in slots_asked:
-        alike.setdefault(slot[0], []).append(slot)
-    in_the_way = [space.requirement_set.requirements[number] for number in planner.unmet_after({}) if number != NO_POLICY_APPLIES]
-    for field, slots in alike.items():
+        grouped.setdefault(slot[0], []).append(slot)
+    blocking = [space.requirement_set.requirements[number] for number in planner.unmet_after({}) if number != NO_POLICY_APPLIES]
+    for field, slots in grouped.items():
         items = _owners(slots)
         old = tuple((owner, _fact(planner, (field, owner))) for _, owner in slots)
-        needed = tuple(requirement for requirement in in_the_way if field in requirement.fields)
-        price = space.model.look.times(len(slots))
+        needed = tuple(requirement for requirement in blocking if field in requirement.fields)
+        price = space.model.check_price.times(len(slots))
         yield Step(
             kind="first",
             field=field,
@@ -224,14 +224,14 @@ _ORDER = ("look", "change", "choose")
 
 def _steps(planner: Planner, choice: Choice) -> Iterable[Step]:
     """Yield the steps of a choice: checks, then changes, then reset fields, each in catalogue order."""
-    alike: dict[tuple[int, str, tuple[Value | _Absent, ...], Current], list[FactRef]] = {}
+    grouped: dict[tuple[int, str, tuple[Value | _Absent, ...], Current], list[FactRef]] = {}
     order = {field: number for number, field in enumerate((*LISTINGS, *in_order({field for field, _ in choice})))}
     # Assumed values need no step: they already hold, or come with the work.
     for slot in sorted((key for key in choice if key not in planner.space.exceptions.usual), key=lambda key: order[key[0]]):
         kind = _kind(planner, choice, slot)
         values = _working_values(planner, choice, slot) if kind == "look" else (choice[slot],)
-        alike.setdefault((_ORDER.index(kind), slot[0], values, planner.space.current_value(slot)), []).append(slot)
-    for (number, _, values, _), slots in sorted(alike.items(), key=lambda pair: pair[0][0]):
+        grouped.setdefault((_ORDER.index(kind), slot[0], values, planner.space.current_value(slot)), []).append(slot)
+    for (number, _, values, _), slots in sorted(grouped.items(), key=lambda pair: pair[0][0]):
         yield _step(planner, choice, _ORDER[number], slots, values)
 
 
@@ -298,10 +298,10 @@ def _fact(planner: Planner, slot: FactRef) -> Fact:
 
 def _blocked(planner: Planner, number: int) -> Blocked:
     requirement = planner.space.requirement_set.requirements[number]
-    alike: dict[tuple[str, str, tuple[Value | _Absent, ...], Current], list[FactRef]] = {}
+    grouped: dict[tuple[str, str, tuple[Value | _Absent, ...], Current], list[FactRef]] = {}
     for slot in planner.space.slots_of(field for field in requirement.fields if field not in LISTINGS):
         options = tuple(option.value for option in planner.space.options(slot))
-        alike.setdefault((slot[0], _why_fixed(planner, slot), options, planner.space.current_value(slot)), []).append(slot)
+        grouped.setdefault((slot[0], _why_fixed(planner, slot), options, planner.space.current_value(slot)), []).append(slot)
     obstacles = tuple(
         Obstacle(
             field=field,
@@ -311,7 +311,7 @@ def _blocked(planner: Planner, number: int) -> Blocked:
             could_be=options,
             later=_later(planner, slots[0]),
         )
-        for (field, why, options, _), slots in alike.items()
+        for (field, why, options, _), slots in grouped.items()
     )
     return Blocked(requirement, obstacles)
 
@@ -319,8 +319,8 @@ def _blocked(planner: Planner, number: int) -> Blocked:
 def _later(planner: Planner, slot: FactRef) -> tuple[tuple[Value, str], ...]:
     """Return the values of the same family that are released after the date of the plan, earliest first."""
     (field, _), now, model = slot, planner.space.current_value(slot), planner.space.model
-    alike = (value for value in model.not_yet.get(field, ()) if now is not None and family(field, value) == family(field, now))
-    return tuple(sorted(((value, model.released[field][value]) for value in alike), key=lambda pair: (pair[1], str(pair[0]))))
+    same_family = (value for value in model.not_yet.get(field, ()) if now is not None and family(field, value) == family(field, now))
+    return tuple(sorted(((value, model.released[field][value]) for value in same_family), key=lambda pair: (pair[1], str(pair[0]))))
 
 
 def _owners(slots: Iterable[FactRef]) -> tuple[str, ...]:

@@ -109,7 +109,7 @@ def _questions(planned: Planned, advice: Advice) -> tuple[OpenQuestion, ...]:
 
 def _answer(planned: Planned, advice: Advice) -> str:
     plan, level = planned.plan, "full support" if planned.plan.level is Level.FULL else "limited support"
-    whom = f" by {joined([issuer_name(issuer) for issuer in plan.issuers])}" if plan.issuers else ""
+    suffix = f" by {joined([issuer_name(issuer) for issuer in plan.issuers])}" if plan.issuers else ""
     if plan.first:
         return "The plan depends on the questions below. Answer them and plan again."
     if plan.met:
@@ -123,7 +123,7 @@ def _answer(planned: Planned, advice: Advice) -> str:
             return "The search reached its limit without finding a plan, but one may exist. Use `--keep` to narrow the search."
         if not plan.core:
             return "No document applies to this deployment. Use `--issuer NAME` to plan changes that bring it under that vendor's policies."
-        return f"None of the changes that can be planned leads to {level}{whom}. Resolve this first:"
+        return f"None of the changes that can be planned leads to {level}{suffix}. Resolve this first:"
     return "" if plan.proven else "These steps reach the target. A cheaper plan may exist: the search reached its limit."
 
 

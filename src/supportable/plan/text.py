@@ -30,7 +30,7 @@ def render(planned: Planned, width: int = 80, whole: bool = False) -> str:
     lines = [f"{summary.name}{' ' * room}{summary.day}"] if room > 1 else wrap_lines(f"{summary.name}, {summary.day}", width, 0, 2)
     lines += wrap_lines(summary.headline, width, 0, 2)
     last = _sources_and_assumptions if whole else _notes
-    for part in (_answer, _phases, _order, _beside, _before, *(() if whole else (_duties,)), last):
+    for part in (_answer, _phases, _order, _notes_and_offers, _checks_and_questions, *(() if whole else (_duties,)), last):
         body = list(part(summary, width))
         lines += ["", *body] if body else []
     return "\n".join(lines) + "\n"
@@ -76,7 +76,7 @@ def _order(summary: PlanSummary, width: int) -> Iterator[str]:
         yield from wrap_lines(summary.on_the_way, width, 2, 2)
 
 
-def _beside(summary: PlanSummary, width: int) -> Iterator[str]:
+def _notes_and_offers(summary: PlanSummary, width: int) -> Iterator[str]:
     for text in (*summary.notes, *summary.offers):
         yield from wrap_lines(text, width, 0, 2)
 
@@ -89,7 +89,7 @@ def _duties(summary: PlanSummary, width: int) -> Iterator[str]:
             yield f"  {len(summary.duties) - DUTIES_MAX} more: `--full` lists them"
 
 
-def _before(summary: PlanSummary, width: int) -> Iterator[str]:
+def _checks_and_questions(summary: PlanSummary, width: int) -> Iterator[str]:
     if summary.ask:
         yield "Ask the vendor (no known document answers this)"
         yield from _listed(summary.ask, width)

@@ -50,7 +50,7 @@ class StepLines(NamedTuple):
     title: str
     now: tuple[str, ...]
     must: str
-    get_it: str
+    how_to_find: str
     cost: str
     otherwise: str
     required_by: tuple[RequirementLines, ...]
@@ -63,7 +63,7 @@ class StepLines(NamedTuple):
         return self.cost if self.kind == "choose" else f"costs {self.cost}"
 
 
-class WayLines(NamedTuple):
+class AlternativeLines(NamedTuple):
     """An alternative for display. `differs` lists the steps that the first one lacks."""
 
     cost: str
@@ -93,13 +93,13 @@ class Page(NamedTuple):
     """The details of a plan, in display order."""
 
     name: str
-    asked: str
+    target: str
     levels_by_issuer: tuple[BeforeAndAfter, ...]
     now: tuple[str, ...]
     answer: str
     changes: tuple[str, ...]
     first: tuple[StepLines, ...]
-    ways: tuple[WayLines, ...]
+    ways: tuple[AlternativeLines, ...]
     unknown_facts_note: str
     duties: tuple[RequirementLines, ...]
     others: str
@@ -111,7 +111,7 @@ class Page(NamedTuple):
     @property
     def head(self) -> str:
         """The deployment and the target."""
-        return f"{self.name}, {self.asked}"
+        return f"{self.name}, {self.target}"
 
     @property
     def core_head(self) -> str:
@@ -122,22 +122,22 @@ class Page(NamedTuple):
 def page_of(planned: Planned) -> Page:
     """Return the details of a plan."""
     plan, model = planned.plan, planned.model
-    whom = f" for {', '.join(plan.issuers)}" if plan.issuers else ""
+    suffix = f" for {', '.join(plan.issuers)}" if plan.issuers else ""
     as_of, known = day_in_words(planned.as_of), day_in_words(planned.known)
     first = plan.ways[0] if plan.ways else None
     unknown_facts = sum(len(step.items) or 1 for step in first.steps if step.kind == "look") if first is not None else 0
     return Page(
         name=printable(plan.deployment.name),
-        asked=f"target: {plan.level.word} support{whom} on {as_of}, with policy data as of {known}",
+        target=f"target: {plan.level.word} support{suffix} on {as_of}, with policy data as of {known}",
         levels_by_issuer=tuple(_levels_by_issuer(plan.now, first.verdicts if first is not None else plan.now)),
         now=tuple(_level_line(verdict) for verdict in plan.now if verdict.applies),
         answer=_answer(plan, planned.certain),
         changes=tuple(_title(step) for step in first.steps if step.kind == "change") if first is not None else (),
         first=tuple(_step(step, number) for number, step in enumerate(plan.first, 1)),
-        ways=tuple(_way(way, first) for way in plan.ways),
+        ways=tuple(_alternative(way, first) for way in plan.ways),
         unknown_facts_note=_unknown_facts_note(first, unknown_facts),
         duties=tuple(requirement_lines_of(duty) for duty in plan.duties),
-        others=_others(plan),
+        others=_alternatives_note(plan),
         core_reason=_core_reason(plan),
         core=tuple(_obstruction(blocker, not plan.ways) for blocker in plan.core),
         model=f"points are estimates from the cost model `{printable(model.name)}`, not from any vendor; use `--cost FILE` for your own",
@@ -193,7 +193,7 @@ def _answer(plan: Plan, certain: bool) -> str:
     return f"no plan reaches {plan.level.word} support{only}: the rules below cannot all be met"
 
 
-def _others(plan: Plan) -> str:
+def _alternatives_note(plan: Plan) -> str:
     if not plan.ways or not plan.proven:
         return ""
     more = len(plan.ways) - 1
@@ -220,10 +220,10 @@ def _these(core: Sequence[Blocked]) -> str:
     return "this rule" if len(core) == 1 else f"these {len(core)} rules together"
 
 
-def _way(way: Alternative, first: Alternative | None) -> WayLines:
+def _alternative(way: Alternative, first: Alternative | None) -> AlternativeLines:
     after = tuple(_level_line(verdict) for verdict in way.verdicts if verdict.applies)
-    differs = tuple(_title(step) for step in way.steps if first is not None and way is not first and not _has(first, step))
-    return WayLines(
+    differs = tuple(_title(step) for step in way.steps if first is not None and way is not first and not _contains_step(first, step))
+    return AlternativeLines(
         cost=_price(way.price, way.cost),
         steps=tuple(_step(step, number) for number, step in enumerate(way.steps, 1)),
         after=after,
@@ -231,7 +231,7 @@ def _way(way: Alternative, first: Alternative | None) -> WayLines:
     )
 
 
-def _has(way: Alternative, step: Step) -> bool:
+def _contains_step(way: Alternative, step: Step) -> bool:
     return any(
         (other.kind, other.field, other.items) == (step.kind, step.field, step.items)
         and (other.kind == "look" or other.values == step.values)
@@ -240,43 +240,43 @@ def _has(way: Alternative, step: Step) -> bool:
 
 
 def _step(step: Step, number: int) -> StepLines:
-    look = step.kind == "look"
+    is_check = step.kind == "look"
     return StepLines(
         number=number,
         kind=step.kind,
         title=_title(step),
-        now=() if step.kind in ("look", "first") and all(not _sources(fact) for _, fact in step.old) else tuple(_now(step)),
-        must=_must(step) if look else _asked(step) if step.kind == "first" else "",
-        get_it=collect(step.field) if step.kind in ("look", "first") else "",
+        now=() if step.kind in ("look", "first") and all(not _sources(fact) for _, fact in step.old) else tuple(_current_values(step)),
+        must=_must(step) if is_check else _unmet_by_issuer(step) if step.kind == "first" else "",
+        how_to_find=collect(step.field) if step.kind in ("look", "first") else "",
         cost=_price(step.price, step.cost) if step.kind != "choose" else "included in the step above",
-        otherwise=_otherwise(step) if look else "",
+        otherwise=_otherwise(step) if is_check else "",
         required_by=tuple(requirement_lines_of(requirement) for requirement in step.needed) if step.kind != "first" else (),
-        fixable=look and step.otherwise is not None and step.field not in LISTINGS,
+        fixable=is_check and step.otherwise is not None and step.field not in LISTINGS,
     )
 
 
 def _title(step: Step) -> str:
-    whom = of(step.items)
+    suffix = of(step.items)
     if step.field in LISTINGS:
         return f"Check whether the list of {step.field} is complete"
     if step.kind in ("look", "first"):
-        return f"Find out {FIELDS[step.field].meaning.partition(';')[0]}{whom}"
+        return f"Find out {FIELDS[step.field].meaning.partition(';')[0]}{suffix}"
     if step.kind == "choose" or not step.does:
-        return f"Set {step.field}{whom} to {value_words(step.values[0])}"
+        return f"Set {step.field}{suffix} to {value_words(step.values[0])}"
     on = f" ({_named(step.items)})" if named(step.items) else ""
     return done_words(step.does, step.field, step.values[0]) + on
 
 
-def _now(step: Step) -> Iterable[str]:
-    alike: dict[str, list[tuple[str | None, Fact]]] = {}
+def _current_values(step: Step) -> Iterable[str]:
+    grouped: dict[str, list[tuple[str | None, Fact]]] = {}
     for owner, fact in step.old:
-        alike.setdefault(shown(fact), []).append((owner, fact))
-    for value, found in alike.items():
+        grouped.setdefault(shown(fact), []).append((owner, fact))
+    for value, found in grouped.items():
         places = list(dict.fromkeys(str(source) for _, fact in found for source in _sources(fact)))
         more = f" and {len(places) - 3} more locations" if len(places) > 3 else ""
         items = [owner for owner, _ in found if owner is not None]
         where = f" ({', '.join(map(printable, places[:3]))}{more})" if places else ""
-        yield f"currently {step.field}{of(items) if len(alike) > 1 else ''} is {value}{where}"
+        yield f"currently {step.field}{of(items) if len(grouped) > 1 else ''} is {value}{where}"
 
 
 def _sources(fact: Fact) -> tuple[object, ...]:
@@ -289,10 +289,12 @@ def _must(step: Step) -> str:
     return f"the plan assumes: {expected_values(step)}" + (", which is unusual" if step.unusual else "")
 
 
-def _asked(step: Step) -> str:
+def _unmet_by_issuer(step: Step) -> str:
     """Count the unmet clauses that read an identifying field, by issuer. Nearly all do, so their ids would not help."""
     asking = Counter(requirement.pack.issuer for requirement in step.needed if requirement.pack.issuer)
-    return f"needed by {counted(asking.total(), 'unmet rule')}: " + ", ".join(f"{number} from {who}" for who, number in asking.items())
+    return f"needed by {counted(asking.total(), 'unmet rule')}: " + ", ".join(
+        f"{number} from {issuer}" for issuer, number in asking.items()
+    )
 
 
 def _otherwise(step: Step) -> str:
@@ -326,9 +328,9 @@ DUTIES_HEADING = "During this work, the customer"
 """The heading above the duties; each duty continues the sentence."""
 
 
-def requirement_lines_of(asked: Requirement | Finding) -> RequirementLines:
+def requirement_lines_of(requirement: Requirement | Finding) -> RequirementLines:
     """Return a clause, or a rule of the cost model, for display."""
-    clause, pack = asked.clause, asked.pack
+    clause, pack = requirement.clause, requirement.pack
     if not clause.citation.document:
         return RequirementLines(
             issuer="", clause=clause.id if pack.id == YOU else f"rule {clause.id} of the cost model", quote="", says=clause.says, place=""

@@ -54,16 +54,16 @@ class Classes(NamedTuple):
 def classes_read(conditions: Iterable[Condition], matrices: Mapping[str, Matrix]) -> dict[str, Classes]:
     """Return the classes of each field that these conditions test, directly or through a matrix."""
     atoms: dict[str, dict[Atom, None]] = {}
-    asked: dict[str, None] = {}
+    matrix_ids: dict[str, None] = {}
     for condition in conditions:
         match condition:
             case Is(field) | Order(field) | Present(field):
                 atoms.setdefault(field, {})[condition] = None
             case InMatrix(name):
-                asked[name] = None
+                matrix_ids[name] = None
             case _:
                 pass
-    for matrix in map(matrices.__getitem__, asked):
+    for matrix in map(matrices.__getitem__, matrix_ids):
         for column in matrix.columns:
             atoms.setdefault(column, {})
         for cell in (cell for row in matrix.rows for cell in row.cells if cell is not None):

@@ -329,10 +329,10 @@ class PackSelector:
         pack = self.pack
         in_force, set_aside = self.calendar.in_force(documents, as_of, known)
         ended = {name for name, _ in set_aside}
-        kept = {clause.id: clause for clause in pack.clauses if clause.citation.document in in_force and clause.id not in ended}
-        if (names := tuple(kept)) not in self._clauses:
+        active = {clause.id: clause for clause in pack.clauses if clause.citation.document in in_force and clause.id not in ended}
+        if (names := tuple(active)) not in self._clauses:
             objects: dict[Condition, Condition] = {}
-            self._clauses[names] = tuple(_sharing(_yielding(clause, kept), objects) for clause in kept.values())
+            self._clauses[names] = tuple(_with_shared_conditions(_with_precedence(clause, active), objects) for clause in active.values())
         matrices = tuple(matrix.on(as_of, known) for matrix in pack.matrices)
         return pack._replace(clauses=self._clauses[names], set_aside=set_aside, matrices=matrices)
 
@@ -409,13 +409,13 @@ def calendar_of(pack: Pack) -> Calendar:
     return Calendar(documents=pack.documents, clauses=clauses, as_of=tuple(sorted(as_of)), known=tuple(sorted(known)), asking=asking)
 
 
-def _sharing(clause: Clause, objects: dict[Condition, Condition]) -> Clause:
+def _with_shared_conditions(clause: Clause, objects: dict[Condition, Condition]) -> Clause:
     requires = shared(clause.requires, objects) if clause.requires is not None else None
     return clause._replace(applies=shared(clause.applies, objects), requires=requires)
 
 
-def _yielding(clause: Clause, kept: dict[str, Clause]) -> Clause:
-    prevailing = [Not(kept[other.clause].applies) for other in clause.yields_to if other.clause in kept]
+def _with_precedence(clause: Clause, active: dict[str, Clause]) -> Clause:
+    prevailing = [Not(active[other.clause].applies) for other in clause.yields_to if other.clause in active]
     return clause._replace(applies=All((clause.applies, *prevailing))) if prevailing else clause
 
 

@@ -385,7 +385,7 @@ class _RunWriter(Writer):
             case InMatrix(name):
                 self._emit_matrix(name, target, depth)
 
-    def _emit_joined(self, parts: tuple[Condition, ...], target: str, depth: int, operator: str, go_on: str) -> None:
+    def _emit_joined(self, parts: tuple[Condition, ...], target: str, depth: int, operator: str, continue_if: str) -> None:
         if not parts:
             self.line(depth, f"{target} = {TRUE if operator == '<' else FALSE}")
             return
@@ -394,7 +394,7 @@ class _RunWriter(Writer):
         inner = f"p{depth}"
         for part in parts[1:]:
             # Side by side, not nested: Python refuses more than a hundred levels of indentation.
-            self.line(depth, go_on)
+            self.line(depth, continue_if)
             self._emit(part, inner, depth + 1)
             self.line(depth + 1, f"if {inner} {operator} {target}: {target} = {inner}")
 

@@ -102,10 +102,10 @@ def _atom(atom: Is | Order | Present, deployment: Deployment, item: Item | None)
 def _joined(join: object, parts: list[Evaluation]) -> Evaluation:
     """Join the parts; the result rests on the parts that have its truth (on all of them for an empty join)."""
     truth: Truth = join(part.truth for part in parts)  # type: ignore[operator]
-    return Evaluation(truth, _once(read for part in parts if part.truth is truth for read in part.reads))
+    return Evaluation(truth, _distinct(read for part in parts if part.truth is truth for read in part.reads))
 
 
-def _once(reads: Iterable[Read]) -> tuple[Read, ...]:
+def _distinct(reads: Iterable[Read]) -> tuple[Read, ...]:
     return tuple(dict.fromkeys(reads))
 
 

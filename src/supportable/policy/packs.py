@@ -56,7 +56,7 @@ def load_upkeep(folder: Path, pack: Pack) -> Upkeep:
 
 
 _EXAMPLES = re.compile(rb"^( +)examples: *\n((?:\1 +[^\n]*\n|[ ]*\n)*)", re.M)
-_ASKED = re.compile(rb"^( +)asked: *\n((?:\1[ -][^\n]*\n|[ ]*(?:#[^\n]*)?\n)*)(?!\1[ -])", re.M)
+_EXAMPLE_QUESTIONS = re.compile(rb"^( +)asked: *\n((?:\1[ -][^\n]*\n|[ ]*(?:#[^\n]*)?\n)*)(?!\1[ -])", re.M)
 
 
 def _blanked(block: re.Pattern[bytes], data: bytes) -> bytes:
@@ -77,7 +77,7 @@ def parse_files(files: list[tuple[str, bytes]], name: str, examples: bool = True
     problems = Problems()
     trees: list[tuple[str, Node]] = []
     for file, data in (pair for pair in files if not is_vocabulary(pair[0])):
-        text = data if examples else _blanked(_EXAMPLES, data if asked else _blanked(_ASKED, data))
+        text = data if examples else _blanked(_EXAMPLES, data if asked else _blanked(_EXAMPLE_QUESTIONS, data))
         tree, found = read_marked(text, file)
         problems.extend(found)
         if tree is not None:

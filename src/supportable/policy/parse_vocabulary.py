@@ -86,7 +86,7 @@ KEYS = ("issuer", "fields", "values", "topics", "involved", "terms", "context", 
 BASE_KEYS = (*KEYS, "listings", "order")
 
 
-class _Written(NamedTuple):
+class _VocabularyFiles(NamedTuple):
     pack: str
     issuer: str
     files: list[Table]
@@ -145,7 +145,7 @@ def _restored_catalogue() -> Iterator[None]:
                 del catalogue[name]
 
 
-def _written(files: Files, problems: Problems) -> _Written:
+def _written(files: Files, problems: Problems) -> _VocabularyFiles:
     pack, issuer, tables = files[0][0].partition("/")[0], "", []
     for name, data in files:
         if name.partition("/")[2] == "pack.yaml" and isinstance(head := read_marked(data, name)[0], Table):
@@ -158,14 +158,14 @@ def _written(files: Files, problems: Problems) -> _Written:
                 tables.append(tree)
             elif tree is not None:
                 problems.add("a vocabulary must be a mapping", tree.place, "start with `values:` or `fields:`")
-    return _Written(pack, issuer, tables)
+    return _VocabularyFiles(pack, issuer, tables)
 
 
 _Owners = dict[tuple[str, str | None], Place]
 """Where each field, topic and value of the packs that are being read is defined."""
 
 
-def _with_fields(pack: _Written, owners: _Owners, problems: Problems) -> Vocabulary:
+def _with_fields(pack: _VocabularyFiles, owners: _Owners, problems: Problems) -> Vocabulary:
     found = Vocabulary(pack.pack, fields=tuple(_fields(pack, "fields", parse_field, owners, problems)))
     if pack.pack != BASE.name or pack.issuer:
         return found
@@ -176,7 +176,7 @@ def _with_fields(pack: _Written, owners: _Owners, problems: Problems) -> Vocabul
 
 
 def _fields(
-    pack: _Written, key: str, parse: Callable[[Scalar, Table, Problems], Field], owners: _Owners, problems: Problems
+    pack: _VocabularyFiles, key: str, parse: Callable[[Scalar, Table, Problems], Field], owners: _Owners, problems: Problems
 ) -> Iterator[Field]:
     for name, entry in (pair for file in pack.files for pair in mappings_of(file, key, problems)):
         field = parse(name, entry, problems)
@@ -190,19 +190,19 @@ def _fields(
             yield field
 
 
-def _field_entries(pack: _Written, vocabulary: Vocabulary) -> list[tuple[Field, Table]]:
+def _field_entries(pack: _VocabularyFiles, vocabulary: Vocabulary) -> list[tuple[Field, Table]]:
     entries = {name.text: entry for file in pack.files for name, entry in mappings_of(file, "fields", Problems())}
     return [(field, entries[field.name]) for field in vocabulary.fields]
 
 
-def _own_names(pack: _Written, vocabulary: Vocabulary, problems: Problems) -> Iterator[Name]:
+def _own_names(pack: _VocabularyFiles, vocabulary: Vocabulary, problems: Problems) -> Iterator[Name]:
     for file in pack.files:
         yield from parse_issuer(file, pack.issuer, problems)
     for field, entry in _field_entries(pack, vocabulary):
         yield from parse_own_names(field.name, entry, problems)
 
 
-def _check_references(pack: _Written, vocabulary: Vocabulary, values: list[Values], problems: Problems) -> None:
+def _check_references(pack: _VocabularyFiles, vocabulary: Vocabulary, values: list[Values], problems: Problems) -> None:
     for value in values:
         check_references(value.family.field, value.entry, problems)
     for field, entry in _field_entries(pack, vocabulary):
@@ -211,7 +211,7 @@ def _check_references(pack: _Written, vocabulary: Vocabulary, values: list[Value
             check_references(field.name, named, problems)
 
 
-def _values(pack: _Written, owners: _Owners, problems: Problems) -> Iterator[Values]:
+def _values(pack: _VocabularyFiles, owners: _Owners, problems: Problems) -> Iterator[Values]:
     for family, names, entry in (found for file in pack.files for found in parse_values(file, problems)):
         for value in family.values:
             if (family.field, value) in owners or (value in FIELDS[family.field].values and owner_of(family.field, value) != pack.pack):
@@ -222,12 +222,12 @@ def _values(pack: _Written, owners: _Owners, problems: Problems) -> Iterator[Val
         yield Values(family, names, entry)
 
 
-def _platforms(packs: Sequence[_Written]) -> dict[str, Condition]:
+def _platforms(packs: Sequence[_VocabularyFiles]) -> dict[str, Condition]:
     """Return the platforms of the loaded packs and of these. Their mistakes are reported with the other tables."""
     return dict([*table("platforms"), *(pair for pack in packs for file in pack.files for pair in parse_platforms(file, Problems()))])
 
 
-def _tables(pack: _Written, platforms: Mapping[str, Condition], problems: Problems) -> Iterator[tuple[str, bytes]]:
+def _tables(pack: _VocabularyFiles, platforms: Mapping[str, Condition], problems: Problems) -> Iterator[tuple[str, bytes]]:
     if ways := [entry for file in pack.files for entry in parse_ways(file, platforms, problems)]:
         yield "collect", dumps(ways)
     if involved := [entry for file in pack.files for entry in parse_involved(file, pack.issuer, problems)]:
@@ -237,7 +237,7 @@ def _tables(pack: _Written, platforms: Mapping[str, Condition], problems: Proble
             yield key, dumps(entries)
 
 
-def _word_tables(pack: _Written, problems: Problems) -> Iterator[tuple[str, bytes]]:
+def _word_tables(pack: _VocabularyFiles, problems: Problems) -> Iterator[tuple[str, bytes]]:
     for key, parse in WORD_TABLES.items():
         if entries := [entry for file in pack.files for entry in parse(file, problems)]:
             yield key, dumps(entries)

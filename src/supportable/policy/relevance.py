@@ -41,10 +41,10 @@ class Heads(NamedTuple):
     def skipped(self, number: int, open_pack: Callable[[], Compiled]) -> Compiled:
         """Return a placeholder for a pack that is not loaded."""
         head = self.heads[number]
-        return self.questions._replace(pack=head.pack, run=_says_nothing, skipped=SkippedPack(head.clauses, head.documents, open_pack))
+        return self.questions._replace(pack=head.pack, run=_no_outcomes, skipped=SkippedPack(head.clauses, head.documents, open_pack))
 
 
-def _says_nothing(_values: Mapping[str, Anything], _listings: Listings) -> Outcomes:
+def _no_outcomes(_values: Mapping[str, Anything], _listings: Listings) -> Outcomes:
     return Outcomes(outcomes=[], applies=False, best=0, worst=0, worst_literal=0)
 
 
@@ -54,11 +54,11 @@ def heads_of(packs: Sequence[Pack]) -> Heads:
     heads = []
     for pack in packs:
         begin = len(questions)
-        asked = list(_questions(pack))
-        questions += asked
+        conditions_by_key = list(_questions(pack))
+        questions += conditions_by_key
         emptied = pack._replace(documents=(), clauses=(), matrices=(), matrix_citations=(), row_sentences=(), no_rules=(), topic_rules=())
         documents = tuple(dict.fromkeys(clause.citation.document for clause in pack.clauses))
-        known = bool(asked) or not pack.clauses
+        known = bool(conditions_by_key) or not pack.clauses
         heads.append(
             Head(pack=emptied, clauses=len(pack.clauses), documents=documents, questions=(begin, len(questions)) if known else None)
         )
@@ -69,15 +69,15 @@ def heads_of(packs: Sequence[Pack]) -> Heads:
 
 def _questions(pack: Pack) -> Iterator[Clause]:
     """Yield clauses that apply wherever a clause of the pack does; none where one may apply to anything."""
-    asked: dict[frozenset[Condition], tuple[Condition, ...]] = {}
+    questions: dict[frozenset[Condition], tuple[Condition, ...]] = {}
     for clause in pack.clauses:
         # Dropping parts of a conjunction is safe: the rest is FALSE only if the whole is.
         parts = tuple(part for part in conjuncts(clause.applies) if _is_small(part))
         if not parts:
             return
-        asked.setdefault(frozenset(parts), parts)
+        questions.setdefault(frozenset(parts), parts)
     # A clause with a superset of another's conditions adds nothing.
-    least: Iterable[Condition] = [All(parts) for needed, parts in asked.items() if not any(other < needed for other in asked)]
+    least: Iterable[Condition] = [All(parts) for needed, parts in questions.items() if not any(other < needed for other in questions)]
     for condition, clause in zip(least, pack.clauses, strict=False):
         yield clause._replace(kind="statement", applies=condition, requires=None, caps=None)
 

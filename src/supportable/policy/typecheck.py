@@ -73,7 +73,7 @@ def _check_clause(clause: Clause, pack: Pack, examples: bool) -> Iterator[Proble
         yield Problem(f"`{clause.id}` caps at the best tier", place, "specify the tier that applies if the requirement does not hold")
     if clause.kind == "requirement" and examples:
         kinds = {example.kind for example in clause.examples}
-        missing = [kind for kind in _EXAMPLE_KINDS if kind not in kinds and not _cannot(clause, kind, pack)]
+        missing = [kind for kind in _EXAMPLE_KINDS if kind not in kinds and not _is_impossible_example(clause, kind, pack)]
         if missing:
             yield Problem(
                 f"`{clause.id}` has no example for {', '.join(missing)}", place, "a requirement needs examples of all three kinds"
@@ -103,7 +103,7 @@ def _check_component(clause: Clause) -> Iterator[Problem]:
         yield Problem(f"`{clause.id}` has a `brief` but no `component`", clause.place, "list the kinds of component that it is shown for")
 
 
-def _cannot(clause: Clause, kind: str, pack: Pack) -> bool:
+def _is_impossible_example(clause: Clause, kind: str, pack: Pack) -> bool:
     """Whether no deployment can be an example of this kind.
 
     Nothing holds where the requirement is `never`; nothing fails where it is a table that rules nothing out, on any day, and leaves

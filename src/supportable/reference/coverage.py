@@ -33,15 +33,15 @@ class Coverage(NamedTuple):
     gaps: tuple[str, ...]
 
 
-def coverage_of(shelf: RuleCatalogue, product: Product | None = None) -> Coverage:
+def coverage_of(catalogue: RuleCatalogue, product: Product | None = None) -> Coverage:
     """Return what is covered of a product or vendor, or of all."""
     by_pack: dict[str, list[CatalogueEntry]] = {}
-    for shelved in shelf.values():
-        if product is None or product.is_subject_of(shelved):
-            by_pack.setdefault(shelved.pack.id, []).append(shelved)
+    for entry in catalogue.values():
+        if product is None or product.is_subject_of(entry):
+            by_pack.setdefault(entry.pack.id, []).append(entry)
     groups = sorted(by_pack.values(), key=len, reverse=True)
-    packs = {shelved.pack.id: shelved.pack for shelved in (*(group[0] for group in groups), *shelf.values())}
-    own = {shelved.clause.id for group in groups for shelved in group}
+    packs = {entry.pack.id: entry.pack for entry in (*(group[0] for group in groups), *catalogue.values())}
+    own = {entry.clause.id for group in groups for entry in group}
     gaps = [
         sought.text
         for pack in packs.values()
@@ -53,7 +53,7 @@ def coverage_of(shelf: RuleCatalogue, product: Product | None = None) -> Coverag
 
 def _subject(rules: Sequence[CatalogueEntry]) -> Subject:
     pack = rules[0].pack
-    documents = [pack.document(name) for name in {shelved.clause.citation.document for shelved in rules}]
+    documents = [pack.document(name) for name in {entry.clause.citation.document for entry in rules}]
     years = [int(document.published[:4]) for document in documents if document.published]
     span = (min(years), max(years)) if years else None
     retrieved = max(document.retrieved for document in documents)
@@ -62,7 +62,7 @@ def _subject(rules: Sequence[CatalogueEntry]) -> Subject:
 
 def _releases(groups: Sequence[Sequence[CatalogueEntry]], product: Product) -> str:
     field = RELEASE if PRODUCT in product.values else SYSTEM
-    scopes = [shelved.entry.scope.get(field, ()) for group in groups for shelved in group]
+    scopes = [entry.entry.scope.get(field, ()) for group in groups for entry in group]
     named = {value for values in scopes if values and is_specific(field, values) for value in values}
     if field == SYSTEM or field in product.values:
         named &= set(product.names.get(field, ()))

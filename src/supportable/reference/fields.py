@@ -41,7 +41,7 @@ class FoundField(NamedTuple):
     rules: int
 
 
-def fields_for(words: str, shelf: RuleCatalogue, closest: Sequence[Rule], product: Product | None, *, limit: int) -> list[FoundField]:
+def fields_for(words: str, catalogue: RuleCatalogue, closest: Sequence[Rule], product: Product | None, *, limit: int) -> list[FoundField]:
     """Return the fields and topics for some words; `closest` are the rules that search finds for them."""
     stems, index = _stems(words), _index()
     scores: dict[str, float] = {}
@@ -54,10 +54,10 @@ def fields_for(words: str, shelf: RuleCatalogue, closest: Sequence[Rule], produc
     for name in stated:
         ranks[name] = ranks.get(name, 0.0) + RECOGNISED
     for place, rule in enumerate(closest, 1):
-        read = [name for name in shelf[rule.clause].fields if name in FIELDS and name not in SCOPE_FIELDS]
+        read = [name for name in catalogue[rule.clause].fields if name in FIELDS and name not in SCOPE_FIELDS]
         for name in read:
             ranks[name] = ranks.get(name, 0.0) + IN_A_RULE / place / len(read) ** 0.5
-    readers = Counter(name for shelved in shelf.values() if product is None or product.is_subject_of(shelved) for name in shelved.fields)
+    readers = Counter(name for entry in catalogue.values() if product is None or product.is_subject_of(entry) for name in entry.fields)
     order = sorted(ranks, key=lambda name: (-ranks[name] * (1 if readers[name] else UNREAD), name))
     return [_found(FIELDS[name], stems, stated.get(name), readers[name]) for name in order[:limit]]
 

@@ -44,14 +44,14 @@ class Release(NamedTuple):
 
     name: str
     facts: Mapping[str, Value]
-    out_since: str | None
+    released_on: str | None
     until: str | None
     periods: tuple[Period, ...]
     version: str = ""
 
     def state(self, day: str) -> tuple[str, str]:
         """Return the status on a date, and the name of the current period if regular support has ended."""
-        if self.out_since and day < self.out_since:
+        if self.released_on and day < self.released_on:
             return NOT_RELEASED, ""
         if day <= (self.until or _NEVER):
             return ENDS_SOON if date.fromisoformat(self.until or _NEVER) - date.fromisoformat(day) <= SOON else SUPPORTED, ""
@@ -70,9 +70,9 @@ class LifeCycle(NamedTuple):
     releases: tuple[Release, ...]
 
     @property
-    def has_days_out(self) -> bool:
+    def has_release_dates(self) -> bool:
         """Whether any release date is known."""
-        return any(release.out_since for release in self.releases)
+        return any(release.released_on for release in self.releases)
 
     def periods(self, bought: bool) -> list[str]:
         """Return the names of the paid periods after regular support, or of the free ones."""
@@ -102,10 +102,12 @@ class _End(NamedTuple):
 
 def life_cycles_in(packs: Sequence[Pack]) -> list[LifeCycle]:
     """Return the life cycles in the order of the products' names."""
-    return sorted((cycle for pack in packs if pack.life_cycle for cycle in _of_pack(pack)), key=lambda cycle: cycle.product.casefold())
+    return sorted(
+        (cycle for pack in packs if pack.life_cycle for cycle in _life_cycles_of_pack(pack)), key=lambda cycle: cycle.product.casefold()
+    )
 
 
-def _of_pack(pack: Pack) -> Iterator[LifeCycle]:
+def _life_cycles_of_pack(pack: Pack) -> Iterator[LifeCycle]:
     tables = {matrix.id: [row for row in matrix.rows if row.listed and is_current(row)] for matrix in pack.matrices}
     ends = [*_ends(pack, tables), *_minor_ends(pack, tables)]
     prevailing = {(end.clause.id, _main(end)) for end in ends}
@@ -246,8 +248,8 @@ def _release(ends: Sequence[_End], early: Sequence[Row], on_sale: Sequence[tuple
     if first.tier.level is not Level.UNSUPPORTED:
         final = next((end.until for end in ordered if end.tier.level is Level.UNSUPPORTED), None)
         periods += [Period(first.tier.label, final, False)] if final is None or final != first.until else []
-    out_since = (date.fromisoformat(last_before) + timedelta(days=1)).isoformat() if last_before else None
-    return Release(first.name, facts, out_since, first.until, tuple(periods), first.version)
+    released_on = (date.fromisoformat(last_before) + timedelta(days=1)).isoformat() if last_before else None
+    return Release(first.name, facts, released_on, first.until, tuple(periods), first.version)
 
 
 def _age(release: Release) -> tuple[object, ...]:

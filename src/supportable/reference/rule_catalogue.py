@@ -36,7 +36,7 @@ def catalogue_of(packs: Sequence[Pack], index: Index) -> RuleCatalogue:
     """Return the clauses of whole packs by id."""
     numbers = index.numbers(clause.id for pack in packs for clause in pack.clauses)
     entries = {entry.rule.clause: entry for entry in index.entries(numbers).values()}
-    shelf = {}
+    catalogue = {}
     for pack in packs:
         parts: dict[str, list[TopicRule]] = {}
         for rule in pack.topic_rules:
@@ -44,8 +44,8 @@ def catalogue_of(packs: Sequence[Pack], index: Index) -> RuleCatalogue:
         for clause in pack.clauses:
             rules = tuple(parts.get(clause.id, ()))
             fields = (*fields_read(clause, pack.matrices), *(topic for rule in rules for topic in rule.uses))
-            shelf[clause.id] = CatalogueEntry(clause, pack, entries[clause.id], rules, tuple(dict.fromkeys(fields)))
-    return shelf
+            catalogue[clause.id] = CatalogueEntry(clause, pack, entries[clause.id], rules, tuple(dict.fromkeys(fields)))
+    return catalogue
 
 
 class Product(NamedTuple):
@@ -63,24 +63,24 @@ class Product(NamedTuple):
         """Return whether a test holds for one of the values; `None` for a test of another field."""
         return any(holds(test, value) is TRUE for value in self.values[test.field]) if test.field in self.values else None
 
-    def is_subject_of(self, shelved: CatalogueEntry) -> bool:
+    def is_subject_of(self, entry: CatalogueEntry) -> bool:
         """Return whether a rule is written for this product, or by this vendor."""
         if self.issuer:
-            return shelved.pack.issuer == self.issuer
-        fit = fit_of(shelved.entry.scope, self.names)
+            return entry.pack.issuer == self.issuer
+        fit = fit_of(entry.entry.scope, self.names)
         return bool(fit.matched) and fit.applies is not False
 
 
-def product_called(text: str, shelf: RuleCatalogue) -> Product:
+def product_called(text: str, catalogue: RuleCatalogue) -> Product:
     """Return the product, with its release if any, or the vendor that words name; raise `UsageError` with the nearest names."""
-    issuers = {shelved.pack.issuer for shelved in shelf.values()}
+    issuers = {entry.pack.issuer for entry in catalogue.values()}
     understood = understand(text)
     meanings = [
         *(mention.fields for mention in understood.mentions),
         *(meaning for question in understood.questions for meaning in question.meanings),
     ]
     values: dict[str, dict[Value, None]] = {}
-    for meaning in (*meanings, _naming(understood.fields)):
+    for meaning in (*meanings, _implied_product(understood.fields)):
         for field, value in meaning.items():
             if not isinstance(value, _Absent | bool):
                 values.setdefault(field, {})[value] = None
@@ -93,7 +93,7 @@ def product_called(text: str, shelf: RuleCatalogue) -> Product:
     return Product({field: tuple(found) for field, found in values.items()})
 
 
-def _naming(fields: Mapping[str, Value | _Absent]) -> dict[str, Value | _Absent]:
+def _implied_product(fields: Mapping[str, Value | _Absent]) -> dict[str, Value | _Absent]:
     """Return the product that a release implies; what else follows from a name would match the rules of other products."""
     return {field: value for field, value in fields.items() if field in (PRODUCT, "nodes.hypervisor")}
 

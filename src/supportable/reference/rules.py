@@ -40,12 +40,12 @@ class RuleDetails(NamedTuple):
     fields: tuple[str, ...]
 
 
-def rule_details(rule_id: str, shelf: RuleCatalogue, question: Question, product: Product | None = None) -> RuleDetails:
+def rule_details(rule_id: str, catalogue: RuleCatalogue, question: Question, product: Product | None = None) -> RuleDetails:
     """Return a rule, with the rows about a product alone if one is given; raise `UsageError` with the nearest id."""
-    shelved = shelf.get(rule_id) or _by_topic_rule(rule_id, shelf)
-    clause, pack = shelved.clause, shelved.pack
+    entry = catalogue.get(rule_id) or _by_topic_rule(rule_id, catalogue)
+    clause, pack = entry.clause, entry.pack
     document = pack.document(clause.citation.document)
-    rule = as_shown(shelved.entry, Query("", (), (), (), (), product.names if product else {}, ()), question)
+    rule = as_shown(entry.entry, Query("", (), (), (), (), product.names if product else {}, ()), question)
     tables = [matrix for matrix in pack.matrices if matrix.id in matrices_read(clause)]
     rows = rows_of(tables, [product] if product else [], question)
     replaced = (f"the vendor replaced this text on {document.replaced}; the new one could not be read",) if document.replaced else ()
@@ -59,16 +59,16 @@ def rule_details(rule_id: str, shelf: RuleCatalogue, question: Question, product
         applies=_in_one_line(clause.applies),
         requires=_in_one_line(clause.requires) if clause.requires is not None else "",
         leaves=f"{tier.label} ({tier.level.word})" if tier else "",
-        topics=tuple(dict.fromkeys(map(_ruling, shelved.topic_rules))),
-        fields=tuple(field for field in shelved.fields if field in FIELDS),
+        topics=tuple(dict.fromkeys(map(_ruling, entry.topic_rules))),
+        fields=tuple(field for field in entry.fields if field in FIELDS),
     )
 
 
-def _by_topic_rule(rule_id: str, shelf: RuleCatalogue) -> CatalogueEntry:
-    found = next((shelved for shelved in shelf.values() for rule in shelved.topic_rules if rule.id == rule_id), None)
+def _by_topic_rule(rule_id: str, catalogue: RuleCatalogue) -> CatalogueEntry:
+    found = next((entry for entry in catalogue.values() for rule in entry.topic_rules if rule.id == rule_id), None)
     if found is None:
         document = rule_id.partition(".")[0]
-        near = nearest(rule_id, [name for name in shelf if name.startswith(f"{document}.")] or shelf)
+        near = nearest(rule_id, [name for name in catalogue if name.startswith(f"{document}.")] or catalogue)
         hint = f"did you mean `{near}`? " if near else ""
         raise UsageError(f"unknown rule `{rule_id}`", None, f"{hint}Find rules with `supportable search`")
     return found

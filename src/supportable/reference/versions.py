@@ -44,7 +44,7 @@ class Versions(NamedTuple):
     compatibility: tuple[VersionRule, ...]
 
 
-def versions_of(products: Sequence[Product], shelf: RuleCatalogue, packs: Iterable[Compiled], question: Question) -> Versions:
+def versions_of(products: Sequence[Product], catalogue: RuleCatalogue, packs: Iterable[Compiled], question: Question) -> Versions:
     """Return the rules in effect on the releases of one product, or on two together; `packs` are compiled for the date."""
     if not all(product.values for product in products):
         raise UsageError("versions are looked up for a product, not for a vendor", None, "`supportable policy show` lists its subjects")
@@ -54,21 +54,21 @@ def versions_of(products: Sequence[Product], shelf: RuleCatalogue, packs: Iterab
     for pack in (compiled.pack for compiled in packs):
         matrices = {matrix.id: matrix for matrix in pack.matrices}
         for clause in (clause for clause in pack.clauses if clause.judged or is_life_cycle(pack)):
-            shelved = shelf[clause.id]
-            if not any(map(_is_release, shelved.fields)) or (fit := fit_of(shelved.entry.scope, names)).applies is False:
+            entry = catalogue[clause.id]
+            if not any(map(_is_release, entry.fields)) or (fit := fit_of(entry.entry.scope, names)).applies is False:
                 continue
-            about = [product for product in products if _is_about(shelved, product)]
+            about = [product for product in products if _is_about(entry, product)]
             if len(about) < (1 if is_life_cycle(pack) else len(products)) or evaluate(clause.applies, facts, matrices).truth is FALSE:
                 continue
             is_whole = all(map(_has_release, about)) and (is_life_cycle(pack) or len(products) > 1)
             truth = evaluate(clause.requires, facts, matrices).truth if is_whole and clause.requires is not None else UNKNOWN
-            found = _version_rule(shelved, about, question, met=None if truth is UNKNOWN else truth is TRUE)
+            found = _version_rule(entry, about, question, met=None if truth is UNKNOWN else truth is TRUE)
             if is_life_cycle(pack) and (found.rule.rows or found.unlisted):
                 ends.append(((products.index(about[0]), found.met is None, clause.kind != "requirement", not found.rule.rows), found))
             elif found.rule.rows or (not fit.unnamed and (found.unlisted or (truth is not UNKNOWN and _requires_a_release(clause, about)))):
                 # Rules for a feature or a product that nobody named come last, and so do those about more than releases.
                 others = sum(not _is_release(field) for field in set(fields_in(clause.requires, pack.matrices)) - names.keys() - {"nodes"})
-                combinations.append(((len(shelved.entry.features) + len(fit.unnamed), not found.rule.rows, others), found))
+                combinations.append(((len(entry.entry.features) + len(fit.unnamed), not found.rule.rows, others), found))
     return Versions(_in_order(ends), _in_order(combinations))
 
 
@@ -100,30 +100,30 @@ def _in_order(found: Sequence[tuple[tuple[int, ...], VersionRule]]) -> tuple[Ver
     return tuple(rule for _, rule in sorted(by_date, key=lambda pair: pair[0]))
 
 
-def _version_rule(shelved: CatalogueEntry, products: Sequence[Product], question: Question, *, met: bool | None) -> VersionRule:
-    clause, has_dates = shelved.clause, is_life_cycle(shelved.pack)
+def _version_rule(entry: CatalogueEntry, products: Sequence[Product], question: Question, *, met: bool | None) -> VersionRule:
+    clause, has_dates = entry.clause, is_life_cycle(entry.pack)
     # A table in `applies` only says whom a requirement is for.
     matrix_ids = matrices_read(clause._replace(applies=clause.requires or clause.applies))
     named = {field for product in products for field in product.values}
-    tables = [matrix for matrix in shelved.pack.matrices if matrix.id in matrix_ids]
-    tables = [matrix for matrix in tables if (_dates_them if has_dates else _combines_them)(matrix, named)]
-    beyond_scope = [product for product in products if not product.is_subject_of(shelved)]
+    tables = [matrix for matrix in entry.pack.matrices if matrix.id in matrix_ids]
+    tables = [matrix for matrix in tables if (_is_life_cycle_table_for if has_dates else _is_compatibility_table)(matrix, named)]
+    beyond_scope = [product for product in products if not product.is_subject_of(entry)]
     rows = rows_of(tables, products, question, naming=None if has_dates else beyond_scope)
     if not tables or clause.kind != "requirement" or tables[0].unlisted is TRUE or rows_of(tables, products, question):
-        return VersionRule(shelved.entry.rule._replace(rows=rows), met)
+        return VersionRule(entry.entry.rule._replace(rows=rows), met)
     # Of two products, the one with fewer rows of its own has the nearer ones.
     alone = [rows_of(tables, [product], question, naming=[product]) for product in products]
     nearest = tuple(dict.fromkeys(row for own in sorted(alone, key=len) for row in own)) if all(alone) else ()
-    return VersionRule(shelved.entry.rule._replace(rows=nearest), met, _UNLISTED[tables[0].unlisted])
+    return VersionRule(entry.entry.rule._replace(rows=nearest), met, _UNLISTED[tables[0].unlisted])
 
 
-def _dates_them(matrix: Matrix, named: set[str]) -> bool:
+def _is_life_cycle_table_for(matrix: Matrix, named: set[str]) -> bool:
     """Return whether a life-cycle table is for the named products: an application's policy may also date its operating system."""
     groups = {column.rpartition(".")[0] for column in matrix.columns if _is_release(column)}
     return not groups or any(field.rpartition(".")[0] in groups for field in named)
 
 
-def _combines_them(matrix: Matrix, named: set[str]) -> bool:
+def _is_compatibility_table(matrix: Matrix, named: set[str]) -> bool:
     return not named.isdisjoint(matrix.columns) and any(map(_is_release, matrix.columns))
 
 
@@ -140,19 +140,19 @@ def _requires_a_release(clause: Clause, products: Sequence[Product]) -> bool:
     return any(_is_release(field) and field in product.values for field in fields for product in products)
 
 
-def _is_about(shelved: CatalogueEntry, product: Product) -> bool:
+def _is_about(entry: CatalogueEntry, product: Product) -> bool:
     """Whether a rule is written for the product, or asks which release of its kind there is."""
-    if product.is_subject_of(shelved):
+    if product.is_subject_of(entry):
         return True
-    if is_life_cycle(shelved.pack):
-        return any(may_be_for(test, product) for test in _tests(shelved) if FIELDS[test.field].kind == "name")
-    required = fields_in(shelved.clause.requires, shelved.pack.matrices)
+    if is_life_cycle(entry.pack):
+        return any(may_be_for(test, product) for test in _tests(entry) if FIELDS[test.field].kind == "name")
+    required = fields_in(entry.clause.requires, entry.pack.matrices)
     return any(field in required and FIELDS[field].kind == "name" for field in product.values)
 
 
-def _tests(shelved: CatalogueEntry) -> Iterator[Is | Order]:
-    matrix_ids = matrices_read(shelved.clause)
-    cells = (cell for matrix in shelved.pack.matrices if matrix.id in matrix_ids for row in matrix.rows for cell in row.cells)
+def _tests(entry: CatalogueEntry) -> Iterator[Is | Order]:
+    matrix_ids = matrices_read(entry.clause)
+    cells = (cell for matrix in entry.pack.matrices if matrix.id in matrix_ids for row in matrix.rows for cell in row.cells)
     return (cell for cell in cells if isinstance(cell, Is | Order))
 
 

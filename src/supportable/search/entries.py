@@ -52,7 +52,7 @@ class Texts(NamedTuple):
     """The searchable texts of a rule. `names` has one term for each value that the rule is about."""
 
     says: str
-    asked: str
+    example_questions: str
     details: str
     title: str
     names: str

@@ -166,7 +166,7 @@ def _built(packs: Sequence[Pack], model: Model | None) -> sqlite3.Connection:
         common = [(word,) for word, count in rules_with.items() if count > max(COMMON * len(entries), COMMON_MIN)]
         database.executemany("INSERT INTO common VALUES (?)", common)
         for number, (entry, texts) in enumerate(entries):
-            vector = model.vector([texts.says, *texts.asked.splitlines()]) if model else None
+            vector = model.vector([texts.says, *texts.example_questions.splitlines()]) if model else None
             database.execute("INSERT INTO rules VALUES (?, ?, ?, ?, ?)", (number, entry.rule.clause, entry.document, dumps(entry), vector))
             database.execute("INSERT INTO texts (rowid, says, asked, details, title) VALUES (?, ?, ?, ?, ?)", (number, *texts[:-1]))
             database.execute("INSERT INTO names (rowid, terms) VALUES (?, ?)", (number, texts.names))

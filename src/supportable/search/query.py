@@ -19,7 +19,7 @@ from supportable.facts.vocabulary import per_catalogue, table
 
 TEXT_MAX = 4_000
 """The number of characters of a text that are read."""
-STORY_WORDS = 30
+LONG_POST_WORDS = 30
 SYNONYM_WORDS = 4
 
 _LISTS = "language/search.yaml"
@@ -43,9 +43,9 @@ class Query(NamedTuple):
     names: tuple[str, ...]
 
     @property
-    def is_story(self) -> bool:
+    def is_long_post(self) -> bool:
         """Whether the text is long enough to mention things that its writer neither asks about nor runs."""
-        return len(self.text.split()) > STORY_WORDS
+        return len(self.text.split()) > LONG_POST_WORDS
 
     def is_certain(self, field: str) -> bool:
         """Return whether the text leaves no choice between values of a field."""

@@ -31,7 +31,7 @@ NAME_WORDS, SYNONYMS, PAIRS, NAMES = 0.7, 0.5, 0.3, 0.25
 OTHER_PRODUCT, OTHER_RELEASE = 0.55, 0.7
 UNNAMED_SUBJECT, UNNAMED_FEATURE, UNNAMED_DETAIL, UNRELATED = 0.8, 0.8, 0.93, 0.7
 NOT_IN_FORCE, OVERRULED = 0.7, 0.85
-POINTER, PROCESS_IN_A_STORY = 0.7, 0.7
+POINTER, PROCESS_IN_LONG_POST = 0.7, 0.7
 NAMED_DOCUMENT = 1.5
 
 MEANING = 2.0
@@ -70,7 +70,7 @@ def search(index: Index, text: str, question: Question, *, limit: int, issuers: 
     query = with_product(query, product) if product else query
     scores = _scores(index, query)
     # A question about a document gets all its rules first. A story that cites one only gets them higher.
-    floor = 0.0 if query.is_story else max(scores.values(), default=1.0)
+    floor = 0.0 if query.is_long_post else max(scores.values(), default=1.0)
     scores |= {number: (floor + scores.get(number, 0.0)) * NAMED_DOCUMENT for number in index.numbers_in(documents)}
     best = nlargest(len(scores) if issuers else limit + CANDIDATES, scores, key=lambda number: (scores[number], -number))
     has_terms = bool(query.words or query.name_words)
@@ -128,7 +128,7 @@ def _weight(entry: Entry, query: Query, question: Question) -> float:
         terms = set(words_of(" ".join((*query.words, *query.name_words, *query.synonyms))))
         weight *= UNNAMED_FEATURE if any(terms.isdisjoint(words_of(feature)) for feature in entry.features) else 1.0
     # Procedures are asked about in everyday words, and every story has those.
-    weight *= PROCESS_IN_A_STORY if query.is_story and entry.rule.stance == PROCESS and not fit.applies else 1.0
+    weight *= PROCESS_IN_LONG_POST if query.is_long_post and entry.rule.stance == PROCESS and not fit.applies else 1.0
     weight *= POINTER if entry.kind == "include" else 1.0
     weight *= OVERRULED if _is_overruled(entry, question.as_of) else 1.0
     in_force = entry.dates.begun_by(question.as_of) and not entry.dates.over_by(question.as_of)

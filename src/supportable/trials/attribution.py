@@ -238,25 +238,25 @@ class _Search:
 
     def needed(self, enough: list[str]) -> list[str]:
         """Return a sufficient set of components, found one at a time from the right."""
-        kept: list[str] = []
+        necessary: list[str] = []
         rest = enough
         while True:
-            alone = frozenset(kept)
+            alone = frozenset(necessary)
             if not rest or (
-                self.possible(alone) and self.appears(alone, f"is {_listed(kept)} from the subject enough to cause the issue?")
+                self.possible(alone) and self.appears(alone, f"is {_listed(necessary)} from the subject enough to cause the issue?")
             ):
-                return kept
+                return necessary
             # Without any of `rest` the issue does not appear (or that cannot be built), with all of it it does.
-            least, most = 0, len(rest)
-            while between := [cut for cut in range(least + 1, most) if self.possible(frozenset(rest[:cut] + kept))]:
-                cut = min(between, key=lambda middle: (abs(2 * middle - least - most), middle))
-                why = f"one of {_listed(rest[least:most])} is needed for the issue; this trial narrows it down"
-                if self.appears(frozenset(rest[:cut] + kept), why):
-                    most = cut
+            low, high = 0, len(rest)
+            while between := [cut for cut in range(low + 1, high) if self.possible(frozenset(rest[:cut] + necessary))]:
+                cut = min(between, key=lambda middle: (abs(2 * middle - low - high), middle))
+                why = f"one of {_listed(rest[low:high])} is needed for the issue; this trial narrows it down"
+                if self.appears(frozenset(rest[:cut] + necessary), why):
+                    high = cut
                 else:
-                    least = cut
-            kept = rest[least:most] + kept
-            rest = rest[:least]
+                    low = cut
+            necessary = rest[low:high] + necessary
+            rest = rest[:low]
 
     def fewer(self, needed: list[str]) -> list[str] | None:
         """Return a smaller subset of `needed` with which the issue still appears, or `None`."""

@@ -49,11 +49,11 @@ class CommandResult(NamedTuple):
         return f"ended with exit code {self.exit_code}{by_signal}"
 
 
-def run_command(line: str, where: CommandTarget, limit_s: float, is_given_up: Callable[[], bool]) -> CommandResult:
-    """Run a command until it exits, times out or `is_given_up`. In the last two cases, kill its process group."""
+def run_command(line: str, where: CommandTarget, limit_s: float, is_cancelled: Callable[[], bool]) -> CommandResult:
+    """Run a command until it exits, times out or `is_cancelled`. In the last two cases, kill its process group."""
     environment = {**os.environ, **dict(where.variables)} if not where.host else dict(os.environ)
     outputs = _Output(), _Output()
-    ran = run_process(_arguments(line, where), where.folder, environment, outputs, limit_s, is_given_up)
+    ran = run_process(_arguments(line, where), where.folder, environment, outputs, limit_s, is_cancelled)
     secrets = [value for name, value in where.variables if _is_secret(name)]
     why = ran.why
     if where.host and ran.exit_code == 255:

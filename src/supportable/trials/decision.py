@@ -175,7 +175,7 @@ def _walk_of(goal: Goal) -> _Walk:
     )
 
 
-class _Ran(NamedTuple):
+class _WalkResult(NamedTuple):
     """The result of a walk: the counts, the first boundary reached and when, and whether each was ever reached."""
 
     counts: Count
@@ -185,7 +185,7 @@ class _Ran(NamedTuple):
     bottomed: bool
 
 
-def _run(outcomes: Iterable[str], walk: _Walk) -> _Ran:
+def _run(outcomes: Iterable[str], walk: _Walk) -> _WalkResult:
     appeared = not_appeared = no_outcome = 0
     outcome, after = UNDECIDED, None
     topped = bottomed = False
@@ -206,7 +206,7 @@ def _run(outcomes: Iterable[str], walk: _Walk) -> _Ran:
             )
         if after is None and (topped or bottomed):
             outcome, after = (REPRODUCED if topped else NOT_REPRODUCED), appeared + not_appeared + no_outcome
-    return _Ran(counts=Count(appeared, not_appeared, no_outcome), outcome=outcome, after=after, topped=topped, bottomed=bottomed)
+    return _WalkResult(counts=Count(appeared, not_appeared, no_outcome), outcome=outcome, after=after, topped=topped, bottomed=bottomed)
 
 
 def decide(outcomes: Iterable[str], goal: Goal) -> Decision:
@@ -257,7 +257,7 @@ def decide(outcomes: Iterable[str], goal: Goal) -> Decision:
     )
 
 
-def _is_robust(made: tuple[str, ...], walk: _Walk, ran: _Ran) -> bool:
+def _is_robust(made: tuple[str, ...], walk: _Walk, ran: _WalkResult) -> bool:
     # Turning a non-appearance into an appearance raises the rest of the walk, so the two extremes bound all other cases.
     if not ran.counts.no_outcome:
         return True

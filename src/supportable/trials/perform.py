@@ -98,7 +98,7 @@ class _Performer:
         for number, name in self.journal.contents.open_trials:
             steps = _Steps(self.environments[name], number, [])
             self._run(steps, "tear_down")
-            self._keep_apart(steps)
+            self._save_unassigned_output(steps)
             self.journal.write("interrupted", number=number, environment=name)
         for name in list(self.up):
             self._stop(name)
@@ -192,7 +192,7 @@ class _Performer:
         steps = _Steps(self.environments[name], 0, [])
         why = self._run(steps, "tear_down_once")
         del self.up[name]
-        self._keep_apart(steps)
+        self._save_unassigned_output(steps)
         self.journal.write("down", environment=name, reason=why)
         if why:
             self._report_progress(steps, "tear_down_once", sentence=f"`{name}` may still be running: {why}")
@@ -218,18 +218,18 @@ class _Performer:
         """Save the output and exit status of the commands. Empty outputs get no file."""
         if not steps.ran:
             return ()
-        kept: list[TrialEvidence] = []
+        saved: list[TrialEvidence] = []
         for step, _, ended in steps.ran:
-            kept.extend(
+            saved.extend(
                 self.journal.keep(f"{place}/{step}.{stream}.txt", text)
                 for stream, text in (("stdout", ended.stdout), ("stderr", ended.stderr))
                 if text
             )
         table = [{"step": step, "command": line, "ended": ended.sentence, "seconds": ended.seconds} for step, line, ended in steps.ran]
-        kept.append(self.journal.keep(f"{place}/commands.json", json.dumps(table, indent=2, ensure_ascii=False) + "\n"))
-        return tuple(kept)
+        saved.append(self.journal.keep(f"{place}/commands.json", json.dumps(table, indent=2, ensure_ascii=False) + "\n"))
+        return tuple(saved)
 
-    def _keep_apart(self, steps: _Steps) -> None:
+    def _save_unassigned_output(self, steps: _Steps) -> None:
         """Save output that belongs to no trial, with its own journal line."""
         place = f"between/{self.journal.lines:05d}-{steps.environment.name}"
         files = self._keep(steps, place)

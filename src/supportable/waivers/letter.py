@@ -49,7 +49,7 @@ def render(blocker: BlockingRule, deployment: Deployment, level: Level, as_of: s
         "",
         f"We request a written exception to one rule of your policy for the deployment {name}, until {placeholder('date')}.",
         f"According to your documents as of {day_in_words(known)}, this rule limits its support on {day_in_words(as_of)} to "
-        f'"{prose(blocker.tier.label)}" ({blocker.tier.level.word}). We request {prose(_asked_for(pack, level))}.',
+        f'"{prose(blocker.tier.label)}" ({blocker.tier.level.word}). We request {prose(_requested_tier(pack, level))}.',
         "",
         "## The rule",
         "",
@@ -115,20 +115,20 @@ def _facts(blocker: BlockingRule) -> Iterator[str]:
             yield f"  - source: {', '.join(map(code, sources[:_SOURCES_MAX]))}{more}"
 
 
-def _asked_for(pack: Pack, level: Level) -> str:
+def _requested_tier(pack: Pack, level: Level) -> str:
     tier = _enough(pack, level)
     return f'"{tier.label}" ({tier.level.word})'
 
 
 def _readings(blocker: BlockingRule) -> Iterator[str]:
     # An option that depends on unknown facts is not known to be sufficient.
-    sure = [reading for reading in blocker.readings if not reading.missing]
-    if all(reading.waives for reading in sure):
+    certain = [reading for reading in blocker.readings if not reading.missing]
+    if all(reading.waives for reading in certain):
         yield "We request that the rule be waived for this deployment. No smaller change to it would be sufficient."
         return
     yield "Any one of these changes would be sufficient (smallest first). The rule would no longer limit support:"
     yield ""
-    for number, reading in enumerate(sure, 1):
+    for number, reading in enumerate(certain, 1):
         yield f"{number}. {prose(reading_words(reading, blocker.finding.pack))}"
 
 

@@ -60,15 +60,15 @@ class BlockingRule(NamedTuple):
 class VendorBlockers(NamedTuple):
     """One vendor that is, or may be, below the requested `level`.
 
-    `together` is a smallest set of readings that resolves all blocking clauses. `look_first` has the unknown requirements that may block
+    `together` is a smallest set of readings that resolves all blocking clauses. `to_check` has the unknown requirements that may block
     the level. `others` lists the blocking clauses for which no readings were requested.
     """
 
     verdict: Verdict
     level: Level
-    in_the_way: tuple[BlockingRule, ...]
+    blocking: tuple[BlockingRule, ...]
     together: tuple[RuleChange, ...]
-    look_first: tuple[Finding, ...]
+    to_check: tuple[Finding, ...]
     others: tuple[str, ...] = ()
 
 
@@ -86,7 +86,7 @@ def other_readings(
         if not verdict.applies or (verdict.surely_applies and verdict.worst is not None and verdict.worst >= level):
             continue
         own = [waive(compiled, waivers).pack for compiled in packs if compiled.pack.issuer == verdict.issuer]
-        found.append(_VendorSearch(verdict, own, level, limit).standpoint(clause))
+        found.append(_VendorSearch(verdict, own, level, limit).vendor_blockers(clause))
     return tuple(found)
 
 
@@ -121,20 +121,20 @@ class _VendorSearch:
         self.leaves = {clause.id: pack.tier(clause.caps) for pack in packs for clause in pack.clauses if clause.caps is not None}
         self.failed = [finding for finding in verdict.failed if self._below(finding)]
 
-    def standpoint(self, only: str | None) -> VendorBlockers:
-        in_the_way = tuple(
+    def vendor_blockers(self, only: str | None) -> VendorBlockers:
+        blocking = tuple(
             BlockingRule(finding, self.leaves[finding.clause.id], self._readings(finding))
             for finding in self.failed
             if only in (None, finding.clause.id)
         )
-        look_first = tuple(finding for finding in self.verdict.open if self._below(finding))
+        to_check = tuple(finding for finding in self.verdict.open if self._below(finding))
         others = tuple(finding.clause.id for finding in self.failed if only not in (None, finding.clause.id))
         return VendorBlockers(
             verdict=self.verdict,
             level=self.level,
-            in_the_way=in_the_way,
-            together=self._together(in_the_way, others),
-            look_first=look_first,
+            blocking=blocking,
+            together=self._together(blocking, others),
+            to_check=to_check,
             others=others,
         )
 
@@ -146,21 +146,21 @@ class _VendorSearch:
         clause = next(clause for clause in pack.clauses if clause.id == finding.clause.id)
         tables = {matrix.id: matrix for matrix in pack.matrices}
         own = _own(clause, {clause.id for clause in pack.clauses})
-        asked = clause._replace(applies=own)
+        scoped = clause._replace(applies=own)
         found = []
         if clause.requires is not None:
             found += [
-                _reading("requires", asked, rewording)
+                _reading("requires", scoped, rewording)
                 for rewording in rewordings(clause.requires, True, tables, self.deployment, self.limit)
             ]
-        found += [_reading("applies", asked, rewording) for rewording in rewordings(own, False, tables, self.deployment, self.limit)]
-        found += _caps(asked, pack, self.level)
-        waived = RuleChange("waived", (Edit("waived", 1),), asked._replace(caps=pack.tiers[0].id))
+        found += [_reading("applies", scoped, rewording) for rewording in rewordings(own, False, tables, self.deployment, self.limit)]
+        found += _caps(scoped, pack, self.level)
+        waived = RuleChange("waived", (Edit("waived", 1),), scoped._replace(caps=pack.tiers[0].id))
         found.sort(key=lambda reading: (len(reading.edits), PARTS.index(reading.part), cost_of(reading.edits)))
-        kept: dict[object, RuleChange] = {}
+        distinct: dict[object, RuleChange] = {}
         for reading in filter(None, map(self._judged, found)):
-            kept.setdefault(_asked_for(reading), reading)
-        return (*list(kept.values())[: self.limit], waived)
+            distinct.setdefault(_equivalence_key(reading), reading)
+        return (*list(distinct.values())[: self.limit], waived)
 
     def _judged(self, reading: RuleChange) -> RuleChange | None:
         """Verify a reading with the other blocking clauses waived. Return it with its effects, or `None` if it is insufficient."""
@@ -184,18 +184,18 @@ class _VendorSearch:
             if made is pack and number not in self.plain:
                 self.plain[number] = judge_by_reference(pack, self.deployment)[0]
             outcomes = self.plain[number] if made is pack else judge_by_reference(made, self.deployment)[0]
-            asked = _waived(made, waived)
+            with_waivers = _waived(made, waived)
             # Waiving a clause changes its cap but not its outcome.
-            judged.append((asked, ends_of(asked, outcomes.outcomes, outcomes.applies)))
+            judged.append((with_waivers, ends_of(with_waivers, outcomes.outcomes, outcomes.applies)))
         return judged
 
-    def _together(self, in_the_way: Sequence[BlockingRule], others: Sequence[str]) -> tuple[RuleChange, ...]:
+    def _together(self, blocking: Sequence[BlockingRule], others: Sequence[str]) -> tuple[RuleChange, ...]:
         """Choose for each clause the smallest reading compatible with earlier choices, skipping clauses that those already resolve."""
         chosen: list[RuleChange] = []
-        for number, blocker in enumerate(in_the_way):
+        for number, blocker in enumerate(blocking):
             if any(blocker.finding.clause.id in reading.also for reading in chosen):
                 continue
-            later = [other.finding.clause.id for other in in_the_way[number + 1 :]]
+            later = [other.finding.clause.id for other in blocking[number + 1 :]]
             for reading in blocker.readings:
                 if _reached(self._judge([*chosen, reading], [*later, *others]), self.level):
                     chosen.append(reading)
@@ -217,7 +217,7 @@ def _reading(part: str, clause: Clause, rewording: Rewording) -> RuleChange:
     return RuleChange(part=part, edits=rewording.edits, clause=changed, tables=tuple(rewording.tables.values()))
 
 
-def _asked_for(reading: RuleChange) -> object:
+def _equivalence_key(reading: RuleChange) -> object:
     """Return a key that identifies equivalent readings, such as the same value allowed by different tests."""
     values = [changed_value(edit) for edit in reading.edits if not edit.table]
     return reading.part, tuple(values) if values and None not in values and len(values) == len(reading.edits) else reading.edits

@@ -23,57 +23,57 @@ from supportable.waivers.readings import BlockingRule, RuleChange, VendorBlocker
 from supportable.waivers.words import edit_words, reading_words
 
 SCHEMA = "supportable/other-readings/1"
-_LOOK_MAX = 6
+_CHECKS_MAX = 6
 _ITEMS_MAX = _SOURCES_MAX = 3
 
 
-def render(judgement: Judgement, level: Level, standpoints: Sequence[VendorBlockers], width: int = 80) -> str:
+def render(judgement: Judgement, level: Level, vendors: Sequence[VendorBlockers], width: int = 80) -> str:
     """Return the report as text."""
     head = f"{printable(judgement.deployment.name)}: why not {level.word} support, {days_in_words(judgement.as_of, judgement.known)}"
     lines = [*wrap_lines(head, width, 0, 2), ""]
     if not any(verdict.applies for verdict in judgement.verdicts):
         lines += wrap_lines("no document covers this deployment, so no rule blocks it", width, 0, 2)
-    elif not standpoints:
+    elif not vendors:
         lines += wrap_lines(f"every applicable vendor already gives {level.word} support: no rule blocks it", width, 0, 2)
-    for point in standpoints:
-        lines += [*_standpoint(point, width), ""]
-    at_it = [issuer_name(verdict.issuer) for verdict in _at_the_level(judgement, standpoints)]
-    if at_it and standpoints:
+    for vendor in vendors:
+        lines += [*_vendor_lines(vendor, width), ""]
+    at_it = [issuer_name(verdict.issuer) for verdict in _vendors_at_level(judgement, vendors)]
+    if at_it and vendors:
         lines += [*wrap_lines(f"{', '.join(at_it)}: already {level.word} support", width, 0, 2), ""]
-    if any(standpoint.in_the_way for standpoint in standpoints):
+    if any(vendor.blocking for vendor in vendors):
         lines += wrap_lines("to request an exception: `supportable waiver request CLAUSE PATH`", width, 0, 2)
     for file in judgement.unread:
         lines += wrap_lines(f"not read: {printable(file.file)}: {printable(file.reason)}", width, 0, 2)
     return "\n".join(lines).rstrip("\n") + "\n"
 
 
-def _at_the_level(judgement: Judgement, standpoints: Sequence[VendorBlockers]) -> list[Verdict]:
-    below = {standpoint.verdict.issuer for standpoint in standpoints}
+def _vendors_at_level(judgement: Judgement, vendors: Sequence[VendorBlockers]) -> list[Verdict]:
+    below = {vendor.verdict.issuer for vendor in vendors}
     return [verdict for verdict in judgement.verdicts if verdict.applies and verdict.issuer not in below]
 
 
-def _standpoint(point: VendorBlockers, width: int) -> Iterator[str]:
-    number = len(point.in_the_way)
+def _vendor_lines(vendor: VendorBlockers, width: int) -> Iterator[str]:
+    number = len(vendor.blocking)
     all_of = "" if number < 2 else ", all of which would have to change"
     why = f"{counted(number, 'blocking rule')}{all_of}" if number else "no blocking rule found so far"
-    yield from wrap_lines(f"{issuer_name(point.verdict.issuer)}: {answer(point.verdict)} - {why}", width, 0, 2)
-    for blocker in point.in_the_way:
-        yield from _in_the_way(blocker, width)
-    if len(point.together) > 1 or number > len(point.together):
-        names = "; ".join(f"{reading.clause.id} (option {_number(point, reading)})" for reading in point.together)
+    yield from wrap_lines(f"{issuer_name(vendor.verdict.issuer)}: {answer(vendor.verdict)} - {why}", width, 0, 2)
+    for blocker in vendor.blocking:
+        yield from _change_lines(blocker, width)
+    if len(vendor.together) > 1 or number > len(vendor.together):
+        names = "; ".join(f"{reading.clause.id} (option {_number(vendor, reading)})" for reading in vendor.together)
         yield from wrap_lines(f"smallest set of changes: {names}", width, 2, 4)
-    if point.look_first:
-        yield from _look_first(point, width)
-    elif not point.verdict.surely_applies:
+    if vendor.to_check:
+        yield from _checks_needed(vendor, width)
+    elif not vendor.verdict.surely_applies:
         yield from wrap_lines("more information needed: it is not known whether its documents apply", width, 2, 4)
 
 
-def _number(point: VendorBlockers, reading: RuleChange) -> int:
-    readings = next(blocker.readings for blocker in point.in_the_way if blocker.finding.clause.id == reading.clause.id)
+def _number(vendor: VendorBlockers, reading: RuleChange) -> int:
+    readings = next(blocker.readings for blocker in vendor.blocking if blocker.finding.clause.id == reading.clause.id)
     return readings.index(reading) + 1
 
 
-def _in_the_way(blocker: BlockingRule, width: int) -> Iterator[str]:
+def _change_lines(blocker: BlockingRule, width: int) -> Iterator[str]:
     finding = blocker.finding
     yield from wrap_lines(
         f"{finding.clause.id} limits the level to {blocker.tier.level.word} ({printable(blocker.tier.label)})", width, 2, 4
@@ -107,22 +107,22 @@ def _missing(reads: Sequence[Read]) -> str:
     return ", ".join(f"{gap.name}{_of(gap.items)}" for gap in gaps(reads))
 
 
-def _look_first(point: VendorBlockers, width: int) -> Iterator[str]:
-    number = len(point.look_first)
-    unchecked = f"{counted(number, 'requirement')} could not be checked and may limit the level to less than {point.level.word}"
+def _checks_needed(vendor: VendorBlockers, width: int) -> Iterator[str]:
+    number = len(vendor.to_check)
+    unchecked = f"{counted(number, 'requirement')} could not be checked and may limit the level to less than {vendor.level.word}"
     yield from wrap_lines(f"more information needed: {unchecked}", width, 2, 4)
-    waiting = Counter(field for finding in point.look_first for field in {read.field for read in finding.missing})
-    missing = gaps(list(dict.fromkeys(read for finding in point.look_first for read in finding.missing)))
+    waiting = Counter(field for finding in vendor.to_check for field in {read.field for read in finding.missing})
+    missing = gaps(list(dict.fromkeys(read for finding in vendor.to_check for read in finding.missing)))
     by_name = {slot_name(field, None): times for field, times in waiting.items()}
     ranked = sorted(missing, key=lambda gap: -by_name[gap.name])
-    for gap in ranked[:_LOOK_MAX]:
+    for gap in ranked[:_CHECKS_MAX]:
         yield from wrap_lines(f"{gap.name}{_of(gap.items)} ({counted(by_name[gap.name], 'requirement')})", width, 4, 6)
         yield from wrap_lines(f"to collect it: {gap.collect}", width, 6, 6)
-    if len(ranked) > _LOOK_MAX:
-        yield from wrap_lines(f"also: {', '.join(gap.name for gap in ranked[_LOOK_MAX:])}", width, 4, 6)
+    if len(ranked) > _CHECKS_MAX:
+        yield from wrap_lines(f"also: {', '.join(gap.name for gap in ranked[_CHECKS_MAX:])}", width, 4, 6)
 
 
-def render_json(judgement: Judgement, level: Level, standpoints: Sequence[VendorBlockers]) -> str:
+def render_json(judgement: Judgement, level: Level, vendors: Sequence[VendorBlockers]) -> str:
     """Return the same as JSON, with every fact and every clause."""
     tree = {
         "schema": SCHEMA,
@@ -130,16 +130,16 @@ def render_json(judgement: Judgement, level: Level, standpoints: Sequence[Vendor
         "level": level.word,
         "as_of": judgement.as_of,
         "known": judgement.known,
-        "at_the_level": [verdict.issuer for verdict in _at_the_level(judgement, standpoints)],
-        "standpoints": [_standpoint_json(standpoint) for standpoint in standpoints],
+        "at_the_level": [verdict.issuer for verdict in _vendors_at_level(judgement, vendors)],
+        "standpoints": [_vendor_json(vendor) for vendor in vendors],
         "read": [{"file": printable(file), "reader": reader} for file, reader in judgement.read],
         "unread": [{"file": printable(file.file), "reason": printable(file.reason)} for file in judgement.unread],
     }
     return json.dumps(tree, indent=2, ensure_ascii=False) + "\n"
 
 
-def _standpoint_json(point: VendorBlockers) -> dict[str, Any]:
-    verdict = point.verdict
+def _vendor_json(vendor: VendorBlockers) -> dict[str, Any]:
+    verdict = vendor.verdict
     return {
         "issuer": verdict.issuer,
         "answer": answer_for_programs(verdict),
@@ -153,11 +153,11 @@ def _standpoint_json(point: VendorBlockers) -> dict[str, Any]:
                 "facts": _reads(blocker.finding.facts),
                 "readings": [_reading(reading, blocker.finding) for reading in blocker.readings],
             }
-            for blocker in point.in_the_way
+            for blocker in vendor.blocking
         ],
-        "together": [{"clause": reading.clause.id, "reading": _number(point, reading)} for reading in point.together],
+        "together": [{"clause": reading.clause.id, "reading": _number(vendor, reading)} for reading in vendor.together],
         "look_first": [
-            {**_clause(finding), "missing": _reads(finding.missing), "error": finding.error or None} for finding in point.look_first
+            {**_clause(finding), "missing": _reads(finding.missing), "error": finding.error or None} for finding in vendor.to_check
         ],
     }
 

@@ -49,7 +49,7 @@ FOUND_MAX = 4
 _TRIED_MAX = 200
 _ROWS_MAX = 3
 _CELLS_MAX = 2
-_ALIKE = 0.6
+_SIMILARITY_MIN = 0.6
 _FAR = 9
 _INCLUSIVE = {"at_least": "at_least", "above": "at_least", "at_most": "at_most", "below": "at_most"}
 _EXCLUSIVE = {"at_least": "above", "above": "above", "at_most": "below", "below": "below"}
@@ -112,10 +112,10 @@ class _Step(NamedTuple):
 
 
 def rewordings(
-    condition: Condition, wish: bool, tables: Mapping[str, Matrix], deployment: Deployment, limit: int = FOUND_MAX
+    condition: Condition, desired: bool, tables: Mapping[str, Matrix], deployment: Deployment, limit: int = FOUND_MAX
 ) -> tuple[Rewording, ...]:
-    """Return the rewordings with the fewest edits under which a condition no longer contradicts `wish`, cheapest first."""
-    wished, against = (TRUE, FALSE) if wish else (FALSE, TRUE)
+    """Return the rewordings with the fewest edits under which a condition no longer contradicts `desired`, cheapest first."""
+    desired_truth, against = (TRUE, FALSE) if desired else (FALSE, TRUE)
     found: list[Rewording] = []
     numbers = count()
     first = Rewording(condition=condition, tables={}, edits=(), truth=evaluate(condition, deployment, tables).truth)
@@ -131,11 +131,11 @@ def rewordings(
             found.append(now)
             continue
         editing = _Editing({**tables, **now.tables}, deployment)
-        for step in editing.steps(now.condition, wish, None, False):
+        for step in editing.steps(now.condition, desired, None, False):
             edits = _with(now.edits, step.edits)
             # A condition that has become constant is a waiver, not a rewording.
             key = frozenset(Counter(edits).items())
-            if key in seen or step.condition == Always(wished):
+            if key in seen or step.condition == Always(desired_truth):
                 continue
             seen.add(key)
             changed = {**now.tables, step.table.id: step.table} if step.table is not None else now.tables
@@ -179,44 +179,44 @@ class _Editing:
         self.tables = tables
         self.deployment = deployment
 
-    def steps(self, condition: Condition, wish: bool, item: Item | None, negated: bool) -> Iterator[_Step]:
-        """Yield the edits that move a condition towards `wish`, or none if it does not contradict it."""
-        if not self._against(condition, wish, item):
+    def steps(self, condition: Condition, desired: bool, item: Item | None, negated: bool) -> Iterator[_Step]:
+        """Yield the edits that move a condition towards `desired`, or none if it does not contradict it."""
+        if not self._against(condition, desired, item):
             return
         match condition:
             case Is() | Order() | Present():
                 value = self._value(condition.field, item)
-                for after, kind, steps in _tests(condition, wish, value):
+                for after, kind, steps in _tests(condition, desired, value):
                     yield _Step(after, (_edit(kind, steps, condition, after, negated),))
             case Not(part):
-                for step in self.steps(part, not wish, item, not negated):
+                for step in self.steps(part, not desired, item, not negated):
                     yield step._replace(condition=_not(step.condition))
             case All(parts) | Any(parts):
-                yield from self._parts(condition, parts, wish, item, negated)
+                yield from self._parts(condition, parts, desired, item, negated)
             case Every(listing, part) | Some(listing, part):
-                against = [item for item in self.deployment.listing(listing).items if self._against(part, wish, item)]
+                against = [item for item in self.deployment.listing(listing).items if self._against(part, desired, item)]
                 # If every item must change, starting with the first is sufficient.
-                for target in against[:1] if isinstance(condition, Every) is wish else against:
-                    for step in self.steps(part, wish, target, negated):
+                for target in against[:1] if isinstance(condition, Every) is desired else against:
+                    for step in self.steps(part, desired, target, negated):
                         yield step._replace(condition=_over(condition, step.condition))
             case Same():
-                if wish:
+                if desired:
                     yield _Step(Always(TRUE), (_edit("test", 1, condition, Always(TRUE), negated),))
             case Count(operator="even" | "odd"):
-                waived = Always(TRUE if wish else FALSE)
+                waived = Always(TRUE if desired else FALSE)
                 yield _Step(waived, (_edit("test", 1, condition, waived, negated),))
             case Count(listing, _, bound):
                 number = len(self.deployment.listing(listing).items)
-                after = Count(listing, (_INCLUSIVE if wish else _EXCLUSIVE)[condition.operator], number)
+                after = Count(listing, (_INCLUSIVE if desired else _EXCLUSIVE)[condition.operator], number)
                 yield _Step(after, (_edit("bound", abs(number - bound) or 1, condition, after, negated),))
             case InMatrix(name):
-                for step in self._table(self.tables[name], wish, item):
+                for step in self._table(self.tables[name], desired, item):
                     yield step._replace(condition=condition)
             case Always():
                 return
 
-    def _against(self, condition: Condition, wish: bool, item: Item | None) -> bool:
-        return evaluate(condition, self.deployment, self.tables, item).truth is (FALSE if wish else TRUE)
+    def _against(self, condition: Condition, desired: bool, item: Item | None) -> bool:
+        return evaluate(condition, self.deployment, self.tables, item).truth is (FALSE if desired else TRUE)
 
     def _value(self, field: str, item: Item | None) -> Value | _Absent | None:
         of_item = item is not None and FIELDS[field].listing is not None
@@ -228,19 +228,19 @@ class _Editing:
             case Unknown():
                 return None
 
-    def _parts(self, condition: All | Any, parts: Sequence[Condition], wish: bool, item: Item | None, negated: bool) -> Iterator[_Step]:
-        against = [number for number, part in enumerate(parts) if self._against(part, wish, item)]
-        for number in against[:1] if isinstance(condition, All) is wish else against:
-            for step in self.steps(parts[number], wish, item, negated):
+    def _parts(self, condition: All | Any, parts: Sequence[Condition], desired: bool, item: Item | None, negated: bool) -> Iterator[_Step]:
+        against = [number for number, part in enumerate(parts) if self._against(part, desired, item)]
+        for number in against[:1] if isinstance(condition, All) is desired else against:
+            for step in self.steps(parts[number], desired, item, negated):
                 yield step._replace(condition=_joined(condition, number, step.condition))
 
-    def _table(self, matrix: Matrix, wish: bool, item: Item | None) -> Iterator[_Step]:
-        """Yield edits to the first row that contradicts `wish`, or to the rows that come closest to matching."""
+    def _table(self, matrix: Matrix, desired: bool, item: Item | None) -> Iterator[_Step]:
+        """Yield edits to the first row that contradicts `desired`, or to the rows that come closest to matching."""
         for number, row in enumerate(matrix.rows):
-            if row.listed is not wish and self._row(row, item) == ([], False):
+            if row.listed is not desired and self._row(row, item) == ([], False):
                 yield from self._without(matrix, number, item)
                 return
-        if not wish:
+        if not desired:
             return
         for row in matrix.ended:
             if self._row(row, item) == ([], False):
@@ -252,7 +252,7 @@ class _Editing:
         for number, edits, cells in near:
             rows = (*matrix.rows[:number], matrix.rows[number]._replace(cells=cells), *matrix.rows[number + 1 :])
             yield _Step(InMatrix(matrix.id), edits, matrix._replace(rows=rows))
-        yield from self._listing_it(matrix, near, item)
+        yield from self._with_added_row(matrix, near, item)
 
     def _row(self, row: Row, item: Item | None) -> tuple[list[int], bool]:
         """Return the cells that do not match, and whether one is unknown."""
@@ -310,13 +310,13 @@ class _Editing:
         """Yield the cell widened to accept the value, with the distance. Dissimilar text is not proposed."""
         value = self._value(cell.field, item)
         for other, _, steps in _tests(cell, True, value):
-            strange = FIELDS[cell.field].kind == "text" and isinstance(cell, Is) and _likeness(value, cell.values) < _ALIKE
+            strange = FIELDS[cell.field].kind == "text" and isinstance(cell, Is) and _likeness(value, cell.values) < _SIMILARITY_MIN
             if isinstance(other, Always) and isinstance(cell, Is) and value is not None:
                 yield Is(cell.field, (*cell.values, value)), steps
             elif isinstance(other, Is | Order | Present) and not strange:
                 yield other, steps
 
-    def _listing_it(
+    def _with_added_row(
         self, matrix: Matrix, near: Sequence[tuple[int, tuple[Edit, ...], tuple[Is | Order | Present | None, ...]]], item: Item | None
     ) -> Iterator[_Step]:
         """Yield the table with one added row, based on the closest row if there is one, or else on the facts alone."""
@@ -349,13 +349,13 @@ def _edit(kind: str, steps: int, before: Condition, after: Condition, negated: b
     )
 
 
-def _tests(test: Is | Order | Present, wish: bool, value: Value | _Absent | None) -> Iterator[tuple[Condition, str, int]]:
+def _tests(test: Is | Order | Present, desired: bool, value: Value | _Absent | None) -> Iterator[tuple[Condition, str, int]]:
     """Yield variants of a test that give the wished result for a value, each with the kind and distance of the edit."""
     if value is None:
         return
     field = test.field
     match test:
-        case Is(_, values) if wish:
+        case Is(_, values) if desired:
             if FIELDS[field].kind == "boolean" and value is not ABSENT:
                 yield Always(TRUE), "test", 1
             else:
@@ -369,8 +369,8 @@ def _tests(test: Is | Order | Present, wish: bool, value: Value | _Absent | None
                 # The value is not comparable with the bound, so it must be allowed explicitly.
                 yield Any((test, Is(field, (value,)))), "value", _FAR
             elif value is not ABSENT:
-                yield Order(field, (_INCLUSIVE if wish else _EXCLUSIVE)[operator], value), "bound", steps
-        case Present() if wish:
+                yield Order(field, (_INCLUSIVE if desired else _EXCLUSIVE)[operator], value), "bound", steps
+        case Present() if desired:
             yield Always(TRUE), "test", 1
         case Present():
             yield All((test, Not(Is(field, (value,))))), "exception", 1

@@ -72,10 +72,10 @@ def request(clause: str, paths: Sequence[Path | str] | Reading, level: Level, qu
     prepared = checking.with_packs(reading, compiled_packs(question), question)
     verdict, finding = _finding(clause, judge(prepared.deployment, prepared.compiled, prepared.waiver_statuses), prepared.compiled)
     name = prepared.deployment.name
-    _check_in_the_way(finding, level, name, prepared.waiver_statuses)
-    for point in other_readings(prepared.deployment, prepared.compiled, level, prepared.waiver_statuses, clause):
-        for found in point.in_the_way:
-            return Letter(letter.render(found, prepared.deployment, level, question.as_of, question.known), point.others)
+    _check_blocks(finding, level, name, prepared.waiver_statuses)
+    for vendor in other_readings(prepared.deployment, prepared.compiled, level, prepared.waiver_statuses, clause):
+        for found in vendor.blocking:
+            return Letter(letter.render(found, prepared.deployment, level, question.as_of, question.known), vendor.others)
     raise UsageError(f"{issuer_name(verdict.issuer)} already gives {level.word} support for `{name}`", None, "no exception is needed")
 
 
@@ -94,7 +94,7 @@ def _finding(clause: str, verdicts: Sequence[Verdict], compiled: Sequence[Compil
     )
 
 
-def _check_in_the_way(finding: Finding, level: Level, name: str, waiver_statuses: Sequence[WaiverStatus]) -> None:
+def _check_blocks(finding: Finding, level: Level, name: str, waiver_statuses: Sequence[WaiverStatus]) -> None:
     """Raise `UsageError` for a clause that a waiver would not help with."""
     clause = finding.clause
     see = "`supportable explain --why-not LEVEL PATH` lists the blocking rules"
@@ -109,7 +109,7 @@ def _check_in_the_way(finding: Finding, level: Level, name: str, waiver_statuses
         raise UsageError(
             f"`{clause.id}` was not checked for `{name}`: it needs {fields}", None, "provide this information first; the rule may be met"
         )
-    if not _leaves_less(clause, finding.pack, level):
+    if not _caps_below(clause, finding.pack, level):
         raise UsageError(
             f"`{clause.id}` limits the level to {finding.pack.tier(clause.caps or '').level.word}, so it does not block {level.word}",
             None,
@@ -122,7 +122,7 @@ def _check_in_the_way(finding: Finding, level: Level, name: str, waiver_statuses
             )
 
 
-def _leaves_less(clause: Clause, pack: Pack, level: Level) -> bool:
+def _caps_below(clause: Clause, pack: Pack, level: Level) -> bool:
     return pack.tier(clause.caps or "").level < level
 
 

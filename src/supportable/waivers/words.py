@@ -31,7 +31,7 @@ def reading_words(reading: RuleChange, pack: Pack) -> str:
 def edit_words(edit: Edit, part: str, pack: Pack) -> str:
     """Return one edit of what a clause requires, or of when it applies."""
     if edit.table:
-        return _of_table(edit, pack)
+        return _table_edit_words(edit, pack)
     before, after = edit.before, edit.after
     assert before is not None and after is not None
     if edit.kind in ("value", "exception"):
@@ -45,7 +45,7 @@ def edit_words(edit: Edit, part: str, pack: Pack) -> str:
     return f"{lead_in} {in_words(after)} (instead of {_bound(before)})"
 
 
-def _of_table(edit: Edit, pack: Pack) -> str:
+def _table_edit_words(edit: Edit, pack: Pack) -> str:
     row = f"row {edit.row} of table {edit.table}"
     if edit.kind == "ending":
         matrix = next(matrix for matrix in pack.matrices if matrix.id == edit.table)

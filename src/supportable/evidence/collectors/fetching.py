@@ -76,19 +76,19 @@ def collection_context(
     """Return the command environment: system folders first in PATH, the C locale, wide lines, and no user settings."""
     system = [str(root / folder.lstrip("/")) for folder in (*_SYSTEM_PATH, *_PRODUCT_PATH)]
     path = os.pathsep.join(dict.fromkeys((*system, *environment.get("PATH", "").split(os.pathsep))))
-    kept = {name: environment[name] for name in ("HOME", "TMPDIR") if name in environment}
-    return CollectionContext(root, {**kept, "PATH": path, "LC_ALL": "C", "COLUMNS": "400"}, limit_s, login, environment)
+    inherited = {name: environment[name] for name in ("HOME", "TMPDIR") if name in environment}
+    return CollectionContext(root, {**inherited, "PATH": path, "LC_ALL": "C", "COLUMNS": "400"}, limit_s, login, environment)
 
 
 def fetch(
-    items: Sequence[Item], where: CollectionContext, is_given_up: Callable[[], bool], on_progress: Callable[[str], None]
+    items: Sequence[Item], where: CollectionContext, is_cancelled: Callable[[], bool], on_progress: Callable[[str], None]
 ) -> Iterator[Fetched]:
     """Yield the results of each item in order. `on_progress` is called with each command or file before it is tried."""
-    brought: dict[str, CollectedItem] = {}
+    collected: dict[str, CollectedItem] = {}
     for item in items:
-        if is_given_up():
+        if is_cancelled():
             return
-        needed = brought.get(item.needs)
+        needed = collected.get(item.needs)
         if item.needs and needed is None:
             continue
         tried: list[Fetched] = []
@@ -98,7 +98,7 @@ def fetch(
                 continue
             on_progress(way.how)
             if isinstance(way, Run):
-                found = list(_runs(way, item, where, is_given_up, needed.how if needed else ""))
+                found = list(_runs(way, item, where, is_cancelled, needed.how if needed else ""))
             else:
                 found = list(_copies(way, item, where) if isinstance(way, Copy) else _settings(way, item, where))
             tried += found
@@ -106,7 +106,7 @@ def fetch(
                 break
         for result in _results_to_record(tried, item):
             if result.entry.outcome in ("collected", "not-asked"):
-                brought.setdefault(item.name, result.entry)
+                collected.setdefault(item.name, result.entry)
             yield result._replace(item=item.name)
 
 
@@ -120,22 +120,22 @@ def _results_to_record(tried: Sequence[Fetched], item: Item) -> list[Fetched]:
     If nothing was collected, return the last failure, or a single "not found" entry.
     """
     here = [result for result in tried if result.entry.outcome != "not-here"]
-    kept = [result for result in here if result.data is not None]
-    if not kept:
+    with_data = [result for result in here if result.data is not None]
+    if not with_data:
         hows = " or ".join(dict.fromkeys(result.entry.how for result in tried))
         # The last alternative is the older command, whose error message is plain text.
         return here[-1:] or [result._replace(entry=result.entry._replace(how=hows)) for result in tried[:1]]
-    if kept[0].entry.name.startswith("files/"):
-        instead = f"; `{kept[0].entry.how}` was collected instead" if len(item.ways) > 1 else ""
+    if with_data[0].entry.name.startswith("files/"):
+        instead = f"; `{with_data[0].entry.how}` was collected instead" if len(item.ways) > 1 else ""
         for result in here:
             if result.data is None:
-                kept.append(result._replace(entry=result.entry._replace(reason=result.entry.reason + instead)))
-        return kept
+                with_data.append(result._replace(entry=result.entry._replace(reason=result.entry.reason + instead)))
+        return with_data
     # Keep the failures of individual product homes.
     return [result for result in here if result.data is not None or result.entry.how.startswith("/")]
 
 
-def _runs(way: Run, item: Item, where: CollectionContext, is_given_up: Callable[[], bool], file: str) -> Iterator[Fetched]:
+def _runs(way: Run, item: Item, where: CollectionContext, is_cancelled: Callable[[], bool], file: str) -> Iterator[Fetched]:
     """Run a command from each of its homes, or else from PATH. `file` is the path of the file that the item depends on."""
     program, *arguments = (str(where.root / file.lstrip("/")) if word == FILE else word for word in way.command)
     home = way.home and (way.home._replace(named_in=file) if way.home.named_in == FILE else way.home)
@@ -147,19 +147,19 @@ def _runs(way: Run, item: Item, where: CollectionContext, is_given_up: Callable[
     elif not homes:
         own = {name: value for name, value in where.users_variables.items() if name.startswith(CREDENTIALS.get(program, ()))}
         direct = way._replace(command=(program, *arguments))
-        yield _run(direct, direct.how, item, where._replace(variables={**where.variables, **own}), is_given_up)
+        yield _run(direct, direct.how, item, where._replace(variables={**where.variables, **own}), is_cancelled)
     for number, path in enumerate(homes, 1):
         stem, _, ending = way.file.rpartition(".")
         there = way._replace(file=way.file if number == 1 else f"{stem}-{number}.{ending}", command=(str(path), *arguments))
         owner = command_as_owner(there.how, path)
-        yield _run(there, shlex.join(owner) if owner else there.how, item, where, is_given_up)
+        yield _run(there, shlex.join(owner) if owner else there.how, item, where, is_cancelled)
 
 
-def _run(way: Run, line: str, item: Item, where: CollectionContext, is_given_up: Callable[[], bool]) -> Fetched:
+def _run(way: Run, line: str, item: Item, where: CollectionContext, is_cancelled: Callable[[], bool]) -> Fetched:
     entry = CollectedItem(way.name, way.how, "not-here")
     limit_s = min(item.limit_s, where.limit_s or item.limit_s)
     stdout, stderr = _Output(BYTES_MAX), _Output(64 * 1024)
-    ran = run_process(guarded(line), where.root, where.variables, (stdout, stderr), limit_s, is_given_up)
+    ran = run_process(guarded(line), where.root, where.variables, (stdout, stderr), limit_s, is_cancelled)
     entry = entry._replace(exit_code=ran.exit_code, seconds=ran.seconds)
     if ran.timed_out:
         return Fetched(entry._replace(outcome="timed-out", reason=f"`{way.how}` {ran.why}"))
@@ -242,8 +242,8 @@ def _copy(way: Copy, path: Path, item: Item, keep: Callable[[str], str] | None =
     if len(data) > BYTES_MAX:
         return Fetched(entry._replace(outcome="too-large", reason=f"`{way.path}` is larger than {BYTES_MAX >> 20} MiB"))
     if keep is not None:
-        kept = keep(data.decode("utf-8", "replace")).encode()
-        return _redacted_result(entry, kept, item) if kept else Fetched(entry)
+        filtered = keep(data.decode("utf-8", "replace")).encode()
+        return _redacted_result(entry, filtered, item) if filtered else Fetched(entry)
     if not data.strip():
         return Fetched(entry._replace(outcome="failed", reason=f"`{way.path}` is empty"))
     if way.only and data.strip() != way.only.encode():
@@ -254,13 +254,13 @@ def _copy(way: Copy, path: Path, item: Item, keep: Callable[[str], str] | None =
 class _Output:
     """Buffers a command's output up to a size limit."""
 
-    def __init__(self, most: int) -> None:
+    def __init__(self, limit: int) -> None:
         self.data = bytearray()
         self.is_too_large = False
-        self._most = most
+        self._limit = limit
 
     def add(self, piece: bytes) -> None:
-        room = self._most - len(self.data)
+        room = self._limit - len(self.data)
         self.data += piece[:room]
         self.is_too_large = self.is_too_large or len(piece) > room
 

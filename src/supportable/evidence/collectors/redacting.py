@@ -49,42 +49,42 @@ def redact(data: bytes) -> tuple[bytes, int]:
     >>> redact(b"  token: 3000")
     (b'  token: 3000', 0)
     """
-    taker = _Redactor()
+    redactor = _Redactor()
     text = data.decode("utf-8", "surrogateescape")
     for pattern, take in (
-        (_PEM, taker.whole),
-        (_IN_URL, taker.whole),
-        (_KNOWN, taker.whole),
-        (_BLOCK, taker.value),
-        (_TAG, taker.tag),
-        (_ELEMENT, taker.element),
+        (_PEM, redactor.whole),
+        (_IN_URL, redactor.whole),
+        (_KNOWN, redactor.whole),
+        (_BLOCK, redactor.value),
+        (_TAG, redactor.tag),
+        (_ELEMENT, redactor.element),
     ):
         text = pattern.sub(take, text)
-    text = _redact_outside_tags(text, taker)
-    text = _MAIL.sub(taker.mail, text)
-    return text.encode("utf-8", "surrogateescape"), taker.count
+    text = _redact_outside_tags(text, redactor)
+    text = _MAIL.sub(redactor.mail, text)
+    return text.encode("utf-8", "surrogateescape"), redactor.count
 
 
-def _redact_outside_tags(text: str, taker: _Redactor) -> str:
+def _redact_outside_tags(text: str, redactor: _Redactor) -> str:
     """Redact the values of pairs and options, skipping corosync timeouts and XML tags, whose attributes are already handled."""
-    kept = sorted([*_TIME_OUT.finditer(text), *_TAG.finditer(text)], key=re.Match.start)
+    protected = sorted([*_TIME_OUT.finditer(text), *_TAG.finditer(text)], key=re.Match.start)
     parts: list[str] = []
     at = 0
-    for found in kept:
+    for found in protected:
         if found.start() >= at:
-            parts += [_redact_pairs(text[at : found.start()], taker), found[0]]
+            parts += [_redact_pairs(text[at : found.start()], redactor), found[0]]
             at = found.end()
-    return "".join([*parts, _redact_pairs(text[at:], taker)])
+    return "".join([*parts, _redact_pairs(text[at:], redactor)])
 
 
-def _redact_pairs(text: str, taker: _Redactor) -> str:
+def _redact_pairs(text: str, redactor: _Redactor) -> str:
     """Redact the values that follow secret setting names and command options."""
     parts: list[str] = []
     at, found = 0, _NAMED.search(text)
     while found is not None:
         after = found.end()
         if _NAMES_SECRET.search(found["name"] or found["option"]) and (value := _VALUE.match(text, after)):
-            parts += [text[at:after], taker.taken(value[0])]
+            parts += [text[at:after], redactor.taken(value[0])]
             at = after = value.end()
         found = _NAMED.search(text, after)
     return "".join([*parts, text[at:]])

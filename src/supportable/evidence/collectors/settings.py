@@ -24,22 +24,22 @@ def patroni_settings(text: str) -> str:
     >>> patroni_settings("scope: shop # ours\nrestapi:\n  auth: |\n    name: x\n  listen: a:1\n")
     'scope: shop\nrestapi:\n\n\n  listen: a:1\n'
     """
-    kept: list[str] = []
+    selected_lines: list[str] = []
     left_at: int | None = None
     for line in text.removeprefix("\ufeff").split("\n"):
         depth = len(line) - len(line.lstrip())
         if not line.strip() or line.lstrip().startswith("#") or (left_at is not None and depth > left_at):
-            kept.append("")
+            selected_lines.append("")
             continue
         found = _YAML_LINE.fullmatch(line.rstrip())
         value = (found[3] or "").rstrip() if found else ""
         if found and found[2] in (_PATRONI_VALUES if value else _PATRONI_SECTIONS):
-            kept.append(f"{found[1]}{found[2]}: {value}".rstrip())
+            selected_lines.append(f"{found[1]}{found[2]}: {value}".rstrip())
             left_at = depth if value else None
         else:
-            kept.append("")
+            selected_lines.append("")
             left_at = depth
-    return "\n".join(kept) if any(line.startswith("scope:") for line in kept) else ""
+    return "\n".join(selected_lines) if any(line.startswith("scope:") for line in selected_lines) else ""
 
 
 def galera_settings(text: str) -> str:
@@ -48,5 +48,5 @@ def galera_settings(text: str) -> str:
     >>> galera_settings("[galera]\nwsrep_sst_auth=a:b\nwsrep_on=ON # since May\n")
     '[galera]\n\nwsrep_on=ON\n'
     """
-    kept = [found[1].rstrip() if (found := _GALERA_LINE.match(line)) else "" for line in text.removeprefix("\ufeff").split("\n")]
-    return "\n".join(kept) if any(line and not line.startswith("[") for line in kept) else ""
+    selected_lines = [found[1].rstrip() if (found := _GALERA_LINE.match(line)) else "" for line in text.removeprefix("\ufeff").split("\n")]
+    return "\n".join(selected_lines) if any(line and not line.startswith("[") for line in selected_lines) else ""

@@ -39,11 +39,11 @@ class Index(NamedTuple):
 def index() -> Index:
     """Return the index of all names."""
     if ADDED:
-        return _made()
-    return cached("names", ("policy", "facts", "evidence/names", "names"), [vocabulary.digest for vocabulary in SHIPPED], _made)
+        return _build_index()
+    return cached("names", ("policy", "facts", "evidence/names", "names"), [vocabulary.digest for vocabulary in SHIPPED], _build_index)
 
 
-def _made() -> Index:
+def _build_index() -> Index:
     values: dict[str, tuple[Sense, ...]] = {}
     heads: dict[str, tuple[Sense, ...]] = {}
     also: dict[Sense, tuple[tuple[str, str], ...]] = {}

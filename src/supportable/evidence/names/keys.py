@@ -76,10 +76,10 @@ def _called(prefix: str, key: str) -> str | None:
     return first if first and all(name.startswith(first) for name in found) else None
 
 
-def field_meant(prefix: str, key: str) -> str | None:
+def closest_field(prefix: str, key: str) -> str | None:
     """Return the field whose alias is closest to a misspelt key under `prefix`.
 
-    >>> field_meant("cluster.", "stonit"), field_meant("cluster.", "colour")
+    >>> closest_field("cluster.", "stonit"), closest_field("cluster.", "colour")
     ('cluster.fencing_enabled', None)
     """
     called = [alias for alias, names in _meant().items() if any(name.startswith(prefix) for name in names)]

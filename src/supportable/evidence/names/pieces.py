@@ -228,12 +228,12 @@ class Segmenter:
             if text == "power" and self._text(last, last + 1).startswith(_NOT_IBM_POWER):
                 return None
             senses = self.index.values.get(text, ())
-            mine = [sense for sense in senses if sense[0] == self.field]
+            matching = [sense for sense in senses if sense[0] == self.field]
             weak = text in self.index.words["weak"] or text in self.index.words["silent"]
             # `SQL 2019 AG`, written as the product; elsewhere it may be a company.
             weak = weak and not (text in ("ag", "alwayson") and self.field == "workload.product" and "sql" in self._text(0, at))
-            wanted = mine or [sense for sense in senses if sense[0] in ATTACHED or (sense[0] in STANDALONE and not weak)]
-            if mine or (wanted and not text.replace(".", "").isdigit()):
+            wanted = matching or [sense for sense in senses if sense[0] in ATTACHED or (sense[0] in STANDALONE and not weak)]
+            if matching or (wanted and not text.replace(".", "").isdigit()):
                 version, end = self._version(wanted[0], text, last)
                 return Piece(kind="name", first=at, last=end, meanings=tuple(self._meaning(sense, version) for sense in wanted))
         return None

@@ -40,7 +40,7 @@ def _nearest(text: str, names: Index) -> str | None:
     """Return the known word that is one typo away, if there is exactly one."""
     if not _SWAPPED_ONLY <= len(text) <= _LONGEST or text in _vocabulary():
         return None
-    near = {slip for slip in typo_variants(text) if slip in _vocabulary() or slip in names.heads or slip in names.values}
+    near = {variant for variant in typo_variants(text) if variant in _vocabulary() or variant in names.heads or variant in names.values}
     return near.pop() if len(near) == 1 else None
 
 

@@ -52,11 +52,11 @@ def read(evidence: Evidence) -> Iterator[Observation | Unrecognised]:
     except UnreadableEvidence:
         yield from (
             entry
-            for entry in _of_host(_intact_facts(document), evidence.name)
+            for entry in _host_facts(_intact_facts(document), evidence.name)
             if isinstance(entry, Unrecognised) or entry.value is not ABSENT
         )
         raise
-    yield from _of_host(at(tree, "ansible_facts") or tree, evidence.name)
+    yield from _host_facts(at(tree, "ansible_facts") or tree, evidence.name)
 
 
 def _intact_facts(cut: Evidence) -> Table:
@@ -70,7 +70,7 @@ def _intact_facts(cut: Evidence) -> Table:
     return Table([] if has_second_host or len({key.text for key, _ in pairs}) < len(pairs) else pairs, Place(cut.name))
 
 
-def _of_host(facts: Node, file: str) -> Iterator[Observation | Unrecognised]:
+def _host_facts(facts: Node, file: str) -> Iterator[Observation | Unrecognised]:
     name = _fact(facts, "ansible_hostname") or _fact(facts, "ansible_fqdn")
     machine = machine_name(name.text) if name is not None else THIS_MACHINE
     if name is not None and machine:

@@ -34,7 +34,7 @@ def read(evidence: Evidence) -> Iterator[Found]:
     if len(top) == 1 and top[0].is_string:
         yield from _registry_value(top[0])
         return
-    yield from observed_objects((kind, thing) for thing in _members(top) if (kind := _kind(thing)) is not None)
+    yield from observed_objects((kind, ps_object) for ps_object in _members(top) if (kind := _kind(ps_object)) is not None)
 
 
 def _members(top: Iterable[PowerShellObject]) -> Iterator[PowerShellObject]:
@@ -42,23 +42,23 @@ def _members(top: Iterable[PowerShellObject]) -> Iterator[PowerShellObject]:
     seen: set[int] = set()
     waiting = list(reversed(list(top)))
     while waiting:
-        thing = waiting.pop()
-        if id(thing.element) in seen:
+        ps_object = waiting.pop()
+        if id(ps_object.element) in seen:
             continue
-        seen.add(id(thing.element))
-        members = list(thing.items()) if _kind(thing) is None else []
+        seen.add(id(ps_object.element))
+        members = list(ps_object.items()) if _kind(ps_object) is None else []
         if members:
             waiting.extend(reversed(members))
         else:
-            yield thing
+            yield ps_object
 
 
-def _kind(thing: PowerShellObject) -> str | None:
+def _kind(ps_object: PowerShellObject) -> str | None:
     """Return an object's kind. An object of an unknown type has none, regardless of its properties."""
-    types = thing.types
+    types = ps_object.types
     kind = next(filter(None, map(kind_of_type, types)), None)
     if kind is None and (not types or any(name in _SELECTED for name in types)):
-        return kind_of_properties(thing.names)
+        return kind_of_properties(ps_object.names)
     return kind
 
 

@@ -217,10 +217,10 @@ def printed_object(file: str, properties: Mapping[str, tuple[str, int]], line: i
 
 def json_object(file: str, node: Node) -> PowerShellObject:
     """Return an object that `ConvertTo-Json` wrote."""
-    return PowerShellObject(_of_json(node, ""), _Document(file, {}, {}))
+    return PowerShellObject(_element_from_json(node, ""), _Document(file, {}, {}))
 
 
-def _of_json(node: Node, name: str) -> Element:
+def _element_from_json(node: Node, name: str) -> Element:
     line = node.place.line or 1
     if isinstance(node, Scalar):
         value = Element("S" if node.quoted else {"null": "Nil", "true": "B", "false": "B"}.get(node.text, "S"), {"N": name}, line)
@@ -229,7 +229,7 @@ def _of_json(node: Node, name: str) -> Element:
     whole, box = Element("Obj", {"N": name}, line), Element("LST" if isinstance(node, Items) else "Props", {}, line)
     whole.children.append(box)
     if isinstance(node, Items):
-        box.children += [_of_json(item, "") for item in node.items]
+        box.children += [_element_from_json(item, "") for item in node.items]
     elif isinstance(node, Table):
-        box.children += [_of_json(value, key.text) for key, value in node.pairs]
+        box.children += [_element_from_json(value, key.text) for key, value in node.pairs]
     return whole

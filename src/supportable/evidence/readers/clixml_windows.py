@@ -33,9 +33,9 @@ _EXCHANGE_STORE = "msexchangeis"
 _ON_EVERY_WINDOWS = {"eventlog", "rpcss"}
 
 
-def named_machine(thing: PowerShellObject, *names: str) -> str:
+def named_machine(ps_object: PowerShellObject, *names: str) -> str:
     """Return the host name from the first of these WMI properties that has one."""
-    return machine_name(*(found.text for found in map(thing.get, (*names, "PSComputerName", "__SERVER")) if found is not None))
+    return machine_name(*(found.text for found in map(ps_object.get, (*names, "PSComputerName", "__SERVER")) if found is not None))
 
 
 def operating_system(system: PowerShellObject, command: str, machine: str) -> Iterator[Observation]:

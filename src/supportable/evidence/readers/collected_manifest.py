@@ -36,7 +36,7 @@ def read(evidence: Evidence) -> Iterator[Collected]:
     yield Collected(
         machine=machine_name(manifest.node, manifest.host),
         source=Source(evidence.name, 1, "node"),
-        kept=digests,
+        file_hashes=digests,
         lacking=lacking(evidence.name, manifest),
         host=manifest.host,
         unasked=tuple(entry.name for entry in manifest.ended("not-asked")),

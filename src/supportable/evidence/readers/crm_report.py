@@ -59,7 +59,7 @@ def _machine(lines: list[str], file: str) -> Iterator[Observation | Unrecognised
         whole |= words.startswith(("#####Cluster related packages:", "#####System info:", "##### Installed cluster related"))
         package = _PACKAGE.fullmatch(words) or _QUERIED.fullmatch(words)
         if package is not None and package[1] in _FIELDS and version_key(package[2]) is not None:
-            yield _of_machine(_FIELDS[package[1]], package[2], Source(file, number, f"package {package[1]}"))
+            yield _machine_observation(_FIELDS[package[1]], package[2], Source(file, number, f"package {package[1]}"))
         elif package is not None and package[1] == "glibc" and package[3]:
             yield from release_in_words(package[3], Source(file, number, "distribution of package glibc"), THIS_MACHINE, with_pack=False)
         elif words.startswith("Distribution: ") and not words.endswith((" None", " Unknown")):
@@ -68,12 +68,12 @@ def _machine(lines: list[str], file: str) -> Iterator[Observation | Unrecognised
             yield from or_other_system(release, text, source=source, machine=THIS_MACHINE)
         elif words.removeprefix("Architecture: ") in ARCHITECTURES and words.startswith("Architecture: "):
             found = ARCHITECTURES[words.removeprefix("Architecture: ")]
-            yield _of_machine("nodes.os.architecture", found, Source(file, number, "Architecture"))
+            yield _machine_observation("nodes.os.architecture", found, Source(file, number, "Architecture"))
     if not whole:
         raise UnreadableEvidence("it ends before the list of packages", Place(file, len(lines)), "create the report again")
 
 
-def _of_machine(name: str, found: Value, source: Source) -> Observation:
+def _machine_observation(name: str, found: Value, source: Source) -> Observation:
     return Observation(field=name, value=found, source=source, item=THIS_MACHINE)
 
 

@@ -14,7 +14,7 @@ from supportable.facts.fact import THIS_MACHINE, Known, Observation, Source
 from supportable.facts.fields import FIELDS
 
 _OF_A_MACHINE = {"workload.release": "nodes.workload_release", "workload.version": "nodes.workload_build"}
-_MOST_SERVERS = 500
+_SERVERS_MAX = 500
 
 
 class Server(NamedTuple):
@@ -68,13 +68,13 @@ def server_facts(servers: Sequence[Server], *, nodes_listed: bool = False) -> It
 def _merged(servers: Sequence[Server]) -> list[Server]:
     """Merge entries that can describe the same server, because a text often repeats the version or has the edition in another result."""
     distinct: list[Server] = []
-    for server in sorted(servers[:_MOST_SERVERS], key=lambda server: not server.machine):
+    for server in sorted(servers[:_SERVERS_MAX], key=lambda server: not server.machine):
         same = [other for other in distinct if _can_be_one(server, other)]
         if not same:
             distinct.append(Server(dict(server.facts), server.machine))
         elif len(same) == 1:
             same[0].facts.update(server.facts | same[0].facts)
-    if len(servers) > _MOST_SERVERS:
+    if len(servers) > _SERVERS_MAX:
         # An empty server stands for those not read, so that no fact is assumed to apply to all.
         distinct.append(Server({}))
     return distinct

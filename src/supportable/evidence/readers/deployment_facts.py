@@ -39,7 +39,7 @@ class WrittenFacts:
         self._found: list[Observation | Listed | Interpretation] = []
         self._first: dict[tuple[str | None, str], tuple[Value | _Absent, Line]] = {}
         self._implied: list[tuple[str | None, str, Value | _Absent, Line]] = []
-        self._of_all: list[tuple[str, Value | _Absent, Line]] = []
+        self._for_all_nodes: list[tuple[str, Value | _Absent, Line]] = []
 
     def add(self, entry: Observation | Listed | Interpretation) -> None:
         """Record an entry that cannot conflict with other lines."""
@@ -50,7 +50,7 @@ class WrittenFacts:
         if FIELDS[field].listing is None:
             item = None
         elif item is None:
-            self._of_all.append((field, value, line))
+            self._for_all_nodes.append((field, value, line))
             return
         before = self._first.get((item, field))
         if before is None:
@@ -82,11 +82,11 @@ class WrittenFacts:
 
     def observations(self) -> Iterator[Observation | Listed | Interpretation]:
         """Yield all observations of the file."""
-        if not self._of_all and not self._implied:
+        if not self._for_all_nodes and not self._implied:
             yield from self._found
             return
         nodes = [entry.item for entry in self._found if isinstance(entry, Observation) and entry.field == "nodes"]
-        for field, value, line in self._of_all:
+        for field, value, line in self._for_all_nodes:
             if not nodes:
                 hint = "add `nodes:` with one `- name: ...` per machine; values that apply to all nodes can stay where they are"
                 self.problems.append(Problem(f"`{line.words or line.key}` applies to nodes, but the file lists none", line.place, hint))

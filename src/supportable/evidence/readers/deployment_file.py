@@ -304,11 +304,11 @@ def _nearest(text: str, candidates: tuple[str, ...] | list[str], otherwise: str,
 
 def _nearest_field(key: str, candidates: list[str], prefix: str) -> str:
     """Return the hint for an unknown key: the closest field name, or else the field with the closest alias."""
-    from supportable.evidence.names.keys import field_meant
+    from supportable.evidence.names.keys import closest_field
 
     if not prefix and key.casefold() == "name":
         return "to name the deployment, write `deployment: NAME`"
-    meant = None if nearest(key, candidates) else field_meant(prefix, key)
+    meant = None if nearest(key, candidates) else closest_field(prefix, key)
     return f"did you mean `{meant}`? {_FIELDS_HINT}" if meant else _nearest(key, candidates, _FIELDS_HINT, prefix)
 
 

@@ -30,9 +30,9 @@ class _Copy(NamedTuple):
     seen: PowerShellObject
 
 
-def database_copies(things: Sequence[PowerShellObject]) -> Iterator[Observation]:
+def database_copies(ps_objects: Sequence[PowerShellObject]) -> Iterator[Observation]:
     """Yield the facts from the copies of one output."""
-    named = [_copy(thing) for thing in things]
+    named = [_copy(ps_object) for ps_object in ps_objects]
     copies = list({(copy.database, copy.server.casefold()): copy for copy in named if copy is not None}.values())
     if not copies:
         return
@@ -45,7 +45,7 @@ def database_copies(things: Sequence[PowerShellObject]) -> Iterator[Observation]
     servers: dict[str, list[_Copy]] = {}
     for copy in copies:
         servers.setdefault(copy.server.casefold(), []).append(copy)
-    if not _of_one_group(copies):
+    if not _belong_to_one_group(copies):
         return
     yield from (observed("nodes", own[0].server, own[0].seen, _COMMAND, own[0].server) for own in servers.values())
     if None in named or not (len(counts) > 1 or first.file.rpartition("/")[2].startswith(_ALL_DATABASES)):
@@ -59,12 +59,12 @@ def database_copies(things: Sequence[PowerShellObject]) -> Iterator[Observation]
             yield observed("nodes.mounted_databases", sum(copy.status in _MOUNTED for copy in own), own[0].seen, _COMMAND, own[0].server)
 
 
-def _copy(thing: PowerShellObject) -> _Copy | None:
-    database, _, server = (thing.word("Name") or thing.word("Identity")).rpartition("\\")
-    return _Copy(database.casefold(), server, thing.word("Status"), thing) if database and machine_name(server) else None
+def _copy(ps_object: PowerShellObject) -> _Copy | None:
+    database, _, server = (ps_object.word("Name") or ps_object.word("Identity")).rpartition("\\")
+    return _Copy(database.casefold(), server, ps_object.word("Status"), ps_object) if database and machine_name(server) else None
 
 
-def _of_one_group(copies: Sequence[_Copy]) -> bool:
+def _belong_to_one_group(copies: Sequence[_Copy]) -> bool:
     """Whether shared databases connect all the servers: copies of one database never leave its group."""
     neighbours: dict[tuple[str, str], list[tuple[str, str]]] = {}
     for copy in copies:

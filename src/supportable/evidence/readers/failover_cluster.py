@@ -64,7 +64,7 @@ _WITNESSES: Mapping[str, str | _Absent] = {
 
 def failover_cluster(objects: Mapping[str, Sequence[PowerShellObject]]) -> Iterator[Found]:
     """Yield the facts from the objects of one output, by kind."""
-    first = min((thing for kind in _KINDS for thing in objects[kind]), key=lambda thing: thing.line, default=None)
+    first = min((ps_object for kind in _KINDS for ps_object in objects[kind]), key=lambda ps_object: ps_object.line, default=None)
     if first is not None:
         yield observed("cluster.service", "mscs", first, "objects of the failover cluster cmdlets")
     for cluster in objects["cluster"]:
@@ -89,9 +89,9 @@ def failover_cluster(objects: Mapping[str, Sequence[PowerShellObject]]) -> Itera
             yield observed("cluster.shared_volumes", False, nothing, "no volume in Get-ClusterSharedVolume")._replace(from_absence=True)
 
 
-def _translated(field: str, value: Value, thing: PowerShellObject, command: str, name: str) -> Observation:
+def _translated(field: str, value: Value, ps_object: PowerShellObject, command: str, name: str) -> Observation:
     """Return the observation for one property, with its original text."""
-    return observed(field, value, thing.get(name) or thing, f"{command} {name}")._replace(written=thing.word(name))
+    return observed(field, value, ps_object.get(name) or ps_object, f"{command} {name}")._replace(written=ps_object.word(name))
 
 
 def _cluster(cluster: PowerShellObject) -> Iterator[Observation]:

@@ -21,7 +21,7 @@ _NAMES = (
 _OPTION = re.compile(rf"({_NAMES})(?:=|: ?)\"?([^\"\s]{{1,200}})\"?(?: \(default\))?(?: \\)?")
 _PAIR = re.compile(rf"<nvpair (?=[^<>]{{0,300}}\bname=\"({_NAMES})\")(?=[^<>]{{0,300}}\bvalue=\"([^\"]{{0,200}})\")[^<>]{{1,400}}/>")
 _ATTRIBUTE = re.compile(rf"scope=crm_config\s+name=({_NAMES}) value=(\S{{1,200}})")
-_MOST_LINES = 40
+_LINES_MAX = 40
 """Excerpts are short, so longer text is assumed to be another format."""
 _FORMS = (_OPTION, _PAIR, _ATTRIBUTE)
 _AGAIN = "run `pcs property config` or `crm configure show` and save the complete output"
@@ -30,7 +30,7 @@ _AGAIN = "run `pcs property config` or `crm configure show` and save the complet
 def recognises(evidence: Evidence) -> bool:
     """Match some lines, of which one sets one of these options."""
     lines = plain(evidence.head).decode("utf-8", "replace").split("\n")
-    return len(lines) <= _MOST_LINES and any(form.fullmatch(line.strip()) for line in lines for form in _FORMS)
+    return len(lines) <= _LINES_MAX and any(form.fullmatch(line.strip()) for line in lines for form in _FORMS)
 
 
 def read(evidence: Evidence) -> Iterator[Observation]:

@@ -100,12 +100,12 @@ def _shows_its_agent(resource: str, below: list[str]) -> bool:
 def _daemons(lines: list[str], file: str, understanding: LineChecker, *, above: list[Found]) -> Iterator[Observation | Listed]:
     section, opened = "", 0
     names: list[str] = []
-    asked: list[Line] = []
+    daemon_lines: list[Line] = []
     for number, line in numbered(lines):
         if line in ("PCSD Status:", "Daemon Status:"):
             section, opened = line, number if line == "PCSD Status:" else opened
         elif section == "PCSD Status:":
-            asked.append((number, line))
+            daemon_lines.append((number, line))
             names += [machine_name(name) for name in _DAEMON.findall(line)]
         elif section and line.strip().startswith("sbd: active/"):
             yield Observation("cluster.sbd", True, Source(file, number, "Daemon Status, sbd"))
@@ -113,7 +113,7 @@ def _daemons(lines: list[str], file: str, understanding: LineChecker, *, above: 
         # The list is complete only if another section follows or the same nodes appear above.
         same = set(names) == {entry.item for entry in above if isinstance(entry, Observation) and entry.source.place == "nodes"}
         ends = section != "PCSD Status:" or same
-        yield from nodes_named(names, Source(file, opened, "PCSD Status"), whole=understanding.of(asked, _DAEMONS) and ends)
+        yield from nodes_named(names, Source(file, opened, "PCSD Status"), whole=understanding.of(daemon_lines, _DAEMONS) and ends)
 
 
 READER = Reader(name="pcs-status", reads="the output of `pcs status`, short or `--full`", recognises=recognises, read=read)

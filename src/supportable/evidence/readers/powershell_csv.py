@@ -63,7 +63,7 @@ def read(evidence: Evidence) -> Iterator[Found]:
     kind, separator, above = head
     understanding = LineChecker(evidence.name, _AGAIN)
     table = csv.reader((f"{line}\n" for line in lines[above:]), delimiter=separator, skipinitialspace=True, strict=True)
-    things: list[tuple[str, PowerShellObject]] = []
+    ps_objects: list[tuple[str, PowerShellObject]] = []
     whole, number = True, above + 1
     try:
         titles = next(table)
@@ -75,7 +75,7 @@ def read(evidence: Evidence) -> Iterator[Found]:
             elif len(cells) == len(titles):
                 # A value of several lines is a description, or was broken by a mail program.
                 row = {name: (cell.strip(), number) for name, cell in zip(names, cells, strict=True) if _is_value(cell)}
-                things.append((kind, printed_object(evidence.name, row, line=number)))
+                ps_objects.append((kind, printed_object(evidence.name, row, line=number)))
                 whole = whole and all(name in row for name in names if name in ("Name", "NodeName"))
             else:
                 understanding.doubt(number)
@@ -84,7 +84,7 @@ def read(evidence: Evidence) -> Iterator[Found]:
     except csv.Error:
         understanding.doubt(min(number, len(lines)))
         whole = False
-    yield from observed_rows(things, whole=whole)
+    yield from observed_rows(ps_objects, whole=whole)
     understanding.settle()
 
 

@@ -26,11 +26,11 @@ Objects = Mapping[str, Sequence[PowerShellObject]]
 """The objects of one output by kind (`powershell_kinds`); a missing kind gives an empty list."""
 
 
-def observed_objects(things: Iterable[tuple[str, PowerShellObject]]) -> Iterator[Found]:
+def observed_objects(ps_objects: Iterable[tuple[str, PowerShellObject]]) -> Iterator[Found]:
     """Yield the facts from the objects of one output, each given with its kind."""
     objects: defaultdict[str, list[PowerShellObject]] = defaultdict(list)
-    for kind, thing in things:
-        for own_kind, own in objects_of(thing) if kind == "computer-info" else [(kind, thing)]:
+    for kind, ps_object in ps_objects:
+        for own_kind, own in objects_of(ps_object) if kind == "computer-info" else [(kind, ps_object)]:
             objects[own_kind].append(own)
     yield from _exchange(objects)
     yield from _windows(objects)
@@ -40,13 +40,13 @@ def observed_objects(things: Iterable[tuple[str, PowerShellObject]]) -> Iterator
     yield from vsphere_hosts(objects["vsphere-host"])
 
 
-def observed_rows(things: Sequence[tuple[str, PowerShellObject]], *, whole: bool) -> Iterator[Found]:
+def observed_rows(ps_objects: Sequence[tuple[str, PowerShellObject]], *, whole: bool) -> Iterator[Found]:
     """Yield the facts of printed or CSV objects. Unless the text is `whole`, there are no complete lists, counts or absences.
 
     Other Exchange servers may have been cut off, so a single server is not assumed to be a cluster node.
     """
-    servers = any(kind == "exchange-server" for kind, _ in things)
-    found = (entry for entry in observed_objects(things) if not (servers and isinstance(entry, Observation) and entry.item is not None))
+    servers = any(kind == "exchange-server" for kind, _ in ps_objects)
+    found = (entry for entry in observed_objects(ps_objects) if not (servers and isinstance(entry, Observation) and entry.item is not None))
     if whole:
         return found
     # A host whose line was not recognised may have another version.
@@ -85,5 +85,5 @@ def _windows(objects: Objects) -> Iterator[Observation]:
         ("device-guard", windows.device_guard),
         ("forest", windows.forest),
     ):
-        for thing in objects[kind]:
-            yield from observe(thing)
+        for ps_object in objects[kind]:
+            yield from observe(ps_object)

@@ -39,8 +39,8 @@ def read(evidence: Evidence) -> Iterator[Found]:
     # An object without identifying properties is assumed to be of the preceding kind.
     kind = next(filter(None, kinds), None)
     if kind is not None:
-        things = [(kind := own or kind, printed_object(evidence.name, row)) for own, row in zip(kinds, rows, strict=True)]
-        yield from observed_rows(things, whole=whole)
+        ps_objects = [(kind := own or kind, printed_object(evidence.name, row)) for own, row in zip(kinds, rows, strict=True)]
+        yield from observed_rows(ps_objects, whole=whole)
     understanding.settle()
 
 

@@ -82,7 +82,7 @@ def _in_results(lines: Sequence[str], file: str) -> tuple[list[Server], list[Obs
     rows, text = [row for result in results for row in result.rows], "\n".join(lines[:_LONGEST])
     # MySQL's `Server version:` normalises to the same title, so require PostgreSQL's spelling.
     servers = list(_row_servers(rows, file, postgresql="server_version" in text))
-    servers += sql_server_results.property_servers(results, file, asked="serverproperty" in text.lower())
+    servers += sql_server_results.property_servers(results, file, queried="serverproperty" in text.lower())
     facts = [*galera.galera_facts(results, file), *sql_server_results.cluster_facts(results, file)]
     return servers, facts + [fact for row in rows for fact in _row_facts(row, file)], results
 

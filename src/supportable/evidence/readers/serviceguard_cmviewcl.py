@@ -38,7 +38,7 @@ def read(evidence: Evidence) -> Iterator[Observation | Listed]:
     """Yield the facts from the output; raise `UnreadableEvidence` for binary data."""
     lines = lines_of(evidence, _LATEST)
     in_lines = _LINES.search(plain(evidence.head)) is not None
-    name, first, nodes = _of_lines(lines) if in_lines else _of_table(lines)
+    name, first, nodes = _parse_lines(lines) if in_lines else _parse_table(lines)
     yield Observation("cluster.service", "serviceguard", Source(evidence.name, first, "cmviewcl"))
     words = plain_words(name[0])
     if words is not None:
@@ -56,7 +56,7 @@ def read(evidence: Evidence) -> Iterator[Observation | Listed]:
 _Read = tuple[tuple[str, int], int, dict[str, None]]
 
 
-def _of_lines(lines: list[str]) -> _Read:
+def _parse_lines(lines: list[str]) -> _Read:
     name, first, nodes = ("", 0), 0, dict[str, None]()
     for number, line in enumerate(lines, 1):
         named, node = _NAME.fullmatch(line.strip()), _NODE.fullmatch(line.strip())
@@ -68,7 +68,7 @@ def _of_lines(lines: list[str]) -> _Read:
     return name, first or 1, nodes
 
 
-def _of_table(lines: list[str]) -> _Read:
+def _parse_table(lines: list[str]) -> _Read:
     name, first, nodes = ("", 0), 0, dict[str, None]()
     top = [line.split() for line in lines if line.strip()][:2]
     # Only the cluster has a row of two columns right above the headers of a node.

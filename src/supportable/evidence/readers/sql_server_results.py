@@ -94,14 +94,14 @@ def machines_by_line(results: Sequence[Result]) -> dict[int, str]:
     return {cell.line: machine for result in results for row in result.rows if (machine := _machine(row)) for cell in row.values()}
 
 
-def property_servers(results: Sequence[Result], file: str, *, asked: bool) -> Iterator[Server]:
+def property_servers(results: Sequence[Result], file: str, *, queried: bool) -> Iterator[Server]:
     """Yield a server for each row of properties.
 
-    Files also have a `ProductVersion`, so on its own it counts only if the text mentions `SERVERPROPERTY` (`asked`).
+    Files also have a `ProductVersion`, so on its own it counts only if the text mentions `SERVERPROPERTY` (`queried`).
     """
     for row in (row for result in results for row in result.rows):
         properties = row.keys() & {"productversion", "productlevel", "productupdatelevel", "edition", "isclustered", "ishadrenabled"}
-        if "ishadrenabled" in row or (properties & {"productversion", "isclustered"} and (asked or len(properties) > 1)):
+        if "ishadrenabled" in row or (properties & {"productversion", "isclustered"} and (queried or len(properties) > 1)):
             yield server_of(_properties(row, file), _machine(row))
 
 

@@ -55,7 +55,7 @@ def recognises(evidence: Evidence) -> bool:
 def read(evidence: Evidence) -> Iterator[Observation | Listed]:
     """Yield the cluster and its systems; raise `UnreadableEvidence` at a quote or bracket that is never closed."""
     if not _CLUSTER.search(evidence.data) and not _INCLUDES.search(evidence.data):
-        yield from _of_groups(evidence)
+        yield from _facts_from_groups(evidence)
         return
     everything: list[_Clause] = []
     try:
@@ -97,7 +97,7 @@ def _defined(everything: list[_Clause], evidence: Evidence) -> Iterator[Observat
     understanding.settle()
 
 
-def _of_groups(evidence: Evidence) -> Iterator[Observation]:
+def _facts_from_groups(evidence: Evidence) -> Iterator[Observation]:
     """Yield the cluster service and the systems from an excerpt that contains only service groups."""
     text = evidence.data.decode("utf-8", "replace")
     for number, group in enumerate(_GROUP.finditer(text)):

@@ -31,7 +31,7 @@ def storage(objects: Mapping[str, Sequence[PowerShellObject]]) -> Iterator[Obser
         if direct:
             yield observed("cluster.storage_spaces_direct", True, pool, "Get-StoragePool FriendlyName")
     yield from _pooled([disk for disk in objects["physical-disk"] if disk.word("CannotPoolReason") == "In a Pool"])
-    yield from _of_a_guest(objects["disk"])
+    yield from _guest_storage(objects["disk"])
 
 
 def _pooled(disks: Sequence[PowerShellObject]) -> Iterator[Observation]:
@@ -43,7 +43,7 @@ def _pooled(disks: Sequence[PowerShellObject]) -> Iterator[Observation]:
         yield observed("cluster.san_in_pool", False, disks[0], place)._replace(from_absence=True)
 
 
-def _of_a_guest(disks: Sequence[PowerShellObject]) -> Iterator[Observation]:
+def _guest_storage(disks: Sequence[PowerShellObject]) -> Iterator[Observation]:
     """Yield in-guest iSCSI storage for a machine that boots from a virtual disk.
 
     Other shared disks cannot be classified: both a physical-mode raw device mapping and a passed-through adapter show the array's name.

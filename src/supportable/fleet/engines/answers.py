@@ -62,7 +62,7 @@ class AnswerCollector:
 
     def _forget(self) -> None:
         self._kinds: dict[int, int] = {}
-        self._alike: list[DeploymentGroup] = []
+        self._groups: list[DeploymentGroup] = []
         self._examples: list[Any] = []
         self._listed_rows: list[Any] = []
         self._answers: list[Answer] = []
@@ -86,14 +86,14 @@ class AnswerCollector:
             self.too_many = True
             self._forget()
             return None
-        new = firsts[kinds >= len(self._alike)]
+        new = firsts[kinds >= len(self._groups)]
         self._examples.append(batch.take(new))
-        self._alike += [DeploymentGroup([], Counter()) for _ in new]
+        self._groups += [DeploymentGroup([], Counter()) for _ in new]
         self._label = next((name for name in batch.schema.names if name.endswith(_LABEL)), "")
         label = batch.column(self._label) if self._label else pyarrow.nulls(batch.num_rows)
         rows = pyarrow.table({KEY: batch.column(KEY).cast("string"), "whose": label.cast("string"), "kind": kinds[codes]})
         for key, owner, kind in zip(*rows.to_pydict().values(), strict=True):
-            keys, labels = self._alike[kind]
+            keys, labels = self._groups[kind]
             labels[owner] += 1
             if len(keys) < KEYS_MAX:
                 keys.append(key)
@@ -120,14 +120,14 @@ class AnswerCollector:
             self._answered.append(batch)
             for row in (row for at in range(0, batch.num_rows, 64) for row in batch.slice(at, 64).to_pylist()):
                 if len(self._answers) % 50 == 0:
-                    on_progress(f"{number(len(self._answers))} of {number(len(self._alike))} distinct configurations checked")
+                    on_progress(f"{number(len(self._answers))} of {number(len(self._groups))} distinct configurations checked")
                 answer = self._answer(doubted_deployment(row))
                 self._answers.append(Answer._make(once.setdefault(part, part) for part in answer))
         return self._answers
 
     def kinds(self) -> list[tuple[Answer, DeploymentGroup]]:
         """Return each answer with the deployments that have it."""
-        return list(zip(self.answers(), self._alike, strict=True))
+        return list(zip(self.answers(), self._groups, strict=True))
 
     def example(self, kind: int) -> Deployment:
         """Return a deployment that has the answer at this index."""
@@ -161,10 +161,10 @@ class AnswerCollector:
 
     def found(self, on_progress: Callable[[str], None] = lambda _: None) -> FleetAnswers | None:
         """Return the aggregated answers, or `None` if there are none."""
-        if not self._alike:
+        if not self._groups:
             return None
         life_cycles = {clause.id for pack in self._packs if pack.pack.life_cycle for clause in pack.pack.clauses}
-        made = count_answers(zip(self.answers(on_progress), self._alike, strict=True), life_cycles)
+        made = count_answers(zip(self.answers(on_progress), self._groups, strict=True), life_cycles)
         listed = sorted(
             self._listed() if self._taken <= LISTED_MAX else (),
             key=lambda entry: (STATUSES.index(entry[2].status), entry[1] or "", entry[0]),

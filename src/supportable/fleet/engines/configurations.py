@@ -34,7 +34,7 @@ class RowConfigurations(NamedTuple):
     names: Mapping[str, list[list[str]]]
 
 
-class _Ordered(NamedTuple):
+class _OrderedListing(NamedTuple):
     """One listing of a batch: each row's signature, the offsets of its items, and the canonical order of all items."""
 
     parts: list[bytes]
@@ -131,7 +131,7 @@ class Configurations:
             found[(found == 0) & flags.view(np.bool_)] = self.fact_codes.code(field, ABSENT)
         return found
 
-    def _ordered(self, columns: Mapping[str, Any], listing: str, rows: int) -> _Ordered:
+    def _ordered(self, columns: Mapping[str, Any], listing: str, rows: int) -> _OrderedListing:
         """Return the items of a listing for all rows, sorted within each row by their codes."""
         items = items_of(columns, rows, listing)
         total = int(items.counts.sum())
@@ -148,7 +148,7 @@ class Configurations:
         heads = zip(items.counts.tolist(), items.complete.tolist(), strict=True)
         parts = [f"|{count},{whole}|".encode() + stacked[starts[at] : starts[at + 1]].tobytes() for at, (count, whole) in enumerate(heads)]
         named = items.columns.get("name")
-        return _Ordered(parts=parts, starts=starts, order=order, names=named.to_pylist() if named is not None else [None] * total)
+        return _OrderedListing(parts=parts, starts=starts, order=order, names=named.to_pylist() if named is not None else [None] * total)
 
 
 def in_order(listing: Listing, name: str, order: list[int]) -> Listing:

@@ -158,7 +158,9 @@ def _apply(rule: Rule, whole: _Facts, items: _Facts | None, offsets: NDArray[np.
     for field, test in rule.when:
         side = items if items is not None and FIELDS[field].listing else whole
         flags = side.test(field, test)
-        held.append(flags if side is target else np.repeat(flags, np.diff(offsets)) if side is whole else _of_some_item(flags, offsets))
+        held.append(
+            flags if side is target else np.repeat(flags, np.diff(offsets)) if side is whole else _rows_with_some_item(flags, offsets)
+        )
     return target.add(rule.field, rule.value, reduce(np.logical_and, held))
 
 
@@ -172,7 +174,7 @@ def _numbers(array: Any) -> NDArray[np.int64]:
     return found
 
 
-def _of_some_item(held: Flags, offsets: NDArray[np.int64]) -> Flags:
+def _rows_with_some_item(held: Flags, offsets: NDArray[np.int64]) -> Flags:
     """Return a mask of the rows in which the condition holds for at least one item."""
     sums = np.concatenate([[0], np.cumsum(held)])
     found: Flags = sums[offsets[1:]] > sums[offsets[:-1]]

@@ -50,8 +50,8 @@ class Rows:
         columns = {name: _plain(array) for name, array in columns.items()}
         self.rows = table.num_rows
         self.listed = {name: _Listing(columns, self.rows, name) for name in listings}
-        kept = {KEY, *(name for field in fields for name in (field, absent_column(field)))}
-        self.whole = {name: array for name, array in columns.items() if name in kept}
+        column_names = {KEY, *(name for field in fields for name in (field, absent_column(field)))}
+        self.whole = {name: array for name, array in columns.items() if name in column_names}
 
     def values(self, field: str) -> list[Value]:
         """Return the values of a field that are known in any row."""

@@ -54,7 +54,7 @@ class TargetLevelJudge:
             surely, covered, every = surely | ends.applies, covered | ends.covered, every & ends.applies
         reached = (worst >= self.level) & (every if self.named else surely)
         below = covered & (best < self.level)
-        standing = np.where(~covered, 3, np.where(reached, 0, np.where(below, 1, 2)))
+        status = np.where(~covered, 3, np.where(reached, 0, np.where(below, 1, 2)))
         wanted = np.flatnonzero(covered)
         noted = configurations.note(observed.take(pa.array(wanted)))
         numbers = np.full(count, -1, np.int64)
@@ -71,7 +71,7 @@ class TargetLevelJudge:
                 "level": _words(np.where(surely & (worst == best), best, -1)),
                 "worst": _words(np.where(covered, worst, -1)),
                 "best": _words(np.where(covered, best, -1)),
-                "standing": pa.array(STANDINGS, _TEXT).take(pa.array(standing)),
+                "standing": pa.array(STANDINGS, _TEXT).take(pa.array(status)),
                 "configuration": pa.array(numbers, mask=numbers < 0),
                 **names,
             }

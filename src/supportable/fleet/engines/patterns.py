@@ -195,7 +195,7 @@ class UndecidedPatterns:
             return SingleDecidingFields(found, 0)
         rows, counts = Rows(self.rows(), self.listings, self.fields), np.array(self.counts)
         remainders: Remainders = {}
-        is_settled = self._settling(rows)
+        is_settled = self._decided_rows_test(rows)
         # A single unknown node can already decide a clause about every node.
         still_open = ~is_settled(rows.filled(np.arange(len(counts))))
         for field in (*self.fields, *self.listings):
@@ -211,7 +211,7 @@ class UndecidedPatterns:
                 found[field] += int(counts[left].sum())
         return SingleDecidingFields(found, int(counts.sum()))
 
-    def _settling(self, rows: Rows) -> Callable[[Any], NDArray[np.bool_]]:
+    def _decided_rows_test(self, rows: Rows) -> Callable[[Any], NDArray[np.bool_]]:
         """Return a test for the rows that are decided under both readings of the documents, as in `verdict/deciding.py`."""
         ways: tuple[list[Pack], list[Pack]] = ([], [])
         for pack in (pack.pack for pack in self.packs):

@@ -47,14 +47,14 @@ class RowDigester:
                 own = {way.field for way in ways if isinstance(way, Same)}
                 rest = AnyOf(tuple(way for way in ways if way is not None and not isinstance(way, Same)))
                 # Whether it applies does not depend on the actual values either.
-                asked = (
+                relevant = (
                     Counter(condition.field for condition in walk(clause.applies) if isinstance(condition, Same))
                     if clause.applies
                     else Counter()
                 )
-                exact |= {*fields_in(rest, pack.matrices), *(Counter(fields_in(clause.applies, pack.matrices)) - asked)}
+                exact |= {*fields_in(rest, pack.matrices), *(Counter(fields_in(clause.applies, pack.matrices)) - relevant)}
                 exact |= set(re.findall(r"\{([\w.]+)", f"{clause.failed} {clause.fix}")) - own
-                compared |= own | set(asked)
+                compared |= own | set(relevant)
         self.compared = {name for name in compared - exact if FIELDS[name].kind == "text"}
         counted |= exact | compared
         self.columns = {column for name in (*(counted & FIELDS.keys()), *topics) for column in (name, absent_column(name))}

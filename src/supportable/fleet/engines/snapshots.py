@@ -97,13 +97,13 @@ def named_clauses(made: MomentTables, moment: Moment, mask: Words) -> Any:
     words = mask & moment.clauses[:, None]
     # Build each distinct list only once.
     codes, firsts = distinct_rows([pa.array(np.ascontiguousarray(word)) for word in words], words.shape[1])
-    kept = np.ascontiguousarray(words[:, firsts].T)
-    bits = np.unpackbits(kept.view(np.uint8), axis=1, bitorder="little")[:, : len(made.tables.order)]
+    distinct_words = np.ascontiguousarray(words[:, firsts].T)
+    bits = np.unpackbits(distinct_words.view(np.uint8), axis=1, bitorder="little")[:, : len(made.tables.order)]
     in_order = np.empty_like(bits)
     in_order[:, list(made.tables.order)] = bits
     rows, places = np.nonzero(in_order)
-    offsets = np.zeros(len(kept) + 1, np.int32)
-    np.cumsum(np.bincount(rows, minlength=len(kept)), out=offsets[1:])
+    offsets = np.zeros(len(distinct_words) + 1, np.int32)
+    np.cumsum(np.bincount(rows, minlength=len(distinct_words)), out=offsets[1:])
     names = pa.DictionaryArray.from_arrays(pa.array(places.astype(np.int32)), pa.array(made.joined.clauses, pa.string()))
     return pa.ListArray.from_arrays(pa.array(offsets), names.cast(pa.string())).take(codes)
 

@@ -218,7 +218,7 @@ def mask_column(mask: str, word: int) -> str:
 def _masks(tables: Tables, found: Words) -> Masks:
     total, words = tables.words + tables.judged_words, tables.words
     rows = len(found)
-    sure, failed, unknown, harmless, absent = (np.zeros((words, rows), np.uint64) for _ in Masks._fields)
+    applies, failed, unknown, harmless, absent = (np.zeros((words, rows), np.uint64) for _ in Masks._fields)
     for word in range(words):
         may, surely = _truth(tables, found, word, total)
         np.bitwise_and(~may, tables.used[word], out=absent[word])
@@ -229,8 +229,8 @@ def _masks(tables: Tables, found: Words) -> Masks:
             np.bitwise_and(open_ & holds, tables.judged[word], out=harmless[word])
             open_ |= surely & holds_not_false & ~holds
         np.bitwise_and(open_, ~harmless[word], out=unknown[word])
-        np.bitwise_and(surely, tables.requirements[word], out=sure[word])
-    return Masks(surely=sure, failed=failed, unknown=unknown, harmless=harmless, absent=absent)
+        np.bitwise_and(surely, tables.requirements[word], out=applies[word])
+    return Masks(surely=applies, failed=failed, unknown=unknown, harmless=harmless, absent=absent)
 
 
 def _results(tables: Tables, masks: Masks) -> Iterator[NDArray[Anything]]:

@@ -380,10 +380,10 @@ def _check_type(kind: Any, column: Column, place: Place) -> None:
     elif not fits:
         fits = types.is_boolean(kind) if wanted == "boolean" else types.is_date(kind) or types.is_timestamp(kind)
     if not fits:
-        gives = ", ".join(f"`{name}`" for name in column.fields[:3])
+        field_names = ", ".join(f"`{name}`" for name in column.fields[:3])
         needs = {"name": "names", "integer": "whole numbers", "boolean": "true or false", "date": "dates"}.get(wanted, "text")
         raise InventoryError(
-            f"the column `{column.name}` has the type {kind}, but {gives} {'needs' if len(column.fields) == 1 else 'need'} {needs}",
+            f"the column `{column.name}` has the type {kind}, but {field_names} {'needs' if len(column.fields) == 1 else 'need'} {needs}",
             place,
             "map another column, or export it as text",
         )

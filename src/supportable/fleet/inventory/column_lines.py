@@ -27,7 +27,7 @@ _PREFIXES = {"system": "nodes.os", "product": "workload"}
 class Line(NamedTuple):
     """A column's mapping as YAML, its unrecognised texts with row counts, and a comment."""
 
-    gives: str
+    target: str
     table: str | None = None
     unrecognised: UnrecognisedTexts = ()
     comment: str = ""
@@ -105,11 +105,11 @@ def lines_of_others(
 ) -> dict[str, Line]:
     """Return the lines for the remaining columns, based on their names and values. No field is mapped twice."""
     found: dict[str, Line] = {}
-    used: set[tuple[str | None, int | None]] = {(line.table or line.gives, None) for line in lines.values()}
-    used |= {(field, None) for line in lines.values() for field in re.findall(r"field: ([\w.]+)", line.gives)}
+    used: set[tuple[str | None, int | None]] = {(line.table or line.target, None) for line in lines.values()}
+    used |= {(field, None) for line in lines.values() for field in re.findall(r"field: ([\w.]+)", line.target)}
     for profile in profiles:
         proposal = others[profile.name]
-        if proposal is None or not proposal.sure:
+        if proposal is None or not proposal.is_certain:
             continue
         place = (proposal.table or proposal.field, proposal.item)
         readable = proposal.listing is None or (proposal.listing == "nodes" if kind == "node" or proposal.item is None else True)

@@ -61,12 +61,12 @@ class ColumnProfile(NamedTuple):
 class Proposal(NamedTuple):
     """The name table or field proposed for a column, the list item that it describes, and its unrecognised values."""
 
-    look: ColumnProfile
+    profile: ColumnProfile
     table: str | None
     field: str | None
     item: int | None
     unrecognised: tuple[tuple[str, int], ...]
-    sure: bool = True
+    is_certain: bool = True
     """Whether to map the column; otherwise the proposal appears only in a comment."""
 
     @property
@@ -99,28 +99,34 @@ def proposal_of(profile: ColumnProfile, tables: Mapping[str, NamesTable]) -> Pro
     for table in (table for table in tables.values() if table.name not in _NOT_PROPOSED):
         in_table = _in_table(table)
         share, unrecognised = _known(profile, in_table)
-        speaks = bool(words & _words(table.name.removesuffix("s"))) or any(
+        header_matches = bool(words & _words(table.name.removesuffix("s"))) or any(
             words >= _words(field.rpartition(".")[2]) for field in table.fields
         )
-        if share >= _KNOWN_SHARE and (speaks or (table.name not in _BY_NAME_ONLY and _is_distinctive(profile, table.fields, in_table))):
+        if share >= _KNOWN_SHARE and (
+            header_matches or (table.name not in _BY_NAME_ONLY and _is_distinctive(profile, table.fields, in_table))
+        ):
             listing = listing_of(table.fields[0])
             # The rows decide which column holds the system or the application, unless each node has its own column.
-            sure = item is not None or not {"nodes.os.release", "workload.release"} & set(table.fields)
-            made = Proposal(profile, table.name, table.fields[0], item if listing else None, unrecognised, sure)
-            best = max([best, (share, speaks, made)] if best else [(share, speaks, made)], key=lambda candidate: candidate[:2])
+            is_certain = item is not None or not {"nodes.os.release", "workload.release"} & set(table.fields)
+            made = Proposal(profile, table.name, table.fields[0], item if listing else None, unrecognised, is_certain)
+            best = max(
+                [best, (share, header_matches, made)] if best else [(share, header_matches, made)], key=lambda candidate: candidate[:2]
+            )
     for known in FIELDS.values():
         if known.kind != "name":
             continue
         own = _own(known)
         share, unrecognised = _known(profile, own)
-        speaks = known.name == field
+        header_matches = known.name == field
         if (
             share >= _KNOWN_SHARE
-            and (speaks or _is_distinctive(profile, (known.name,), own))
-            and (best is None or (share, speaks) > best[:2])
+            and (header_matches or _is_distinctive(profile, (known.name,), own))
+            and (best is None or (share, header_matches) > best[:2])
         ):
-            sure = speaks or known.name in _BY_VALUES or not words.isdisjoint(_words(known.name.partition(".")[2]) - _ANY_FIELD)
-            best = (share, speaks, Proposal(profile, None, known.name, item if known.listing else None, unrecognised, sure))
+            is_certain = (
+                header_matches or known.name in _BY_VALUES or not words.isdisjoint(_words(known.name.partition(".")[2]) - _ANY_FIELD)
+            )
+            best = (share, header_matches, Proposal(profile, None, known.name, item if known.listing else None, unrecognised, is_certain))
     return best[2] if best is not None else None
 
 
@@ -141,7 +147,7 @@ def indicates_virtual(profile: ColumnProfile, hypervisors: NamesTable) -> bool:
 
 
 def _in_table(table: NamesTable) -> Callable[[str], bool]:
-    main = set(table.gives[:2]) or set(table.fields)
+    main = set(table.name_fields[:2]) or set(table.fields)
     return lambda text: bool(main & (table.meaning(text, whole=True) or {}).keys())
 
 

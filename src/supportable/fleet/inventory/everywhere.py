@@ -40,7 +40,7 @@ class Everywhere:
         encoded = encoded_column(array)
         meaning = self._meanings.setdefault(id(column), lru_cache(4096)(column.meaning))
         meanings = [meaning(text) for text in distinct_texts(encoded.dictionary)]
-        marks = {field: ["x" if meaning is None or _speaks_of(field, meaning) else None for meaning in meanings] for field in fields}
+        marks = {field: ["x" if meaning is None or _mentions(field, meaning) else None for meaning in meanings] for field in fields}
         return {_mark(field): Cells(None, pyarrow.array(own, pyarrow.string()).take(encoded.indices)) for field, own in marks.items()}
 
     def fill(self, columns: dict[str, Any], cells: Mapping[str, Cells], listing: str | None) -> None:
@@ -64,7 +64,7 @@ class Everywhere:
                 columns[field] = pc.if_else(silent, pyarrow.scalar(value, columns[field].type), columns[field])
 
 
-def _speaks_of(field: str, meaning: Meaning) -> bool:
+def _mentions(field: str, meaning: Meaning) -> bool:
     """Whether a text says anything about a field. A cloud implies its own hypervisor."""
     return field in meaning or (field == _HYPERVISOR and meaning.get("nodes.cloud", ABSENT) is not ABSENT)
 

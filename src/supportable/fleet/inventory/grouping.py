@@ -220,12 +220,12 @@ def _shared_keys(fleet: MappedRows) -> Any:
     return found
 
 
-def _merged_deployments(fleet: MappedRows, kept: Any) -> Iterator[Any]:
+def _merged_deployments(fleet: MappedRows, stored_rows: Any) -> Iterator[Any]:
     """Sort and merge the rows that share a key. This is the only step that processes rows one by one."""
     import pyarrow
 
     connection = fleet.inventory.workspace.connection
-    with pyarrow.memory_map(str(kept)) as source:
+    with pyarrow.memory_map(str(stored_rows)) as source:
         connection.register("shared_rows", pyarrow.ipc.open_stream(source))
         query = f'SELECT * FROM shared_rows ORDER BY "{KEY}", "|number"'  # noqa: S608
         rows: list[dict[str, Any]] = []

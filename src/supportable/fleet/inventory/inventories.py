@@ -135,8 +135,8 @@ def column_called(name: str, columns: Iterable[str]) -> str:
     known = list(columns)
     if name in known:
         return name
-    alike = [column for column in known if _plain(column) == _plain(name)]
-    return alike[0] if len(alike) == 1 else name
+    similar = [column for column in known if _plain(column) == _plain(name)]
+    return similar[0] if len(similar) == 1 else name
 
 
 def _plain(name: str) -> str:

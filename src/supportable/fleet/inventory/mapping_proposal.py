@@ -88,11 +88,11 @@ def proposed_mapping(
     lines |= lines_of_others(
         [profile for profile in profiles if profile.name not in taken and profile.name not in lines], others, lines, key.rows
     )
-    if clusters and key.key[-1] in roles["cluster"] and not any("cluster.name" in line.gives for line in lines.values()):
+    if clusters and key.key[-1] in roles["cluster"] and not any("cluster.name" in line.target for line in lines.values()):
         lines = _cluster_name(key.key[-1], rows) | lines
     if hosts is not None:
         lines[hosts[1]] = Line("{names: hypervisors}")
-    nodes = key.rows == "node" or any("item: " in line.gives for line in lines.values())
+    nodes = key.rows == "node" or any("item: " in line.target for line in lines.values())
     free = [profile for profile in profiles if profile.name not in lines and profile.name not in taken]
     looked_at = max((profile.rows for profile in profiles), default=0)
     head = [
@@ -138,7 +138,7 @@ def _with_items(
 def _columns(lines: Mapping[str, Line], headers: Sequence[str]) -> list[str]:
     """Return the columns in the order of the inventory; those of a second sheet come last."""
     found = [
-        f"  {key_text(name)}: {lines[name].gives}{_remark(lines[name])}" for name in dict.fromkeys([*headers, *lines]) if name in lines
+        f"  {key_text(name)}: {lines[name].target}{_remark(lines[name])}" for name in dict.fromkeys([*headers, *lines]) if name in lines
     ]
     return ["columns:", *found] if found else ["columns: {}   # no column was recognised"]
 
@@ -184,8 +184,8 @@ def _instance(
 def _cluster_name(column: str, rows: Sequence[Row]) -> dict[str, Line]:
     """Map the key to `cluster.name`, so that a cluster with only one listed node is still known to be a cluster."""
     none = sorted({text for row in rows if (text := row[column]) and not names_cluster(text)})
-    gives = f"{{field: cluster.name, unknown: [{', '.join(map(quoted, none))}]}}" if none else "cluster.name"
-    return {column: Line(gives, comment="delete this line if you change the key")}
+    target = f"{{field: cluster.name, unknown: [{', '.join(map(quoted, none))}]}}" if none else "cluster.name"
+    return {column: Line(target, comment="delete this line if you change the key")}
 
 
 def _join_line(join: Join) -> str:
@@ -239,7 +239,7 @@ def _key_lines(
 
 def _everywhere(lines: Iterable[Line], hypervisor: str | None, *, clusters: bool) -> list[str]:
     """Ask once for the facts that most answers need and no column provides."""
-    given = " ".join(line.gives for line in lines)
+    given = " ".join(line.target for line in lines)
     wanted = {
         "cluster.service": clusters and "cluster-services" not in given,
         "nodes.hypervisor": "nodes.virtual" in given and "hypervisors" not in given and not hypervisor,
@@ -247,22 +247,24 @@ def _everywhere(lines: Iterable[Line], hypervisor: str | None, *, clusters: bool
         "workload.extended_support": "products" in given,
     }
     questions = {field: _FLEET_QUESTIONS[field] for field, lacking in wanted.items() if lacking and field not in given}
-    sure = [f"nodes.hypervisor: {hypervisor}"] if hypervisor else []
+    certain = [f"nodes.hypervisor: {hypervisor}"] if hypervisor else []
     # With a hypervisor column, only virtual machines get the default, including those whose host is not listed.
-    sure += ["nodes.virtual: true"] if hypervisor and "hypervisors" in given else []
+    certain += ["nodes.virtual: true"] if hypervisor and "hypervisors" in given else []
     found = [f"# {question}" for question in dict.fromkeys(question for _, question in questions.values())]
     if questions:
-        offered = ", ".join([*sure, *(f"{field}: {value}" for field, (value, _) in questions.items())])
+        offered = ", ".join([*certain, *(f"{field}: {value}" for field, (value, _) in questions.items())])
         found.append(f"# everywhere: {{{offered}}}   # keep only the facts that apply to the whole fleet")
-    if sure:
-        found.append(f"everywhere: {{{', '.join(sure)}}}   # this is a {hypervisor} export; delete this line if you enable the one above")
+    if certain:
+        found.append(
+            f"everywhere: {{{', '.join(certain)}}}   # this is a {hypervisor} export; delete this line if you enable the one above"
+        )
     return found
 
 
 def _dates(profiles: Sequence[ColumnProfile], lines: Mapping[str, Line]) -> list[str]:
     """Set the date format if a day above 12 reveals it, and otherwise ask."""
     days = [found for profile in profiles if profile.name in lines for text, _ in profile.values if (found := _DAY.match(text))]
-    if not days or not any("_on" in line.gives or ".until" in line.gives for line in lines.values()):
+    if not days or not any("_on" in line.target or ".until" in line.target for line in lines.values()):
         return []
     forms = {1: days[0][2].join(("DD", "MM", "YYYY")), 3: days[0][2].join(("MM", "DD", "YYYY"))}
     shown = [form for place, form in forms.items() if any(int(day[place]) > 12 for day in days)]
@@ -294,19 +296,19 @@ def _key_from_profiles(
 
 def _names(lines: Iterable[Line]) -> list[str]:
     """List the unrecognised texts for the user to fill in; an empty entry stays unknown."""
-    asked_of: dict[str, dict[str, tuple[str, int]]] = {}
+    texts_by_table: dict[str, dict[str, tuple[str, int]]] = {}
     for line in lines:
         for text, rows in line.unrecognised if line.table is not None else ():
             if not is_placeholder(text) and not EMPTY.fullmatch(text) and not (line.table == TABLES["system"] and uncovered_system(text)):
-                asked_of.setdefault(line.table or "", {}).setdefault(fold(text), (redacted(text), rows))
+                texts_by_table.setdefault(line.table or "", {}).setdefault(fold(text), (redacted(text), rows))
     found: list[str] = []
-    for table, texts in asked_of.items():
-        asked = list(texts.values())
+    for table, texts in texts_by_table.items():
+        listed_texts = list(texts.values())
         found.append(f"  {table}:   # such as `{_EXAMPLES.get(table, 'other')}`")
         found += [_OTHER_APPLICATIONS] if table == "products" else []
-        found += [f"    {quoted(text)}:   # {many(rows, 'row')}" for text, rows in asked[:_NAMES_LISTED]]
-        if len(asked) > _NAMES_LISTED:
-            found.append(f"    # and {len(asked) - _NAMES_LISTED} more, which `fleet check` lists")
+        found += [f"    {quoted(text)}:   # {many(rows, 'row')}" for text, rows in listed_texts[:_NAMES_LISTED]]
+        if len(listed_texts) > _NAMES_LISTED:
+            found.append(f"    # and {len(listed_texts) - _NAMES_LISTED} more, which `fleet check` lists")
     return ["names:   # unrecognised values: enter the usual product name after each; empty entries stay unknown", *found] if found else []
 
 

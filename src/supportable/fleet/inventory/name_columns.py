@@ -21,7 +21,7 @@ from supportable.fleet.inventory.value_roles import WITH_RELEASES, is_planned
 RELEASES = {"system": "nodes.os.release", "product": "workload.release"}
 _TEXTS_TRIED = 500
 _INSTANCES_TRIED = 50
-_MOST = 0.6
+_MAJORITY_SHARE = 0.6
 """The share of bare versions that a product name must fit."""
 
 
@@ -45,17 +45,17 @@ def best_reading(
 ) -> Reading | None:
     """Return the reading that yields the most releases, then names, then facts. A matching header doubles the score."""
     called = roles_of(headers)
-    main = set(table.gives if role == "platform" else table.gives[:1])
-    best, most = None, (-1, 0, 0)
+    main = set(table.name_fields if role == "platform" else table.name_fields[:1])
+    best, best_score = None, (-1, 0, 0)
     for way in _ways(role, roles, headers):
         texts = _meanings(way, table, rows)
         known = [(count, meaning) for _, count, meaning in texts if not main.isdisjoint(meaning)]
         releases = sum(count for count, meaning in known if RELEASES.get(role) in meaning)
         weight = 2 if way.column in called.get(role, ()) else 1
         score = weight * releases, weight * sum(count for count, _ in known), sum(count * len(meaning) for count, meaning in known)
-        if texts and score > most and (known or weight == 2):
+        if texts and score > best_score and (known or weight == 2):
             unrecognised = tuple((text, count) for text, count, meaning in texts if main.isdisjoint(meaning))
-            best, most = way._replace(unrecognised=unrecognised, releases=releases), score
+            best, best_score = way._replace(unrecognised=unrecognised, releases=releases), score
     if role in WITH_RELEASES and (best is None or not best.releases):
         return max(_version_only_readings(role, roles, table, rows, headers), key=lambda reading: reading.releases, default=best)
     return best
@@ -112,7 +112,7 @@ def _fitting(role: str, way: Reading, table: NamesTable, rows: Sequence[Row]) ->
     texts = _meanings(way, table, rows)
     sound = {text for text, _, meaning in texts if RELEASES[role] in meaning and table.meaning(text, whole=True)}
     releases = sum(count for text, count, _ in texts if text in sound)
-    return way._replace(releases=releases) if releases >= _MOST * sum(count for _, count, _ in texts) > 0 else None
+    return way._replace(releases=releases) if releases >= _MAJORITY_SHARE * sum(count for _, count, _ in texts) > 0 else None
 
 
 def _product_in(header: str, table: NamesTable) -> str | None:

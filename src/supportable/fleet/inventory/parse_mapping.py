@@ -127,8 +127,8 @@ def parse_names(tree: Node, problems: Problems) -> NamesTable | None:
             )
         if fold(name) in entries:
             problems.add(f"the name `{name}` appears twice", entry.place, "case and white space are ignored; keep one of them")
-        gives = Table([(key, value) for key, value in entry.pairs if key.text not in _ENTRY], entry.place)
-        entries[fold(name)] = _meaning(gives, problems)
+        facts = Table([(key, value) for key, value in entry.pairs if key.text not in _ENTRY], entry.place)
+        entries[fold(name)] = _meaning(facts, problems)
     return NamesTable(word_at(tree, "names", problems), entries)
 
 
@@ -141,37 +141,37 @@ def _tables(tree: Table, shipped: Mapping[str, NamesTable], problems: Problems) 
             continue
         own: dict[str, Meaning] = {}
         before = tables.get(key.text, NamesTable(key.text, {}))
-        for name, gives in node.pairs:
+        for name, facts in node.pairs:
             if fold(name.text) in own:
                 problems.add(f"the name `{name.text}` appears twice", name.place, "case and white space are ignored; keep one of them")
-            if isinstance(gives, Table):
-                own[fold(name.text)] = _meaning(gives, problems)
-            elif not isinstance(gives, Scalar) or (gives.text and not before.gives):
-                problems.add(f"the name `{name.text}` sets no fields", gives.place, "write `{FIELD: VALUE}`")
-            elif gives.text:
+            if isinstance(facts, Table):
+                own[fold(name.text)] = _meaning(facts, problems)
+            elif not isinstance(facts, Scalar) or (facts.text and not before.name_fields):
+                problems.add(f"the name `{name.text}` sets no fields", facts.place, "write `{FIELD: VALUE}`")
+            elif facts.text:
                 # An everyday product name. An empty entry is an unanswered question and stays unknown.
-                parsed = before.meaning(gives.text, whole=True)
+                parsed = before.meaning(facts.text, whole=True)
                 if parsed is None:
                     problems.add(
-                        f"`{gives.text}` was not recognised or is ambiguous", gives.place, "write the full name, or `{FIELD: VALUE}`"
+                        f"`{facts.text}` was not recognised or is ambiguous", facts.place, "write the full name, or `{FIELD: VALUE}`"
                     )
                 own[fold(name.text)] = parsed or {}
         tables[key.text] = before._replace(entries={**before.entries, **own})
     return tables
 
 
-def _meaning(gives: Table, problems: Problems) -> Meaning:
+def _meaning(facts: Table, problems: Problems) -> Meaning:
     """Parse the fields that one name sets; all must belong to the deployment, or all to one listing."""
     meaning: dict[str, Value | _Absent] = {}
-    if not gives.pairs:
-        problems.add("this name sets no fields", gives.place, "write `{FIELD: VALUE}`")
-    for key, node in gives.pairs:
+    if not facts.pairs:
+        problems.add("this name sets no fields", facts.place, "write `{FIELD: VALUE}`")
+    for key, node in facts.pairs:
         field = _field(key, problems)
         value = _value(field, node, problems) if field is not None else None
         if field is not None and value is not None:
             meaning[field.name] = value
     if len({listing_of(name) for name in meaning}) > 1:
-        problems.add("a name cannot set fields of both the deployment and its items", gives.place, "use two columns")
+        problems.add("a name cannot set fields of both the deployment and its items", facts.place, "use two columns")
     return meaning
 
 
@@ -281,7 +281,7 @@ def _column_of_names(
     if table not in tables:
         problems.add(f"`{table}` is not a name table", node.place, near(table, tables, f"tables: {', '.join(sorted(tables))}"))
         return None
-    entries, fields, gives = tables[table].entries, tables[table].fields, tables[table].gives
+    entries, fields, name_fields = tables[table].entries, tables[table].fields, tables[table].name_fields
     version_column = word_at(node, "with", problems) if node.get("with") is not None else None
     if len({listing_of(name) for name in fields}) > 1 or not fields:
         problems.add(f"the names in `{table}` set fields of both the deployment and its items", node.place, "make two tables")
@@ -294,7 +294,7 @@ def _column_of_names(
         unknown=unknown,
         item=item,
         place=key.place,
-        reads=gives,
+        reads=name_fields,
         version_column=version_column,
         ignore_others=ignore_others,
         fallback_column=word_at(node, "or", problems) if node.get("or") is not None else None,
@@ -412,7 +412,13 @@ def _everywhere(tree: Table, tables: Mapping[str, NamesTable], problems: Problem
         if field is None or (isinstance(node, Scalar) and not node.text):
             continue
         text = node.text if isinstance(node, Scalar) else "none"
-        more = [name for table in tables.values() if field.name in table.gives[:2] for name in table.gives if name != "nodes.virtual"]
+        more = [
+            name
+            for table in tables.values()
+            if field.name in table.name_fields[:2]
+            for name in table.name_fields
+            if name != "nodes.virtual"
+        ]
         parsed = parse_everyday_name(text, (field.name, *more), whole=True) or {}
         if field.name.endswith("extended_support") and fold(text) in ("no", "nothing", "nein"):
             parsed = {field.name: ABSENT}

@@ -57,7 +57,7 @@ def save_sheet(path: Path, name: str | None, folder: Path) -> Sheet:
     made = folder / f"{len(list(folder.iterdir()))}.sheet.csv"
     rows = _rows(sheets[chosen])
     with made.open("w", encoding="utf-8", newline="") as text:
-        csv.writer(text, lineterminator="\n").writerows([_text(cell) for cell in row] for row in _even(rows))
+        csv.writer(text, lineterminator="\n").writerows([_text(cell) for cell in row] for row in _padded(rows))
     rounded = frozenset(place for row in rows for place, cell in enumerate(row) if isinstance(cell, float) and str(cell).endswith(".1"))
     return Sheet(made, chosen, tuple(title for title in filled if title != chosen), rounded)
 
@@ -74,7 +74,7 @@ def _rows(sheet: Any) -> list[list[Any]]:
     return rows
 
 
-def _even(rows: Sequence[list[Any]]) -> Sequence[list[Any]]:
+def _padded(rows: Sequence[list[Any]]) -> Sequence[list[Any]]:
     """Pad short rows, because readers do not count empty lines."""
     return [row if len(row) > 1 else [*row, ""] for row in rows]
 

@@ -106,7 +106,7 @@ def registered_batches(connection: Any, name: str, schema: Any, batches: Iterato
 
     failed: list[BaseException] = []
 
-    def kept() -> Iterator[Any]:
+    def guarded_batches() -> Iterator[Any]:
         try:
             yield from batches
         except GeneratorExit:
@@ -115,7 +115,7 @@ def registered_batches(connection: Any, name: str, schema: Any, batches: Iterato
             failed.append(error)
             raise
 
-    connection.register(name, pyarrow.RecordBatchReader.from_batches(schema, kept()))
+    connection.register(name, pyarrow.RecordBatchReader.from_batches(schema, guarded_batches()))
     try:
         yield
     except GeneratorExit:

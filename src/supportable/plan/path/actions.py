@@ -74,11 +74,11 @@ def moved_to(point: Point, old: NodeState | None, new: NodeState | None) -> Poin
     return point._replace(nodes=tuple(sorted((state, count) for state, count in counts.items() if count)))
 
 
-def actions_back(came: Mapping[Point, tuple[Point, Action]], point: Point) -> tuple[Action, ...]:
+def actions_back(predecessors: Mapping[Point, tuple[Point, Action]], point: Point) -> tuple[Action, ...]:
     """Return the actions that led to a point, in their order."""
     found: list[Action] = []
-    while point in came:
-        point, action = came[point]
+    while point in predecessors:
+        point, action = predecessors[point]
         found.append(action)
     return tuple(reversed(found))
 

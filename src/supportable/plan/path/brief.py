@@ -31,7 +31,7 @@ def order_of(path: Path, steps: Sequence[ScheduledStep], *, machine: bool) -> tu
     if own:
         return (), " ".join(dict.fromkeys(["Follow the steps in the order above."] * (len(steps) > 1) + own))
     if not (path.blocked or machines or any(step.beside or (step.procedure is not None and step.procedure.beside) for step in steps)):
-        return tuple(_stages(path)), " ".join(_on_the_way(path))
+        return tuple(_stages(path)), " ".join(_deadline_lines(path))
     before = [
         str(number) for number, _ in enumerate(takewhile(lambda done: done.step.field not in (*MACHINES, *MIGRATION_FIELDS), steps), 1)
     ]
@@ -55,7 +55,7 @@ def _where(stage: Stage) -> str:
     return f"{joined(named(stage.nodes))}, {_AT_ONCE.get(stage.at_once, str(stage.at_once))} at a time: "
 
 
-def _on_the_way(path: Path) -> Iterator[str]:
+def _deadline_lines(path: Path) -> Iterator[str]:
     below = [step.number for step in path.below]
     if not below and path.start.met:
         yield "All rules are met throughout the rollout."
@@ -73,5 +73,5 @@ def _on_the_way(path: Path) -> Iterator[str]:
 
 
 def _problem(at: EvaluatedState) -> str:
-    vendors = dict.fromkeys(issuer_name(unmet.requirement.pack.issuer) for unmet in at.in_the_way)
+    vendors = dict.fromkeys(issuer_name(unmet.requirement.pack.issuer) for unmet in at.blocking)
     return printable(f"{joined(list(vendors))} require{'s' if len(vendors) == 1 else ''} a change that comes only with the last step")

@@ -43,16 +43,18 @@ class ExpiryFinder:
     """
 
     def __init__(
-        self, requirement_set: Requirements, whole: Iterable[Pack | PackDays], as_of: str, known: str, surely: bool = False
+        self, requirement_set: Requirements, whole: Iterable[Pack | PackDays], as_of: str, known: str, definitely: bool = False
     ) -> None:
-        self.requirement_set, self.as_of, self.surely = requirement_set, as_of, surely
+        self.requirement_set, self.as_of, self.surely = requirement_set, as_of, definitely
         pack_ids = {compiled.pack.id for compiled in requirement_set.packs}
         packs = (
             pack if isinstance(pack, PackDays) else PackDays(pack, compile_pack(select(pack, (), as_of, known)), None, known)
             for pack in whole
         )
         self._packs = [pack for pack in packs if pack.whole.id in pack_ids]
-        self._turning = [_ChangeDates(pack, as_of) for pack in self._packs if any(as_of < day < NO_DATE for day in pack.calendar.as_of)]
+        self._change_dates = [
+            _ChangeDates(pack, as_of) for pack in self._packs if any(as_of < day < NO_DATE for day in pack.calendar.as_of)
+        ]
         self._found: dict[Hashable, LastDay] = {}
 
     def last(self, deployment: Deployment, only: Collection[str] | None = None, unnamed: Collection[str] = ()) -> LastDay:
@@ -71,23 +73,23 @@ class ExpiryFinder:
     def _last(self, deployment: Deployment, only: Collection[str] | None, assumed: frozenset[str]) -> LastDay:
         listings = listings_of(deployment)
         turns: dict[str, list[tuple[PackDays, Outcomes]]] = {}
-        for turning in self._turning:
+        for turning in self._change_dates:
             today = turning.pack.on(self.as_of).run(deployment.values, listings)
             for day in turning.days(deployment, today):
                 turns.setdefault(day, []).append((turning.pack, today))
         for day in sorted(turns):
             found: list[Requirement] = []
-            fell_silent = False
+            lost_coverage = False
             for pack, today in turns[day]:
                 then = pack.on(day).run(deployment.values, listings)
                 found += self._worse(pack, day, today, then)
-                fell_silent = fell_silent or (today.applies and not then.applies)
+                lost_coverage = lost_coverage or (today.applies and not then.applies)
             found = [
                 requirement
                 for requirement in found
                 if (only is None or requirement.clause.id in only) and assumed.isdisjoint(requirement.fields)
             ]
-            if found or (only is None and fell_silent and self._is_silent(day, deployment, listings)):
+            if found or (only is None and lost_coverage and self._is_silent(day, deployment, listings)):
                 return LastDay(add_days(day, -1), tuple(found))
         return LastDay(None)
 
@@ -104,8 +106,8 @@ class ExpiryFinder:
 
     def _is_silent(self, day: str, deployment: Deployment, listings: Listings) -> bool:
         """Whether on a date no requirement applies to the deployment, or none of a named issuer."""
-        speaking = {pack.whole.issuer for pack in self._packs if pack.on(day).run(deployment.values, listings).applies}
-        return not speaking or not speaking.issuperset(self.requirement_set.named)
+        applicable = {pack.whole.issuer for pack in self._packs if pack.on(day).run(deployment.values, listings).applies}
+        return not applicable or not applicable.issuperset(self.requirement_set.named)
 
 
 class _ChangeDates:
@@ -117,10 +119,10 @@ class _ChangeDates:
         own = [dates for _, _, dates in pack.calendar.clauses] + [Dates(doc.effective_from, doc.effective_until) for doc in whole.documents]
         self._own = self._later(own)
         self._tables = {table.id: table for table in whole.matrices if self._later(row.dates for row in table.rows)}
-        self._asked_by: dict[str, list[int]] = {name: [] for name in self._tables}
+        self._readers_by_table: dict[str, list[int]] = {name: [] for name in self._tables}
         for place, clause in enumerate(today.clauses):
             for name in self._tables.keys() & matrices_read(clause):
-                self._asked_by[name].append(place)
+                self._readers_by_table[name].append(place)
         # A clause may start to apply through a table, its own dates, or those of a clause that it yields to.
         dated = {name for name, _, _ in pack.calendar.clauses} | {clause.id for clause in whole.clauses if clause.yields_to}
         dated |= {clause.id for clause in whole.clauses} - {clause.id for clause in today.clauses}
@@ -132,7 +134,7 @@ class _ChangeDates:
         """Return the dates for a deployment with the outcomes `today`."""
         found, codes = set(self._own), today.outcomes
         for name, table in self._tables.items():
-            if name in self._always or any(codes[place] != NOT_APPLICABLE for place in self._asked_by[name]):
+            if name in self._always or any(codes[place] != NOT_APPLICABLE for place in self._readers_by_table[name]):
                 for values in _looked_up(table, deployment):
                     found |= self._days_of_rows(table, values)
         return found

@@ -64,7 +64,7 @@ def _between(tasks: Tasks, slot: FactRef, value: Value | _Absent, aim: Current) 
     if field in LISTINGS or not FIELDS[field].comparable or aim is None or now is None or value in (now, aim, ABSENT):
         return False
     move = tasks.space.move(field)
-    if move is None or tasks.space.requirement_set.made_up(field, value):
+    if move is None or tasks.space.requirement_set.is_placeholder(field, value):
         return False
     later = move._replace(later=True, to=None)
     return reaches(later, now, value) and reaches(later, value, aim)
@@ -98,7 +98,7 @@ def _options(tasks: Tasks, field: str, slots: list[FactRef]) -> Iterable[dict[Fa
     yield {slot: tasks.base_value(slot) for slot in slots}
     move = tasks.space.move(field)
     for value in tasks.space.requirement_set.values(field):
-        if not tasks.space.requirement_set.made_up(field, value) and (move is None or move.to is None or value in move.to):
+        if not tasks.space.requirement_set.is_placeholder(field, value) and (move is None or move.to is None or value in move.to):
             yield dict.fromkeys(slots, value)
 
 
@@ -106,7 +106,7 @@ def _unmet_count(tasks: Tasks, held: Mapping[FactRef, Current]) -> int:
     """Count the unmet requirements with these slot values. A broken compatibility rule counts as 1000."""
     chosen = {slot: value for slot, value in held.items() if value is not None}
     made = changed(tasks.base, chosen, [slot for slot, value in held.items() if value is None])
-    numbers = tasks.space.in_the_way(made.values, listings_of(made))
+    numbers = tasks.space.blocking(made.values, listings_of(made))
     return sum(1000 if number in tasks.rules else 1 for number in numbers)
 
 
@@ -166,6 +166,6 @@ def _passed_values(tasks: Tasks, field: str, slots: list[FactRef]) -> Iterable[t
 def _passable(tasks: Tasks, slot: FactRef, value: Value | _Absent) -> bool:
     field, now = slot[0], tasks.base_value(slot)
     move = tasks.space.move(field)
-    if move is None or value is ABSENT or value == now or tasks.space.requirement_set.made_up(field, value):
+    if move is None or value is ABSENT or value == now or tasks.space.requirement_set.is_placeholder(field, value):
         return False
     return reaches(move._replace(later=True), now, value)

@@ -23,9 +23,10 @@ def path_tree(path: Path) -> Json:
         "steps": len(path.steps),
         "detours": list(path.detours),
         "looks": [
-            {"field": field, "item": owner and printable(owner), "value": value(hoped)} for (field, owner), hoped in path.expected_facts
+            {"field": field, "item": owner and printable(owner), "value": value(expected)}
+            for (field, owner), expected in path.expected_facts
         ],
-        "start": _at(path.start),
+        "start": _state_json(path.start),
         "stages": [_stage(stage) for stage in path.stages],
         "deadlines": [
             {"day": deadline.day, "do": deadline.step, "because": [requirement(cause) for cause in deadline.then]}
@@ -40,11 +41,11 @@ def path_tree(path: Path) -> Json:
     }
 
 
-def _at(at: EvaluatedState) -> Json:
+def _state_json(at: EvaluatedState) -> Json:
     return {
         "met": at.met,
         "issuers": [{"issuer": levels.issuer, "worst": _word(levels.worst), "best": _word(levels.best)} for levels in at.levels_by_issuer],
-        "in_the_way": [{**requirement(unmet.requirement), "fails": unmet.fails} for unmet in at.in_the_way],
+        "in_the_way": [{**requirement(unmet.requirement), "fails": unmet.fails} for unmet in at.blocking],
         "last": at.last.day if at.last is not None else None,
     }
 
@@ -70,7 +71,7 @@ def _step(step: PathStep) -> Json:
         "nodes": [printable(node) for node in step.nodes],
         "changes": [_change(change) for change in step.changes],
         "out": [printable(name) for name in step.out],
-        "after": _at(step.after),
+        "after": _state_json(step.after),
     }
 
 

@@ -56,14 +56,14 @@ class EvaluatedState(NamedTuple):
 
     deployment: Deployment
     levels_by_issuer: tuple[IssuerLevels, ...]
-    in_the_way: tuple[UnmetRequirement, ...]
+    blocking: tuple[UnmetRequirement, ...]
     no_policy_applies: bool
     last: LastDay | None
 
     @property
     def met(self) -> bool:
         """Whether the deployment is at the level."""
-        return not self.in_the_way and not self.no_policy_applies
+        return not self.blocking and not self.no_policy_applies
 
 
 class PathStep(NamedTuple):
@@ -297,8 +297,8 @@ class _Walk:
                     counts[new] = counts.get(new, 0) + 1
                     records = after_work(records, self.search.moved(action), self.tasks)
                 present = frozenset(state for state, count in counts.items() if count)
-                seen = self.tasks.look(self.whole, present, all_nodes - out, records)
-                found += (1 << 20) if seen.broken else int(bool(seen.in_the_way))
+                seen = self.tasks.evaluate(self.whole, present, all_nodes - out, records)
+                found += (1 << 20) if seen.broken else int(bool(seen.blocking))
             left -= size
         return found
 
@@ -360,7 +360,7 @@ class _Walk:
                 IssuerLevels(verdict.issuer, verdict.worst, verdict.best)
                 for verdict in judge(deployment, tasks.space.requirement_set.packs)
             )
-            numbers = tasks.look(self.whole, present, number, self.records).in_the_way
+            numbers = tasks.evaluate(self.whole, present, number, self.records).blocking
             failing = _failing(tasks.space, deployment)
             found = tuple(
                 UnmetRequirement(tasks.space.requirement_set.requirements[number], number in failing)
@@ -374,8 +374,8 @@ class _Walk:
     def _last(self, deployment: Deployment) -> LastDay:
         # Future rows may distinguish nodes that today's clauses do not.
         own = frozenset((item.name, *item.values.items()) for listing in deployment.listings.values() for item in listing.items)
-        alike = frozenset(frozenset(entry[1:]) for entry in own)
-        key = (frozenset(deployment.values.items()), alike, len(own))
+        signature = frozenset(frozenset(entry[1:]) for entry in own)
+        key = (frozenset(deployment.values.items()), signature, len(own))
         if key not in self._lasts:
             assert self.days is not None
             self._lasts[key] = self.days.last(deployment)

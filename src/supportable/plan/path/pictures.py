@@ -16,7 +16,7 @@ from supportable.pages.words import printable
 from supportable.plan.changing import Current
 from supportable.plan.path.path import EvaluatedState, Path
 from supportable.plan.path.tasks import RUN
-from supportable.plan.path.words import deadlines, held_words, state_at
+from supportable.plan.path.words import current_value_words, deadlines, state_at
 
 _Shown = TypeVar("_Shown")
 OUT = "out"
@@ -102,7 +102,7 @@ def picture(path: Path) -> Picture | None:
     rows = tuple(_row(name, [_legend_entry(legend, runs(at.deployment)) for at in ats], edges) for name, runs in _shown(path))
     issuers = [levels.issuer for levels in path.start.levels_by_issuer]
     levels = [Row(issuer, _pieces([_state(at, issuer) for at in ats], edges, lambda state: (state, state, "word"))) for issuer in issuers]
-    speaking = tuple(level for level in levels if {piece.shows for piece in level.pieces} != {"silent"})
+    applicable = tuple(level for level in levels if {piece.shows for piece in level.pieces} != {"silent"})
     dues = tuple(
         Due(day=deadline.day, step=deadline.step, at=written(edges[deadline.step]), after=edges[deadline.step] < 45_000)
         for deadline in deadlines(path)
@@ -112,7 +112,7 @@ def picture(path: Path) -> Picture | None:
         heads=tuple(_heads(path, stage_edges)),
         edges=tuple(map(written, stage_edges[1:-1])),
         rows=rows,
-        levels=speaking,
+        levels=applicable,
         steps=tuple(_numbers(len(path.steps), edges)),
         dues=dues,
         legend=tuple(legend.values()),
@@ -182,7 +182,7 @@ def _legend_entry(legend: dict[object, LegendEntry], runs: Sequence[tuple[str, C
     key = tuple(runs)
     if key not in legend:
         number = len(legend)
-        words = tuple(f"{field} {'not known' if value is None else held_words(value)}" for field, value in runs)
+        words = tuple(f"{field} {'not known' if value is None else current_value_words(value)}" for field, value in runs)
         legend[key] = LegendEntry(f"runs-{number % PATTERNS}", _letters(number), words or ("unchanged",))
     return legend[key]
 
@@ -208,8 +208,8 @@ def _pieces(shown: Sequence[_Shown], edges: Sequence[int], describe: Callable[[_
             continue
         left, right = edges[begin], edges[at]
         shows, word, kind = describe(shown[begin])
-        always, roomy = _ROOM[kind]
-        fits = word if right - left >= roomy else ""
+        always, if_wide = _ROOM[kind]
+        fits = word if right - left >= if_wide else ""
         found.append(
             Piece(
                 shows=shows,
@@ -231,9 +231,9 @@ def _heads(path: Path, edges: Sequence[int]) -> list[Heading]:
     words = ["now", *(str(number) for number, _ in enumerate(path.stages, 1)), "after"]
     kinds = ["", *(_KINDS[stage.kind] for stage in path.stages), ""]
     found = []
-    always, roomy = _ROOM["word"]
+    always, if_wide = _ROOM["word"]
     for word, kind, left, right in zip(words, kinds, edges[:-1], edges[1:], strict=True):
-        more = f" {kind}" if kind and right - left >= roomy else ""
+        more = f" {kind}" if kind and right - left >= if_wide else ""
         found.append(Heading(text=word, middle=written((left + right) // 2), rare=right - left < always, more=more))
     return found
 
@@ -242,11 +242,11 @@ def _numbers(count: int, edges: Sequence[int]) -> list[Heading]:
     """Return the step numbers below the columns, as many as fit."""
     found: list[Heading] = []
     shown = wide = -100_000
-    always, roomy = _ROOM["number"]
+    always, if_wide = _ROOM["number"]
     for number in range(1, count + 1):
         middle = (edges[number] + edges[number + 1]) // 2
         rare = middle - shown < always
-        if rare and middle - wide < roomy:
+        if rare and middle - wide < if_wide:
             continue
         shown, wide = (shown if rare else middle), middle
         found.append(Heading(str(number), written(middle), rare))

@@ -28,7 +28,7 @@ from supportable.plan.path.tasks import NodeState, Point, Records, Task, Tasks, 
 ACTIONS_MAX = 6_000
 """The most actions that one search considers before it completes the order greedily."""
 
-ACTIONS_A_LOOK = 5
+ACTIONS_PER_EVALUATION = 5
 """Evaluating one deployment takes about as long as considering this many actions."""
 
 KINDS_MAX = 3
@@ -64,7 +64,7 @@ class Search:
         if not point.records.open or self.tasks.run is None:
             return False
         validated = self._seen(point._replace(records=run_of(point.records)))
-        return not validated.broken and len(validated.in_the_way) < len(self._seen(point).in_the_way)
+        return not validated.broken and len(validated.blocking) < len(self._seen(point).blocking)
 
     def _done(self, state: NodeState) -> bool:
         return all(at == aim or not aim for at, aim in zip(state[1], self.goals[state[0]], strict=True))
@@ -77,7 +77,7 @@ class Search:
         start = self.tasks.start
         done: set[Point] = set()
         cost: dict[Point, Cost] = {start: Cost()}
-        came: dict[Point, tuple[Point, Action]] = {}
+        predecessors: dict[Point, tuple[Point, Action]] = {}
         queue: list[tuple[int, int, int, bool, int, Point]] = [(*self._least(start), False, 0, start)]
         pushed, weighed, judged = 0, 0, self.tasks.judged
         while queue:
@@ -86,17 +86,17 @@ class Search:
                 continue
             done.add(point)
             if self.is_goal(point):
-                return Route(actions=actions_back(came, point), cost=cost[point], best=True, broken=tuple(self.broken.items()))
-            if weighed + ACTIONS_A_LOOK * (self.tasks.judged - judged) > actions_max:
-                return self._any_way(point, came, cost[point]) if below == NO_BOUND else Route(None, Cost(below), False)
+                return Route(actions=actions_back(predecessors, point), cost=cost[point], best=True, broken=tuple(self.broken.items()))
+            if weighed + ACTIONS_PER_EVALUATION * (self.tasks.judged - judged) > actions_max:
+                return self._greedy_route(point, predecessors, cost[point]) if below == NO_BOUND else Route(None, Cost(below), False)
             for action, after, spent in self._onward(point, freedom):
                 whole = cost[point].plus(spent)
                 weighed += 1
                 if after in done or whole.below >= below:
                     continue
-                if after in cost and not (whole, bool(action.inside)) < (cost[after], bool(came[after][1].inside)):
+                if after in cost and not (whole, bool(action.inside)) < (cost[after], bool(predecessors[after][1].inside)):
                     continue
-                cost[after], came[after] = whole, (point, action)
+                cost[after], predecessors[after] = whole, (point, action)
                 least = self._least(after)
                 pushed += 1
                 rank = (whole.below + least[0], whole.interruptions + least[1], whole.steps + least[2])
@@ -107,7 +107,7 @@ class Search:
     def unmet_along(self, actions: Iterable[Action]) -> frozenset[int]:
         """Return the requirements that are unmet anywhere on a route."""
         point = self.tasks.start
-        self.tasks.watched = set(self._seen(point).in_the_way)
+        self.tasks.watched = set(self._seen(point).blocking)
         for action in actions:
             if not action.inside:
                 point = self._along(point, action)
@@ -130,9 +130,9 @@ class Search:
         self._seen(point)
         return point
 
-    def _any_way(self, point: Point, came: dict[Point, tuple[Point, Action]], cost: Cost) -> Route:
+    def _greedy_route(self, point: Point, predecessors: dict[Point, tuple[Point, Action]], cost: Cost) -> Route:
         """Complete a route greedily, once the search has reached its limit."""
-        actions = list(actions_back(came, point))
+        actions = list(actions_back(predecessors, point))
         while not self.is_goal(point):
             onward = [candidate for candidate in self._onward(point, RolloutOptions()) if candidate[0].whole or candidate[0].many]
             if not onward:
@@ -177,12 +177,12 @@ class Search:
             after = point._replace(records=run_of(point.records))
             seen = self._seen(after)
             if not seen.broken:
-                yield Action(), after, Cost(int(bool(seen.in_the_way)), 0, 1)
+                yield Action(), after, Cost(int(bool(seen.blocking)), 0, 1)
 
     def _changes(self, point: Point) -> Iterable[tuple[int, int]]:
         """Yield the possible next deployment-wide changes, as task number and station."""
         for number, (unit, done) in enumerate(zip(self.tasks.whole, point.whole, strict=True)):
-            if done < len(unit.stations) and not self._overtaken(unit, point, None) and self._in_order(unit, point):
+            if done < len(unit.stations) and not self._is_obsolete(unit, point, None) and self._in_order(unit, point):
                 yield from ((number, at) for at in range(done + 1, len(unit.stations) + 1))
 
     def _wholes(self, point: Point, freedom: RolloutOptions) -> Iterable[tuple[Action, Point, Cost]]:
@@ -199,7 +199,7 @@ class Search:
             if seen.broken:
                 self._record_violations(seen, action)
             else:
-                yield action, after, Cost(int(bool(seen.in_the_way)), 0, 1)
+                yield action, after, Cost(int(bool(seen.blocking)), 0, 1)
 
     def _visits(self, point: Point, action: Action) -> Iterable[tuple[Action, Point, Cost]]:
         """Yield outages of one node during which a deployment-wide change, or a setting on all other nodes, is made."""
@@ -219,7 +219,7 @@ class Search:
                 yield (
                     action._replace(inside=(nested,)),
                     back,
-                    spent.plus(Cost(int(bool(out.in_the_way)) + int(bool(seen.in_the_way)), 1, 2)),
+                    spent.plus(Cost(int(bool(out.blocking)) + int(bool(seen.blocking)), 1, 2)),
                 )
 
     def _settings(self, point: Point) -> Iterable[Action]:
@@ -252,7 +252,7 @@ class Search:
             self._record_violations(seen, action)
         else:
             out = sum(part.many for part in action.parts if self.takes_out(part))
-            yield action, after, Cost(int(bool(seen.in_the_way)), out, 1)
+            yield action, after, Cost(int(bool(seen.blocking)), out, 1)
 
     def _in_order(self, unit: Task, point: Point) -> bool:
         """Whether a task's prerequisites are done, deployment-wide and on every node."""
@@ -264,7 +264,7 @@ class Search:
         before = [at for at, node in enumerate(self.tasks.on_nodes) if node.number in unit.after]
         return all(state[1][at] >= self.goals[state[0]][at] for state, _ in point.nodes for at in before)
 
-    def _overtaken(self, unit: Task, point: Point, state: NodeState | None) -> bool:
+    def _is_obsolete(self, unit: Task, point: Point, state: NodeState | None) -> bool:
         """Whether a detour is obsolete, because the work that it prepares is done."""
         if not unit.overtaken_by:
             return False
@@ -285,7 +285,7 @@ class Search:
                 pointless = unit.passing and not unit.overtaken_by.isdisjoint(done)
                 ways.append((at, *range(at + 1, len(unit.stations) + 1)) if name in unit.nodes and not pointless else (at,))
             last = tuple(at if unit.passing else way[-1] for unit, at, way in zip(units, state[1], ways, strict=True))
-            made = (new for new in candidate_sets(ways, state[1], last) if new != state[1] and self._one_visit(state[1], new))
+            made = (new for new in candidate_sets(ways, state[1], last) if new != state[1] and self._fits_one_outage(state[1], new))
             self._sets[state] = tuple((state[0], new) for new in dict.fromkeys(made))
         return self._sets[state]
 
@@ -305,7 +305,7 @@ class Search:
                     rolls.append(Action(whole=(), old=state, new=(state[0], new), many=counts[state]))
             yield rolls[0]._replace(then=tuple(rolls[1:]))
 
-    def _one_visit(self, old: tuple[int, ...], new: tuple[int, ...]) -> bool:
+    def _fits_one_outage(self, old: tuple[int, ...], new: tuple[int, ...]) -> bool:
         moved = [unit for unit, before, after in zip(self.tasks.on_nodes, old, new, strict=True) if before != after]
         numbers = {unit.number for unit in moved}
         if any(
@@ -408,19 +408,19 @@ class Search:
         around = others | ({old} if there[0] else frozenset())
         seen: list[Violations] = []
         if out:
-            seen.append(self.tasks.look(whole, around | ({new} if there[1] else frozenset()), all_nodes - 1, records))
+            seen.append(self.tasks.evaluate(whole, around | ({new} if there[1] else frozenset()), all_nodes - 1, records))
         records = after_work(records, self.moved(action), self.tasks)
-        seen.append(self.tasks.look(whole, around | {new}, all_nodes, records))
+        seen.append(self.tasks.evaluate(whole, around | {new}, all_nodes, records))
         if action.run_each:
-            seen.append(self.tasks.look(whole, around | {new}, all_nodes, run_of(records)))
+            seen.append(self.tasks.evaluate(whole, around | {new}, all_nodes, run_of(records)))
         for outcome in seen:
             if outcome.broken:
                 self._record_violations(outcome, action)
                 return None
-        return Cost(sum(1 for outcome in seen if outcome.in_the_way), int(out), len(seen))
+        return Cost(sum(1 for outcome in seen if outcome.blocking), int(out), len(seen))
 
     def _seen(self, point: Point) -> Violations:
-        return self.tasks.look(point.whole, frozenset(state for state, _ in point.nodes), point.number, point.records)
+        return self.tasks.evaluate(point.whole, frozenset(state for state, _ in point.nodes), point.number, point.records)
 
     def _record_violations(self, seen: Violations, action: Action) -> None:
         for number in seen.broken:

@@ -78,7 +78,7 @@ class Point(NamedTuple):
 class Violations(NamedTuple):
     """The numbers of a deployment's unmet requirements, and of the compatibility rules that it would break."""
 
-    in_the_way: tuple[int, ...]
+    blocking: tuple[int, ...]
     broken: tuple[int, ...]
 
 
@@ -202,7 +202,7 @@ class Tasks:
     def _groups(self) -> tuple[tuple[str, ...], ...]:
         """Group the names of nodes that no clause distinguishes, now or after any task."""
         fields = [field for field in self._relevant_fields if field in FIELDS and FIELDS[field].listing == "nodes"]
-        alike: dict[object, list[str]] = {}
+        grouped: dict[object, list[str]] = {}
         for item in self.base.listing("nodes").items:
             own: dict[str, object] = {}
             for field in fields:
@@ -215,8 +215,8 @@ class Tasks:
                 for (field, owner), value in {**station.get(item.name, {}), **station.get(None, {})}.items()
                 if owner == item.name
             ]
-            alike.setdefault((tuple(sorted(own.items(), key=lambda pair: pair[0])), tuple(work)), []).append(item.name)
-        return tuple(map(tuple, alike.values()))
+            grouped.setdefault((tuple(sorted(own.items(), key=lambda pair: pair[0])), tuple(work)), []).append(item.name)
+        return tuple(map(tuple, grouped.values()))
 
     def effects(self, unit: Task, station: int, name: str | None) -> Effects:
         """Return the values that a task sets at a station (counted from 1)."""
@@ -237,17 +237,17 @@ class Tasks:
             self._node[key] = _with(item.values, self._in_order(whole, state[1], name), name)
         return self._node[key]
 
-    def look(self, whole: tuple[int, ...], present: frozenset[NodeState], number: int, records: Records) -> Violations:
+    def evaluate(self, whole: tuple[int, ...], present: frozenset[NodeState], number: int, records: Records) -> Violations:
         """Evaluate a deployment with `number` nodes in these states."""
         key = (whole, present, number, records)
         found = self._seen.get(key)
         if found is None:
-            numbers = self.space.in_the_way(*self._inputs(whole, present, number, records))
+            numbers = self.space.blocking(*self._inputs(whole, present, number, records))
             broken = tuple(number for number in numbers if number in self.rules)
             found = self._seen[key] = Violations(tuple(number for number in numbers if number not in self.rules), broken)
             self.judged += 1
         if self.watched is not None:
-            self.watched.update(found.in_the_way)
+            self.watched.update(found.blocking)
         return found
 
     def _inputs(

@@ -41,7 +41,7 @@ class StateLines(NamedTuple):
     issuers: tuple[tuple[str, str], ...]
     state: str
     met: bool
-    in_the_way: tuple[str, ...]
+    blocking: tuple[str, ...]
     last: str
 
     @property
@@ -57,7 +57,7 @@ class PathStepLines(NamedTuple):
     kind: str
     title: str
     beside: tuple[str, ...]
-    while_out: str
+    during_outage: str
     after: StateLines
     same: bool
 
@@ -89,7 +89,7 @@ class PathPage(NamedTuple):
 
 def path_page(path: Path) -> PathPage:
     """Describe a rollout."""
-    in_the_way = [unmet.requirement for at in (path.start, *(step.after for step in path.steps)) for unmet in at.in_the_way]
+    blocking = [unmet.requirement for at in (path.start, *(step.after for step in path.steps)) for unmet in at.blocking]
     due = deadlines(path)
     dated = [requirement for deadline in due for requirement in deadline.then]
     last = path.end.last
@@ -98,11 +98,11 @@ def path_page(path: Path) -> PathPage:
         answer=_answer(path),
         notes=tuple(_notes(path)),
         unknown_facts_note=_unknown_facts_note(path),
-        start=_at(path.start),
+        start=_state_lines(path.start),
         stages=tuple(_stages(path)),
         deadlines=due,
         until=_until(path.end, path.level.word) if path.stages and path.end.met else "",
-        clauses=tuple({clause_name(requirement): requirement_lines_of(requirement) for requirement in (*in_the_way, *dated)}.values()),
+        clauses=tuple({clause_name(requirement): requirement_lines_of(requirement) for requirement in (*blocking, *dated)}.values()),
         blocked=tuple((requirement_lines_of(block.rule), _broken(block)) for block in path.blocked),
     )
 
@@ -161,7 +161,7 @@ def _notes(path: Path) -> Iterator[str]:
     if path.detours:
         yield f"{listed(path.detours)} {'passes' if len(path.detours) == 1 else 'pass'} through an intermediate value"
     if path.beside is not None:
-        actions = "; ".join(dict.fromkeys(does for stage in path.beside.stages for does in _does(stage)))
+        actions = "; ".join(dict.fromkeys(does for stage in path.beside.stages for does in _stage_actions(stage)))
         yield f"with a second set of machines, {_answer(path.beside)} ({actions})"
 
 
@@ -173,14 +173,14 @@ def _unknown_facts_note(path: Path) -> str:
     return f"the rollout relies on facts that are not known: {listed(shown)}; check them first"
 
 
-def _at(at: EvaluatedState) -> StateLines:
-    names = tuple(clause_name(unmet.requirement) + ("" if unmet.fails else " (not known)") for unmet in at.in_the_way)
+def _state_lines(at: EvaluatedState) -> StateLines:
+    names = tuple(clause_name(unmet.requirement) + ("" if unmet.fails else " (not known)") for unmet in at.blocking)
     last = day_in_words(at.last.day) if at.last is not None and at.last.day is not None else ""
     return StateLines(
         issuers=issuer_levels(at.levels_by_issuer),
         state=worst_of(state_at(levels) for levels in at.levels_by_issuer),
         met=at.met,
-        in_the_way=names,
+        blocking=names,
         last=last,
     )
 
@@ -205,36 +205,36 @@ def clause_name(requirement: Requirement) -> str:
 
 def issuer_levels(levels_by_issuer: Iterable[IssuerLevels]) -> tuple[tuple[str, str], ...]:
     """Describe the levels of a deployment, grouping issuers with the same level, each with its state."""
-    alike: dict[tuple[str, str], list[str]] = {}
+    grouped: dict[tuple[str, str], list[str]] = {}
     for levels in levels_by_issuer:
         if levels.worst is not None and levels.best is not None:
             word = levels.worst.word if levels.worst == levels.best else f"undecided ({levels.worst.word} to {levels.best.word})"
-            alike.setdefault((word, state_at(levels)), []).append(levels.issuer)
-    found = tuple((f"{word} for {listed(names)}", state) for (word, state), names in alike.items())
+            grouped.setdefault((word, state_at(levels)), []).append(levels.issuer)
+    found = tuple((f"{word} for {listed(names)}", state) for (word, state), names in grouped.items())
     return found or (("no document applies", "silent"),)
 
 
 def _stages(path: Path) -> Iterator[StageLines]:
-    before = _at(path.start)
+    before = _state_lines(path.start)
     for number, stage in enumerate(path.stages, 1):
         steps: list[PathStepLines] = []
         first: dict[tuple[str, tuple[str, ...]], str] = {}
         for step in stage.steps:
-            after = _at(step.after)
+            after = _state_lines(step.after)
             out = f"while {_names(step.out)} {'is' if len(step.out) == 1 else 'are'} out" if step.out else ""
             title, beside = _title(step), tuple(_beside(step))
             if step.kind == "back":
                 like = first.setdefault((_work(step), beside), _names(step.nodes))
                 if step.nodes and like != _names(step.nodes):
-                    title, beside = f"{_back(step)}, changed like {like}", ()
+                    title, beside = f"{_rejoin_text(step)}, changed like {like}", ()
             steps.append(
                 PathStepLines(
-                    number=step.number, kind=step.kind, title=title, beside=beside, while_out=out, after=after, same=after == before
+                    number=step.number, kind=step.kind, title=title, beside=beside, during_outage=out, after=after, same=after == before
                 )
             )
             before = after
         throughout = f"throughout: {before.says}{until(before)}" if all(step.same for step in steps) else ""
-        does = tuple(_does(stage))
+        does = tuple(_stage_actions(stage))
         alone = stage.kind in ("whole", "validate") and len(does) == 1
         yield StageLines(number, stage.kind, *((does[0], ()) if alone else (_how(stage), does)), throughout, tuple(steps))
 
@@ -249,7 +249,7 @@ def _how(stage: Stage) -> str:
     return "Validate" if stage.kind == "validate" else "For the whole deployment"
 
 
-def _does(stage: Stage) -> Iterator[str]:
+def _stage_actions(stage: Stage) -> Iterator[str]:
     for field, does, value in stage.does:
         yield work_words(field, does, value)
     if not stage.does:
@@ -260,10 +260,10 @@ def work_words(field: str, does: str, value: Current) -> str:
     """Describe a task with its target value."""
     if does and value is not None and field in FIELDS:
         return done_words(does, field, value)
-    return does.replace("{value}", held_words(value)) if does else f"Set {field} to {held_words(value)}"
+    return does.replace("{value}", current_value_words(value)) if does else f"Set {field} to {current_value_words(value)}"
 
 
-def held_words(value: Current) -> str:
+def current_value_words(value: Current) -> str:
     """Describe a value, which may be unknown."""
     return "any value" if value is None else value_words(value)
 
@@ -278,11 +278,11 @@ def _title(step: PathStep) -> str:
         return f"Validate{' the changes: ' + listed(kinds) if kinds else ''}"
     work = _work(step)
     if step.kind == "back":
-        return _back(step) + (f": {work}" if work else "")
+        return _rejoin_text(step) + (f": {work}" if work else "")
     return f"{nodes}: {work}" if nodes and not any(change.item is None for change in own) else work
 
 
-def _back(step: PathStep) -> str:
+def _rejoin_text(step: PathStep) -> str:
     return f"{_names(step.nodes)} rejoin{'s' if len(step.nodes) == 1 else ''} the cluster"
 
 
@@ -292,13 +292,13 @@ def _work(step: PathStep) -> str:
 
 def _set(change: StepChange, step: PathStep) -> str:
     suffix = f" of {printable(change.item)}" if change.item is not None and (step.nodes != (change.item,)) else ""
-    came = "" if change.old is None else f" from {value_words(change.old)}"
-    return f"{change.field}{suffix}{came} to {held_words(change.new)}" + (" (intermediate)" if change.detour else "")
+    origin = "" if change.old is None else f" from {value_words(change.old)}"
+    return f"{change.field}{suffix}{origin} to {current_value_words(change.new)}" + (" (intermediate)" if change.detour else "")
 
 
 def _beside(step: PathStep) -> Iterator[str]:
     """Describe the fields that a step resets: those that need a certain value, then the rest."""
-    alike: dict[tuple[str, Value | _Absent], list[str]] = {}
+    grouped: dict[tuple[str, Value | _Absent], list[str]] = {}
     left: dict[str, None] = {}
     for change in step.changes:
         if change.own:
@@ -306,8 +306,8 @@ def _beside(step: PathStep) -> Iterator[str]:
         if change.new is None:
             left[change.field] = None
         else:
-            alike.setdefault((change.field, change.new), []).extend([change.item] if change.item is not None else [])
-    for (field, value), items in alike.items():
+            grouped.setdefault((change.field, change.new), []).extend([change.item] if change.item is not None else [])
+    for (field, value), items in grouped.items():
         suffix = f" of {_names(items)}" if items and tuple(items) != step.nodes else ""
         yield f"set {field}{suffix} to {value_words(value)}"
     if left:
@@ -344,5 +344,5 @@ def _until(end: EvaluatedState, level: str) -> str:
 
 
 def _broken(block: Block) -> str:
-    work = [f"{field} at {held_words(value)}" for field, value in block.by]
+    work = [f"{field} at {current_value_words(value)}" for field, value in block.by]
     return f"broken by {listed(work)}" if work else "broken from the start"

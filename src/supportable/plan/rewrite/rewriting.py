@@ -43,7 +43,7 @@ class Change(NamedTuple):
 
 
 _BY_HAND = "the changes cannot be written to this file without altering other parts of it"
-_Wanted = dict[tuple[str, str | None], Value | _Absent]
+_TargetValues = dict[tuple[str, str | None], Value | _Absent]
 
 
 def rewritten(text: str, file: str, changes: Sequence[Change]) -> str:
@@ -151,16 +151,16 @@ def _same(first: object, other: object) -> bool:
     return type(first) is type(other) and first == other
 
 
-def _edits(written: LocatedFile, change: Change, wanted: _Wanted) -> list[Edit]:
+def _edits(written: LocatedFile, change: Change, wanted: _TargetValues) -> list[Edit]:
     if change.value is ADDED:
-        return _adding(written, change.field, change.item or "")
+        return _add_item_edits(written, change.field, change.item or "")
     if change.value is REMOVED:
-        return _removing(written, change.field, change.item or "")
+        return _remove_item_edits(written, change.field, change.item or "")
     assert not isinstance(change.value, Act), "both actions are handled above"
     return _setting(written, change, change.value, wanted)
 
 
-def _setting(written: LocatedFile, change: Change, value: Value | _Absent, wanted: _Wanted) -> list[Edit]:
+def _setting(written: LocatedFile, change: Change, value: Value | _Absent, wanted: _TargetValues) -> list[Edit]:
     """Return the edits that give a field its value."""
     listing = FIELDS[change.field].listing
     home = written.root if listing is None else written.entry(listing, change.item or "").spot
@@ -170,7 +170,7 @@ def _setting(written: LocatedFile, change: Change, value: Value | _Absent, wante
         first = written.place(found[0].key).line
         written.refuse(f"`{change.field}` is set twice", found[1].key, f"it first appears at line {first}; keep one of them")
     if not found:
-        return _inserting(written, home, prefix, change.field, value)
+        return _insert_field_edits(written, home, prefix, change.field, value)
     location = found[0]
     if location.value.kind != "scalar":
         written.refuse(f"`{change.field}` takes one value", location.value, FIELDS[change.field].meaning)
@@ -182,7 +182,7 @@ def _setting(written: LocatedFile, change: Change, value: Value | _Absent, wante
     return replaced(written, location.value, value)
 
 
-def _group_of(written: LocatedFile, source: FieldLocation, change: Change, wanted: _Wanted) -> Mapping[str, str]:
+def _group_of(written: LocatedFile, source: FieldLocation, change: Change, wanted: _TargetValues) -> Mapping[str, str]:
     """Return every field of a group that was `none`, with the requested values."""
     made = {}
     for field in FIELDS:
@@ -198,15 +198,15 @@ def _group_of(written: LocatedFile, source: FieldLocation, change: Change, wante
     return made
 
 
-def _inserting(written: LocatedFile, home: Span, prefix: str, field: str, value: Value | _Absent) -> list[Edit]:
+def _insert_field_edits(written: LocatedFile, home: Span, prefix: str, field: str, value: Value | _Absent) -> list[Edit]:
     """Return the edits that insert a new field: into its group, next to similar keys, or as a new group."""
     within, table = max((table for table in tables_of(home, prefix) if field.startswith(table[0])), key=lambda pair: len(pair[0]))
     rest = field.removeprefix(within)
     text = literal(value, json=written.json)
     group = rest.rpartition(".")[0]
-    alike = [pair for pair in table.pairs if group and pair[0].text.startswith(group + ".")]
-    if not group or alike:
-        return put(written, table, rest, text, alike[-1] if alike else None)
+    similar = [pair for pair in table.pairs if group and pair[0].text.startswith(group + ".")]
+    if not group or similar:
+        return put(written, table, rest, text, similar[-1] if similar else None)
     head, *below = rest.split(".")
     made: Made = text
     for part in reversed(below):
@@ -214,7 +214,7 @@ def _inserting(written: LocatedFile, home: Span, prefix: str, field: str, value:
     return put(written, table, head, made)
 
 
-def _adding(written: LocatedFile, listing: str, item: str) -> list[Edit]:
+def _add_item_edits(written: LocatedFile, listing: str, item: str) -> list[Edit]:
     found = written.list_of(listing)
     name = literal(item, plain=not written.json, json=written.json)
     if found is None:
@@ -228,7 +228,7 @@ def _adding(written: LocatedFile, listing: str, item: str) -> list[Edit]:
     return into_list(written, found, {"name": name})
 
 
-def _removing(written: LocatedFile, listing: str, item: str) -> list[Edit]:
+def _remove_item_edits(written: LocatedFile, listing: str, item: str) -> list[Edit]:
     gone = written.entry(listing, item)
     found = written.list_of(listing)
     assert found is not None, "an item is always in a list"

@@ -38,7 +38,7 @@ def spelled_out(text: str, file: str, changes: Sequence[Change], gone: Collectio
     beside: list[Change] = []
     for name, item, value in _scalars(written):
         fields = typed.get((item, written.place(value).line, value.text), {})
-        if not any(_about(change, name, item, fields) for change in changes):
+        if not any(_affects(change, name, item, fields) for change in changes):
             continue
         inside = {field: found for field, found in fields.items() if field == name or field.startswith(f"{name}.")}
         if inside:
@@ -59,7 +59,7 @@ def with_unknown(text: str, file: str, gone: Collection[FactRef]) -> str:
     return edited(text, [Edit(value.start, value.end, "null") for value in stated])
 
 
-def _about(change: Change, name: str, item: str | None, fields: Mapping[str, object]) -> bool:
+def _affects(change: Change, name: str, item: str | None, fields: Mapping[str, object]) -> bool:
     """Whether a change affects a field that a free text states, or a field of the group that it replaces."""
     same = change.item is None or (item is not None and item_key("nodes", change.item) == item_key("nodes", item))
     return same and (change.field in fields or (name in GROUPS and change.field.startswith(f"{name}.")))
