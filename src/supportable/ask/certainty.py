@@ -97,7 +97,7 @@ def asks_about_unused_rule(engine: Answer, parsed: Parsed, found: Found, index: 
 
 
 def _best_for_the_products(found: Found) -> Hit | None:
-    """Return the best match, if it is surely for the products named."""
+    """Return the best match, if it definitely applies to the products named."""
     return next((hit for hit in found.hits[:1] if hit.rule.applies and not hit.entry.features), None)
 
 

@@ -120,7 +120,7 @@ def _release_choice(names: Sequence[str]) -> str:
 
 
 def _for_the_family(answer: Answer, field: str, release: str, *, all_same: bool) -> Answer:
-    """Mark an answer as covering several releases, and use the family's name if all are `all_same`."""
+    """Mark an answer as covering several releases, and use the family's name if `all_same` is set."""
     name = name_of(field, release)
     family = family_name(field, family_of(release, field)) if all_same else name
     return answer._replace(

@@ -153,14 +153,14 @@ class Resolver:
 
 
 def _follows(place: int, ends: set[int], starts: dict[int, int]) -> bool:
-    """Return whether a token comes right after one of some places, or after other names there: `to SQL Server 2022 Enterprise`."""
+    """Return whether a token follows one of these positions, directly or after other names: `to SQL Server 2022 Enterprise`."""
     while place not in ends and place in starts:
         place = starts[place]
     return place in ends
 
 
 def _stated(statement: Statement) -> Fields:
-    """Return what a statement states; a release states its product."""
+    """Return the facts of a statement; a release implies its product."""
     is_named = statement.phrase is None and _PRODUCT in statement.implied and RELEASES[0] in statement.fields
     return {_PRODUCT: statement.implied[_PRODUCT], **statement.fields} if is_named else statement.fields
 
@@ -197,7 +197,7 @@ def _without(statement: Statement, fields: set[str]) -> Statement:
 
 
 def _with_only_side(system: Resolved, field: str, preferred: _Side, sides: Sequence[_Side]) -> Resolved:
-    """Return the system without what the other sides say."""
+    """Return the system without the facts of the other sides."""
     dropped = [statement for side in sides if side is not preferred for statement in side.statements]
     own = {field, *DEPENDENT_FIELDS.get(field, ())}
     return system._replace(found=tuple(_without(statement, own) if statement in dropped else statement for statement in system.found))

@@ -72,7 +72,7 @@ def _with_derived(named: Fields) -> _NamedFacts:
 
 
 def facts_of(settings: Settings, match: Match | None = None, nodes: int | None = None) -> dict[str, Value | _Absent]:
-    """Return what a phrase sets. A field is left out where its slot is empty, or holds no value of it."""
+    """Return the facts that a phrase sets. A field is omitted if its slot is empty or has no valid value."""
     found = {field: value_of(field, setting, match.slots if match else (), nodes) for field, setting in settings}
     return {field: value for field, value in found.items() if value is not None}
 

@@ -24,7 +24,7 @@ class Implied(NamedTuple):
 def implied_by(
     text: Text, named: Sequence[Fields], families: Candidates, *, entries: Iterable[Phrase], clustered: bool, nodes: int | None = None
 ) -> Implied:
-    """Return what follows from the facts and the families of releases that are named. Nothing implied replaces anything named."""
+    """Return the facts implied by the named facts and release families. An implied fact never replaces a named one."""
     candidates, left = dict(families), list(entries)
     found: list[tuple[Phrase, Fields]] = []
     while True:

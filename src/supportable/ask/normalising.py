@@ -43,7 +43,7 @@ def with_family_names(words: str, text: Text, phrases: Sequence[Phrase]) -> str:
 
 
 def named_in(text: Text) -> Iterator[Fields]:
-    """Yield what each name says; that of a family stands for its newest release, unless one of its releases is named."""
+    """Yield the facts of each name. A family name means its newest release, unless one of its releases is named."""
     releases = [name.meanings[0].items() for name in text.names if len(name.meanings) == 1]
     for name in text.names:
         named = (meaning for meaning in name.meanings if any(meaning.items() <= release for release in releases))
@@ -51,7 +51,7 @@ def named_in(text: Text) -> Iterator[Fields]:
 
 
 def family_name(field: str, family: str) -> str:
-    """Return what a family of releases is called.
+    """Return the name of a release family.
 
     >>> family_name("nodes.os.release", "windows")
     'Windows Server'
@@ -70,7 +70,7 @@ def _is_another_product(words: str, text: Text, place: int) -> bool:
 
 
 def _named_families(text: Text, context: Context, place: int) -> Iterator[Family]:
-    """Yield the families that are named, the nearest before a token first, and then that of the product."""
+    """Yield the named families: the nearest before a token first, then the product's family."""
     before = [name for name in text.names if name.first < place]
     for name in sorted(before, key=lambda name: -name.first):
         yield from ((field, family_of(name.meanings[-1][field], field)) for field in _RELEASES if field in name.meanings[-1])

@@ -60,7 +60,7 @@ def sentences_of(text: str) -> list[str]:
 
 
 def sentence_places(text: str) -> list[tuple[int, int]]:
-    """Return where each sentence of a text begins and ends."""
+    """Return the start and end offset of each sentence."""
     ends = [match.start() for match in _END.finditer(text)]
     return list(zip([0, *(end + 1 for end in ends)], [*ends, len(text)], strict=True))
 

@@ -184,7 +184,7 @@ def _are_of_one_family(read: Statements, named: Sequence[Fields]) -> bool:
 
 
 def _count(found: Sequence[Statement]) -> tuple[int | None, Statement | None, list[tuple[int, int]]]:
-    """Return the number of nodes, the statement that gives it, and the places of other numbers of nodes."""
+    """Return the number of nodes, the statement that gives it, and the positions of other node counts."""
 
     def statements_with(key: str) -> list[tuple[int, Statement]]:
         stated = [(statement.fields.get(key), statement) for statement in found]
@@ -201,7 +201,7 @@ def _count(found: Sequence[Statement]) -> tuple[int | None, Statement | None, li
 
 
 def _stated(found: Sequence[Statement]) -> Iterator[tuple[Statement, Fields]]:
-    """Yield what each statement adds, those of phrases first; what is only implied gives way to what is stated."""
+    """Yield the facts of each statement, phrases first. Stated facts override implied ones."""
     explicit = {field for statement in found for facts in (statement.fields, *statement.differ) for field in facts}
     taken = set(COUNTS)
     for statement in sorted(found, key=lambda statement: statement.phrase is None):

@@ -128,7 +128,7 @@ Tree = dict[str, "Leaf | Tree"]
 
 
 def _tree(group: str, values: Mapping[str, Value | _Absent], question_texts: Mapping[str, str], examples: Mapping[str, Value]) -> Tree:
-    """Return what is known of a group and what is asked, by key."""
+    """Return a group's known values and open questions, by key."""
     top: Tree = {}
     for field in (field for field in FIELDS if field.startswith(f"{group}.") and (field in values or field in question_texts)):
         leaf = (_value(field, values[field]), "") if field in values else (_example(field, examples), question_texts[field])

@@ -70,7 +70,7 @@ class Statements(NamedTuple):
 
 
 def statements_in(typed: str) -> Statements:
-    """Return what a question states, in the order of its words."""
+    """Return the statements in a question, in word order."""
     text = text_of(typed)
     phrases = phrases_for("phrases", text.stems)
     words = with_family_names(typed, text, phrases)
@@ -124,7 +124,7 @@ def _is_of_a_cluster(field: str, value: Value | _Absent) -> bool:
 
 
 def _matched(text: Text, phrases: Sequence[Phrase]) -> tuple[list[tuple[Phrase, Match]], dict[str, list[Span]], Context]:
-    """Return the phrases that count with their places, the cues, and the context in which they were chosen."""
+    """Return the chosen phrases with their positions, the cues, and the context in which they were chosen."""
     entries, named = phrases_for("implied", text.stems), list(named_in(text))
     chosen: list[tuple[Phrase, Match]] = []
     cues: dict[str, list[Span]] = {}

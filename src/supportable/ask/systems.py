@@ -70,7 +70,7 @@ class Engine:
 
     @cached_property
     def pairings(self) -> frozenset[str]:
-        """The clauses that say which release of a product goes with which system."""
+        """The clauses that define which product releases are compatible with which operating systems."""
         needed = product_on_system()
         return frozenset(
             clause.id for compiled in self.packs for clause in compiled.pack.clauses if can_answer(needed, clause, compiled.pack)
@@ -105,7 +105,7 @@ class Engine:
         return next(iter(by_name.values())) if is_family else self.headed(of_candidates(field, by_name, answer))
 
     def _over_releases(self, deployment: Deployment, field: str, releases: Sequence[str], candidates: Candidates) -> Answer:
-        """Return one answer for the releases in support, or for those of the product's own time."""
+        """Return one answer for the releases in support, or for those current during the product's lifetime."""
         tried = self._each_release(deployment, field, releases, candidates)
         by_release: dict[str, Answer] = {}
         for release, answer in tried:
@@ -165,7 +165,7 @@ def without_special_application(deployment: Deployment) -> Deployment:
 
 
 def _adds_no_information(found: Answer, unanswered: Answer) -> bool:
-    """Return whether the answers for all releases tell no more than the one without a release."""
+    """Return whether the answers for all releases add nothing to the answer without a release."""
     return not found.questions or found.questions[0].fields != (RELEASE,) or found.headline == unanswered.headline
 
 

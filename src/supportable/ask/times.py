@@ -70,7 +70,7 @@ def time_asked(text: str, today: str) -> Time | None:
 
 
 def _mentioned_time(sentences: Sequence[str], today: str) -> Time | None:
-    """Return the one day or month of the past that is named, where the question is whether it was supported."""
+    """Return the only past date or month that is mentioned, if the question asks whether something was supported."""
     mentions = [
         found
         for sentence in sentences

@@ -33,7 +33,7 @@ _IDENTITY = tuple(question.field for question in IDENTITY)
 
 
 def judge_question(parsed: Parsed, packs: Sequence[Compiled], *, question: Question, given: Answers) -> Judgement:
-    """Return the judgement, with its answer, by packs that are ready; facts that are `given` count in place of the words."""
+    """Check a question against compiled packs and return the judgement with its answer. `given` facts override the text."""
     systems = [system._replace(deployment=with_answers(system.deployment, given)) for system in parsed.systems]
     engine = Engine(packs, question)
     answer = _answer_for_systems(systems, parsed, engine)

@@ -223,7 +223,7 @@ class _PartyDuties:
         return self.explored[key]
 
     def smallest(self, issuer: str, facts: Facts, key: _Key) -> tuple[Facts, Gap]:
-        """Return the facts without those that the gap does not need, and the gap as it is then."""
+        """Return the fewest facts that still show a gap, and the gap for those facts."""
         duties = self.duties(issuer, facts)
         minimal, gap = facts, self.gaps(issuer, duties)[key]
         cited = [duty for duty in duties if duty.clause in gap.clauses]

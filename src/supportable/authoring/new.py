@@ -20,7 +20,7 @@ _NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9._-]*")
 
 
 def new_pack(source: Path, folder: Path, about: DocumentInfo, words: int) -> str:
-    """Start a pack from the text of a document; return what was written and what comes next."""
+    """Create a pack from the text of a document, and return a summary with the next steps."""
     name = folder.resolve().name
     document = about.document or _slug(source.stem)
     for text, what in ((name, "pack name"), (document, "document id")):

@@ -24,7 +24,7 @@ _SAMPLES: dict[str, Value] = {"boolean": True, "integer": 1, "date": "2000-01-01
 
 
 def run_topic_examples(pack: Pack, run: ExampleRun, *, mutate: bool) -> None:
-    """Add what the examples of a pack's topic rules show to a run."""
+    """Run the examples of a pack's topic rules, and add the results to `run`."""
     parents = {clause.id: clause for clause in pack.clauses}
     groups = {rule.group.place: (rule.part_of, rule.group) for rule in pack.topic_rules if rule.group is not None}
     of_scope: dict[Condition, tuple[Clause, Ready]] = {}
@@ -71,7 +71,7 @@ def examples_of_rule(rule: TopicRule) -> list[Example]:
 
 
 def over(base: Example, example: Example) -> Example:
-    """Return an example with the facts and days of `base` where it gives none."""
+    """Return an example, with missing facts and dates taken from `base`."""
     if not isinstance(base.deployment, Table) or not isinstance(example.deployment, Table):
         return example
     facts = _merged(base.deployment, example.deployment)

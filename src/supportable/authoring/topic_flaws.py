@@ -40,7 +40,7 @@ def missing_kinds(rule: TopicRule) -> list[str]:
 
 
 def unread_topics(topics: Iterable[str], packs: Iterable[Pack]) -> list[str]:
-    """Return those of the topics that no rule of these packs reads."""
+    """Return the topics that no rule of these packs reads."""
     unread = set(topics)
     for pack in packs if unread else ():
         for rule in pack.topic_rules:

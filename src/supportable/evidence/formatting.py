@@ -28,7 +28,7 @@ def slot_name(field: str, item: str | None) -> str:
 
 
 def collect(field: str) -> str:
-    """Return how to get a fact."""
+    """Return the hint for collecting a fact."""
     return collect_hint(field)
 
 

@@ -12,7 +12,7 @@ from supportable.facts.fields import FIELDS, LISTINGS, TOPICS
 
 
 def why(name: str, paths: Sequence[Path | str], form: str, width: int) -> str:
-    """Return where the value of a field, or the items of a listing, came from; raise `UsageError` for a name that is neither."""
+    """Return the sources of a field's value or a listing's items; raise `UsageError` for an unknown name."""
     from supportable.evidence import origins_report as report
 
     known = [*FIELDS, *LISTINGS, *TOPICS]

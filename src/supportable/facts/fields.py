@@ -139,7 +139,7 @@ def written_question(name: str) -> str:
 
 
 def collect_hint(name: str) -> str:
-    """Return how to get a field, or the complete list of a listing."""
+    """Return the hint for collecting a field, or the complete list of a listing."""
     return LISTINGS[name].collect if name in LISTINGS else FIELDS[name].collect
 
 

@@ -53,7 +53,7 @@ def url_shown(url: str, what: str) -> str:
 
 
 def without_password(address: str) -> str:
-    """Return a URL without its passwords, and a path as it is.
+    """Return a URL without its passwords. A path is returned unchanged.
 
     >>> without_password("postgresql://eva:secret@db/console?sslmode=require&password=secret")
     'postgresql://eva@db/console?sslmode=require'

@@ -19,7 +19,7 @@ TRIES_MAX = 1_500_000
 
 
 class Change(NamedTuple):
-    """One step: `look` at a field (`value` is `None`), or `change` it to a value."""
+    """One step: check a field (kind `look`, `value` is `None`), or set it to a value (kind `change`)."""
 
     kind: str
     field: str

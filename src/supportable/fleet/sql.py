@@ -186,7 +186,7 @@ def _results(conditions: Conditions, folded: dict[str, list[str]], words: list[s
 
 
 class _Stages:
-    """The stages of a query: those of the conditions first, then each that is added."""
+    """The stages of a query: first those of the conditions, then any that are added."""
 
     def __init__(self, conditions: Conditions) -> None:
         self.conditions = conditions

@@ -93,7 +93,7 @@ def slots_of(template: Template) -> Iterator[str]:
 
 
 def first_words(template: Template) -> set[str] | None:
-    """Return the words with one of which a match begins; `None` where it may begin with any."""
+    """Return the words that can begin a match, or `None` if any word can."""
     found: set[str] = set()
     for kind, content in template:
         if kind in (WORD, EXACT):

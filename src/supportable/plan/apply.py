@@ -78,7 +78,7 @@ def changes_of(way: Alternative) -> list[Change]:
 
 
 def settings_of(advice: Advice) -> list[Change]:
-    """Return the file changes for the settings of a new operating system, or for the minor release of one that stays."""
+    """Return the file changes for the settings of a new operating system, or for a minor update of the current one."""
     steps = [done for phase in advice.phases for done in phase.steps]
     made = [(setting.field, setting.value, done.step.items) for done in steps for setting in done.settings]
     stays = all(done.step.field != SYSTEM for done in steps)

@@ -108,14 +108,14 @@ class Goals:
         return self._cache[number]
 
     def harmless(self, number: int) -> Goal:
-        """Return the goal that a requirement does not apply, or that another requirement of its issuer surely does."""
+        """Return the goal that a requirement does not apply, or that another requirement of its issuer definitely does."""
         requirement = self.requirement_set.requirements[number]
         applies = self.policy_applies((requirement.pack.issuer,))
         self._pack = requirement.pack
         return _join(False, (self._goal(requirement.clause.applies, FAILS, None), applies))
 
     def policy_applies(self, issuers: tuple[str, ...]) -> Goal:
-        """Return the goal that a requirement of one of these issuers surely applies."""
+        """Return the goal that a requirement of one of these issuers definitely applies."""
         if issuers not in self._cache:
             self._cache[issuers] = _join(False, self._applying(issuers))
         return self._cache[issuers]

@@ -87,6 +87,6 @@ def _ahead(change: Change, known: Known) -> Change:
 
 
 def _is_intermediate(via: Change, known: Known, change: Change) -> bool:
-    """Return whether `via` lies after what is known and before the change."""
+    """Return whether `via` lies between the current values and the target of the change."""
     field = next(iter(via), "")
     return field in _ahead(via, known) and (field != next(iter(change)) or next(iter(_ahead(change, via)), None) in via)

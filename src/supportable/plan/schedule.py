@@ -115,7 +115,7 @@ class Schedule:
             yield from self._finish(step, steps, beside=step in moving)
 
     def left_of(self, steps: Sequence[Step]) -> tuple[Step, ...]:
-        """Return those of these steps that are not finished."""
+        """Return the steps that are not finished."""
         return tuple(step for step in steps if step not in self._finished)
 
     def on_the_way(self, hop: Hop, step: Step) -> ScheduledStep:

@@ -150,7 +150,7 @@ class Planner:
         return total
 
     def cost(self, choice: Choice) -> int:
-        """Return what a choice of values costs."""
+        """Return the cost of a choice of values."""
         direct_changes, total = self.direct_changes(choice), 0
         for slot, value in choice.items():
             options = self.space.options(slot, self._is_reset(slot, direct_changes))
@@ -433,7 +433,7 @@ def _smallest_hitting(sets: Sequence[frozenset[int]]) -> frozenset[int]:
 
 
 def work_of(planner: Planner, choice: Choice) -> frozenset[tuple[FactRef, Value | _Absent]]:
-    """Return what distinguishes a plan: the slots that cost something, with the values of those that change."""
+    """Return a plan's signature: the slots that have a cost, with the new values of those that change."""
     space, direct_changes = planner.space, planner.direct_changes(choice)
     worked = (slot for slot in choice if slot not in space.exceptions.usual)
     own = (slot for slot in worked if not any(by in direct_changes for by in space.resetters(slot)))

@@ -90,7 +90,7 @@ class SearchSpace:
         return next((item.values.get(field) for item in self.listings[FIELDS[field].listing or ""].items if item.name == owner), None)
 
     def move(self, field: str) -> Move | None:
-        """Return how a field can be changed, `None` where it is given or kept."""
+        """Return how a field can be changed, or `None` if the cost model or `--keep` excludes it."""
         if field in self.keep:
             return None
         move = self.model.moves.get(field)
@@ -301,7 +301,7 @@ class SearchSpace:
         return tuple(found)
 
     def deployment_with(self, chosen: Mapping[FactRef, Value | _Absent], reset: Iterable[FactRef] = ()) -> Deployment:
-        """Return the deployment after these choices, for the reference evaluator; what is reset and not chosen is unknown."""
+        """Return the deployment after these choices, for the reference evaluator. Reset slots without a choice are unknown."""
         unset = [slot for slot in reset if slot not in chosen]
         return changed(self.deployment, chosen, unset)
 

@@ -83,7 +83,7 @@ class StepWords:
         )
 
     def title(self, done: ScheduledStep, phase: Sequence[ScheduledStep]) -> str:
-        """Return what is done, and where."""
+        """Return a step's title: the action and the machines that it affects."""
         step, along = done.step, _along(done.along)
         value = (printable(done.name) or done_words("{value}", step.field, step.values[0])) + along
         does = done_words(step.does, step.field, step.values[0]) + along

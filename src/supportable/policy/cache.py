@@ -114,7 +114,7 @@ class Cache:
         return pack
 
     def calendar(self, folders: Sequence[Path]) -> Calendar:
-        """Return the days on which the clauses in force change in one of these packs."""
+        """Return the dates on which the clauses in force change in any of these packs."""
         calendars = [self._calendar(folder)[0] for folder in folders]
         as_of, known = {day for calendar in calendars for day in calendar.as_of}, {day for calendar in calendars for day in calendar.known}
         return Calendar((), (), tuple(sorted(as_of)), tuple(sorted(known)))

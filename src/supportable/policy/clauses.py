@@ -50,7 +50,7 @@ class Level(IntEnum):
 
 
 class Meaning(NamedTuple):
-    """What a party must, may or must not do in a case because a deployment has a grade; `when` are case conditions, as of a duty."""
+    """What a party must, may or must not do in a case because of a deployment's tier. `when` are case conditions, as in a duty."""
 
     party: str
     modality: str
@@ -207,7 +207,7 @@ class Clause(NamedTuple):
 
 
 class TopicGroup(NamedTuple):
-    """What the topic rules of one clause are tested on: one `example` within the clause's scope, and more `examples` of that scope."""
+    """The test data for one clause's topic rules: an `example` within the clause's scope, and `examples` that test the scope."""
 
     place: Place
     example: Example | None
@@ -246,7 +246,7 @@ class NoRule(NamedTuple):
 
 
 class Pack(NamedTuple):
-    """The clauses of one issuer and subject. Tiers stand best first. With `life_cycle` they say when support ends."""
+    """The clauses of one issuer and subject. Tiers are ordered best first. With `life_cycle`, the clauses give end-of-support dates."""
 
     id: str
     issuer: str
@@ -366,7 +366,7 @@ class Calendar(NamedTuple):
         return in_force, tuple((name, reason) for name, reason in reasons if reason is not None)
 
     def left_out(self, as_of: str, known: str) -> Calendar:
-        """Return the part of the calendar that explains what is set aside, valid for the whole period of these dates."""
+        """Return the part of the calendar that explains why clauses are not in force, valid for the whole period of these dates."""
         names = {name for name, _ in self.in_force((), as_of, known)[1]}
         clauses = tuple(clause for clause in self.clauses if clause[0] in names)
         asking = tuple(entry for entry in self.asking if entry[0] in names)

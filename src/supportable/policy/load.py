@@ -34,7 +34,7 @@ def _folders(extra: Sequence[Path | str]) -> list[Path]:
 
 
 def of_each(packs: Iterable[_Named], load: Callable[[_Named], _Loaded]) -> list[_Loaded]:
-    """Return what `load` makes of each pack, named by its folder or number; raise `PackError` with every problem of every pack."""
+    """Apply `load` to each pack, named by its folder or number; raise `PackError` with the problems of all packs."""
     found: list[_Loaded] = []
     problems: list[Problem] = []
     for pack in packs:
@@ -88,7 +88,7 @@ def whole_packs(extra: Sequence[Path | str], documents: Sequence[str], cache: Pa
 
 
 def narrowed(packs: Sequence[Pack], documents: Sequence[str]) -> tuple[Pack, ...]:
-    """Return packs with only these documents and their clauses (all when empty); raise `UsageError` for one that no pack holds."""
+    """Return packs with only these documents and their clauses (all if empty); raise `UsageError` for an unknown document."""
     check_documents(documents, packs)
     if not documents:
         return tuple(packs)

@@ -22,7 +22,7 @@ class LookedFor(NamedTuple):
     differs: str = ""
 
     def is_about(self, deployment: Deployment, field: str = "") -> bool:
-        """Return whether a deployment, or one of its nodes, is known to have the facts; with a field, those of that field alone."""
+        """Return whether a deployment or one of its nodes is known to have the facts; with `field`, only that field is tested."""
         tests = [test for name, test in self.about if field in ("", name)]
         nodes = deployment.listing("nodes").items
         if self.differs and not field and len({node.values.get(self.differs) for node in nodes}) < 2:

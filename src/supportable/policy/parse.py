@@ -104,7 +104,7 @@ def _tier(entry: Table, problems: Problems) -> Tier:
 
 
 def _meaning(entry: Table, problems: Problems) -> Meaning:
-    """Return what a grade means for one party: `means: [{party: customer, modality: may, act: ask-for-information}]`."""
+    """Parse what a tier means for one party: `means: [{party: customer, modality: may, act: ask-for-information}]`."""
     known_keys(entry, ("party", "modality", "act", "when"), problems)
     return Meaning(
         party=_one_of(entry, "party", PARTIES, problems),
@@ -159,7 +159,7 @@ def _effective(entry: Table, problems: Problems) -> Dates:
 
 
 def _dates(entry: Table, problems: Problems) -> Dates:
-    """Return the dates that an entry carries; each is a whole day, and a period does not end before it begins."""
+    """Parse the dates of an entry. Each is a whole day, and a period must not end before it begins."""
     found: list[str | None] = []
     for key in ("from", "until", "published", "withdrawn"):
         written = optional_text(entry, key)
@@ -251,7 +251,7 @@ def _clause(entry: Table, document: str, confidence: str, scope: Condition | Non
 
 
 def _offer(entry: Table, problems: Problems) -> Offer | None:
-    """Return what can be bought: `offer: {name: ..., lifts: [CLAUSE], bought: CONDITION}`."""
+    """Parse an offer of extended support: `offer: {name: ..., lifts: [CLAUSE], bought: CONDITION}`."""
     written = entry.get("offer")
     if written is None:
         return None

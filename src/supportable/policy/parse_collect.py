@@ -15,7 +15,7 @@ from supportable.policy.parse_values import mapping_of, mappings_of, optional_te
 
 
 def parse_collect(entry: Table, problems: Problems) -> str:
-    """Return all ways of an entry as one text."""
+    """Return all collection methods of an entry as one text."""
     if isinstance(entry.get("collect"), Scalar):
         return optional_text(entry, "collect") or ASK
     ways = entries_of(entry, "collect", "how", problems)
@@ -29,7 +29,7 @@ def parse_platforms(file: Table, problems: Problems) -> list[tuple[str, Conditio
 
 
 def parse_ways(file: Table, platforms: Mapping[str, Condition], problems: Problems) -> Iterator[tuple[str, tuple[CollectionMethod, ...]]]:
-    """Yield each field and listing whose `collect` is more than a text, with its ways."""
+    """Yield each field and listing whose `collect` is a list, with its collection methods."""
     # The shape of these entries was checked when the fields were read.
     reported = Problems()
     for name, entry in (pair for key in ("listings", "fields") for pair in mappings_of(file, key, reported)):

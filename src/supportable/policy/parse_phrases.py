@@ -46,12 +46,12 @@ def parse_phrases(file: Table, problems: Problems) -> list[Indexed]:
 
 
 def parse_implied(file: Table, problems: Problems) -> list[Indexed]:
-    """Return what a question implies without saying it."""
+    """Parse `implied`: the facts that a question implies without stating them."""
     return _entries(file, "implied", problems)
 
 
 def parse_pairs(file: Table, problems: Problems) -> list[Indexed]:
-    """Return what two values of one field mean."""
+    """Parse the entries that interpret two values of the same field."""
     return _entries(file, "pairs", problems)
 
 

@@ -17,7 +17,7 @@ _KEYS = ("id", "when", "text", "why", *_FIELD_LISTS, "life_cycle", "fine", "ends
 
 
 def parse_involved(file: Table, issuer: str, problems: Problems) -> list[Involvement]:
-    """Return where the pack's issuer is involved, if the file says so."""
+    """Return the condition under which the pack's issuer is involved, if the file has one."""
     if file.get("involved") is None:
         return []
     when = parse_scope(file, "involved", problems)

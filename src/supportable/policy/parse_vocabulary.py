@@ -93,7 +93,7 @@ class _VocabularyFiles(NamedTuple):
 
 
 def parse_vocabularies(packs: Sequence[Files], *, words: bool = True) -> list[Vocabulary]:
-    """Return the vocabulary of each pack, with its `WORD_TABLES` unless `words` is false. The catalogue is left as it was."""
+    """Return the vocabulary of each pack, with its `WORD_TABLES` unless `words` is false. The catalogue is not modified."""
     problems = Problems()
     written = [_written(files, problems) for files in packs]
     owners: dict[tuple[str, str | None], Place] = {}

@@ -10,7 +10,7 @@ from supportable.facts.vocabulary import ranked, table
 
 
 class Candidates(NamedTuple):
-    """The values that are tried for an unknown field where `when` holds, to find what fails with each of them."""
+    """The values to try for an unknown field where `when` holds, to find the rules that fail for all of them."""
 
     field: str
     when: Condition
@@ -57,12 +57,12 @@ class MinorReleases(NamedTuple):
 
 
 def candidates() -> tuple[Candidates, ...]:
-    """Return what is tried for unknown fields, in that order."""
+    """Return the candidate values for unknown fields, in the order in which they are tried."""
     return ranked("candidates")
 
 
 def cluster_service(value: object) -> ClusterService:
-    """Return what is known of a value of `cluster.service`."""
+    """Return the properties of a value of `cluster.service`."""
     return next((entry for entry in table("cluster_services") if entry.id == value), ClusterService(str(value)))
 
 
@@ -77,7 +77,7 @@ def release_fields() -> tuple[ReleaseField, ...]:
 
 
 def minor_releases(family: str) -> MinorReleases | None:
-    """Return where to find the dates of a family's minor releases."""
+    """Return the location of the dates of a family's minor releases."""
     return next((entry for entry in table("minor_releases") if entry.family == family), None)
 
 

@@ -68,7 +68,7 @@ class NotCovered(NamedTuple):
 
 @per_catalogue
 def involved_issuers() -> Mapping[str, tuple[Condition, ...]]:
-    """Return where each issuer is involved. One that is missing here is involved wherever one of its clauses surely applies."""
+    """Return the condition under which each issuer is involved. By default, that is where one of its clauses definitely applies."""
     found: dict[str, tuple[Condition, ...]] = {}
     for entry in table("involved"):
         found[entry.issuer] = (*found.get(entry.issuer, ()), *entry.alternatives)

@@ -76,7 +76,7 @@ def unused(topic: str) -> bool | _Absent:
 
 
 def with_unused(deployment: Deployment, topics: Iterable[str]) -> Deployment:
-    """Return a deployment that is known not to use those of these topics that it does not state."""
+    """Return a deployment in which these topics are known to be unused, unless it states them."""
     values = {topic: unused(topic) for topic in topics if topic not in deployment.facts}
     facts = {topic: Absent() if value is ABSENT else Known(False) for topic, value in values.items()}
     return deployment._replace(facts={**deployment.facts, **facts}, values={**deployment.values, **values}) if values else deployment
@@ -104,7 +104,7 @@ def with_all_topics(pack: Pack) -> Pack:
 
 
 def compiled_with_topics(packs: Iterable[Compiled], stated: Collection[str]) -> list[Compiled]:
-    """Return compiled packs `with_topics`. Whatever they judge needs a value for each of these topics: see `with_unused`."""
+    """Return compiled packs `with_topics`. Each deployment that they evaluate needs a value for these topics: see `with_unused`."""
     merged = [(compiled, with_topics(compiled.pack, stated)) for compiled in packs]
     return [compiled if len(pack.clauses) == len(compiled.pack.clauses) else compile_pack(pack) for compiled, pack in merged]
 

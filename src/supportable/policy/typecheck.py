@@ -28,14 +28,14 @@ def check(pack: Pack, place: Place, examples: bool = True) -> list[Problem]:
 
 
 def _check_topic_rules(pack: Pack) -> Iterator[Problem]:
-    """The examples of a rule take their day from the example of its group."""
+    """Check the topic rules. Their examples take the date from the example of their group."""
     for rule, clause in zip(pack.topic_rules, all_topic_clauses(pack), strict=True):
         dated = rule.group and rule.group.example and rule.group.example.as_of
         yield from _check_clause(clause._replace(examples=()) if dated else clause, pack, examples=False)
 
 
 def _check_topics(pack: Pack) -> Iterator[Problem]:
-    """Report ordinary clauses that read a topic: they would ask about it for every deployment that does not state it."""
+    """Report clauses other than topic rules that read a topic: they would ask about it for every deployment that omits it."""
     for clause in pack.clauses:
         for topic in topics_in(fields_read(clause, pack.matrices))[:1]:
             hint = f"write a rule in `topics/*.yaml` with `of: {clause.id}`"

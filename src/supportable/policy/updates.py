@@ -29,7 +29,7 @@ def updates_folder(environment: Mapping[str, str]) -> Path | None:
 
 
 def set_aside(folder: Path) -> Path:
-    """Return where a folder is while it is being replaced."""
+    """Return the temporary path of a folder that is being replaced."""
     return folder.parent / f".{folder.name}.old"
 
 
@@ -52,7 +52,7 @@ def _is_newer(folder: Path) -> bool:
 
 
 def keys_folder(folder: Path) -> Path:
-    """Return where the trusted keys are kept: beside the folder of updates, so that `--undo` does not forget them."""
+    """Return the folder of the trusted keys. It is outside the updates folder, so that `--undo` does not remove them."""
     return folder.parent / f"{folder.name}.trusted"
 
 

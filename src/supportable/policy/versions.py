@@ -67,7 +67,7 @@ def unknown_releases(known: Known) -> Iterator[tuple[Versions, str]]:
 
 
 def fields_of_assumptions() -> set[str]:
-    """Return the fields whose values decide what is assumed, and whether a release is known."""
+    """Return the fields that determine the assumptions and whether a release is known."""
     tables: list[Versions] = [*table("current_builds"), *table("known_releases")]
     conditions = [*(entry.when for entry in defaults()), *(entry.when for entry in tables)]
     versions = [*(entry.builds for entry in defaults()), *(entry.fields for entry in tables)]

@@ -34,7 +34,7 @@ class Coverage(NamedTuple):
 
 
 def coverage_of(catalogue: RuleCatalogue, product: Product | None = None) -> Coverage:
-    """Return what is covered of a product or vendor, or of all."""
+    """Return the coverage of a product or vendor, or of all of them."""
     by_pack: dict[str, list[CatalogueEntry]] = {}
     for entry in catalogue.values():
         if product is None or product.is_subject_of(entry):

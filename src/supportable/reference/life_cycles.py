@@ -216,7 +216,7 @@ def _named(row: Row, matrix: Matrix, fixed: Mapping[str, Value]) -> Iterator[tup
 
 
 def _family_name(field: str, family: str) -> str:
-    """Return what most releases of a family are called before their number."""
+    """Return the name that precedes the number in most releases of a family."""
     if field == _RELEASE:
         return name_of("workload.product", family)
     return Counter(re.split(r"\s+\d", full_name_of(field, value))[0] for value in FIELDS[field].family(family)).most_common(1)[0][0]

@@ -94,7 +94,7 @@ def product_called(text: str, catalogue: RuleCatalogue) -> Product:
 
 
 def _implied_product(fields: Mapping[str, Value | _Absent]) -> dict[str, Value | _Absent]:
-    """Return the product that a release implies; what else follows from a name would match the rules of other products."""
+    """Return the product that a release implies. Other implied facts would match the rules of other products."""
     return {field: value for field, value in fields.items() if field in (PRODUCT, "nodes.hypervisor")}
 
 

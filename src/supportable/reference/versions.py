@@ -95,7 +95,7 @@ def _names(row: Row, products: Sequence[Product]) -> bool:
 
 
 def _in_order(found: Sequence[tuple[tuple[int, ...], VersionRule]]) -> tuple[VersionRule, ...]:
-    """Return rules by their keys, and among equals those of the newer document first; a page without a date is kept up to date."""
+    """Sort rules by key, then newest document first. An undated page is assumed to be current."""
     by_date = sorted(found, key=lambda pair: pair[1].rule.published or NO_DATE, reverse=True)
     return tuple(rule for _, rule in sorted(by_date, key=lambda pair: pair[0]))
 
@@ -157,7 +157,7 @@ def _tests(entry: CatalogueEntry) -> Iterator[Is | Order]:
 
 
 def _deployment(products: Sequence[Product]) -> Deployment:
-    """Return what is certain of the products as facts, for conditions to be evaluated on."""
+    """Return a deployment with the facts that are certain for these products, for evaluating conditions."""
     facts: dict[str, Fact] = {field: Known(values[0]) for found in products for field, values in found.values.items() if len(values) == 1}
     of_nodes = {field: fact for field, fact in facts.items() if FIELDS[field].listing == "nodes"}
     nodes = Listing((Item("", of_nodes, values_of(of_nodes)),), True)

@@ -27,7 +27,7 @@ def keys_of(document: Document) -> set[str]:
 
 
 def keys_in(text: str) -> set[str]:
-    """Return what in a text could be the key of a document.
+    """Return the parts of a text that could be document keys.
 
     >>> "810986" in keys_in("What does KB810986 say?")
     True

@@ -74,7 +74,7 @@ def entries_of(packs: Iterable[Pack]) -> Iterator[tuple[Entry, Texts]]:
 
 
 def stance_of(clause: Clause) -> str:
-    """Return the label of a clause: its own `stance`, else what its kind implies."""
+    """Return the label of a clause: its `stance`, or the default for its kind."""
     if clause.stance:
         return clause.stance
     if clause.kind != "duty":

@@ -81,7 +81,7 @@ class Index:
         return [term for term in terms if term not in common]
 
     def similarities(self, text: str, numbers: Iterable[int]) -> dict[int, float]:
-        """Return how close in meaning some rules are to a text, from -1 to 1; nothing without vectors."""
+        """Return the semantic similarity of some rules to a text, from -1 to 1; empty without vectors."""
         if self._model is None:
             return {}
         from supportable.search.vectors import similarity

@@ -39,7 +39,7 @@ MEANING = 2.0
 
 
 class Hit(NamedTuple):
-    """A rule as it is shown for a query, with its entry and its place in the index."""
+    """A search result, with its entry and its position in the index."""
 
     rule: Rule
     entry: Entry

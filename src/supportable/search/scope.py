@@ -42,7 +42,7 @@ class Fit(NamedTuple):
 
     @property
     def applies(self) -> bool | None:
-        """Whether the rule is for the products that were named; `None` where they do not tell."""
+        """Whether the rule applies to the products that were named; `None` if that cannot be determined."""
         if self.other_product or self.other_release:
             return False
         return True if self.matched and not set(self.unnamed) & set(SUBJECTS) else None
@@ -60,7 +60,7 @@ def scope_of(condition: Condition, matrices: Mapping[str, Matrix]) -> dict[str, 
 
 
 def values_of(test: Is | Order | Present, *, wanted: bool = True) -> set[str]:
-    """Return the values of a field of names for which a test comes out as `wanted`."""
+    """Return the named values of a field for which a test evaluates to `wanted`."""
     candidates: tuple[Value | _Absent, ...] = (*FIELDS[test.field].values, ABSENT)
     return {NONE if value is ABSENT else str(value) for value in candidates if (holds(test, value) is TRUE) == wanted}
 
@@ -92,7 +92,7 @@ def is_specific(field: str, values: Collection[str]) -> bool:
 
 
 def fit_of(scope: Values, named: Values) -> Fit:
-    """Return how a scope compares with the values that a text names. One named value that fits is enough: stories name several."""
+    """Compare a scope with the values that a text names. One matching value is enough, because long posts name several."""
     other_product: list[tuple[str, str]] = []
     other_release: list[tuple[str, str]] = []
     matched, unnamed = [], []
@@ -115,7 +115,7 @@ def _family(field: str, value: str) -> int:
 
 
 def features_of(condition: Condition) -> list[str]:
-    """Return the names of what a system must have, beside its products, for a condition to hold.
+    """Return the features, other than products, that a system must have for a condition to hold.
 
     >>> features_of(All((Is("cluster.storage_spaces_direct", (True,)), Is("cluster.sbd", (False,)))))
     ['Storage Spaces Direct']

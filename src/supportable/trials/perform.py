@@ -94,7 +94,7 @@ class _Performer:
         self.left_alone: set[str] = set()
 
     def clean_up(self) -> None:
-        """Tear down what a run that was killed has left behind."""
+        """Tear down the environments that a killed run left behind."""
         for number, name in self.journal.contents.open_trials:
             steps = _Steps(self.environments[name], number, [])
             self._run(steps, "tear_down")

@@ -78,7 +78,7 @@ class Cost(NamedTuple):
 
 
 def cost_of(edits: Sequence[Edit]) -> Cost:
-    """Return what edits cost together."""
+    """Return the total cost of edits."""
     return Cost(len(edits), sum(KINDS.index(edit.kind) for edit in edits), sum(edit.steps for edit in edits))
 
 

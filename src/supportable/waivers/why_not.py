@@ -52,7 +52,7 @@ def why_not(paths: Sequence[Path | str], level: Level, question: Question) -> Wh
 
 
 def render(result: WhyNotResult, form: str, width: int = 80) -> str:
-    """Return what was found in one of `FORMATS`."""
+    """Render the result in one of `FORMATS`."""
     module = import_module("supportable.waivers.report")
     return str(module.render(result.judgement, result.level, result.standpoints, width) if form == "text" else module.render_json(*result))
 
@@ -65,7 +65,7 @@ class Letter(NamedTuple):
 
 
 def request(clause: str, paths: Sequence[Path | str] | Reading, level: Level, question: Question) -> Letter:
-    """Return the letter that asks for an exception to a clause; raise `UsageError` where there is nothing to ask for."""
+    """Return the letter that requests an exception to a clause; raise `UsageError` if no exception is needed or possible."""
     from supportable.waivers import letter
 
     reading = paths if isinstance(paths, Reading) else read_evidence(paths)

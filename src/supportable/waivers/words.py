@@ -29,7 +29,7 @@ def reading_words(reading: RuleChange, pack: Pack) -> str:
 
 
 def edit_words(edit: Edit, part: str, pack: Pack) -> str:
-    """Return one edit of what a clause requires, or of when it applies."""
+    """Describe one edit to a clause's requirement or scope."""
     if edit.table:
         return _table_edit_words(edit, pack)
     before, after = edit.before, edit.after

@@ -21,7 +21,7 @@ def is_address(source: str) -> bool:
 
 
 def is_feed(source: str) -> bool:
-    """Return whether a source has to be verified. A folder with a part of a feed is one, so that it never loads as unsigned."""
+    """Return whether a source must be verified. A partial feed counts as a feed, so that it never loads as unsigned."""
     return is_address(source) or any(
         any(Path(source).glob(part)) for part in (FIRST_ROOT, "metadata/timestamp.json", f"targets/*.{ARCHIVE}")
     )

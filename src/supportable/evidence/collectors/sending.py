@@ -61,7 +61,7 @@ def read_token(file: str | None, environment: Mapping[str, str]) -> str:
 
 
 def send(bundle: bytes, server: str, token: str, *, waiting: Callable[[str], None]) -> dict[str, str]:
-    """Send a bundle, and return the server's receipt. While the server is unavailable, say so through `waiting` and try again."""
+    """Send a bundle and return the server's receipt. While the server is unavailable, report that through `waiting` and retry."""
     headers = {"authorization": f"Bearer {token}", "content-type": "application/octet-stream"}
     request = Request(server + PATH, bundle, headers)  # noqa: S310 - `server_of` has checked the scheme
     pauses = list(PAUSES_S)

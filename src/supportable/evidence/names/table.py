@@ -75,7 +75,7 @@ def table() -> Mapping[str, Mapping[str, Name]]:
 
 
 def names_in(field: str) -> Mapping[str, Name]:
-    """Return the names of a field's values, those of the field that it is `like` included."""
+    """Return the names of a field's values, including those of its `like` field."""
     like = FIELDS[field].like if field in FIELDS else ""
     return {**table().get(like, {}), **table().get(field, {})} if like else table().get(field, {})
 

@@ -24,7 +24,7 @@ def recognises(evidence: Evidence) -> bool:
 
 
 def read(evidence: Evidence) -> Iterator[Observation]:
-    """Yield what it says of virtualisation; raise `UnreadableEvidence` for invalid JSON."""
+    """Yield the virtualization facts; raise `UnreadableEvidence` for invalid JSON."""
     tree = read_json(evidence, "run `saptune --format json status` again and save its output")
     value = scalar(tree, "result", "virtualization")
     if value is not None:

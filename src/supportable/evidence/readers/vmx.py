@@ -36,7 +36,7 @@ def recognises(evidence: Evidence) -> bool:
 
 
 def read(evidence: Evidence) -> Iterator[Observation]:
-    """Yield the hypervisor, and what the shared disks and their controllers are."""
+    """Yield the hypervisor, and the facts about shared disks and their controllers."""
     understanding = LineChecker(evidence.name, _AGAIN)
     devices: dict[str, dict[str, tuple[str, Source]]] = {}
     first, whole = None, True

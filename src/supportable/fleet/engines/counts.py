@@ -30,7 +30,7 @@ MERGE_KEY = ("issuer", "what", "name", "value", "state", "pattern", "open")
 
 
 def counts_of(judge: IssuerJudge) -> Any:
-    """Return what a judge counted so far."""
+    """Return a judge's current counts."""
     return pa.Table.from_pylist([{"issuer": judge.issuer, **row} for row in _rows(judge)], schema=COUNTS)
 
 

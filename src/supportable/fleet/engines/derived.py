@@ -53,7 +53,7 @@ class _Facts:
         return _flags(self.columns[field].is_valid()) if field in self.columns else np.zeros(self.rows, np.bool_)
 
     def test(self, field: str, test: Condition) -> Flags:
-        """Return where a condition on one field holds."""
+        """Return a mask of the rows in which a condition on one field holds."""
         found = self._tested.get((field, test))
         if found is None:
             found = self._tested[field, test] = self._test(field, test)

@@ -140,7 +140,7 @@ class IssuerJudge:
         return kept.append_column(ROWS.field("deciding"), pa.array(deciding, _TEXTS).take(places)).cast(ROWS)
 
     def counted(self) -> IssuerCounts:
-        """Return what was counted so far."""
+        """Return the current counts."""
         alone = self.undecided.alone()
         return self.added_up()._replace(alone=alone.fields, searched=alone.rows)
 

@@ -284,7 +284,7 @@ class Scope:
         return np.minimum(listed, 2 - ruled_out)
 
     def derive(self, condition: Condition) -> None:
-        """Make the condition an input of its own."""
+        """Turn the condition into a separate input."""
         if self.leaf(condition) is not None:
             return
         inputs = tuple(sorted(self.reads(condition)))

@@ -59,7 +59,7 @@ class Pattern(NamedTuple):
 
 
 class _Read(NamedTuple):
-    """What the open clauses of some rows read: fields of the whole deployment, of the items of each listing, and listings."""
+    """The inputs of the undecided clauses of some rows: deployment fields, item fields per listing, and listings."""
 
     fields: frozenset[str]
     whole: tuple[int, ...]

@@ -167,7 +167,7 @@ def _releases(role: str, readings: Mapping[str, Reading], tables: Mapping[str, N
 def _instance(
     key: KeyProposal, roles: Mapping[str, Sequence[str]], readings: Mapping[str, Reading], rows: Sequence[Row], releases: Sequence[object]
 ) -> list[str]:
-    """Return the columns that tell instances apart: their name, or the product where one machine has several releases."""
+    """Return the columns that distinguish instances: their name, or the product if one machine has several releases."""
     if key.machine is None or key.rows != "node" or "product" not in readings:
         return []
     if roles.get("instance") or key.machine not in key.key:

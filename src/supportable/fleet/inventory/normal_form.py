@@ -56,7 +56,7 @@ class NormalFleet:
             raise self._unreadable(error) from None
 
     def report(self) -> InventoryReport:
-        """Return how many rows there were."""
+        """Return the row counts."""
         return self.tally.report()
 
     def _unreadable(self, error: Exception) -> InventoryError:

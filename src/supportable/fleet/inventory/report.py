@@ -162,7 +162,7 @@ class Tally:
             self.disputed[key] = self._disputes.setdefault(fields, fields)
 
     def report(self) -> InventoryReport:
-        """Return what was counted, most frequent first."""
+        """Return the counts, most frequent first."""
         names = sorted(self._unknown.items(), key=lambda entry: (-entry[1], entry[0]))
         return InventoryReport(
             rows=self.rows,

@@ -132,7 +132,7 @@ def _cells(text: str, delimiter: str) -> int:
 
 
 def _lines(path: Path, how: Decoding) -> Iterator[str | None]:
-    """Yield the lines without their ends, `None` for one that cannot be decoded."""
+    """Yield the lines without line breaks, or `None` for a line that cannot be decoded."""
     errors = "surrogateescape" if how.guessed else "replace"
     with opened(path) as raw, io.TextIOWrapper(raw, how.encoding, errors, newline=None) as file:
         for line in file:

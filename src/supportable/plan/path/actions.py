@@ -94,7 +94,7 @@ def after_work(records: Records, units: Iterable[Task], tasks: Tasks) -> Records
 
 
 def run_of(records: Records) -> Records:
-    """Return what is recorded after a validation run."""
+    """Return the records as they are after a validation run."""
     return Records(frozenset(), records.run | records.open)
 
 

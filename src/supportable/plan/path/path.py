@@ -45,7 +45,7 @@ class IssuerLevels(NamedTuple):
 
 
 class UnmetRequirement(NamedTuple):
-    """A requirement that keeps a deployment below the level, and whether it surely fails."""
+    """A requirement that keeps a deployment below the level, and whether it definitely fails."""
 
     requirement: Requirement
     fails: bool
@@ -383,7 +383,7 @@ class _Walk:
 
 
 def _failing(space: SearchSpace, deployment: Deployment) -> frozenset[int]:
-    """Return the numbers of the requirements that surely fail."""
+    """Return the numbers of the requirements that definitely fail."""
     listings = listings_of(deployment)
     found: set[int] = set()
     for compiled, places in zip(space.requirement_set.packs, space.requirement_set.by_pack, strict=True):

@@ -132,7 +132,7 @@ def _comments_between(text: str, start: int, end: int) -> list[str]:
 
 
 def line_start(text: str, place: int) -> int:
-    """Return where the line of an offset begins."""
+    """Return the start of the line that contains an offset."""
     return max((match.end() for match in BREAK.finditer(text, 0, place)), default=0)
 
 

@@ -12,7 +12,7 @@ from supportable.policy.topics import unused
 
 
 def with_topic(text: str, file: str, topic: str, value: Value | _Absent) -> str:
-    """Return the text of a deployment file in which a topic has this value; one that the file does not state is not added."""
+    """Return the text of a deployment file with a topic set to this value. A topic that the file omits is not added."""
     while (changed := edited(text, _next_edits(opened(text, file), topic, value))) != text:
         text = changed
     return text
