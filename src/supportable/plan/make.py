@@ -110,7 +110,7 @@ class Planning:
         If all plans are `about` one deployment, the packs of uninvolved issuers are not loaded.
         """
         self.topics = topics
-        self.wish, self.question, self._waivers, self._name = request, question, waivers, name
+        self.request, self.question, self._waivers, self._name = request, question, waivers, name
         model = load_model(request.cost, min(question.as_of, question.known))
         self.until = request.until or years_after(question.as_of, YEARS)
         self.packs = PacksByDay(question, topics, None if waivers else about)
@@ -154,7 +154,7 @@ class Planning:
         self, known: Deployment, *, on_progress: Callable[[str], None] = _quietly, among_many: bool = False, before: Answer | None = None
     ) -> Planned:
         """Return one deployment's plan. With `among_many`, a named issuer need not apply; `before` is the current answer, if known."""
-        request, question, model = self.wish, self.question, self.model
+        request, question, model = self.request, self.question, self.model
         read = with_active_contracts(with_unused(known, self.topics), question.as_of)
         waivers = self._waivers_on(question.as_of)
         judgement = Judgement(known, judge(read, self.selected_packs, waivers), question.as_of, question.known, waivers=waivers)
@@ -175,9 +175,7 @@ class Planning:
         if not among_many:
             _check_conflicts(judgement, aims.requirement_set.fields)
         if key not in self._days:
-            self._days[key] = ExpiryFinder(
-                aims.requirement_set, self.packs.dated(involved), question.as_of, question.known, definitely=True
-            )
+            self._days[key] = ExpiryFinder(aims.requirement_set, self.packs.dated(involved), question.as_of, question.known, certain=True)
         answers.documents, answers.days = question.documents, self._days[key]
         on_progress(f"searching for changes that stay supported until {self.until}")
         longer = () if request.until else tuple(years_after(question.as_of, years) for years in LONGER)

@@ -147,7 +147,7 @@ def indicates_virtual(profile: ColumnProfile, hypervisors: NamesTable) -> bool:
 
 
 def _in_table(table: NamesTable) -> Callable[[str], bool]:
-    main = set(table.name_fields[:2]) or set(table.fields)
+    main = set(table.targets[:2]) or set(table.fields)
     return lambda text: bool(main & (table.meaning(text, whole=True) or {}).keys())
 
 

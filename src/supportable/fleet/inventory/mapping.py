@@ -44,20 +44,20 @@ PLAIN_KINDS = ("text", "version", "integer")
 class NamesTable(NamedTuple):
     """Case-folded names that each set several fields.
 
-    A text without an entry is parsed as an everyday name for the first field in `name_fields`, and can set any of those fields.
+    A text without an entry is parsed as an everyday name for the first field in `targets`, and can set any of those fields.
     """
 
     name: str
     entries: Mapping[str, Meaning]
-    name_fields: tuple[str, ...] = ()
+    targets: tuple[str, ...] = ()
 
     @property
     def fields(self) -> tuple[str, ...]:
-        return in_order({field for meaning in self.entries.values() for field in meaning} | set(self.name_fields))
+        return in_order({field for meaning in self.entries.values() for field in meaning} | set(self.targets))
 
     def meaning(self, text: str, *, whole: bool = False) -> Meaning | None:
         """Return the meaning of a name, or `None` if it is not recognised. With `whole`, every word must be recognised."""
-        return self.entries.get(fold(text)) or (parse_everyday_name(text, self.name_fields, whole=whole) if self.name_fields else None)
+        return self.entries.get(fold(text)) or (parse_everyday_name(text, self.targets, whole=whole) if self.targets else None)
 
 
 class Column(NamedTuple):

@@ -45,7 +45,7 @@ def best_reading(
 ) -> Reading | None:
     """Return the reading that yields the most releases, then names, then facts. A matching header doubles the score."""
     called = roles_of(headers)
-    main = set(table.name_fields if role == "platform" else table.name_fields[:1])
+    main = set(table.targets if role == "platform" else table.targets[:1])
     best, best_score = None, (-1, 0, 0)
     for way in _ways(role, roles, headers):
         texts = _meanings(way, table, rows)

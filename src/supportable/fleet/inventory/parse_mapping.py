@@ -146,7 +146,7 @@ def _tables(tree: Table, shipped: Mapping[str, NamesTable], problems: Problems) 
                 problems.add(f"the name `{name.text}` appears twice", name.place, "case and white space are ignored; keep one of them")
             if isinstance(facts, Table):
                 own[fold(name.text)] = _meaning(facts, problems)
-            elif not isinstance(facts, Scalar) or (facts.text and not before.name_fields):
+            elif not isinstance(facts, Scalar) or (facts.text and not before.targets):
                 problems.add(f"the name `{name.text}` sets no fields", facts.place, "write `{FIELD: VALUE}`")
             elif facts.text:
                 # An everyday product name. An empty entry is an unanswered question and stays unknown.
@@ -281,7 +281,7 @@ def _column_of_names(
     if table not in tables:
         problems.add(f"`{table}` is not a name table", node.place, near(table, tables, f"tables: {', '.join(sorted(tables))}"))
         return None
-    entries, fields, name_fields = tables[table].entries, tables[table].fields, tables[table].name_fields
+    entries, fields, targets = tables[table].entries, tables[table].fields, tables[table].targets
     version_column = word_at(node, "with", problems) if node.get("with") is not None else None
     if len({listing_of(name) for name in fields}) > 1 or not fields:
         problems.add(f"the names in `{table}` set fields of both the deployment and its items", node.place, "make two tables")
@@ -294,7 +294,7 @@ def _column_of_names(
         unknown=unknown,
         item=item,
         place=key.place,
-        reads=name_fields,
+        reads=targets,
         version_column=version_column,
         ignore_others=ignore_others,
         fallback_column=word_at(node, "or", problems) if node.get("or") is not None else None,
@@ -412,13 +412,7 @@ def _everywhere(tree: Table, tables: Mapping[str, NamesTable], problems: Problem
         if field is None or (isinstance(node, Scalar) and not node.text):
             continue
         text = node.text if isinstance(node, Scalar) else "none"
-        more = [
-            name
-            for table in tables.values()
-            if field.name in table.name_fields[:2]
-            for name in table.name_fields
-            if name != "nodes.virtual"
-        ]
+        more = [name for table in tables.values() if field.name in table.targets[:2] for name in table.targets if name != "nodes.virtual"]
         parsed = parse_everyday_name(text, (field.name, *more), whole=True) or {}
         if field.name.endswith("extended_support") and fold(text) in ("no", "nothing", "nein"):
             parsed = {field.name: ABSENT}

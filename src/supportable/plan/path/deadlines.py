@@ -43,9 +43,9 @@ class ExpiryFinder:
     """
 
     def __init__(
-        self, requirement_set: Requirements, whole: Iterable[Pack | PackDays], as_of: str, known: str, definitely: bool = False
+        self, requirement_set: Requirements, whole: Iterable[Pack | PackDays], as_of: str, known: str, certain: bool = False
     ) -> None:
-        self.requirement_set, self.as_of, self.surely = requirement_set, as_of, definitely
+        self.requirement_set, self.as_of, self.certain = requirement_set, as_of, certain
         pack_ids = {compiled.pack.id for compiled in requirement_set.packs}
         packs = (
             pack if isinstance(pack, PackDays) else PackDays(pack, compile_pack(select(pack, (), as_of, known)), None, known)
@@ -100,7 +100,7 @@ class ExpiryFinder:
             return
         was = {clause.id: code for clause, code in zip(before.clauses, today.outcomes, strict=True) if code in (FALSE, UNKNOWN)}
         for place, (clause, code) in enumerate(zip(pack.clauses, then.outcomes, strict=True)):
-            worse = was.get(clause.id) != FALSE if code == FALSE else code == UNKNOWN and not self.surely and clause.id not in was
+            worse = was.get(clause.id) != FALSE if code == FALSE else code == UNKNOWN and not self.certain and clause.id not in was
             if worse and clause.kind == "requirement" and pack.tier(clause.caps or "").level < self.requirement_set.level:
                 yield Requirement(number=place, clause=clause, pack=pack, fields=tuple(fields_read(clause, pack.matrices)))
 
