@@ -210,6 +210,7 @@ def test_no_plan_migrates_to_a_system_that_ends_within_a_year(advised):
 
 
 def test_an_offer_shows_only_what_the_pack_says_it_covers(advised):
+    """The text comes from the offer's `covers`, not from its statement; `covers: unknown` refers the user to the vendor."""
     (offer,) = advised("other", "RHEL 7.9", cluster="pacemaker").offers
     assert offer.endswith("31 May 2029. It provides selected urgent fixes and troubleshooting, for the last minor release only.")
     (offer,) = advised("other", "SLES 15 SP5", cluster="pacemaker").offers

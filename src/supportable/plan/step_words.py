@@ -115,7 +115,7 @@ class StepWords:
         """Describe the status after a step."""
         until = f" until {day_in_words(answer.until)}" if answer.until else ""
         if answer.status == SUPPORTED:
-            condition = f", if {joined(answer.conditions)}" if answer.conditions else ""
+            condition = answer.conditions_in_words
             return printable(f"supported by {joined([issuer_name(issuer) for issuer in answer.involved])}{until}{condition}")
         if answer.status == NOT_COVERED:
             return f"no known problem{until}, but the documents do not cover everything; ask the vendor"

@@ -29,7 +29,8 @@ Usual = AsRequired | tuple[Value | _Absent, ...]
 class Default(NamedTuple):
     """Values that are assumed where `when` holds.
 
-    With a `question`, the assumption is often wrong and affects support: it is asked, and the headline says `if_so`.
+    With a `question`, the assumption is often wrong and affects support: it is asked, and the headline states it, as a
+    requirement ("Supported, if `if_so`") or, without `if_so`, as a situation ("Supported, assuming `says`").
     `admits_exceptions`: `says` remains true if one of the fields has another stated value. `ask_for`: fields that no default may assume
     where `when` holds, because other facts contradict the usual value. With `builds`, that applies only if one of those fields has a
     build that `current_builds` does not list as current. `list_if_derived`: the assumption is also listed where a value was derived,

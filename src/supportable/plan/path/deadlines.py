@@ -39,7 +39,7 @@ class LastDay(NamedTuple):
 class ExpiryFinder:
     """Finds when deployments drop below the level of one `Requirements`.
 
-    With `surely`, only a definite failure counts, not a requirement that becomes unknown.
+    With `certain`, only a definite failure counts, not a requirement that becomes unknown.
     """
 
     def __init__(
