@@ -107,7 +107,7 @@ def test_the_first_page_is_a_management_summary(checked):
     first, rest = parts_of(found)
     words = Page(first).text
 
-    assert first.count("<figure>") == 1 and first.count('class="helped"') == 3
+    assert first.count("<figure>") == 1 and first.count('class="action-count"') == 3
     assert OWNER in words and "<b>North" not in first + rest
     assert not re.search(r"[a-z]\.[a-z]", words.replace("machines.csv", ""))
     assert "not recognised" not in words and "Plan 9" in rest

@@ -307,7 +307,7 @@ def test_empty_results_are_reported_as_such():
 def test_every_level_has_a_pattern_of_its_own(page):
     """Levels and causes differ in pattern, not only in colour."""
     shapes = dict(re.findall(r'<pattern id="fill-([a-z-]+)".*?>(.*?)</pattern>', page))
-    drawn = {name: re.sub(r'class="ground-(\w+)', r'class="\1', shape) for name, shape in shapes.items()}
+    drawn = {name: re.sub(r'class="fill-(\w+)', r'class="\1', shape) for name, shape in shapes.items()}
     levels = ("full", "limited", "unsupported", "undecided", "silent", "not-there")
 
     assert len({drawn[name] for name in levels}) == len(levels)

@@ -143,9 +143,11 @@ def _answer(context: Context, whole: Deployment, *, brief: bool) -> Answer:
     if not certain and (
         unknown := [identity for identity in IDENTITY if not is_known(identity.field, context.known)] + application_in_doubt(context)
     ):
-        asked = tuple(open_question(identity.question, (identity.field,), context.known, read_by=context.read_by) for identity in unknown)
+        questions = tuple(
+            open_question(identity.question, (identity.field,), context.known, read_by=context.read_by) for identity in unknown
+        )
         notes = () if brief else component_notes(context.known, strict)
-        return Answer(OPEN, "", findings=problems, fine=bought, questions=asked, third_party=notes)
+        return Answer(OPEN, "", findings=problems, fine=bought, questions=questions, third_party=notes)
     unsupported = bool(certain) and certain[0].level is Level.UNSUPPORTED
     if brief and unsupported:
         return Answer(NOT_SUPPORTED, "", findings=problems, fine=bought)

@@ -213,12 +213,12 @@ def _passed_checks(answer: Answer, width: int, paint: Paint) -> Iterator[str]:
 
 def _assumed(answer: Answer, width: int, _paint: Paint) -> Iterator[str]:
     """Yield the assumptions, except those that appear as questions."""
-    taken = _distinct_texts([assumption for assumption in answer.assumed if not assumption.ask])
+    texts = _distinct_texts([assumption for assumption in answer.assumed if not assumption.ask])
     shown: list[str] = []
-    while taken and (not shown or len("; ".join((*shown, taken[0]))) < ASSUMED_LINES * width - _ROOM):
-        shown.append(taken.pop(0))
+    while texts and (not shown or len("; ".join((*shown, texts[0]))) < ASSUMED_LINES * width - _ROOM):
+        shown.append(texts.pop(0))
     if shown:
-        more = f"; and {len(taken)} more (`--full`)" if taken else ""
+        more = f"; and {len(texts)} more (`--full`)" if texts else ""
         yield from wrap_lines(printable(f"Assumptions: {'; '.join(shown)}{more}."), width, 2, 4)
 
 
@@ -239,9 +239,9 @@ def _questions(answer: Answer, width: int, _paint: Paint) -> Iterator[str]:
 
 def _typed(answer: Answer, width: int, _paint: Paint) -> Iterator[str]:
     """Yield how typed words were interpreted, and which were not recognised."""
-    taken = [f"`{part.words}` is {part.text}" for part in answer.understood if not part.implied]
+    texts = [f"`{part.words}` is {part.text}" for part in answer.understood if not part.implied]
     implied = [f"{part.text} ({part.words})" for part in answer.understood if part.implied]
-    for label, parts in (("Recognised", taken), ("Implied, not stated", implied)):
+    for label, parts in (("Recognised", texts), ("Implied, not stated", implied)):
         if parts:
             yield from wrap_lines(printable(f"{label}: {'; '.join(parts)}."), width, 2, 4)
     if answer.not_understood:

@@ -137,7 +137,7 @@ def _plain(answer: Answer) -> dict[str, Any]:
 
 def waivers_of(answer: Mapping[str, Any] | None, new: Sequence[Waiver] = ()) -> tuple[Waiver, ...]:
     """Merge the waivers of a stored answer with new ones. A new waiver replaces one with the same clause and reference."""
-    kept = [
+    stored = [
         Waiver(
             **{name: plain[name] for name in _STORED_WAIVER_FIELDS},
             ending=Ending(plain["last_day"], plain["over_at"]),
@@ -148,7 +148,7 @@ def waivers_of(answer: Mapping[str, Any] | None, new: Sequence[Waiver] = ()) -> 
         )
         for plain in (answer or {}).get("waivers", ())
     ]
-    return tuple({(waiver.clause, waiver.reference): waiver for waiver in (*kept, *new)}.values())
+    return tuple({(waiver.clause, waiver.reference): waiver for waiver in (*stored, *new)}.values())
 
 
 def overall_of(answer: Mapping[str, Any]) -> Overall:

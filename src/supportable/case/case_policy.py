@@ -55,8 +55,8 @@ def select_policy(deployment: Deployment, question: Question, issuer: str, compi
     """Return the policy and verdict of the one vendor that applies. Pass `compiled` if the packs are already loaded."""
     compiled = compiled or compiled_packs(question)
     verdicts = judge_deployment(deployment, compiled)
-    speaking = [verdict for verdict in verdicts if verdict.applies and (not issuer or verdict.issuer == issuer)]
-    if not speaking:
+    applicable = [verdict for verdict in verdicts if verdict.applies and (not issuer or verdict.issuer == issuer)]
+    if not applicable:
         suffix = f" from {issuer_name(issuer)}" if issuer else ""
         raise CaseError(
             f"no document{suffix} covers `{deployment.name}`",
@@ -66,15 +66,15 @@ def select_policy(deployment: Deployment, question: Question, issuer: str, compi
     # A document that only might apply is no reason to ask which vendor is meant.
     applying = tuple(verdict for verdict in verdicts if verdict.applies)
     involved = context_of(Judgement(deployment=deployment, verdicts=applying, as_of=question.as_of, known=question.known)).involved
-    speaking = [verdict for verdict in speaking if verdict.issuer in involved] or speaking
-    vendors = case_vendors(deployment, [verdict.issuer for verdict in speaking])
-    speaking = [verdict for verdict in speaking if verdict.issuer in vendors]
-    if len(speaking) > 1:
-        names = ", ".join(verdict.issuer for verdict in speaking)
+    applicable = [verdict for verdict in applicable if verdict.issuer in involved] or applicable
+    vendors = case_vendors(deployment, [verdict.issuer for verdict in applicable])
+    applicable = [verdict for verdict in applicable if verdict.issuer in vendors]
+    if len(applicable) > 1:
+        names = ", ".join(verdict.issuer for verdict in applicable)
         raise UsageError(
             f"several vendors' policies apply to `{deployment.name}`: {names}", None, "choose the vendor of the case with `--issuer`"
         )
-    chosen = speaking[0]
+    chosen = applicable[0]
     others = tuple(
         compiled_pack for compiled_pack in compiled if compiled_pack.pack.issuer != chosen.issuer and compiled_pack.pack.issuer in involved
     )
@@ -106,10 +106,10 @@ def every_pack(policy: Policy, question: Question) -> list[Compiled]:
     """Return the packs of all vendors: those stored with the case, and the installed packs of the remaining vendors."""
     if question.documents:
         return []
-    kept = {compiled.pack.id: compiled for compiled in (*policy.compiled, *policy.others)}
-    issuers = {compiled.pack.issuer for compiled in kept.values()}
-    installed = [compiled for compiled in compiled_packs(question) if compiled.pack.id in kept or compiled.pack.issuer not in issuers]
-    return [*(kept.pop(compiled.pack.id, compiled) for compiled in installed), *kept.values()]
+    stored = {compiled.pack.id: compiled for compiled in (*policy.compiled, *policy.others)}
+    issuers = {compiled.pack.issuer for compiled in stored.values()}
+    installed = [compiled for compiled in compiled_packs(question) if compiled.pack.id in stored or compiled.pack.issuer not in issuers]
+    return [*(stored.pop(compiled.pack.id, compiled) for compiled in installed), *stored.values()]
 
 
 def duties_of(

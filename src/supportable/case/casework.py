@@ -87,7 +87,7 @@ def open_case(
     folders = {folder.name: folder for folder in pack_folders(tuple(Path(pack) for pack in opening.question.packs))}
     copies = {compiled.pack.id: copy_pack(_folder_of(compiled.pack.id, folders)) for compiled in (*policy.compiled, *policy.others)}
     name = opening.name or _next_name(store, deployment.name)
-    asked = {"documents": list(opening.question.documents), "as_of": opening.question.as_of, "known": opening.question.known}
+    question_fields = {"documents": list(opening.question.documents), "as_of": opening.question.as_of, "known": opening.question.known}
     answer = vendor_answer(verdict, opening.question, policy.others, every=every, waivers=reading.waivers)
     body = {
         "title": opening.issue,
@@ -96,7 +96,7 @@ def open_case(
         "issuer": policy.issuer,
         "packs": _pack_references(policy.compiled, copies),
         **({"other_packs": _pack_references(policy.others, copies)} if policy.others else {}),
-        **asked,
+        **question_fields,
         **evidence_fields(reading, verdict, answer),
         **({"suspects": suspect_ids(deployment, policy.issuer, opening.suspects)} if opening.suspects else {}),
         **{key: value for key in ("owner", "priority", "ticket") if (value := getattr(opening, key))},

@@ -256,7 +256,7 @@ def _body(log: Sequence[Event], duties: tuple[Duty, ...], command: Command, comp
                 raise UsageError("only the customer can withdraw a case", None, f"values for `--end`: {', '.join(ENDS)}")
             return "closed", {"end": command.end, "by": command.by, "when": command.when, "text": command.text}
         case Ask():
-            return "asked", _asked(command)
+            return "asked", _request_body(command)
         case Arrive():
             return "arrived", {"event": _request(log, command.event), "by": command.by, "when": command.when, "text": command.text}
         case Reply():
@@ -274,7 +274,7 @@ def _body(log: Sequence[Event], duties: tuple[Duty, ...], command: Command, comp
             return "removed", {**command.found, "by": command.by, "when": command.when, "text": command.why}
 
 
-def _asked(command: Ask) -> dict[str, Any]:
+def _request_body(command: Ask) -> dict[str, Any]:
     _one_of(command.party, PARTIES, "party")
     _require({"text": command.text}, "text", "describe what is requested")
     if command.until:

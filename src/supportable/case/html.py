@@ -43,7 +43,7 @@ from supportable.case.words import (
     sources_of,
     status_rows,
     the_party,
-    wanting,
+    unmet_conditions,
 )
 from supportable.evidence.names import issuer_name
 from supportable.facts.component import CLUSTER_SERVICE, Component
@@ -118,7 +118,7 @@ class Report:
             "replaced": lambda clause: replaced_note(clause, packs.get(clause.id), as_of),
             "modality": MODAL.__getitem__,
             "quoted": quoted,
-            "wanting": wanting,
+            "unmet_conditions": unmet_conditions,
             "ended_by": ended_by,
             "together": compare_environments,
             "come_to": status_rows,

@@ -127,7 +127,7 @@ def _objections(whole: CaseFile, log: list[DatedEvent]) -> Iterator[Due]:
             continue
         act, case = then[done.number][0].act, whole.about(then[done.number][0].component)
         now = objections(case.duties, _state(case), PROVIDER, act, case.component)
-        if now and not _is_settled(case, kind_of(act)) and not _is_taken_back(act, log[position + 1 :]):
+        if now and not _is_settled(case, kind_of(act)) and not _is_withdrawn(act, log[position + 1 :]):
             finding, rule = _decisive(case, now)
             # Later information does not turn an action that was merely not shown to be allowed into a breach.
             finding = NOT_SHOWN if finding == AGAINST and _decisive(case, then[done.number])[0] != AGAINST else finding
@@ -147,7 +147,7 @@ def _decisive(case: CaseFile, found: Sequence[Objection]) -> tuple[str, DutyStat
     return held.kind, rule
 
 
-def _is_taken_back(act: str, later: list[DatedEvent]) -> bool:
+def _is_withdrawn(act: str, later: list[DatedEvent]) -> bool:
     """Whether the provider has since done what it refused."""
     refused = ACTS[act].denies if act in ACTS else ""
     return bool(refused) and any(

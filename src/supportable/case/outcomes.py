@@ -55,9 +55,9 @@ def with_outcome(
     # A waiver can leave a better level than the clause's own tier.
     means = (tier.means if tier and _STATUS[tier.level] == status else ()) or MEANS[SUPPORTED if is_open else status]
     denied = {ACTS[meaning.act].denies for meaning in means if meaning.modality == "may" and meaning.act in ACTS} - {""}
-    kept = tuple(duty for duty in every if duty.clause.party != PROVIDER or duty.clause.act not in denied)
-    unsaid = (meaning for meaning in means if not any(_replaces_default(duty, meaning, status) for duty in kept))
-    return (*kept, *(Duty(_as_duty(decisive, meaning), UNKNOWN if is_open else TRUE, component=component) for meaning in unsaid))
+    remaining = tuple(duty for duty in every if duty.clause.party != PROVIDER or duty.clause.act not in denied)
+    by_default = (meaning for meaning in means if not any(_replaces_default(duty, meaning, status) for duty in remaining))
+    return (*remaining, *(Duty(_as_duty(decisive, meaning), UNKNOWN if is_open else TRUE, component=component) for meaning in by_default))
 
 
 def _replaces_default(duty: Duty, means: Meaning, status: str) -> bool:

@@ -21,12 +21,12 @@ class Referral(NamedTuple):
 class Packet(NamedTuple):
     """The content for one recipient, and the pseudonym mapping that stays with the sender.
 
-    `case` is redacted, and `kept_as` is its id in the store. `possible` has the clauses that could refer it to the recipient.
+    `case` is redacted, and `stored_id` is its id in the store. `possible` has the clauses that could refer it to the recipient.
     `events_left_out` counts the omitted events.
     """
 
     case: CaseFile
-    kept_as: str
+    stored_id: str
     recipient: str
     renamed: tuple[Renamed, ...]
     left_out: Mapping[str, int]

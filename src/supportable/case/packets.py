@@ -64,7 +64,7 @@ def packet(store: CaseStore, case: CaseFile, recipient: str, keep_names: bool, c
     )
     made = Packet(
         case=after,
-        kept_as=case.id,
+        stored_id=case.id,
         recipient=recipient,
         renamed=redaction.renamed,
         left_out=redacted.left_out,
@@ -179,7 +179,7 @@ def save(made: Packet, output: Path, mapping: Path | None, replace: bool) -> Non
     files = [(output, archive(made.members))]
     if mapping is not None:
         names = [name._asdict() for name in made.renamed]
-        document = {"schema": "supportable/packet-names/1", "case": made.kept_as, "case_in_packet": made.case.id, "names": names}
+        document = {"schema": "supportable/packet-names/1", "case": made.stored_id, "case_in_packet": made.case.id, "names": names}
         files.append((mapping, (json.dumps(document, indent=2, ensure_ascii=False) + "\n").encode()))
     save_files(files, replace)
 

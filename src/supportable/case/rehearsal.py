@@ -359,11 +359,11 @@ def _no_liaison(found: Exploration, duties: Sequence[Duty], states: Sequence[Sta
 
 
 def _referrals(found: Exploration, duties: Sequence[Duty], states: Sequence[State]) -> Iterator[Gap]:
-    speaking = {duty.clause.party for duty in duties if duty.applies is not FALSE}
+    with_duties = {duty.clause.party for duty in duties if duty.applies is not FALSE}
     sent = {act: tuple(duty.clause for duty in duties if duty.clause.act == act and duty.applies is not FALSE) for act in ACTS}
     to_vendor, back = found.component.referral, "refer-to-support-provider"
     referred = next((state for state in states if _has_done(state, to_vendor)), None)
-    if referred is not None and found.component.party not in speaking:
+    if referred is not None and found.component.party not in with_duties:
         why = f"the customer is referred to {found.component.vendor}, whose support policy is not in the packs"
         yield Gap(kind="silent vendor", why=why, course=found.course(referred), clauses=sent[to_vendor])
     both = next((state for state in states if _has_done(state, to_vendor) and _has_done(state, back)), None)
@@ -430,18 +430,18 @@ def picture(found: Exploration) -> tuple[Edge, ...]:
     for edge in sorted(onward, key=lambda edge: STAGES.index(edge.origin)):
         if edge.origin in reached:
             reached.add(edge.target)
-    kept = {*onward, *(edge for edge in edges if edge.target not in reached and edge.origin != edge.target)}
-    return tuple(edge for edge in edges if edge in kept)
+    selected = {*onward, *(edge for edge in edges if edge.target not in reached and edge.origin != edge.target)}
+    return tuple(edge for edge in edges if edge in selected)
 
 
 def within_stages(found: Exploration) -> tuple[Edge, ...]:
     """Return the moves that the diagram has no edge for, each with the first stage in which it can occur."""
     shown = {edge[2:] for edge in picture(found)}
-    kept: dict[tuple[str, ...], Edge] = {}
+    selected: dict[tuple[str, ...], Edge] = {}
     for edge in _edges(found):
         if edge[2:] not in shown:
-            kept.setdefault(edge[2:], edge)
-    return tuple(kept.values())
+            selected.setdefault(edge[2:], edge)
+    return tuple(selected.values())
 
 
 def _edges(found: Exploration) -> tuple[Edge, ...]:

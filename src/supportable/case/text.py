@@ -37,7 +37,7 @@ from supportable.case.words import (
     sources_of,
     status_rows,
     the_party,
-    wanting,
+    unmet_conditions,
 )
 from supportable.evidence.names import issuer_name
 from supportable.facts.component import CLUSTER_SERVICE, Component
@@ -112,7 +112,7 @@ def _party(case: CaseFile, side: PartyDuties, width: int) -> Iterator[str]:
             elif place == "ended":
                 yield from wrap_lines(f"because: {ended_by(duty)}", width, 4, 6)
             elif place != "now":
-                yield from _wanting(duty, missing, width)
+                yield from _unmet_lines(duty, missing, width)
             yield from _quotation(clause, packs, width, 4, duty_sentence(clause, issuer, case.component))
             yield from wrap_lines(replaced_note(clause, packs.get(clause.id), case.opening["as_of"]), width, 4, 6)
     for duty in side.done:
@@ -130,8 +130,8 @@ def _objection(case: CaseFile, held: ComplianceProblem, width: int) -> Iterator[
         yield from wrap_lines(replaced_note(objection.clause, packs.get(objection.clause.id), case.opening["as_of"]), width, 4, 6)
 
 
-def _wanting(duty: DutyStatus, missing: Mapping[str, tuple[str, ...]], width: int) -> Iterator[str]:
-    for kind, words in wanting(duty, missing):
+def _unmet_lines(duty: DutyStatus, missing: Mapping[str, tuple[str, ...]], width: int) -> Iterator[str]:
+    for kind, words in unmet_conditions(duty, missing):
         yield from wrap_lines(f"{CONDITION_LABELS[kind]}: {words}", width, 4, 6)
 
 
@@ -201,8 +201,8 @@ class Report:
         """Render the status and history of a case."""
         local, width = self.local, self.width
         lines = [*_heading(case, local, width), "", "Status", *_state(case, width), *_about(case, width), "", "History"]
-        taken_back = retracted_events(case.log)
-        gone = {event.body["event"]: event.number for event in case.log if event.kind == "corrected" and event.number not in taken_back}
+        retracted = retracted_events(case.log)
+        gone = {event.body["event"]: event.number for event in case.log if event.kind == "corrected" and event.number not in retracted}
         for event in in_order(case.log):
             person = f" ({printable(event.body['person'])})" if event.body.get("person", REMOVED_TEXT) != REMOVED_TEXT else ""
             out = f"[retracted by event {gone[event.number]}] " if event.number in gone else ""

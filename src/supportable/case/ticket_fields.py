@@ -39,14 +39,14 @@ def _description(case: CaseFile) -> str:
     gone = retracted_events(case.log) | {event.number for event in case.log if event.kind == "corrected"}
     happened = [f"- {event.body['when'][:10]}: {event_words(event)}" for event in in_order(case.log) if event.number not in gone]
     head = within("\n".join(line for line in lines if line), 4 * _ENTRY_MOST)
-    room, kept = _DESCRIPTION_MOST - len(f"{head}\n{_LEFT_OUT}".encode()), list[str]()
+    room, included = _DESCRIPTION_MOST - len(f"{head}\n{_LEFT_OUT}".encode()), list[str]()
     for line in (within(entry, _ENTRY_MOST) for entry in reversed(happened)):
         room -= len(line.encode()) + 1
         if room < 0:
-            kept.append(_LEFT_OUT)
+            included.append(_LEFT_OUT)
             break
-        kept.append(line)
-    return "\n".join([head, *reversed(kept)])
+        included.append(line)
+    return "\n".join([head, *reversed(included)])
 
 
 def _number(case: CaseFile) -> str:

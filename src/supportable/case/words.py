@@ -254,9 +254,9 @@ def _recorded(body: Mapping[str, Any], component: Component) -> str:
 
 def parties_without_duties(case: CaseFile, nexts: Sequence[PartyDuties], party: str = "") -> tuple[str, ...]:
     """Return the customer and the component's vendor if no known policy gives them a duty."""
-    speaking = {side.party for side in nexts}
+    with_duties = {side.party for side in nexts}
     maker = () if case.component == CLUSTER_SERVICE and not is_third_party_cluster(case.deployment) else (case.component.party,)
-    return tuple(name for name in ("customer", *maker) if name not in speaking and party in ("", name))
+    return tuple(name for name in ("customer", *maker) if name not in with_duties and party in ("", name))
 
 
 def goal_words(goal: Goal) -> str:
@@ -336,7 +336,7 @@ def missing_for(verdict: Verdict) -> dict[str, tuple[str, ...]]:
 CONDITION_LABELS = {"record": "first record", "against": "not until", "missing": "the rule may apply; more information needed"}
 
 
-def wanting(duty: DutyStatus, missing: Mapping[str, tuple[str, ...]]) -> Iterator[tuple[str, str]]:
+def unmet_conditions(duty: DutyStatus, missing: Mapping[str, tuple[str, ...]]) -> Iterator[tuple[str, str]]:
     """Yield the reasons why a duty is not in effect, each with its key in `CONDITION_LABELS`."""
     for name, truth in duty.lacking:
         kind, words = ("record", CONDITION_OF[name].record) if truth is UNKNOWN else ("against", CASE_CONDITIONS[name])

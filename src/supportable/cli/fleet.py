@@ -190,18 +190,18 @@ def _check(options: argparse.Namespace) -> int:
         raise UsageError("`--master` and `--remote` apply only to Spark", None, "add `--engine spark`")
     if options.master and options.remote:
         raise UsageError("`--master` and `--remote` cannot be used together", None, "a Spark Connect server has its own master")
-    cache, asked = cache_folder(os.environ), _fleet_question(options)._replace(different_max=options.different)
+    cache, question = cache_folder(os.environ), _fleet_question(options)._replace(different_max=options.different)
     if options.format == "html":
-        asked = asked._replace(plans_max=PLANS_MAX)
+        question = question._replace(plans_max=PLANS_MAX)
     if not options.deciding:
-        asked = asked._replace(searches=0, alone=False)
+        question = question._replace(searches=0, alone=False)
     if options.engine == "spark":
         from supportable.fleet import on_spark
 
         cluster = on_spark.Cluster(options.master, options.remote)
-        found = on_spark.check_fleet(asked, options.output, _count, cache, cluster, options.answers)
+        found = on_spark.check_fleet(question, options.output, _count, cache, cluster, options.answers)
     else:
-        found = judging.check_fleet(asked, options.output, _count, cache, options.engine, options.answers)
+        found = judging.check_fleet(question, options.output, _count, cache, options.engine, options.answers)
     _save_or_print(judging.render(found, options.format, width(), options.full or options.deciding), options.report)
     return MET if options.exit_zero else {"met": MET, "not met": NOT_MET, "undecided": UNDECIDED, "nothing": NOTHING}[found.standing]
 
@@ -249,14 +249,14 @@ def _plan(options: argparse.Namespace) -> int:
     keep = tuple(make.field_named(name) for name in options.keep)
     level, cost = Level[options.to.upper()], Path(options.cost) if options.cost else None
     wish = make.Request(level, tuple(options.issuer), keep, make.values_by_field(options.allow, keep, "--allow"), cost)
-    asked, cache = _fleet_question(options), cache_folder(os.environ)
-    if options.until is not None and parse_date(options.until) < asked.as_of:
-        raise UsageError(f"`--until {options.until}` is before {asked.as_of}", None, "specify a later date")
+    question, cache = _fleet_question(options), cache_folder(os.environ)
+    if options.until is not None and parse_date(options.until) < question.as_of:
+        raise UsageError(f"`--until {options.until}` is before {question.as_of}", None, "specify a later date")
     wish = wish._replace(until=options.until or "")
     if options.format == "csv":
-        found, text = plan.plan_fleet_as_csv(asked, wish, _count, cache)
+        found, text = plan.plan_fleet_as_csv(question, wish, _count, cache)
     else:
-        found = plan.plan_fleet(asked, wish, options.output, _count, cache)
+        found = plan.plan_fleet(question, wish, options.output, _count, cache)
         text = plan.render(found, options.format, width())
     _save_or_print(text, options.report)
     if not found.planned:
@@ -276,10 +276,10 @@ def _forecast_arguments(parser: argparse.ArgumentParser) -> None:
 
 def _forecast(options: argparse.Namespace) -> int:
     require_choice(options.format, ("text", "json", "html", "ics"), "format")
-    asked, until = _fleet_question(options), parse_date(options.until)
-    if until <= asked.as_of:
-        raise UsageError(f"`{until}` is not after `{asked.as_of}`", None, "`--until` must be later than `--as-of` (default: today)")
-    found = over_time.forecast_fleet(asked, until, _count, cache_folder(os.environ))
+    question, until = _fleet_question(options), parse_date(options.until)
+    if until <= question.as_of:
+        raise UsageError(f"`{until}` is not after `{question.as_of}`", None, "`--until` must be later than `--as-of` (default: today)")
+    found = over_time.forecast_fleet(question, until, _count, cache_folder(os.environ))
     _save_or_print(over_time.render_forecast(found, options.format, width(), options.full), options.output)
     return MET
 

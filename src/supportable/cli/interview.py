@@ -44,7 +44,7 @@ class Dialogue:
     def __init__(self, advise: Callable[[Answers], Advice], *, write: Callable[[str], None], read_line: Callable[[str], str]) -> None:
         self.advise, self.write, self.read_line = advise, write, read_line
         self.given: Given = []
-        self.asked: list[NextQuestion] = []
+        self.history: list[NextQuestion] = []
 
     def run(self, width: int) -> Advice:
         """Ask until no question remains or the user stops; return the final advice."""
@@ -57,8 +57,10 @@ class Dialogue:
             advice = self.advise(self._answers())
             self._keep(advice)
             # The headline of an open answer is its next question, unless something is wrong already.
-            stands = "more information needed" if advice.answer.status == OPEN and not advice.answer.findings else advice.answer.headline
-            self.write("\n".join(wrap_lines(printable(f"So far: {stands}"), width, 0, 2)) + "\n")
+            status_text = (
+                "more information needed" if advice.answer.status == OPEN and not advice.answer.findings else advice.answer.headline
+            )
+            self.write("\n".join(wrap_lines(printable(f"So far: {status_text}"), width, 0, 2)) + "\n")
         return advice
 
     def _answers(self) -> dict[str, Value | None]:
@@ -79,7 +81,7 @@ class Dialogue:
             if typed.casefold() in BACK:
                 if self.given:
                     self.given.pop()
-                    self.asked.pop()
+                    self.history.pop()
                 return True
             if typed.casefold() == "why":
                 self.write(
@@ -92,7 +94,7 @@ class Dialogue:
                 self.write(f"{error}\n")
                 continue
             self.given.append(answer)
-            self.asked.append(question)
+            self.history.append(question)
             understood = _understood(question, typed, answer)
             if understood:
                 self.write("\n".join(wrap_lines(printable(f"= {understood}"), width, 0, 2)) + "\n")
@@ -144,7 +146,7 @@ class Interview(Dialogue):
             self.write(f"{error.message}; your answers are saved in {self.file}\n")
             self._keep(advice)
             return
-        for question in self.asked:
+        for question in self.history:
             # Remove the commented-out question, which is now answered.
             made = re.sub(rf"(?m)^ *# [\w.]+: .*# {re.escape(question.text)}\n", "", made)
         save_text(self.file, made, self.file.stat())

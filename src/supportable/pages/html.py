@@ -43,15 +43,15 @@ def _compiled() -> BytecodeCache:
     from jinja2 import BytecodeCache
     from jinja2.bccache import Bucket
 
-    kept: dict[str, bytes] = {}
+    cached: dict[str, bytes] = {}
 
     class Compiled(BytecodeCache):
         def load_bytecode(self, bucket: Bucket) -> None:
-            if bucket.key in kept:
-                bucket.bytecode_from_string(kept[bucket.key])
+            if bucket.key in cached:
+                bucket.bytecode_from_string(cached[bucket.key])
 
         def dump_bytecode(self, bucket: Bucket) -> None:
-            kept[bucket.key] = bucket.bytecode_to_string()
+            cached[bucket.key] = bucket.bytecode_to_string()
 
     return Compiled()
 

@@ -339,9 +339,9 @@ def _reason(finding: Finding, can_fail: bool) -> Reason:
     if finding.outcome == "false" and not finding.error:
         says = describe_failure(finding.clause, finding.pack, finding.explainer.deployment)
     plain = (finding.clause.id, says, leaves, label, quote, _long_dates(place), finding.error)
-    facts, speaking_against = (fact_lines(finding.facts), ()) if finding.outcome != "unknown" else ((), against(finding))
-    beside = tuple(map(_long_dates, rows_beside(finding, if_it_applies=bool(speaking_against))))
-    return Reason(facts, gaps(finding.missing), beside, speaking_against, *map(printable, plain))
+    facts, contrary = (fact_lines(finding.facts), ()) if finding.outcome != "unknown" else ((), against(finding))
+    beside = tuple(map(_long_dates, rows_beside(finding, if_it_applies=bool(contrary))))
+    return Reason(facts, gaps(finding.missing), beside, contrary, *map(printable, plain))
 
 
 def against(finding: Finding) -> tuple[FactLine, ...]:

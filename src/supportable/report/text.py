@@ -32,8 +32,8 @@ def render(judgement: Judgement, width: int = 80, colour: bool = False) -> str:
         ("Responsibilities", _duties),
         ("Vendor notes", _not_claimed),
     ):
-        asked = _sure(page) if part in _LATER else _shown(page)
-        bodies = [(opinion.issuer, list(part(opinion, width))) for opinion in asked]
+        vendors = _sure(page) if part in _LATER else _shown(page)
+        bodies = [(opinion.issuer, list(part(opinion, width))) for opinion in vendors]
         bodies = [(issuer, body) for issuer, body in bodies if body]
         if bodies:
             lines += ["", paint(title, "1")]

@@ -37,56 +37,56 @@ class Period(NamedTuple):
 class OverTime:
     """The data for a timeline report. `today` is the result of `check`; it has no answer if limited to certain documents."""
 
-    def __init__(self, reading: Reading, packs: Sequence[PackDays], asked: DaysAsked, today: Judgement) -> None:
-        self.reading, self.asked, self.today = reading, asked, today
+    def __init__(self, reading: Reading, packs: Sequence[PackDays], scope: DaysAsked, today: Judgement) -> None:
+        self.reading, self.scope, self.today = reading, scope, today
         self._packs = packs
-        self._answers = {asked.as_of: today.answer} if today.answer else {}
+        self._answers = {scope.as_of: today.answer} if today.answer else {}
 
     @cached_property
     def strict(self) -> Timeline:
         """Each vendor's levels without assumptions."""
-        found = timeline_by(self.reading.deployment, self._packs, self.asked, self.reading.waivers)
+        found = timeline_by(self.reading.deployment, self._packs, self.scope, self.reading.waivers)
         return found._replace(read=self.reading.read, unread=self.reading.unread)
 
     @property
     def speaks(self) -> bool:
         """Whether any document covers the deployment in the requested range."""
-        speaks_today = self.asked.has(self.asked.as_of) and any(verdict.applies for verdict in self.today.verdicts)
-        return speaks_today or any(course.speaks for course in self.strict.courses)
+        applies_today = self.scope.has(self.scope.as_of) and any(verdict.applies for verdict in self.today.verdicts)
+        return applies_today or any(course.speaks for course in self.strict.courses)
 
     @cached_property
     def periods(self) -> tuple[Period, ...]:
         """The periods of the whole requested range, or none if no document ever applies."""
-        return self._periods(self.asked.since)
+        return self._periods(self.scope.since)
 
     @cached_property
     def coming(self) -> tuple[Period, ...]:
         """The periods from today on. All periods if a start date was given or the range excludes today."""
-        if self.asked.since is not None or not self.asked.has(self.asked.as_of):
+        if self.scope.since is not None or not self.scope.has(self.scope.as_of):
             return self.periods
-        return self._periods(self.asked.as_of)
+        return self._periods(self.scope.as_of)
 
     @property
     def now(self) -> Period | None:
         """The period that contains "now", if it is in the requested range."""
-        return next((period for period in self.periods if period.has(self.asked.as_of)), None)
+        return next((period for period in self.periods if period.has(self.scope.as_of)), None)
 
     def _periods(self, first: str | None) -> tuple[Period, ...]:
         if self.today.answer is None or not self.speaks:
             return ()
-        until = self.asked.until
+        until = self.scope.until
         start = first or add_days(min(self._days | {until or NO_DATE}), -1)
         periods = [Period(first, until, self._answer(start))]
         for day in sorted(day for day in self._days if start < day <= (until or NO_DATE)):
             answer = self._answer(day)
             if period_key(periods[-1].answer) != period_key(answer):
                 periods[-1:] = [periods[-1]._replace(last=add_days(day, -1)), Period(day, until, answer)]
-            elif day == self.asked.as_of:
+            elif day == self.scope.as_of:
                 periods[-1] = periods[-1]._replace(answer=answer)
         return tuple(periods)
 
     @cached_property
-    def _heard(self) -> list[PackDays]:
+    def _relevant_packs(self) -> list[PackDays]:
         """The packs that can change the answer: those of involved vendors, the user's own, and those that cover a stated topic."""
         issuers = {*(self.today.answer.involved if self.today.answer else ())}
         issuers |= {pack.whole.issuer for pack in self._packs if any(clause.part_of for clause in pack.whole.clauses)}
@@ -96,13 +96,13 @@ class OverTime:
     def _days(self) -> set[str]:
         """The days on which the answer may change, and today."""
         ends = (contract.values.get("contracts.until") for contract in self.reading.deployment.listing("contracts").items)
-        days = {self.asked.as_of, *waiver_days(self.reading.waivers), *(next_date(end) for end in ends if isinstance(end, str))}
-        return days.union(*(pack.days for pack in self._heard)) - {NO_DATE}
+        days = {self.scope.as_of, *waiver_days(self.reading.waivers), *(next_date(end) for end in ends if isinstance(end, str))}
+        return days.union(*(pack.days for pack in self._relevant_packs)) - {NO_DATE}
 
     def _answer(self, day: str) -> Answer:
         if day not in self._answers:
-            deployment, known = self.reading.deployment, self.asked.known_on(day)
-            compiled = [pack.on(day) if pack in self._heard else pack.base for pack in self._packs]
+            deployment, known = self.reading.deployment, self.scope.known_on(day)
+            compiled = [pack.on(day) if pack in self._relevant_packs else pack.base for pack in self._packs]
             packs = [form.pack for form in compiled] if self.reading.waivers else []
             waivers = status_of(self.reading.waivers, packs, deployment.name, Question(as_of=day, known=known))
             verdicts = judge(with_active_contracts(deployment, day), compiled, waivers)

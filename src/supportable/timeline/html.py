@@ -46,7 +46,7 @@ _WORDS: Mapping[str, Callable[..., Any]] = {
 
 def render(whole: OverTime, *, full: bool = False, past: bool = False) -> str:
     """Return the page. Past periods are collapsed unless `past` is set, and the vendors' levels unless `full` is."""
-    found, today = whole.strict, whole.asked.as_of
+    found, today = whole.strict, whole.scope.as_of
     periods = whole.periods if past else whole.coming
     earlier = [period for period in whole.periods if (period.first or "") < (periods[0].first or "")]
     return page(
@@ -58,7 +58,7 @@ def render(whole: OverTime, *, full: bool = False, past: bool = False) -> str:
         earlier=describe_periods(earlier, today),
         today=whole.today.answer,
         answered_picture=picture_of_answers(periods, found),
-        asked=describe_dates(whole),
+        dates=describe_dates(whole),
         footing=FOOTNOTE,
         title=heading(found),
         silent=silent(found),

@@ -47,14 +47,14 @@ def render(whole: OverTime, *, full: bool = False) -> str:
     if not days:
         note = Journal()
         text = f"The support status does not change in the requested period; {MAY_CHANGE}."
-        _fill(note, whole, whole.asked.as_of, f"{name} - no known changes", text)
+        _fill(note, whole, whole.scope.as_of, f"{name} - no known changes", text)
         calendar.add_component(note)
     made: bytes = calendar.to_ical()
     return made.decode()
 
 
 def _of_answers(found: OverTime) -> Iterator[tuple[str, str, list[str]]]:
-    for period in describe_periods(found.periods, found.asked.as_of)[1:]:
+    for period in describe_periods(found.periods, found.scope.as_of)[1:]:
         assert period.first is not None
         news = [text for text, _ in period.news]
         yield period.first, ": ".join([period.status, *news[:1]]), [f"{period.days}: {period.status}", *news]
@@ -69,7 +69,7 @@ def _of_levels(found: Timeline) -> Iterator[tuple[str, str, list[str]]]:
 
 def _fill(component: Component, found: OverTime, day: str, summary: str, description: str) -> None:
     identity = hashlib.sha256(f"{found.reading.deployment.name}\0{day}".encode("utf-8", "surrogatepass")).hexdigest()[:32]
-    stamp = date.fromisoformat(found.asked.known_on(found.asked.as_of))
+    stamp = date.fromisoformat(found.scope.known_on(found.scope.as_of))
     component.add("uid", f"{identity}@timeline.supportable")
     component.add("dtstamp", datetime(stamp.year, stamp.month, stamp.day, tzinfo=UTC))
     component.add("dtstart", date.fromisoformat(day))

@@ -24,17 +24,17 @@ def timeline_of(
 ) -> OverTime:
     """Return the timeline for paths or for evidence that is already read, optionally limited to a date range."""
     whole = whole_packs(question.packs, question.documents, question.cache)
-    asked = DaysAsked(as_of=question.as_of, known=question.known, since=since, until=until)
+    scope = DaysAsked(as_of=question.as_of, known=question.known, since=since, until=until)
     reading = paths if isinstance(paths, Reading) else read_evidence(paths)
-    deployment, today = reading.deployment, question._replace(known=asked.known_on(asked.as_of))
+    deployment, today = reading.deployment, question._replace(known=scope.known_on(scope.as_of))
     # A waiver may refer to any clause, so all packs must be loaded if there is one.
     compiled = compiled_packs(today, None if reading.waivers else deployment)
     judgement = judge_prepared(with_packs(reading, compiled, today), today)
     if judgement.answer is None and not question.documents:
         judgement = judgement._replace(answer=answer_of(judgement))
     stated = topics_of(deployment)
-    packs = [PackDays(with_topics(pack, stated), base, deployment, asked.known) for pack, base in zip(whole, compiled, strict=True)]
-    return OverTime(reading, packs, asked, judgement)
+    packs = [PackDays(with_topics(pack, stated), base, deployment, scope.known) for pack, base in zip(whole, compiled, strict=True)]
+    return OverTime(reading, packs, scope, judgement)
 
 
 def render(found: OverTime, form: str, width: int = 80, *, full: bool = False, past: bool = False) -> str:
@@ -43,7 +43,7 @@ def render(found: OverTime, form: str, width: int = 80, *, full: bool = False, p
     Text and HTML start today, unless `past` or `full` is set or the policy data is `each-day`.
     """
     module = import_module(f"supportable.timeline.{form}")
-    past = past or full or found.asked.known == EACH_DAY
+    past = past or full or found.scope.known == EACH_DAY
     if form == "text":
         return str(module.render(found, width, full=full, past=past))
     if form == "html":

@@ -46,10 +46,10 @@ class PeriodText(NamedTuple):
 
 def describe_dates(found: OverTime) -> str:
     """Describe the date treated as "now" and the date of the policy data."""
-    asked = found.asked
-    if asked.known == EACH_DAY:
-        return f"{day_in_words(asked.as_of)}; each date uses the policy data available at that time"
-    return days_in_words(asked.as_of, asked.known)
+    scope = found.scope
+    if scope.known == EACH_DAY:
+        return f"{day_in_words(scope.as_of)}; each date uses the policy data available at that time"
+    return days_in_words(scope.as_of, scope.known)
 
 
 def describe_periods(periods: Sequence[Period], today: str) -> list[PeriodText]:

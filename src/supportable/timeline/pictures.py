@@ -69,13 +69,13 @@ def picture_of_answers(periods: Sequence[Period], found: Timeline) -> Picture | 
     """Return the chart of the answers, or `None` if nothing changes."""
     if len(periods) < 2:
         return None
-    asked = found.asked._replace(since=periods[0].first)
-    days = [*(period.first for period in periods if period.first), *([asked.as_of] if asked.has(asked.as_of) else [])]
+    scope = found.scope._replace(since=periods[0].first)
+    days = [*(period.first for period in periods if period.first), *([scope.as_of] if scope.has(scope.as_of) else [])]
     stretches = [
         _Stretch(first=period.first, last=period.last, state=FILLS[shown_status(period.answer)], lanes=_LANES_OF[period.answer.status])
         for period in periods
     ]
-    return _drawn(stretches, found._replace(asked=asked, first=min(days), last=max(days)), None)
+    return _drawn(stretches, found._replace(scope=scope, first=min(days), last=max(days)), None)
 
 
 def picture(course: Course, found: Timeline) -> Picture | None:
@@ -113,7 +113,7 @@ def _drawn(stretches: Sequence[_Stretch], found: Timeline, last_known: str | Non
         rare = 0 if at - shown >= 9_000 else 1 if at - roomy >= 2_500 else 2
         shown, roomy = (at if rare == 0 else shown), (at if rare < 2 else roomy)
         marks.append(Mark(number, written(at), rare))
-    now = written(across(found.asked.as_of)) if first <= found.asked.as_of <= last else ""
+    now = written(across(found.scope.as_of)) if first <= found.scope.as_of <= last else ""
     return Picture(
         bands=tuple(bands),
         marks=tuple(marks),
@@ -130,8 +130,8 @@ def _room(found: Timeline) -> tuple[str, str]:
     assert found.first is not None and found.last is not None
     known = (date.fromisoformat(found.last) - date.fromisoformat(found.first)).days
     margin = max(60, known // 12)
-    first = found.asked.since or add_days(found.first, -margin)
-    return first, found.asked.until or add_days(found.last, margin)
+    first = found.scope.since or add_days(found.first, -margin)
+    return first, found.scope.until or add_days(found.last, margin)
 
 
 def _cut(span: _Stretch, known: str | None, first: str, last: str) -> list[tuple[str, str, bool]]:

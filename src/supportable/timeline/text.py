@@ -25,12 +25,12 @@ def render(found: OverTime, width: int = 80, *, full: bool = False, past: bool =
     lines = wrap_lines(f"{printable(found.reading.deployment.name)}, {describe_dates(found)}", width, 0, 2)
     lines += wrap_lines(printable(answer.headline), width, 0, 2)
     lines += [line for detail in answer.details for line in wrap_lines(printable(detail), width, 2, 4)]
-    for period in describe_periods(periods, found.asked.as_of):
+    for period in describe_periods(periods, found.scope.as_of):
         lines += ["", *wrap_lines(f"{period.days}{' (now)' if period.now else ''}: {period.status}", width, 0, 4)]
         lines += [line for text, _ in period.news for line in wrap_lines(f"- {text}", width, 2, 4)]
     if full:
         return "\n".join([*lines, "", *wrap_lines(FOOTNOTE, width), "", _strict(found.strict, width)])
-    past_hint = "`--past` for earlier periods, " * (periods[0].first != found.asked.since)
+    past_hint = "`--past` for earlier periods, " * (periods[0].first != found.scope.since)
     more = f"Use {past_hint}`--full` for the rules, or `plan` for what to change."
     return "\n".join([*lines, *_unread(found.reading.unread, width), "", *wrap_lines(f"{FOOTNOTE} {more}", width)]) + "\n"
 
@@ -42,16 +42,16 @@ def _unread(files: Sequence[Unread], width: int) -> list[str]:
 
 def _strict(found: Timeline, width: int) -> str:
     lines = wrap_lines(heading(found), width, 0, 2)
-    speaking = [course for course in found.courses if course.speaks]
+    covering = [course for course in found.courses if course.speaks]
     lines += [""]
-    for course in speaking:
-        answer = now(course, found.asked.as_of)
+    for course in covering:
+        answer = now(course, found.scope.as_of)
         lines += wrap_lines(f"{issuer_name(course.issuer)}: {answer}", width, 0, 2) if answer else []
     lines += wrap_lines(silent(found), width, 0, 2)
-    for course in speaking:
+    for course in covering:
         lines += ["", f"Timeline for {issuer_name(course.issuer)}", *_course(course, width)]
     lines += [*_unread(found.unread, width), ""]
-    for course in speaking:
+    for course in covering:
         lines += wrap_lines(describe_basis(course), width, 0, 2)
     lines += wrap_lines(f"read: {summarise_files_read(found.read)}", width, 0, 2) if found.read else []
     return "\n".join(lines) + "\n"

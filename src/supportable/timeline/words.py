@@ -33,9 +33,9 @@ class ChangeText(NamedTuple):
 def heading(found: Timeline) -> str:
     """Return the title, with the date of the policy data."""
     name = printable(found.deployment.name)
-    if found.asked.known == EACH_DAY:
+    if found.scope.known == EACH_DAY:
         return f"{name} over time, using the policy data available on each date"
-    return f"{name} over time, policy data as of {day_in_words(found.asked.known)}"
+    return f"{name} over time, policy data as of {day_in_words(found.scope.known)}"
 
 
 def days(span: Span) -> str:

@@ -20,7 +20,7 @@ from supportable.policy.compile import Writer, execute
 from supportable.policy.evaluate import Evaluation, Read, completeness, evaluate
 
 _MEMO_MAX = 4096
-_ASKED_ONE_BY_ONE = 16
+_LOOKUPS_WITHOUT_INDEX = 16
 """Generating the function takes as long as explaining about twenty deployments without it (packs of 40 to 200 clauses)."""
 _Found = tuple[Truth, tuple[int, ...]]
 
@@ -201,14 +201,14 @@ class Explanation:
 
     def __init__(self, pack: Pack) -> None:
         self.pack = pack
-        self.asked = 0
+        self.lookups = 0
         self.run: Callable[..., Explained] | None = None
 
     def explain(self, explainer: Explainer) -> Explained | None:
         """Return the facts of every clause for the deployment of `explainer`; `None` when it is cheaper to ask that for each."""
-        self.asked += 1
+        self.lookups += 1
         if self.run is None:
-            if self.asked <= _ASKED_ONE_BY_ONE:
+            if self.lookups <= _LOOKUPS_WITHOUT_INDEX:
                 return None
             self.run = generate(self.pack)
         return self.run(explainer.deployment.values, reads_of(explainer.deployment.facts), explainer.evaluate)

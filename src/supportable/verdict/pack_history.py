@@ -125,18 +125,18 @@ class PackDays:
 
     def _selected(self, day: str) -> Compiled:
         """Return the clauses in effect on a date, with a function for those that `base` lacks or has with another precedence."""
-        kept = {clause.id: clause for clause in self._opened.pack.clauses}
+        current = {clause.id: clause for clause in self._opened.pack.clauses}
         written = {clause.id: clause for clause in self.whole.clauses}
         added = []
         for clause in self._changing:
-            before = kept.pop(clause.id, None)
+            before = current.pop(clause.id, None)
             if self._in_force(clause, day):
                 others = [written[other.clause] for other in clause.yields_to if other.clause in written]
                 unless = [Not(other.applies) for other in others if self._in_force(other, day)]
                 applies = All((clause.applies, *unless)) if unless else clause.applies
-                kept[clause.id] = before if before is not None and before.applies == applies else clause._replace(applies=applies)
-                added += [kept[clause.id]] if kept[clause.id] is not before else []
-        clauses = tuple(kept[name] for name in written if name in kept)
+                current[clause.id] = before if before is not None and before.applies == applies else clause._replace(applies=applies)
+                added += [current[clause.id]] if current[clause.id] is not before else []
+        clauses = tuple(current[name] for name in written if name in current)
         return compile_pack(self.whole._replace(clauses=tuple(added)))._replace(pack=self.whole._replace(clauses=clauses))
 
     def _composed(self, selected: Compiled, tables: tuple[Matrix, ...]) -> Compiled:

@@ -86,7 +86,7 @@ class Timeline(NamedTuple):
     """The input of a timeline report. `first` and `last` are the dates that the chart shows, or `None` if none is known."""
 
     deployment: Deployment
-    asked: DaysAsked
+    scope: DaysAsked
     courses: tuple[Course, ...]
     first: str | None
     last: str | None
@@ -95,40 +95,40 @@ class Timeline(NamedTuple):
     waivers: tuple[Waiver, ...] = ()
 
 
-def timeline(deployment: Deployment, packs: Sequence[Pack], asked: DaysAsked, waivers: Sequence[Waiver] = ()) -> Timeline:
+def timeline(deployment: Deployment, packs: Sequence[Pack], scope: DaysAsked, waivers: Sequence[Waiver] = ()) -> Timeline:
     """Return the levels of a deployment over time, one course per issuer, in pack order."""
-    bases = (compile_pack(select(pack, (), asked.as_of, asked.known_on(asked.as_of))) for pack in packs)
-    dated = [PackDays(pack, base, deployment, asked.known) for pack, base in zip(packs, bases, strict=True)]
-    return timeline_by(deployment, dated, asked, waivers)
+    bases = (compile_pack(select(pack, (), scope.as_of, scope.known_on(scope.as_of))) for pack in packs)
+    dated = [PackDays(pack, base, deployment, scope.known) for pack, base in zip(packs, bases, strict=True)]
+    return timeline_by(deployment, dated, scope, waivers)
 
 
-def timeline_by(deployment: Deployment, packs: Sequence[PackDays], asked: DaysAsked, waivers: Sequence[Waiver]) -> Timeline:
+def timeline_by(deployment: Deployment, packs: Sequence[PackDays], scope: DaysAsked, waivers: Sequence[Waiver]) -> Timeline:
     """Return the same timeline by packs that are compiled already."""
     by_issuer: dict[str, list[PackDays]] = {}
     for pack in packs:
         by_issuer.setdefault(pack.whole.issuer, []).append(pack)
-    courses = tuple(_course(issuer, some, deployment, asked, waivers) for issuer, some in by_issuer.items())
-    speaking = [course for course in courses if course.speaks]
-    first = asked.since or min((course.first for course in speaking if course.first is not None), default=None)
-    last = asked.until or max((course.last for course in speaking if course.last is not None), default=None)
-    return Timeline(deployment=deployment, asked=asked, courses=courses, first=first, last=last, waivers=tuple(waivers))
+    courses = tuple(_course(issuer, some, deployment, scope, waivers) for issuer, some in by_issuer.items())
+    covering = [course for course in courses if course.speaks]
+    first = scope.since or min((course.first for course in covering if course.first is not None), default=None)
+    last = scope.until or max((course.last for course in covering if course.last is not None), default=None)
+    return Timeline(deployment=deployment, scope=scope, courses=courses, first=first, last=last, waivers=tuple(waivers))
 
 
-def _course(issuer: str, packs: Sequence[PackDays], deployment: Deployment, asked: DaysAsked, waivers: Sequence[Waiver]) -> Course:
-    judged = _Judging(issuer, packs, deployment, asked, waivers)
+def _course(issuer: str, packs: Sequence[PackDays], deployment: Deployment, scope: DaysAsked, waivers: Sequence[Waiver]) -> Course:
+    judged = _Judging(issuer, packs, deployment, scope, waivers)
     moments = [judged.on(day) for day in judged.days()]
     spans: list[Span] = []
     turns: list[Turn] = []
-    first = moments[0].as_of if asked.since is not None else None
+    first = moments[0].as_of if scope.since is not None else None
     for before, after in pairwise(moments):
         if state_of(before.verdict) != state_of(after.verdict):
             eve = add_days(after.as_of, -1)
             spans.append(Span(first, eve, before.verdict))
-            turns.append(Turn(after.as_of, causes(before._replace(as_of=eve, known=asked.known_on(eve)), after, deployment)))
+            turns.append(Turn(after.as_of, causes(before._replace(as_of=eve, known=scope.known_on(eve)), after, deployment)))
             first = after.as_of
-    spans.append(Span(first, asked.until, moments[-1].verdict))
-    dates = [day for day in judged.dates_about(moments) if asked.has(day)]
-    clauses = [clause for pack in packs for clause in pack.ever_in_force(asked.since or "", asked.until)]
+    spans.append(Span(first, scope.until, moments[-1].verdict))
+    dates = [day for day in judged.dates_about(moments) if scope.has(day)]
+    clauses = [clause for pack in packs for clause in pack.ever_in_force(scope.since or "", scope.until)]
     return Course(
         issuer=issuer,
         spans=tuple(spans),
@@ -150,11 +150,11 @@ def state_of(verdict: Verdict) -> tuple[object, ...]:
 class _Judging:
     """The packs of one issuer, judged on any day; each pack once for each of its periods."""
 
-    def __init__(self, issuer: str, packs: Sequence[PackDays], deployment: Deployment, asked: DaysAsked, waivers: Sequence[Waiver]) -> None:
+    def __init__(self, issuer: str, packs: Sequence[PackDays], deployment: Deployment, scope: DaysAsked, waivers: Sequence[Waiver]) -> None:
         self.issuer = issuer
         self.packs = packs
         self.deployment = deployment
-        self.asked = asked
+        self.scope = scope
         own = {clause.id for pack in packs for clause in pack.whole.clauses}
         self.waivers = tuple(waiver for waiver in waivers if waiver.clause in own)
         self.made: dict[int, tuple[Compiled, Outcomes, Mapping[int, str]]] = {}
@@ -163,12 +163,12 @@ class _Judging:
         """Return the dates to evaluate: the first requested one, or the day before anything is known, and every date with a change."""
         # `NO_DATE` means "no date" and is handled separately.
         found = {*(day for pack in self.packs for day in pack.days), *waiver_days(self.waivers)} - {NO_DATE}
-        start = self.asked.since or add_days(min(found, default=self.asked.as_of), -1)
-        return [start, *sorted(day for day in found if day > start and self.asked.has(day))]
+        start = self.scope.since or add_days(min(found, default=self.scope.as_of), -1)
+        return [start, *sorted(day for day in found if day > start and self.scope.has(day))]
 
     def on(self, day: str) -> Moment:
         """Return the issuer's verdict on a date."""
-        known = self.asked.known_on(day)
+        known = self.scope.known_on(day)
         made = [self._judged(pack.on(day)) for pack in self.packs]
         packs = [compiled.pack for compiled, _, _ in made] if self.waivers else []
         waiver_statuses = status_of(self.waivers, packs, self.deployment.name, Question(as_of=day, known=known))
@@ -191,8 +191,8 @@ class _Judging:
         """Yield the days on which anything changes for a requirement that may apply, in the order of the packs."""
         for number, pack in enumerate(self.packs):
             parts = {id(moment.parts[number].pack): moment.parts[number] for moment in moments}.values() if pack.days else ()
-            speaking = {clause.id for part in parts for clause, code in part.found().values() if code != NOT_APPLICABLE}
-            yield from (day for clause, days in pack.days_by_clause.items() if clause in speaking for day in days)
+            covering = {clause.id for part in parts for clause, code in part.found().values() if code != NOT_APPLICABLE}
+            yield from (day for clause, days in pack.days_by_clause.items() if clause in covering for day in days)
         yield from waiver_days(self.waivers)
 
 

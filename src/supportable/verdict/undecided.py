@@ -91,9 +91,9 @@ def search_for(deployment: Deployment, packs: list[Compiled], known: Remainders 
     Pass the same `known` cache when searching for many deployments.
     """
     known = {} if known is None else known
-    asked = with_placeholders(deployment)
-    rest = [_remainder(compiled, asked, known) for compiled in packs]
-    explainers = [(Explainer(asked, remainder.pack.matrices), remainder.unknown) for remainder in rest]
+    padded = with_placeholders(deployment)
+    rest = [_remainder(compiled, padded, known) for compiled in packs]
+    explainers = [(Explainer(padded, remainder.pack.matrices), remainder.unknown) for remainder in rest]
     missing = (
         read
         for explainer, clauses in explainers
@@ -107,7 +107,7 @@ def search_for(deployment: Deployment, packs: list[Compiled], known: Remainders 
     clauses = [(clause, part.pack.matrices) for remainder in rest for part in remainder.parts for clause in part.pack.clauses]
 
     def look(assignment: Assignment) -> Probe:
-        values, listings = assigned(asked, assignment)
+        values, listings = assigned(padded, assignment)
         found = [remainder.run(values, listings) for remainder in rest]
         lenient = merged_ends([(remainder.pack, ends) for remainder, (_, ends, _) in zip(rest, found, strict=True)])
         strict = (
@@ -133,10 +133,10 @@ def search_for(deployment: Deployment, packs: list[Compiled], known: Remainders 
     for number, (clause, matrices) in enumerate(clauses):
         for name in fields_read(clause, matrices):
             readers.setdefault(name, set()).add(number)
-    domain = domains([(clause, remainder.pack.matrices) for remainder in rest for clause in remainder.unknown], asked)
+    domain = domains([(clause, remainder.pack.matrices) for remainder in rest for clause in remainder.unknown], padded)
     search = Search(unknown, domain, look, lambda slot: frozenset(readers.get(slot[0], ())), may_be_open)
     # A probe's cost grows with the number of items, so scale the limit to bound the total work.
-    items = sum(len(listing.items) for listing in asked.listings.values())
+    items = sum(len(listing.items) for listing in padded.listings.values())
     search.tests_at_most = max(TESTS_MIN, search.tests_at_most * ITEMS_FREE // max(items, ITEMS_FREE))
     return search
 

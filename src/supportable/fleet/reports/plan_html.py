@@ -19,7 +19,7 @@ def render(planned: FleetPlan) -> str:
         "fleet/reports/plan.html.jinja",
         {**FILTERS, "why": why, "takes": takes, "which": which, "how_long": how_long},
         found=planned,
-        asked=head(planned),
+        subtitle=head(planned),
         headline=headline(planned),
         answers=answers_in_words(planned.answers, planned.report),
         beside=list(beside(planned)),
