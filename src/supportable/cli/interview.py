@@ -55,7 +55,7 @@ class Dialogue:
             if not self._ask(advice.question, width):
                 break
             advice = self.advise(self._answers())
-            self._keep(advice)
+            self._save(advice)
             # The headline of an open answer is its next question, unless something is wrong already.
             status_text = (
                 "more information needed" if advice.answer.status == OPEN and not advice.answer.findings else advice.answer.headline
@@ -100,7 +100,7 @@ class Dialogue:
                 self.write("\n".join(wrap_lines(printable(f"= {understood}"), width, 0, 2)) + "\n")
             return True
 
-    def _keep(self, advice: Advice) -> None:
+    def _save(self, advice: Advice) -> None:
         """Do nothing: a plain dialogue has no file to save to."""
 
 
@@ -124,7 +124,7 @@ class Interview(Dialogue):
             # The file was readable, but editing in place needs UTF-8.
             self.file, self.before = free_name(file), None
 
-    def _keep(self, advice: Advice) -> None:
+    def _save(self, advice: Advice) -> None:
         """Write what is known so far into the file."""
         if self.before is None:
             save_text(self.file, advice.deployment_file(self.file.name))
@@ -144,7 +144,7 @@ class Interview(Dialogue):
             # Leave a file that cannot be edited unchanged, and save the answers to a new one.
             self.file, self.before = free_name(self.file), None
             self.write(f"{error.message}; your answers are saved in {self.file}\n")
-            self._keep(advice)
+            self._save(advice)
             return
         for question in self.history:
             # Remove the commented-out question, which is now answered.
