@@ -66,3 +66,14 @@ def test_an_assumed_situation_reads_differently_from_a_requirement():
     assert mixed.details == ("Assuming (other rules apply otherwise): physical machines.",)
     assert mixed.conditions == ("fencing is enabled", "physical machines")
     assert mixed.conditions_in_words == ", if fencing is enabled, assuming physical machines"
+
+
+def test_the_full_text_lists_every_assumption_and_the_packs_mark_situations():
+    """The short text refers to `--full` for the rest. Neither the kind of machine nor the topology follows "if"."""
+    advice = Advisor().check(
+        {"workload": "SQL Server 2022", "cluster": "WSFC", "nodes": [{"name": "a", "os": "Windows Server 2022"}]}, as_of=DAY
+    )
+    full = advice.render("text", width=1000, full=True)
+
+    assert [entry.text for entry in advice.answer.assumed if f"- {entry.text}\n" not in full] == []
+    assert advice.answer.situations == ("physical machines", "a failover cluster instance") and ", if " not in advice.answer.headline

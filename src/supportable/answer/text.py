@@ -39,14 +39,15 @@ _AFTER_A_PROCEDURE = ('To track a case under this policy: `supportable case open
 def render(answer: Answer, name: str, as_of: str, width: int = 80, colour: bool = False, *, full: bool = False) -> str:
     """Return the answer as text; `colour` adds ANSI escapes to the headline and labels.
 
-    A reply that is not a verdict shows how the words were interpreted only with `full`.
+    `full` lists every assumption, and shows how the words were interpreted even if the reply is not a verdict.
     """
     paint = painter(colour)
     lines = [_title(name, day_in_words(as_of), width)]
     style = _CONDITIONAL if answer.conditions else f"1;{_COLOURS[answer.status]}"
     lines += [paint(line, style) for line in wrap_lines(printable(answer.headline), width, 0, 2)]
     lines += [line for detail in answer.details for line in wrap_lines(printable(detail), width, 2, 4)]
-    parts = [_asked_rule, _problems, _found, _not_covered, _notes, _contradictions, _passed_checks, _assumed, _questions, _related, _typed]
+    assumed = _all_assumed if full else _assumed
+    parts = [_asked_rule, _problems, _found, _not_covered, _notes, _contradictions, _passed_checks, assumed, _questions, _related, _typed]
     if answer.kind != VERDICT:
         parts = [_procedure if answer.kind == PROCESS else _closest, _system, _next_steps, *([_typed] if full else [])]
     for part in parts:
@@ -220,6 +221,13 @@ def _assumed(answer: Answer, width: int, _paint: Paint) -> Iterator[str]:
     if shown:
         more = f"; and {len(texts)} more (`--full`)" if texts else ""
         yield from wrap_lines(printable(f"Assumptions: {'; '.join(shown)}{more}."), width, 2, 4)
+
+
+def _all_assumed(answer: Answer, width: int, _paint: Paint) -> Iterator[str]:
+    """Yield every assumption on a line of its own."""
+    if texts := _distinct_texts(answer.assumed):
+        yield "  Assumptions:"
+        yield from (line for text in texts for line in wrap_lines(printable(f"- {text}"), width, 4, 6))
 
 
 def _distinct_texts(assumed: Sequence[Assumption]) -> list[str]:

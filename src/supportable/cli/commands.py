@@ -109,7 +109,7 @@ ABOUT = "Checks a cluster against its vendors' support policies: is it supported
 
 _GROUPS = {
     "policy": "Shows, validates, compares and creates policy packs.",
-    "fleet": "Checks an inventory of many deployments, and shows which data to collect next.",
+    "fleet": "Checks an inventory of many systems, and shows which data to collect next.",
     "case": "Tracks a support case under the vendor's policy: what each party may request and must do, and when.",
     "waiver": "Writes a request to a vendor for an exception to a rule.",
     "reproduce": "Plans, runs and evaluates trials to reproduce an issue, with stated error rates.",
@@ -153,7 +153,7 @@ def top_commands() -> dict[str, Command]:
         "waiver": Command("request an exception to a rule from a vendor", no_arguments, _group),
         "case": Command("track a support case under the vendor's policy", no_arguments, _group),
         "reproduce": Command("plan, run and evaluate trials to reproduce an issue", no_arguments, _group),
-        "fleet": Command("check an inventory of many deployments", no_arguments, _group),
+        "fleet": Command("check an inventory of many systems", no_arguments, _group),
         "serve": Command("run the web console and its API, for yourself or a team", no_arguments, _group),
         "mcp": _in_module("mcp", "serve tools to an AI assistant (Model Context Protocol)", machine=True),
         "collect": _in_module("collect", "collect evidence from this machine, without secrets"),

@@ -171,7 +171,7 @@ def listed(question: NextQuestion, width: int) -> list[str]:
 
 
 def _chosen(question: NextQuestion, typed: str) -> str:
-    """Return the text of the choice that a number stands for; a number that is itself the answer stays one."""
+    """Return the text of the choice that a number stands for; a number that is itself the answer is unchanged."""
     number = int(typed) if typed.isdecimal() and len(typed) < 4 else 0
     return question.choices[number - 1].text if 0 < number <= min(len(question.choices), SHOWN_MAX) else typed
 

@@ -68,7 +68,7 @@ def _answer(page: Report, judgement: Judgement, width: int, colour: bool, paint:
     if page.answer is not None:
         yield from answer_text.render(page.answer, judgement.deployment.name, judgement.as_of, width, colour, full=True).splitlines()
         yield ""
-        yield paint("By vendor", "1")
+        yield paint("By vendor, without assumptions", "1")
     else:
         yield from wrap_lines(f"{page.deployment}, {page.day}", width, 0, 2)
         yield ""

@@ -241,7 +241,7 @@ def _of_rows(clause: Clause, pack: Pack, sides: tuple[Moment, Moment], deploymen
 def rows_asked(
     condition: Condition, matrices: Mapping[str, Matrix], deployment: Deployment, item: Item | None = None
 ) -> Iterator[tuple[str, Row, str | None]]:
-    """Yield the rows of tables that a condition asks and that may be about this deployment, with the item each is asked about."""
+    """Yield the rows of tables that a condition reads and that may match this deployment, each with the item it is read for."""
     match condition:
         case All(parts) | Any(parts):
             for part in parts:
