@@ -184,7 +184,7 @@ def test_a_release_is_changed_as_its_vendor_wants_it_done(advised, workload, sys
 def test_no_domain_controller_is_demoted_under_a_product_that_forbids_it(advised, workload):
     """The node is replaced."""
     said = advised(workload, "Windows Server 2022", node="domain_role: domain-controller")
-    assert titles(said) == [["Replace a and b by a member server each"]]
+    assert titles(said) == [["Replace a and b with a member server each"]]
 
 
 @pytest.mark.parametrize("fault", ["virtual_machine_snapshots", "dynamic_memory", "saved_state"])

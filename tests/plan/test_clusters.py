@@ -48,7 +48,7 @@ CHECKED = {
         (NOW, "Upgrade the hosts to Proxmox VE 8", "none for skipping", "pve7to8", "no quorum"),
         (NOW, "Upgrade the hosts to Proxmox VE 9", "8.4", "pve8to9"),
     ],
-    "rhel-7": [(NOW, "Build a new cluster on RHEL 10 to replace n1 and n2, and migrate", "no upgrade of cluster members")],
+    "rhel-7": [(NOW, "Build a new cluster on RHEL 10 to replace n1 and n2, and migrate", "does not support upgrading cluster members")],
     "rhel-8-no-fencing": [
         (NOW, "Set up fencing devices that reach every node", "pcs stonith create"),
         (NOW, "Enable fencing", "stonith-enabled=true"),
