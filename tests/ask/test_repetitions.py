@@ -112,7 +112,7 @@ def test_support_by_other_vendors_does_not_answer_for_the_named_one():
     """A question to the hypervisor's vendor reports that its documents do not cover the case, although others do."""
     found = answer("Does Nutanix support a Windows Server 2022 file server cluster in guests of AHV?")
 
-    assert found.status == "not-covered" and "the maker of Nutanix AHV" in found.not_covered[0]
+    assert found.status == "not-covered" and "the vendor of Nutanix AHV" in found.not_covered[0]
     assert answer("Windows Server 2022 file server cluster in guests of AHV").status == "supported"
 
 

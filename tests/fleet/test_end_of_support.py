@@ -55,11 +55,11 @@ def test_an_end_of_support_counts_each_cluster_with_that_release(forecast):
 
 def test_every_form_of_a_forecast_names_the_loss(forecast):
     """Text, HTML, calendar and JSON report the same for the same date."""
-    said = "Windows Server 2016 reaches end of support on 12 January 2027, affecting 2 clusters of 2 customers"
+    said = "Windows Server 2016 reaches end of support on 12 January 2027, affecting 2 systems of 2 customers"
     assert said in " ".join(over_time.render_forecast(forecast, "text", 100).split())
     assert f"<h1>{said}.</h1>" in over_time.render_forecast(forecast, "html", 100)
     calendar = over_time.render_forecast(forecast, "ics", 100).replace("\r\n ", "")
-    assert "SUMMARY:Windows Server 2016 reaches end of support: 2 clusters\r\nDTSTART;VALUE=DATE:20270112" in calendar
+    assert "SUMMARY:Windows Server 2016 reaches end of support: 2 systems\r\nDTSTART;VALUE=DATE:20270112" in calendar
     assert json.loads(over_time.render_forecast(forecast, "json", 100))["losses"][0]["deployments"] == 2
     page = over_time.render_forecast(forecast, "html", 100).partition("<details")[0]
     assert "in support until 12 January 2027" in page
@@ -82,7 +82,7 @@ def test_extended_support_expires_too(asked):
     assert ("2027-07", "SQL Server 2014 reaches end of Extended Security Updates", ("B",)) in [
         (loss.day[:7], loss.text, loss.keys) for loss in found.losses
     ]
-    assert "More than 3 clusters differ" in judging.render(found, "html", 100)
+    assert "More than 3 systems differ" in judging.render(found, "html", 100)
 
 
 def test_the_report_opens_with_the_status_and_the_next_end_of_support(asked):
@@ -91,7 +91,7 @@ def test_the_report_opens_with_the_status_and_the_next_end_of_support(asked):
     text = " ".join(judging.render(found, "text", 100).split())
 
     assert found.answers is not None and sum(found.answers.statuses.values()) == 4
-    assert "1 of 4 clusters is not supported, 1 is past end of support unless extended support was bought." in text
+    assert "1 of 4 systems is not supported, 1 is past end of support unless extended support was bought." in text
     assert "Next: Windows Server 2016 reaches end of support on 12 January 2027" in text
     ended = {problem.text: problem.groups for problem in found.ended}
     assert ended["Support for Windows Server 2012 R2 ended on 10 October 2023."] == (("Fabrikam", 1),)

@@ -94,7 +94,7 @@ def opens_with_the_answers(render, answers) -> None:
     assert (+Counter(counted["statuses"]), counted["conditional"]) == (Counter(answer.status for answer in answers.values()), conditional)
     for form in ("text", "html"):
         words = " ".join(render(form).split())
-        assert f"{counted['statuses']['not-supported']} of {len(answers)} clusters are not supported" in words
+        assert f"{counted['statuses']['not-supported']} of {len(answers)} systems are not supported" in words
         assert f"{conditional} are supported with conditions" in words
 
 

@@ -61,7 +61,7 @@ def test_the_page_opens_with_the_effect_of_the_changes(planned):
     found, _ = planned
     page = render(found, "html", 80)
 
-    assert f"<h1>{found.lifted} of {found.report.deployments} clusters need a change now" in page
+    assert f"<h1>{found.lifted} of {found.report.deployments} systems need a change now" in page
     work = page.partition("<h2>Now")[2].partition("<h2>")[0]
     assert found.jobs[0].steps[0] in work and "workload." not in work
 
@@ -83,7 +83,7 @@ def test_each_form_has_the_numbers(planned):
     assert (text, tree) == (render(found, "text", 80), json.loads(render(found, "json", 80)))
     assert max(map(len, text.splitlines())) <= 80
     last = tree["order"]["rounds"][-1]
-    assert last["lifted_so_far"] == found.lifted and f"{found.lifted} of {found.report.deployments} clusters" in " ".join(text.split())
+    assert last["lifted_so_far"] == found.lifted and f"{found.lifted} of {found.report.deployments} systems" in " ".join(text.split())
     made = validator("fleet-plan")
     made.validate(tree)
     assert next(made.iter_errors({**tree, "level": "high"}), None) is not None
@@ -120,7 +120,7 @@ def test_nothing_is_planned_for_unknown_software(inventory, tmp_path):
     assert found.deployments["not known"] == found.planned > 0
     assert all(json.loads(line)["changes"] is None for line in out.read_text().splitlines())
     text = " ".join(render(found, "text", 80).split())
-    assert f"For {found.planned} clusters, the plan depends on a question" in text and "Which operating system" in text
+    assert f"For {found.planned} systems, the plan depends on a question" in text and "Which operating system" in text
     assert {"field": "nodes.os.release", "deployments": found.planned} in json.loads(render(found, "json", 80))["find_out_first"]
 
 
@@ -226,4 +226,4 @@ def test_unplanned_configurations_are_counted(inventory, monkeypatch):
     monkeypatch.setattr(fleet_plan, "CONFIGURATIONS_MAX", 1)
     found = plan_fleet(FleetQuestion(str(inventory[0]), inventory[1], ("KB810986",), (), DAY, DAY), Request(), None, lambda _: None, None)
 
-    assert f"For {found.deployments['not searched']} clusters, no plan was made" in render(found, "text", 200)
+    assert f"For {found.deployments['not searched']} systems, no plan was made" in render(found, "text", 200)

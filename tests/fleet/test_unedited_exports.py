@@ -176,7 +176,7 @@ def test_every_report_opens_with_a_warning_if_no_release_was_read(tmp_path, comm
     written(tmp_path, "mapping: m\nrows: node\nkey: name\ncolumns: {name: nodes.name, instance: {names: products}}\n", "m.yaml")
     for words in (("check",), ("forecast", "--until", "2027-01-01"), ("plan",)):
         text = " ".join(command("fleet", *words, "a.csv", "--mapping", "m.yaml", "--as-of", DAY, cwd=tmp_path).stdout.split())
-        assert "No release was found for 1 machine, so no end-of-support date is known: check the column `version`" in text[:300], text
+        assert "No release was found for 1 system, so no end-of-support date is known: check the column `version`" in text[:300], text
         assert not any(words in text for words in ("known to be unsupported", "No known component", "No change is known")), text
 
 
@@ -187,4 +187,4 @@ def test_an_unknown_application_hides_no_failure_in_the_plan(tmp_path, command):
     written(tmp_path, f"mapping: m\nrows: node\nkey: name\ncolumns: {columns}\n", "m.yaml")
     text = " ".join(command("fleet", "plan", "a.csv", "--mapping", "m.yaml", "--as-of", DAY, cwd=tmp_path).stdout.split())
 
-    assert "1 of 1 machine needs a change now" in text and "ended on 14 January 2020. For example: time1." in text
+    assert "1 of 1 system needs a change now" in text and "ended on 14 January 2020. For example: time1." in text

@@ -267,7 +267,7 @@ def explain_key(question: FleetQuestion, key: str, cache: Path | None) -> Judgem
                     deployment=deployment, verdicts=judge_deployment(deployment, compiled), as_of=question.as_of, known=question.known
                 )
                 return made if question.documents else made._replace(answer=answer_of(made))
-    raise UsageError(f"no deployment has the key `{key}`", None, "keys come from the column that the mapping specifies as `key`")
+    raise UsageError(f"no system has the key `{key}`", None, "keys come from the column that the mapping specifies as `key`")
 
 
 def start_mapping(where: str) -> str:
@@ -327,7 +327,7 @@ def why_unanswered(question: FleetQuestion, answering: AnswerCollector | None) -
     if answering is None or not answering.too_many or not question.different_max:
         return None
     limit = number(question.different_max)
-    return f"More than {limit} clusters differ, so only definite results are counted. Use `--different all` to get an answer for each."
+    return f"More than {limit} systems differ, so only definite results are counted. Use `--different all` to get an answer for each."
 
 
 @contextmanager

@@ -312,7 +312,7 @@ def test_the_normal_form_is_written_atomically(inventory, command, tmp_path):
     table, mapping = inventory
     (tmp_path / "wrong.yaml").write_text(MAPPING.replace("host:", "hots:"))
     done = command("fleet", "normalise", table, "--mapping", mapping, "-o", tmp_path / "normal.parquet")
-    assert done.returncode == 0 and "70 deployments" in done.stdout, done.stderr
+    assert done.returncode == 0 and "70 systems" in done.stdout, done.stderr
     for arguments in ((tmp_path / "wrong.yaml", "-o", tmp_path / "no.parquet"), (mapping, "-o", tmp_path / "no.csv")):
         done = command("fleet", "normalise", table, "--mapping", *arguments)
         assert done.returncode in (1, 2) and "Traceback" not in done.stderr, done.stderr
