@@ -185,7 +185,8 @@ def _procedure(found: Found, *, recognised: bool) -> str | None:
     if len(named) > 1 and hits[0].entry.document == named[0] and not found.query.is_long_post:
         return named[0]
     leading = [hit for hit in hits[:LEADING] if hit.rule.stance == PROCESS]
-    if not leading or word_list("support").isdisjoint(words_of(found.query.text)):
+    cues = word_list("support") if recognised else word_list("support") | word_list("parties")
+    if not leading or cues.isdisjoint(words_of(found.query.text)):
         return None
     # Where the engine has an answer, or the text is a story, one good match is too little.
     is_clear = hits[0] in leading and (

@@ -6,7 +6,9 @@ words:
   # These ask for a verdict, and name no subject.
   verdict: support; supported; supports; allowed; possible; run; runs; install; use; work; works; compatible; microsoft; cluster
   # A text without any of these is not about dealings with a vendor's support.
-  support: support; supports; pss; css; case; cases; ticket; tickets; engineer; engineers; vendor; vendors; supplier; maker; party; help; helping; assist; troubleshoot; troubleshooting; call; contact; responsible; responsibility; certification; certified; certify; tested; test; testing; reproduce; repro; refer; liaison; contract; policy; microsoft; ms; redhat; hat; suse; oracle; vmware; broadcom; they
+  support: support; supports; pss; css; case; cases; ticket; tickets; engineer; engineers; help; helping; assist; troubleshoot; troubleshooting; call; contact; responsible; responsibility; certification; certified; certify; tested; test; testing; reproduce; repro; refer; liaison; contract; policy; microsoft; ms; redhat; hat; suse; oracle; vmware; broadcom; they
+  # These count like `support`, except in a question that was fully recognised: "a vendor app needs SQL Server 2017".
+  parties: vendor; vendors; supplier; maker; party
   # A sentence with one of these describes the writer's own system.
   own: we; our; ours; my; have; run; runs; running; customer; wir; unser; unsere
 
