@@ -199,7 +199,7 @@ class Advisor:
             self._packs_by_date.move_to_end(key)
             return self._packs_by_date[key]
 
-    def _shelf(self) -> RuleCatalogue:
+    def _catalogue(self) -> RuleCatalogue:
         with self._lock:
             if self._rule_catalogue is None:
                 self._rule_catalogue = catalogue_of(whole_packs(self._question.packs, (), self._question.cache), self._index)
