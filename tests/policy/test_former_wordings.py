@@ -10,6 +10,7 @@ from supportable.facts.vocabulary import all_names
 
 
 def test_a_fact_stored_with_a_former_reason_is_still_derived():
+    """It can then be replaced by newer evidence; the reason counts only for its own field."""
     stored = Known("mysql", (Source("cluster.yaml", 3, "workload.release: the release is one of it"),))
     assert is_derived("workload.product", stored)
     assert not is_derived("workload.edition", stored)
@@ -19,6 +20,7 @@ def test_a_fact_stored_with_a_former_reason_is_still_derived():
 
 
 def test_every_name_and_former_name_of_a_topic_finds_that_topic():
+    """A deployment file may have either under `uses`."""
     assert topic_called("Volume groups of Nutanix") == "uses.nutanix-volume-groups"
     for topic in TOPICS.values():
         for name in (topic.meaning, *topic.formerly) if topic.formerly else ():
@@ -26,6 +28,7 @@ def test_every_name_and_former_name_of_a_topic_finds_that_topic():
 
 
 def test_a_former_name_of_a_value_is_accepted_but_not_listed():
+    """Docs and hints show only the current names."""
     renamed = [name for name in all_names() if name.formerly]
     assert "virtual disks that grow" in {former for name in renamed for former in name.formerly}
     for name in renamed:

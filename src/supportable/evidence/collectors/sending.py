@@ -47,7 +47,7 @@ def server_of(url: str) -> str:
 
 def read_token(file: str | None, environment: Mapping[str, str]) -> str:
     """Return the token of a file that was named, else of the environment, else of the usual file."""
-    hint = f"create one on the server's Access page; save it as {TOKEN_FILE}, or use `--token-file` or {TOKEN_VARIABLE}"
+    hint = f"create one on the server's Account page; save it as {TOKEN_FILE}, or use `--token-file` or {TOKEN_VARIABLE}"
     token, source = "" if file else environment.get(TOKEN_VARIABLE, ""), TOKEN_VARIABLE
     if not token:
         source = f"`{file or TOKEN_FILE}`"

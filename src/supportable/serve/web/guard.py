@@ -55,7 +55,7 @@ def _token_holder(database: Database, settings: Settings, request: Request) -> W
     key = keys.find_key(database, secret.strip() if in_header else request.query_params.get("token", ""), kind=keys.TOKEN)
     # URLs end up in logs and other programs, so only a token that is limited to the calendar may appear in one.
     if key is None or not (in_header or key.may == "calendar"):
-        hint = "send `Authorization: Bearer TOKEN`; create a token on the Access page, or with `supportable serve token NAME`"
+        hint = "send `Authorization: Bearer TOKEN`; create a token on the Account page, or with `supportable serve token NAME`"
         raise Refusal(401, "the token is missing, unknown, revoked or expired", hint)
     return _holder(database, settings, key)._replace(token=key.id, token_name=key.name)
 
