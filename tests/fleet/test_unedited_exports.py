@@ -105,7 +105,10 @@ def test_a_single_machine_gets_its_life_cycle_and_a_cluster_gets_a_question(tmp_
     }  # fmt: skip
     assert found["web"].headline == "Windows Server 2022 is in support until 14 October 2031; whether it is in a cluster is not known"
     assert (found["web"].status, found["web"].until) == ("open", "2031-10-14")
-    assert "depending on the service pack" in found["sap"].headline and "the release of its application" in found["db"].headline
+    assert (
+        "depending on the operating system service pack" in found["sap"].headline
+        and "the release of its application" in found["db"].headline
+    )
     assert "fixes for RHEL 8.6 ended" in found["kasse"].headline and "its application" in found["kasse"].headline
     assert [name.text for name in report.unknown_names] == ["Kasse"]
     for key, row in rows.items():
