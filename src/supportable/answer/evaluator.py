@@ -18,7 +18,7 @@ from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.facts.truth import FALSE, TRUE
 from supportable.facts.tuples import NamedTuple
 from supportable.policy.clauses import Pack, fields_read
-from supportable.policy.compile import NOT_APPLICABLE, UNKNOWN_BUT_HARMLESS
+from supportable.policy.compile import NOT_APPLICABLE
 from supportable.policy.evaluate import Evaluation
 from supportable.policy.templates import placeholders_of
 from supportable.verdict.explain import Explainer
@@ -30,7 +30,17 @@ Result = TypeVar("Result")
 _NEW = object()
 _COUNT = "nodes.(count)"
 """A pseudo-field for the number of nodes, which few clauses read."""
-_CODES = range(UNKNOWN_BUT_HARMLESS + 1)
+
+
+class _Outcomes(dict[tuple[int, int], Judged]):
+    """One `Judged` for each position and outcome code of a pack's clauses, made on first use."""
+
+    def __init__(self, pack: Pack) -> None:
+        self._pack = pack
+
+    def __missing__(self, key: tuple[int, int]) -> Judged:
+        found = self[key] = Judged(self._pack.clauses[key[0]], self._pack, key[1])
+        return found
 
 
 class SharedCache:
@@ -42,7 +52,7 @@ class SharedCache:
     def __init__(self) -> None:
         self.numbers: dict[Hashable, int] = {}
         self.readers: dict[int, Callable[[_Numbers], Hashable]] = {}
-        self._judged: dict[int, list[list[Judged]]] = {}
+        self._judged: dict[int, _Outcomes] = {}
         self.worded: dict[int, _TextInputs] = {}
         self.results: dict[Hashable, Any] = {}
         self.last_defaults: tuple[object, object] = (None, None)
@@ -54,9 +64,9 @@ class SharedCache:
         found: list[Judged] | None = self.results.get(key)
         if found is None:
             if id(pack) not in self._judged:
-                self._judged[id(pack)] = [[Judged(clause, pack, code) for code in _CODES] for clause in pack.clauses]
-            outcomes = zip(self._judged[id(pack)], codes, strict=True)
-            found = self.results[key] = [by_code[code] for by_code, code in outcomes if code != NOT_APPLICABLE]
+                self._judged[id(pack)] = _Outcomes(pack)
+            outcomes = self._judged[id(pack)]
+            found = self.results[key] = [outcomes[pair] for pair in enumerate(codes) if pair[1] != NOT_APPLICABLE]
         return found
 
     def recalled(self, key: Hashable, work: Callable[[], Result]) -> Result:
