@@ -53,9 +53,8 @@ class StoredFleet(NamedTuple):
 
 
 class Notes(NamedTuple):
-    """The noun for the systems of a fleet (cluster, machine), and remarks from reading it, such as skipped rows."""
+    """Remarks from reading a fleet, such as skipped rows."""
 
-    noun: str = "system"
     notes: Sequence[str] = ()
 
 
@@ -116,4 +115,5 @@ def basis_of(database: Database, source: Source) -> Basis | None:
 def notes_of(database: Database, source: Source) -> Notes:
     """Return the remarks from reading a source."""
     row = database.row("SELECT notes FROM sources WHERE tenant = ? AND id = ?", source.tenant, source.id)
-    return Notes(*json.loads(row[0])) if row else Notes()
+    # Schema 2 stored a further value before the remarks.
+    return Notes(json.loads(row[0])[-1]) if row else Notes()

@@ -30,10 +30,8 @@ def renew_fleet(fleet: sources.StoredFleet, question: Question, policy: str, how
     from supportable.fleet.engines.derived import with_derived
 
     fleet_question, packs = write_fleet_files(fleet, question), compiled_packs(question)
-    answering, endings = (
-        judging.answering_for(fleet_question, packs, list_each=True),
-        EndOfSupportCounter(packs, question.as_of, question.known),
-    )
+    answering = judging.answering_for(fleet_question, packs, list_each=True)
+    endings = EndOfSupportCounter(packs, question.as_of, question.known)
     assert answering is not None
     systems: list[JudgedSystem] = []
     examples: dict[int, tuple[Deployment, list[Ending]]] = {}
@@ -51,7 +49,7 @@ def renew_fleet(fleet: sources.StoredFleet, question: Question, policy: str, how
                         examples[kinds[place]][1].append(ending)
             report_progress(len(systems))
         report = opened.report()
-        notes = sources.Notes("system", [*filter(None, [no_release(report)]), *data_caveats(report)])
+        notes = sources.Notes([*filter(None, [no_release(report)]), *data_caveats(report)])
     summaries = [summary_of(answer, *examples[kind]) for kind, answer in enumerate(answering.answers(report_progress))]
     report_progress(f"saving the answers of {many(len(systems), 'system')}")
     with open_database(fleet.database) as database:

@@ -116,7 +116,7 @@ fields:
       - how: "Exchange Management Shell: `Get-MailboxServer | Export-Clixml`, or msExchClusterStorageType"
         platform: windows
         when: {workload.product: exchange-server}
-      - ask the database administrator
+      - ask the application's administrator
       - {how: "Oracle Database: `show parameter cluster_database`", when: {workload.product: oracle-database}}
     values: []
   replication.mechanism:
