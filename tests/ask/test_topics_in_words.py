@@ -44,8 +44,8 @@ def test_every_topic_in_a_phrase_is_read_by_a_built_in_clause():
     assert stated and stated - read == set()
 
 
-def test_a_topic_says_nothing_before_its_document_was_published():
-    """No document covers it then."""
+def test_a_topic_rule_does_not_apply_before_its_document_was_published():
+    """With an earlier `known` date, the same question is not covered."""
     words = "upgrade SQL 2019 to SQL 2025 on Windows Server 2022"
 
     assert (answer(words).status, answer(words, known="2026-10-01").status) == ("supported", "not-covered")
@@ -94,10 +94,10 @@ def test_unrecognised_words_are_noted_in_the_saved_file():
         ("RHEL 8 EOL date?", "until 31 May 2029"),
         ("which Exchange runs on Windows Server 2025", "Exchange Server 2019 (its support has ended)"),
         ("Exchange SE DAG which uses snapshots", "Not supported"),
-        ("file server cluster with Windows Server 2019 and 2022 nodes", "except while the cluster is upgraded"),
+        ("file server cluster with Windows Server 2019 and 2022 nodes", "except during a rolling upgrade"),
     ],
 )
-def test_the_headline_contains_what_was_asked_for(words, said):
+def test_the_summary_contains_what_was_asked_for(words, said):
     """A condition, a limit, a date or the undecided rule is in the headline or directly below it."""
     assert said in summary_of(answer(words))
 

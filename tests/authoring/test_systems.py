@@ -30,14 +30,14 @@ VENDORS_SAY_NO = (
     "SQL Server 2022, availability group on domain controllers",
     "SQL Server 2025, availability group on SLES 15 SP7",
     "File server on domain controllers, Windows Server 2019",
-    "SLE High Availability 15 SP7, two nodes, SBD without a disk and no quorum device",
+    "SLE High Availability 15 SP7, two nodes, diskless SBD and no quorum device",
     "RHEL 9 High Availability on vSphere 8, disks shared with the multi-writer flag",
 )
 """Systems of which somebody asked in public, and a vendor's document says no, or "only with limits"."""
 VENDORS_SAY_YES = (
     "Exchange 2010 SP1, members moved by vMotion, in September 2011",
     "SQL Server 2022, failover cluster instance on Windows Server 2025",
-    "SQL Server 2022 in guests of Hyper-V, moved by Live Migration",
+    "SQL Server 2022 in Hyper-V guests, moved by Live Migration",
     "SQL Server 2022, availability group on RHEL 9 with Pacemaker",
     "File server on domain controllers, Windows Server 2003, in June 2008",
     "File server on Windows Server 2022",
@@ -48,40 +48,40 @@ VENDORS_SAY_YES = (
 
 
 @pytest.fixture(scope="module")
-def found():
-    """How the typical systems come out by the built-in packs."""
+def outcomes():
+    """Return the outcome of each typical system with the built-in packs."""
     return {system.system: system for system in typical_systems((), CACHE)}
 
 
-def test_most_typical_systems_are_decided(found):
-    """Of at least 40 systems nine of ten are decided or not covered by any document that was looked for, and three of four decided."""
-    assert len(found) >= 40
-    assert sum(outcome.decided for outcome in found.values()) >= 0.75 * len(found)
-    assert sum(outcome.accounted_for for outcome in found.values()) >= 0.9 * len(found)
+def test_most_typical_systems_are_decided(outcomes):
+    """Of at least 40 systems, 75% are decided, and 90% are either decided or have a recorded search for a missing document."""
+    assert len(outcomes) >= 40
+    assert sum(outcome.decided for outcome in outcomes.values()) >= 0.75 * len(outcomes)
+    assert sum(outcome.accounted_for for outcome in outcomes.values()) >= 0.9 * len(outcomes)
 
 
-def test_public_questions_are_answered_as_the_vendors_answer(found):
+def test_public_questions_are_answered_as_the_vendors_answer(outcomes):
     """From the facts alone, the answer is unsupported or limited if the vendor says no, and supported if it says yes."""
-    assert [name for name in VENDORS_SAY_NO if found[name].answer.status not in ("not-supported", "limited")] == []
-    assert [name for name in VENDORS_SAY_YES if found[name].answer.status != "supported"] == []
+    assert [name for name in VENDORS_SAY_NO if outcomes[name].answer.status not in ("not-supported", "limited")] == []
+    assert [name for name in VENDORS_SAY_YES if outcomes[name].answer.status != "supported"] == []
 
 
-def test_an_undecided_system_names_the_missing_fact(found):
-    """Each system that is neither decided nor left out by the documents asks a question."""
-    waiting = [outcome for outcome in found.values() if outcome.answer.status == "open"]
+def test_an_undecided_system_names_the_missing_fact(outcomes):
+    """Every system with the status "open" has a question, which is given as the reason."""
+    waiting = [outcome for outcome in outcomes.values() if outcome.answer.status == "open"]
 
     assert [outcome.system for outcome in waiting if not (outcome.answer.questions and outcome.because.endswith("?"))] == []
 
 
-def test_the_command_shows_every_system_and_succeeds_as_shipped(command, found):
-    """Text and JSON name each system; one that waits for a fact is no failure."""
+def test_the_command_shows_every_system_and_succeeds_as_shipped(command, outcomes):
+    """Text and JSON cover every system, and a system that needs more information is not a failure."""
     text = command("policy", "coverage", "--systems")
-    told = json.loads(command("policy", "coverage", "--systems", "--format", "json").stdout)
+    report = json.loads(command("policy", "coverage", "--systems", "--format", "json").stdout)
 
-    assert {system["system"]: system["answer"]["status"] for system in told["systems"]} == {
-        name: outcome.answer.status for name, outcome in found.items()
+    assert {system["system"]: system["answer"]["status"] for system in report["systems"]} == {
+        name: outcome.answer.status for name, outcome in outcomes.items()
     }
-    assert " ".join(text.stdout.split()).startswith(summary(list(found.values())))
+    assert " ".join(text.stdout.split()).startswith(summary(list(outcomes.values())))
     assert text.returncode == 0
 
 
@@ -89,9 +89,9 @@ def test_the_command_shows_every_system_and_succeeds_as_shipped(command, found):
     ("status", "looked_for", "well"),
     [("not-covered", (), False), ("not-covered", ("a list",), True), ("open", (), True), ("limited", (), True)],
 )
-def test_only_an_uncovered_system_without_a_recorded_search_is_a_failure(found, monkeypatch, status, looked_for, well):
-    """The first line says so, too."""
-    outcome = found["RHEL 7 High Availability"]
+def test_only_an_uncovered_system_without_a_recorded_search_is_a_failure(outcomes, monkeypatch, status, looked_for, well):
+    """The summary mentions "no recorded search" exactly when the check fails."""
+    outcome = outcomes["RHEL 7 High Availability"]
     changed = outcome._replace(answer=outcome.answer._replace(status=status, looked_for=looked_for))
     monkeypatch.setattr(maintenance, "typical_systems", lambda *_: [changed])
     text, whole = maintenance.systems_coverage((), "text", 200)

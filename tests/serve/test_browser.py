@@ -1,4 +1,4 @@
-"""The pages in Chromium: on a phone and a wide screen, light and dark, by axe-core; the main ways with and without scripts."""
+"""The pages in Chromium: axe-core checks at phone and desktop widths in both themes, and the main flows with and without scripts."""
 
 import re
 import time
@@ -58,7 +58,12 @@ def signed_in(browser, console, scripts):
         page, complaints = context.new_page(), []
         page.set_default_timeout(60_000)
         page.on("pageerror", complaints.append)
-        page.on("console", lambda said: said.type == "error" and "status of 4" not in said.text and complaints.append(said.text))
+        page.on(
+            "console",
+            lambda console_message: (
+                console_message.type == "error" and "status of 4" not in console_message.text and complaints.append(console_message.text)
+            ),
+        )
         page.goto(console.link())
         yield page
     assert complaints == []
@@ -115,7 +120,7 @@ def press(page, name, role="button"):
 
 @pytest.mark.parametrize("path", PAGES)
 def test_every_page_is_accessible(viewer, console, path):
-    """With everything unfolded it breaks no rule of accessibility and fits the screen."""
+    """With all sections expanded, the page violates no accessibility rule and fits the screen."""
     while console.pages.get(path).status_code == 202:
         time.sleep(0.05)
 
@@ -124,7 +129,7 @@ def test_every_page_is_accessible(viewer, console, path):
 
 
 def test_an_administrator_asks_answers_and_saves(page):
-    """From a question over the next question to a deployment whose end of support is in the calendar."""
+    """The user asks a question, answers the follow-up and saves the deployment; its end of support appears in the calendar."""
     page.get_by_label("Is it supported?").fill(SQL)
     press(page, "Ask")
     page.get_by_label("Or type an answer").fill("a teapot")
@@ -143,16 +148,16 @@ def test_an_administrator_asks_answers_and_saves(page):
 
 
 def test_an_administrator_goes_from_a_rule_to_a_verdict(page):
-    """The closest rules, a click on one, its one question, and its verdict."""
+    """The user selects one of the related rules, answers its question and gets its verdict."""
     page.goto("/?words=Is+the+operating+system+of+the+appliance+that+holds+the+witness+share+of+our+Exchange+SE+DAG+acceptable")
-    page.get_by_role("listitem").filter(has_text="server is Windows Server 2008").get_by_role("link", name="Check this rule").click()
+    page.get_by_role("listitem").filter(has_text="server runs Windows Server 2008").get_by_role("link", name="Check this rule").click()
     page.get_by_role("button", name="Other").click()
 
     expect(page.locator(".answer")).to_contain_text("Limited support by Microsoft: The witness server does not run Windows")
 
 
 def test_an_administrator_uploads_files_and_fixes_a_problem(page, request):
-    """Files give the answer and what was not read; an edit changes the answer, and other facts keep their file and line."""
+    """The page shows the answer and the unread files; an edit changes the answer, and other facts keep their file and line."""
     press(page, "Add a system", "link")
     page.get_by_label("Files").set_input_files([EXAMPLES / "file-server" / "today.yaml", EXAMPLES / "README.md"])
     page.get_by_label("Name of the deployment").fill(f"files, {request.node.callspec.id}")
@@ -163,9 +168,9 @@ def test_an_administrator_uploads_files_and_fixes_a_problem(page, request):
     written.fill(re.sub(r"(fencing\w*): \w+", r"\1: on", written.input_value()))
     press(page, "Save and check")
     expect(page.locator(".answer")).to_contain_text("Supported by Red Hat")
-    asked = page.locator(".next h2").inner_text()
+    next_question = page.locator(".next h2").inner_text()
     press(page, "Don't know")
-    expect(page.get_by_role("heading", name=asked)).to_have_count(0)
+    expect(page.get_by_role("heading", name=next_question)).to_have_count(0)
 
     page.get_by_role("link", name="1 file read, 1 skipped").click()
     expect(page.get_by_role("main")).to_contain_text(
@@ -181,10 +186,10 @@ def test_an_administrator_uploads_files_and_fixes_a_problem(page, request):
 
 
 def test_a_support_engineer_follows_the_case(page, console, request):
-    """The form that the page offers leads from the opening to the referral without an objection, and the packet is saved."""
-    kept = console.keep(f"customer, {request.node.callspec.id}", MAIL)
+    """The suggested forms lead from opening the case to the referral without an objection, and the packet is downloaded."""
+    deployment_id = console.keep(f"customer, {request.node.callspec.id}", MAIL)
     press(page, "Cases", "link")
-    page.get_by_label("Affected deployment").select_option(kept)
+    page.get_by_label("Affected deployment").select_option(deployment_id)
     press(page, "Continue")
     page.get_by_label("Issue summary").fill("The store stays offline")
     page.get_by_label("Is the issue related").select_option("yes")
@@ -208,7 +213,7 @@ def test_a_support_engineer_follows_the_case(page, console, request):
 
 
 def test_the_owner_of_a_fleet_corrects_the_mapping(page):
-    """What is ticked and typed on the page counts: a retired cluster goes, and an own name gets its life cycle."""
+    """The form's choices take effect: a retired cluster is excluded, and a custom name gets its product's life cycle."""
     press(page, "Fleets", "link")
     page.get_by_label("Export").set_input_files(EXAMPLES / "fleet" / "inventory.csv")
     press(page, "Upload")
@@ -221,7 +226,7 @@ def test_the_owner_of_a_fleet_corrects_the_mapping(page):
 
 
 def test_six_clicks_lead_from_an_export_to_the_plan_of_one_cluster(browser, console):
-    """Without scripts: choose the file, upload, save the mapping, one customer's end in January, one of its clusters, its plan."""
+    """Without scripts: choose the file, upload, save the mapping, then open a customer's end of support, a cluster and its plan."""
     export, customer = (SERVICENOW, "Litware Söhne") if SERVICENOW.is_file() else (OWN_EXPORT, "Fabrikam")
     for page in signed_in(browser, console, False):
         page.goto("/fleets")
@@ -240,8 +245,8 @@ def test_six_clicks_lead_from_an_export_to_the_plan_of_one_cluster(browser, cons
     console.api.delete(fleet).raise_for_status()
 
 
-def test_with_scripts_the_answer_comes_while_typing(viewer):
-    """Nothing is pressed, the field keeps the focus, and the address holds the question."""
+def test_with_scripts_the_answer_appears_while_typing(viewer):
+    """No button is pressed, the field keeps the focus, and the URL contains the question."""
     viewer.goto("/")
     viewer.get_by_label("Is it supported?").fill("RHEL 9 Pacemaker, fencing off")
 
@@ -250,8 +255,8 @@ def test_with_scripts_the_answer_comes_while_typing(viewer):
     expect(viewer).to_have_url(re.compile("words=RHEL"))
 
 
-def test_the_site_finds_the_rows_that_the_console_finds(viewer, command, tmp_path):
-    """Opened from a folder, its search agrees with the server's; the first row for the question of Exchange is that of its systems."""
+def test_the_static_site_finds_the_same_rows_as_the_console(viewer, command, tmp_path):
+    """Opened from a folder, its search matches the server's; for the Exchange question, the operating system row comes first."""
     command("serve", "site", tmp_path)
     for words in ("SQL 2019 on RHEL 8.10", "end of life Windows Server 2016", "vSphere 7", WHICH):
         viewer.goto(f"/policies?words={words}")

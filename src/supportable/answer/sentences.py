@@ -160,7 +160,7 @@ def question_of(field: str) -> str:
     """Return a question for a fact by its meaning.
 
     >>> question_of("nodes.os.build"), question_of("cluster.failback")
-    ("What is the operating system's build?", 'Please check whether groups return to their preferred node automatically.')
+    ("What is the operating system's build?", 'Please check whether cluster groups fail back to their preferred node automatically.')
     >>> question_of("nodes")
     'Which machines belong to the cluster?'
     """
