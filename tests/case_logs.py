@@ -12,14 +12,14 @@ TABLES = ("events", "contents", "case_contents")
 
 
 def log_of(case: str, count: int, log: tuple[Event, ...] = (), said: str = "") -> tuple[Event, ...]:
-    """Continue a log by `count` events."""
+    """Append `count` events to a log."""
     for number in range(len(log) + 1, len(log) + count + 1):
         log += (append(log, case, AT, "tried", {"number": number, "rate": 0.05, "said": said}),)
     return log
 
 
 def execute(place: str, statement: str) -> list[Any]:
-    """Run a statement past the store; `{schema}` becomes what PostgreSQL writes before the tables."""
+    """Run a statement directly on the database; `{schema}` is replaced by the PostgreSQL schema prefix."""
     if place.startswith("postgresql://"):
         import psycopg
 
@@ -34,7 +34,7 @@ def execute(place: str, statement: str) -> list[Any]:
 
 
 def tamper(place: str, statement: str) -> None:
-    """Run a statement with every trigger and foreign key out of the way."""
+    """Run a statement with all triggers and foreign keys disabled."""
     if place.startswith("postgresql://"):
         execute(place, f"SET session_replication_role = replica; {statement}")
         return

@@ -31,7 +31,7 @@ class Node:
         link.symlink_to(real)
 
     def real(self, *programs: str) -> None:
-        """Give the node those of these programs that this machine has."""
+        """Link these programs into the node, if this machine has them."""
         for program in programs:
             if found := shutil.which(program, path=SYSTEM):
                 self.link(f"/usr/bin/{program}", found)
@@ -42,5 +42,5 @@ class Node:
 
 
 def everything_in(collection: Collection) -> str:
-    """All that a bundle holds, its manifest included."""
+    """Return the text of all files in a bundle, including its manifest."""
     return "\n".join(member.data.decode() for member in open_bundle(Path(collection.place)) if isinstance(member, Member))

@@ -1,4 +1,4 @@
-"""Two ways to run the command with the same result: in the process of the test, which is quick, and in a process of its own."""
+"""Two equivalent ways to run the command: in the test's process, which is faster, or in a subprocess."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ def environment(**more: str) -> dict[str, str]:
 
 
 def without_pandas(variables: Mapping[str, str]) -> dict[str, str]:
-    """Return an environment in which Python finds no pandas, as where Spark is not installed."""
+    """Return an environment in which pandas cannot be imported, as on a machine without Spark."""
     folders = (str(Path(__file__).with_name("without_pandas")), variables.get("PYTHONPATH"))
     return {**variables, "PYTHONPATH": os.pathsep.join(filter(None, folders))}
 
@@ -74,7 +74,7 @@ def _as_started(variables: dict[str, str]) -> Iterator[None]:
 
 
 def reset_catalogue(added=(), catalogue=_SHIPPED) -> None:
-    """Take back what packs have added to the catalogue, which in the product only grows."""
+    """Remove the entries that packs added to the catalogue. The product itself never removes any."""
     if vocabulary.ADDED or added:
         vocabulary.ADDED[:] = added
         for table, entries in zip((FIELDS, TOPICS, LISTINGS), catalogue, strict=True):

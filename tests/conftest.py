@@ -41,13 +41,13 @@ settings.load_profile("fixed")
 
 
 def pytest_collection_finish():
-    """The tests and the packs of their modules live to the end; the garbage collector need not walk them."""
+    """Freeze the collected tests and their packs: they live until the end, so the garbage collector need not scan them."""
     gc.freeze()
 
 
 @pytest.hookimpl(trylast=True)
 def pytest_sessionfinish():
-    """One collection shows what was left open. Those that pytest and Python add need not walk the remembered packs again."""
+    """Collect garbage once to reveal unclosed resources, then freeze, so that later collections skip the cached packs."""
     gc.collect()
     gc.freeze()
 
@@ -69,7 +69,7 @@ def shared() -> Path:
 
 @pytest.fixture(scope="session")
 def command():
-    """Run the command in the test's process: `command("check", path, cwd=..., VARIABLE=...)` -> its exit code and output."""
+    """Run the command in the test's process. `command("check", path, cwd=..., VARIABLE=...)` returns its exit code and output."""
     return command_runs.this_process
 
 
@@ -81,7 +81,7 @@ def process():
 
 @pytest.fixture(scope="session")
 def server() -> Server:
-    """A running PostgreSQL server. Where CI runs, there must be one."""
+    """A running PostgreSQL server. In CI, it is an error if none is available."""
     return shared_server()
 
 

@@ -8,7 +8,7 @@ from supportable.verdict.judge import Verdict
 
 
 class Searches:
-    """Gives `verdict.deciding.slots`, for verdicts by the same packs on the same day."""
+    """Caches `verdict.deciding.slots` for verdicts from the same packs and date."""
 
     def __init__(self) -> None:
         self._found: dict[object, list[tuple[str, object]]] = {}

@@ -15,7 +15,7 @@ _SPAN = re.compile(r"(?<!`)`([^`\n]+)`(?!`)")
 
 
 class Typed(NamedTuple):
-    """A command as a page shows it: its words after `supportable`, and whether it is an example and no mere mention."""
+    """A command shown on a page: its arguments after `supportable`, and whether it is a runnable example or just a mention."""
 
     page: str
     words: tuple[str, ...]
@@ -39,12 +39,12 @@ class Transcript(NamedTuple):
 
 
 def blocks(page: Path) -> list[tuple[str, str]]:
-    """Return the code blocks of a page: what they are in, and their text."""
+    """Return the language and text of each code block on a page."""
     return _BLOCK.findall(page.read_text())
 
 
 def commands() -> Iterator[Typed]:
-    """Yield every command that a page names, without comments and signs of a grammar."""
+    """Yield every command on the pages, without comments and synopsis notation."""
     for page in PAGES:
         text = page.read_text()
         lines = [(line, True) for kind, block in blocks(page) if kind in ("", "console") for line in _joined(block).splitlines()]
@@ -59,7 +59,7 @@ def commands() -> Iterator[Typed]:
 
 
 def _joined(block: str) -> str:
-    """Return a block with lines that go on where an indented option begins."""
+    """Return a block with each indented option line joined to the previous line."""
     return re.sub(r"\n +(?=\[?--)", " ", block)
 
 

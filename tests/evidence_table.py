@@ -68,11 +68,11 @@ def _row(path: str, judgement: Judgement) -> _Row:
     deployment = judgement.deployment
     listings = [name for name in LISTINGS if deployment.listing(name).items or deployment.listing(name).sources]
     own = [*_values(deployment.facts, own=True), *(_named(name, deployment.listing(name)) for name in listings)]
-    return _Row(path, "; ".join(own), tuple(_told(path, judgement, listings)), tuple(_answers(judgement)))
+    return _Row(path, "; ".join(own), tuple(_shared_lines(path, judgement, listings)), tuple(_answers(judgement)))
 
 
-def _told(path: str, judgement: Judgement, listings: list[str]) -> Iterator[str]:
-    """Yield what was read by whom and what not, and the facts that others may share, those about one thing in one line."""
+def _shared_lines(path: str, judgement: Judgement, listings: list[str]) -> Iterator[str]:
+    """Yield the readers used, the unread files, and the facts that other bundles may share, with one line per subject."""
     readers = sorted({reader for _, reader in judgement.read})
     if readers or judgement.empty:
         yield f"read by {', '.join(readers)}" if readers else "nothing is read"
@@ -94,7 +94,7 @@ def _told(path: str, judgement: Judgement, listings: list[str]) -> Iterator[str]
 
 
 def _values(facts: Mapping[str, Fact], *, own: bool) -> list[str]:
-    """Return the facts that are a bundle's own, or those that it may share with others, in the order of the catalogue."""
+    """Return either the facts unique to a bundle or those that it may share with others, in catalogue order."""
     return [
         f"{name} {_shown(fact)}"
         for name in FIELDS

@@ -138,7 +138,7 @@ def _reasons(count: int, at: int) -> tuple[Reason, ...]:
 
 
 def forecast(days: tuple[str, ...] = ()) -> FleetForecast:
-    """A forecast with 15 turns over eight years for one issuer, and of other shapes for two more."""
+    """A forecast with 15 change dates over eight years for one issuer, and differently shaped ones for two more."""
     days = days or (
         "2026-12-31", "2027-01-12", "2027-01-13", "2027-07-13", "2027-10-12", "2028-01-11", "2028-07-11", "2029-01-09", "2029-10-14",
         "2030-05-31", "2031-01-14", "2031-10-14", "2032-05-31", "2033-10-11", "2034-06-30",
@@ -332,7 +332,7 @@ def forecasts(draw) -> FleetForecast:
 
 @st.composite
 def shares_of(draw, whole: int) -> Shares:
-    """Three parts, in sixths, that add up."""
+    """Generate three shares, in sixths, that add up to `whole`."""
     evidence = Fraction(draw(st.integers(-6, 6 * whole)), 6)
     policy = Fraction(draw(st.integers(0, 6 * whole)), 6)
     return Shares(evidence, policy, whole - evidence - policy)

@@ -36,7 +36,7 @@ def sample_of_all_fields() -> list[Deployment]:
 
 
 def a_pack(number: int) -> Pack:
-    """From the last on, because the first that are drawn are the simplest."""
+    """Return a sample pack, counting from the end, because the first generated examples are the simplest."""
     return sample_packs()[-1 - number % len(sample_packs())]
 
 
@@ -57,7 +57,7 @@ def in_turn(values: Sequence[object]) -> Maker:
 
 
 def for_samples(count: int, *makers: Maker):
-    """Decorate a test to run for so many samples, with one argument from each maker."""
+    """Decorate a test to run for `count` samples, with one argument from each factory."""
 
     def decorate(check):
         def test():

@@ -1,4 +1,4 @@
-"""Fleets and packs that every engine judges: drawn once, so that one query serves many conditions."""
+"""Fleets and packs for testing every engine. They are generated once, so that one query tests many conditions."""
 
 from __future__ import annotations
 
@@ -55,7 +55,7 @@ def drawn(strategy, number: int) -> list:
 
 
 def numbered(deployments: Iterable[Deployment]) -> list[Deployment]:
-    """The deployments, each with a key of its own."""
+    """Return the deployments, each with a unique key."""
     return [deployment._replace(name=f"d{number}") for number, deployment in enumerate(deployments)]
 
 
@@ -84,13 +84,13 @@ def _renamed(condition: Condition, number: int) -> Condition:
 
 
 def item(name: str, **facts) -> Item:
-    """A node (or contract) of these facts, `__` for a dot."""
+    """Return a node or contract with these facts; `__` in a keyword stands for a dot."""
     made = {key.replace("__", "."): fact for key, fact in facts.items()}
     return Item(name, made, values_of(made))
 
 
 def odd_fleet() -> list[Deployment]:
-    """The rows that a fleet of drawn ones may lack: twins by name, empty lists of both kinds, texts without a version."""
+    """Return edge cases that a generated fleet may lack: duplicate names, both kinds of empty list, and unparsable versions."""
     windows = {"nodes__os__release": Known("windows-server-2003", (SOURCE,)), "nodes__os__edition": Known("enterprise", (SOURCE,))}
     bare, twin = item("n1"), item("n1", **windows)
     builds = [item(f"n{n}", nodes__workload_build=Known(v)) for n, v in enumerate(["15.1.2375.7", "15.01.2375.007"])]
@@ -104,7 +104,7 @@ def odd_fleet() -> list[Deployment]:
 
 
 def random_fleet(seed: int, number: int) -> list[Deployment]:
-    """Deployments over all fields there are."""
+    """Return random deployments that use all fields."""
     chance = random.Random(seed)
     made = []
     for _ in range(number):
@@ -142,7 +142,7 @@ def _random_facts(chance: random.Random, fields: list[str]) -> dict:
 
 
 def every_construct() -> Pack:
-    """A pack that uses every node of the language, every kind of field and every operator, below lists and outside."""
+    """Return a pack that uses every language construct, kind of field and operator, both inside and outside list conditions."""
     conditions: list[Condition] = [Always(truth) for truth in Truth]
     for name, values in VALUES.items():
         wrap = _outside if FIELDS[name].listing is None else _below(FIELDS[name].listing)

@@ -66,7 +66,7 @@ def deployment(
     nodes: Iterable[tuple[str, str | None]] = (("A", "member-server"), ("B", "member-server")),
     file: str = "mail.yaml",
 ) -> Deployment:
-    """A deployment with these values; `None` for what nobody looked at."""
+    """Return a deployment with these values; `None` means unknown."""
     found: list[Observation | Listed] = []
     if service is not None:
         found.append(Observation("cluster.service", service, Source(file, 3, "cluster.service")))  # type: ignore[arg-type]
@@ -103,7 +103,7 @@ def undecided() -> Judgement:
 
 
 def scope_unknown() -> Judgement:
-    """Nobody knows whether the documents apply; what they require holds anyway."""
+    """It is unknown whether the documents apply, but their requirements are met."""
     return judgement(deployment(service=None, listing="cluster-system"), pack(clauses=CLAUSES[1:]))
 
 
@@ -117,7 +117,7 @@ def nothing_known() -> Judgement:
 
 
 def against() -> Judgement:
-    """Nobody knows whether the documents apply; should they, two clauses do not hold as things are, and one fails whatever is known."""
+    """It is unknown whether the documents apply; if they do, two clauses fail on the known facts, and one always fails."""
     product = Present("workload.product")
     own = clause("doc1.own-service", applies=product, requires=Is("cluster.service", ("mscs",)))
     members = clause("doc1.members", applies=product, requires=MEMBER, caps="none")
@@ -154,7 +154,7 @@ def contradicting() -> Judgement:
 
 
 def failing_clause() -> Judgement:
-    """A clause that raises while it is judged: its matrix is gone."""
+    """A clause that raises during evaluation, because its matrix is missing."""
 
     def raises(*_: object) -> Outcomes:
         raise RuntimeError("broken")
@@ -167,7 +167,7 @@ def failing_clause() -> Judgement:
 
 
 def hostile() -> Judgement:
-    """Every text that evidence or a pack can bring is an attack."""
+    """Every text that can come from evidence or a pack is an injection attempt."""
     made = deployment(
         HOSTILE, nodes=[(HOSTILE, "member-server"), ("B", "domain-controller"), (HOSTILE + "2", None)], file=f"a b/{HOSTILE}.yaml"
     )

@@ -38,13 +38,13 @@ print('all', len(trials))
 
 
 def heed_signals() -> None:
-    """Let a new process be stopped as usual, also where these tests ignore signals: under `nohup`, or in the background of a script."""
+    """Restore default signal handling in a new process. The tests may ignore signals, under `nohup` or as a background job."""
     for signum in (signal.SIGINT, signal.SIGHUP):
         signal.signal(signum, signal.SIG_DFL)
 
 
 class Written:
-    """A lab on disk: its file, its output folder, and what its commands noted in `log`."""
+    """A lab on disk: its file, its output folder, and the lines that its commands wrote to `log`."""
 
     def __init__(self, folder: Path) -> None:
         self.folder = folder
@@ -93,7 +93,7 @@ def performed(lab, enough=2, progress=None, **changes):
 
 
 def alive(marker: str) -> list[str]:
-    """The processes whose command line holds a marker."""
+    """Return the processes whose command line contains a marker."""
     found = []
     for path in Path("/proc").glob("[0-9]*/cmdline"):
         try:
@@ -106,7 +106,7 @@ def alive(marker: str) -> list[str]:
 
 
 def gone(marker: str) -> bool:
-    """Whether all such processes are gone, given time to go: killed is not yet reaped."""
+    """Return whether all such processes have exited, after waiting for killed ones to be reaped."""
     for _ in range(200):
         if not alive(marker):
             return True

@@ -71,12 +71,12 @@ def deployment_for(seed: int, requirement_set: Requirements, nodes: int | None =
 
 
 def with_faults(seed: int, requirement_set: Requirements, model: Model, nodes: int | None = None) -> Deployment | None:
-    """Return a deployment that is at the level but for one to four facts that are otherwise or unknown; `None` where the seed has none."""
+    """Return a deployment that meets the level except for one to four wrong or unknown facts, or `None` if the seed gives none."""
     return next(spoilt_copies(seed, requirement_set, model, nodes), None)
 
 
 def spoilt_copies(seed: int, requirement_set: Requirements, model: Model, nodes: int | None = None) -> Iterator[Deployment]:
-    """Yield one deployment at the level again and again, each time with other faults; to find it costs more than to spoil it."""
+    """Yield copies of one compliant deployment with different faults, because finding it costs more than adding faults."""
     random = Random(seed)
     drawn = Planner(SearchSpace(requirement_set, with_placeholders(deployment_for(seed, requirement_set, nodes, 0.05)), model))
     found = maxsat.cheapest(drawn)

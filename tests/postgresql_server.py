@@ -126,11 +126,11 @@ class Server:
         return self.url(name)
 
     def url(self, database: str = "postgres") -> str:
-        """Name a database with user and password."""
+        """Return the URL of a database, with user and password."""
         return f"postgresql://{USER}:{ENCODED}@127.0.0.1:{self.port}/{database}"
 
     def execute(self, statement: str, database: str = "postgres") -> list[Any]:
-        """Run one statement as the owner of everything."""
+        """Run one statement as the superuser."""
         import psycopg
 
         with psycopg.connect(self.url(database), autocommit=True, connect_timeout=10) as connection:

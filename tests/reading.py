@@ -17,7 +17,7 @@ real = pytest.mark.skipif(not EVIDENCE.is_dir(), reason="the real evidence (../s
 
 
 def said(module: str, data: str | bytes, name: str = "file") -> dict[str, object]:
-    """Return what a reader says: field -> value, a listing -> its names; `FIELD of ITEM` for an item that is named."""
+    """Return a reader's output as a dict of values by field and names by listing. Facts of a named item use `FIELD of ITEM`."""
     evidence = Evidence(name, data if isinstance(data, bytes) else data.encode())
     reader = open_reader(module).READER
     assert reader.recognises(evidence)
@@ -25,7 +25,7 @@ def said(module: str, data: str | bytes, name: str = "file") -> dict[str, object
 
 
 def table(found) -> dict[str, object]:
-    """Return observations as a plain table; two that disagree on one field are a failure of the test."""
+    """Return observations as a dict, and fail the test if two of them disagree on a field."""
     made: dict[str, object] = {}
     for entry in resolve_hints(list(found)):
         if isinstance(entry, Unrecognised):
@@ -37,5 +37,5 @@ def table(found) -> dict[str, object]:
 
 
 def read_real(*names: str) -> dict[str, object]:
-    """Return what a real file says, by the reader that knows it."""
+    """Return the facts of a real evidence file, using the reader that recognises it."""
     return table(gather([EVIDENCE.joinpath(*names)]).observations)

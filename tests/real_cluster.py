@@ -1,4 +1,4 @@
-"""The real three-node cluster of `shared/lab`: why it cannot be started here, and the lock that lets one run use it at a time."""
+"""The real three-node cluster of `shared/lab`: its prerequisites, and a lock that allows one run at a time."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ COMMAND = Path(sys.executable).parent / "supportable"
 
 
 def cluster_script(shared: Path) -> Path:
-    """The script that starts the cluster; skips where there is none, and fails in CI where it cannot run."""
+    """Return the script that starts the cluster. Skip the test if it is missing, and fail in CI if it cannot run."""
     script = shared / "lab" / "three-node-cluster"
     if not script.is_file():
         pytest.skip("the script that starts a cluster is not in `shared`")
@@ -36,14 +36,14 @@ def cluster_script(shared: Path) -> Path:
 
 @contextmanager
 def alone() -> Iterator[None]:
-    """The cluster uses fixed addresses and folders: one run of it at a time on this machine."""
+    """Hold a machine-wide lock, because the cluster uses fixed addresses and folders."""
     with (Path(tempfile.gettempdir()) / f"supportable-lab-{os.geteuid()}.lock").open("w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
         yield
 
 
 class Cluster:
-    """The cluster: commands on its nodes, its links, and bundles from all of it."""
+    """Runs commands on the cluster's nodes, controls its network links, and collects bundles."""
 
     def __init__(self, script: Path, folder: Path) -> None:
         self.script, self.folder = script, folder
@@ -84,6 +84,6 @@ class Cluster:
             for node, place in zip(nodes, places, strict=True)
         ]
         for process in running:
-            told, _ = process.communicate(timeout=60)
-            assert process.returncode in (0, 10), told
+            printed, _ = process.communicate(timeout=60)
+            assert process.returncode in (0, 10), printed
         return places

@@ -58,7 +58,7 @@ def free_ports(count: int) -> list[int]:
 
 
 class Servers:
-    """Processes in one folder. They run as `nobody` where the tests run as root, which PostgreSQL refuses."""
+    """Processes in one folder. If the tests run as root, they run as `nobody`, because PostgreSQL refuses to run as root."""
 
     def __init__(self, folder: Path) -> None:
         self.folder, self.data = folder, folder / "data"
@@ -119,7 +119,7 @@ def servers() -> Iterator[Servers]:
 
 
 def start_patroni(lab: Servers) -> list[Node]:
-    """Start two members that keep their state in Patroni's own Raft. They are called otherwise than their hosts."""
+    """Start two members that store their state in Patroni's built-in Raft. Their names differ from their host names."""
     program("patroni")
     postgres = system_file("/usr/lib/postgresql/*/bin/postgres")
     ports = free_ports(6)

@@ -42,7 +42,7 @@ def database_for(folder: Path) -> str:
 
 
 def serve(folder: Path, *arguments: str, before: str = "", day: str = DAY, database: str = "") -> subprocess.Popen:
-    """Start the command after noon of a day, or now; `before` is Python that runs first in its process."""
+    """Start the server with its clock just after noon on `day`, or at the real time; `before` is code to run first in its process."""
     if day:
         moment = time.mktime(time.strptime(f"{day} 12", "%Y-%m-%d %H")) + time.monotonic() - _BEGUN
         before += f"\nimport time_machine; time_machine.travel({moment}).start()"
@@ -64,7 +64,7 @@ def as_far_as(now: object, then: object) -> object:
 
 @cache
 def _validator(schema: str, served_at: str = "") -> Draft202012Validator:
-    """Packs add fields to the schemas, so a console with packs of its own is asked for its document."""
+    """Return a validator. Packs add fields to the schemas, so a console with custom packs is asked for its own OpenAPI document."""
     document = httpx.get(f"{served_at}/api/v1/openapi.json", trust_env=False).json() if served_at else description()
     return validator_of({**json.loads(schema), "components": document["components"]})
 
@@ -119,7 +119,7 @@ class Console:
         return self.api.post("/deployments", data={"name": name}, files=[("files", file) for file in files]).raise_for_status().json()["id"]
 
     def open_case(self, name: str, **more: str) -> str:
-        """Open a case about Exchange 2007 on Veritas, in the days of KB 810986."""
+        """Open a case about Exchange 2007 on Veritas, on a date when KB 810986 was in force."""
         about = {"issue": "The store does not come online after a failover", "related": "yes", "as_of": "2009-06-30", **more}
         return self.api.post("/cases", json={"deployment": self.keep(name, MAIL), **about}).raise_for_status().json()["id"]
 

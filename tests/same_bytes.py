@@ -1,6 +1,6 @@
-"""Run many command lines in one process, and write down what each printed: `python same_bytes.py LINES RESULTS`.
+"""Run many command lines in one process and record their output: `python same_bytes.py LINES RESULTS`.
 
-A line that begins with `solver` is planned by the solver from the start, not only where the search takes long.
+A line that begins with `solver` is planned by the solver from the start, not only when the search takes too long.
 """
 
 from __future__ import annotations
@@ -22,7 +22,7 @@ ASKED_MAX = search.EVALUATIONS_MAX
 
 
 def run(words: list[str]) -> tuple[int, str, str]:
-    """Return the exit code, the output and the complaints of one command."""
+    """Return the exit code, stdout and stderr of one command."""
     out, err = io.StringIO(newline=""), io.StringIO(newline="")
     solved = words[0] == "solver"
     search.EVALUATIONS_MAX = 0 if solved else ASKED_MAX

@@ -1,4 +1,4 @@
-"""Validators for the published schemas, made once. `tests/report/test_schemas.py` shows that each schema is one."""
+"""Cached validators for the published schemas. `tests/report/test_schemas.py` checks that the schemas themselves are valid."""
 
 from __future__ import annotations
 
@@ -13,13 +13,13 @@ _LIBRARY = Draft202012Validator.VALIDATORS
 
 
 def _properties(validator, properties, value, _within):
-    """Like the library's, but over the few keys of the value, not the hundreds of fields of the schema."""
+    """Like the library's `properties` check, but iterates over the value's few keys instead of the schema's hundreds of fields."""
     for key in value.keys() & properties.keys() if isinstance(value, dict) else ():
         yield from validator.descend(value[key], properties[key], path=key, schema_path=key)
 
 
 def validator_of(made: dict) -> Draft202012Validator:
-    """Return a validator that looks once at equal values of one definition, such as the findings that most reports have in common."""
+    """Return a validator that checks equal values of a definition only once, such as the findings that most reports share."""
     valid = set()
 
     def reference(validator, target, value, within):

@@ -27,12 +27,12 @@ _PARSED: dict[object, Pack] = {}
 
 @cache
 def shipped_packs() -> tuple[Pack, ...]:
-    """All packs that ship."""
+    """Return all built-in packs."""
     return tuple(load_packs())
 
 
 def share_packs() -> None:
-    """Make the product remember packs, which cannot be changed. Call it before other modules import its functions."""
+    """Make the product cache packs, which are immutable. Call this before other modules import the patched functions."""
     packs.load_pack, packs.parse_files = _load, _parse
     pack_cache.Entries = _SharedEntries
     compiler.code_of = pack_cache.code_of = cache(compiler.code_of.__wrapped__)

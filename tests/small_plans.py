@@ -27,12 +27,12 @@ TABLES = {"top": ("workload.release", "workload.service_pack"), "of-nodes": ("wo
 
 
 def space_of(seed: int) -> SearchSpace:
-    """Return the space of a seed: one or two issuers, a model, a deployment, and no more that can change than can all be tried."""
+    """Return the search space of a seed: one or two issuers, a model and a deployment, small enough for exhaustive search."""
     return _Draw(seed).space()
 
 
 def slots_of(space: SearchSpace):
-    """Return every slot that counts in a space."""
+    """Return every slot that is relevant in a search space."""
     return space.slots_of(dict.fromkeys([*LISTINGS, *space.requirement_set.fields]))
 
 
@@ -55,7 +55,7 @@ class _Draw(Random):
         return self.small(SearchSpace(requirement_set, deployment, model, keep, allow, self.random() < 0.5))
 
     def small(self, space: SearchSpace) -> SearchSpace:
-        """Return the space without what some slots can become."""
+        """Return the space with some slots' alternatives removed, to keep it small."""
         number, out, slots = 1, set(), list(slots_of(space))
         self.shuffle(slots)
         for slot in slots:

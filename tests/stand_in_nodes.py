@@ -18,7 +18,7 @@ _DEBIAN = 'PRETTY_NAME="Debian GNU/Linux 13 (trixie)"\nNAME="Debian GNU/Linux"\n
 
 
 def program(node: Node, path: str, answers: str | dict[str, str], *, first: str = "") -> None:
-    """Put a program there that prints an answer, chosen by a word in its arguments or input; it notes in `ran` that it was run."""
+    """Install a mock program whose output is selected by a word in its arguments or input. It logs each call to `ran`."""
     cases = {"": answers} if isinstance(answers, str) else answers
     lines = [f"*{shlex.quote(word)}*) printf %s {shlex.quote(text)} ;;" for word, text in cases.items()]
     noted = f'echo "${{0##*/}}" >> {shlex.quote(str(node.root / "ran"))}'
@@ -27,7 +27,7 @@ def program(node: Node, path: str, answers: str | dict[str, str], *, first: str 
 
 
 def table(*rows: tuple[str, ...]) -> str:
-    """Rows below dashes, as sqlcmd and SQL*Plus print them."""
+    """Format rows with a dashed line below the header, as sqlcmd and SQL*Plus do."""
     widths = [max(map(len, column)) + 2 for column in zip(*rows, strict=True)]
     ruled = [rows[0], tuple("-" * width for width in widths), *rows[1:]]
     return "".join(" ".join(cell.ljust(width) for cell, width in zip(row, widths, strict=True)) + "\n" for row in ruled)

@@ -18,7 +18,7 @@ from supportable.serve.storage.knowledge import Knowledge, knowledge_to_json
 
 
 def add_reading(database: Database, name: str, reading: Reading, *, owner: str = "", number: int = 1) -> None:
-    """Store a reading without an answer, and with the first one its deployment."""
+    """Store a reading without an answer, and create its deployment if needed."""
     text = knowledge_to_json(Knowledge(reading))
     database.write(
         """INSERT INTO deployments (tenant, id, name, number, owner) VALUES ('local', ?, ?, ?, ?)
@@ -32,7 +32,7 @@ def add_reading(database: Database, name: str, reading: Reading, *, owner: str =
 
 @contextmanager
 def counted_judgements() -> Iterator[list[str]]:
-    """Yield a list that gets the date of every answer that a pass works out."""
+    """Yield a list that records the date of every answer that a pass computes."""
     days, original = list[str](), deployment_answers.answer_briefly
 
     def counting(made: Any, question: Any, memory: Any) -> Any:
@@ -44,7 +44,7 @@ def counted_judgements() -> Iterator[list[str]]:
 
 
 def renewal_of(folder: Folder, advisor: Advisor, days_ahead: int = 0) -> Renewal:
-    """Return the renewal of a server with notifications, whose date may be off."""
+    """Return the renewal of a server with notifications, whose date is offset by `days_ahead`."""
     folder.scratch.mkdir(parents=True, exist_ok=True)
     return Renewal(
         folder, advisor, lambda: advisor.question(clock.add_days(clock.today(), days_ahead) if days_ahead else None), notify=True

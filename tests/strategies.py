@@ -1,4 +1,4 @@
-"""Generated conditions, packs and deployments over a few real fields, small enough that they meet each other often."""
+"""Hypothesis strategies for conditions, packs and deployments, over so few real fields that they often interact."""
 
 from __future__ import annotations
 
@@ -73,7 +73,7 @@ class Choices:
 
 
 def chosen(make, size: int, *arguments):
-    """The strategy of what `make` builds from so many decisions."""
+    """Return a strategy for the values that `make` builds from `size` decisions."""
     return st.binary(min_size=size, max_size=size).map(lambda data: make(Choices(data), *arguments))
 
 
@@ -98,7 +98,7 @@ def _deployment(choose: Choices, unlisted: bool):
 
 
 def deployments(unlisted: bool = False):
-    """A deployment; `unlisted`: also with names that their field does not list."""
+    """Generate a deployment; with `unlisted`, it may have values that their field does not list."""
     return chosen(_deployment, 80, unlisted)
 
 
@@ -137,7 +137,7 @@ def _condition(choose: Choices, listing: str | None = None, depth: int = 4):
 
 
 def conditions():
-    """A condition of any form, which may ask the tables of `MATRICES`."""
+    """Generate a condition of any form, which may refer to the tables in `MATRICES`."""
     return chosen(_condition, 128)
 
 

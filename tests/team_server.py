@@ -77,7 +77,7 @@ class Server:
         return self._clients[-1]
 
     def person(self, name: str, *groups: str) -> httpx.Client:
-        """Return a browser behind the proxy, which has been here once."""
+        """Return a browser client behind the proxy, for a person who has already visited once."""
         client = self.client(x_supportable_secret=SECRET, x_forwarded_user=name, x_forwarded_groups=",".join(groups))
         client.get("/access")
         return client

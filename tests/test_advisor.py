@@ -1,4 +1,4 @@
-"""The library as a program uses it: the same answer from words, values, bytes and files, questions with answers, several threads."""
+"""The library API: the same answer from text, values, bytes and files; follow-up questions; and thread safety."""
 
 from __future__ import annotations
 
@@ -25,12 +25,12 @@ FENCING_OFF = {
 
 @pytest.fixture(scope="module")
 def advisor() -> Advisor:
-    """One for all tests, as a program keeps it."""
+    """One advisor for all tests, as a program would reuse it."""
     return Advisor()
 
 
 def test_every_kind_of_input_gives_the_same_answer(advisor, tmp_path):
-    """Values, a deployment, names and bytes, an archive among them, and a file on disk say the same of the same cluster."""
+    """Values, a deployment, in-memory files, an archive and a file on disk all give the same answer for the same cluster."""
     path = ROOT / "examples" / "file-server" / "today.yaml"
     packed = BytesIO()
     with ZipFile(packed, "w") as archive:
@@ -52,7 +52,7 @@ def test_every_kind_of_input_gives_the_same_answer(advisor, tmp_path):
 
 
 def test_sources_keep_file_names_as_given():
-    """No folder of the machine gets into a source, and the name of the deployment is the given one."""
+    """Sources contain no local directory, and the deployment has the given name."""
     conf = b"totem {\n  version: 2\n  cluster_name: db\n}\nnodelist {\n  node {\n    name: a\n    ring0_addr: a\n  }\n}\n"
 
     reading = read_files({"a/etc/corosync/corosync.conf": conf}, name="Mail Berlin")
@@ -68,7 +68,7 @@ def test_bytes_beyond_the_limit_are_skipped_and_reported():
     assert "limit of 1000 bytes" in " ".join(unread.reason for unread in reading.unread)
 
 
-def test_all_mistakes_in_values_are_named_at_once_with_their_pointers():
+def test_all_errors_in_values_are_reported_at_once_with_their_pointers():
     """Each problem has a JSON pointer; a float is refused, because it may have lost a trailing zero."""
     with pytest.raises(SupportableError) as caught:
         deployment_from({"clutser": {}, "nodes": [{"name": "a", "os": 9.10}]})
@@ -87,10 +87,10 @@ def test_unknown_is_never_treated_as_absent():
     assert [dict(node.values).get("nodes.virtual") for node in made.listing("nodes").items] == [None, False]
 
 
-def test_questions_lead_to_an_answer_and_never_come_back(advisor):
-    """Nothing known at first; each question is new, takes a choice or any name, and "don't know" ends it."""
+def test_questions_lead_to_an_answer_and_are_never_repeated(advisor):
+    """Starting without facts, each question is new and accepts a choice or any name; "don't know" dismisses it."""
     answers: dict[str, object] = {}
-    said = {
+    user_answers = {
         "workload.product": "another application",
         "nodes.os.release": "RHEL 9.4",
         "cluster.service": "Pacemaker",
@@ -100,18 +100,18 @@ def test_questions_lead_to_an_answer_and_never_come_back(advisor):
     advice = advisor.check({}, as_of=DAY)
     while advice.question:
         asked.append(advice.question.field)
-        answers |= advice.question.read(said.get(advice.question.field))
+        answers |= advice.question.read(user_answers.get(advice.question.field))
         advice = advisor.check({}, answers=answers, as_of=DAY)
 
-    assert asked[:4] == [*list(said)[:3], "cluster.fencing_enabled"] and "nodes.virtual" in asked
+    assert asked[:4] == [*list(user_answers)[:3], "cluster.fencing_enabled"] and "nodes.virtual" in asked
     assert len(set(asked)) == len(asked)
     assert advice.answer.status == "supported"
-    kept = read_files({"kept.yaml": advice.deployment_file().encode()})
-    assert advisor.check(kept, as_of=DAY).answer.headline == advice.answer.headline
+    reloaded = read_files({"kept.yaml": advice.deployment_file().encode()})
+    assert advisor.check(reloaded, as_of=DAY).answer.headline == advice.answer.headline
 
 
 def test_an_assumption_can_be_corrected(advisor):
-    """An answer to any field counts in place of what was supposed, and of what the words say."""
+    """An answer for any field overrides both the assumption and the text of the question."""
     supposed = advisor.ask("RHEL 9 HA cluster", as_of=DAY)
     corrected = advisor.ask("RHEL 9 HA cluster", answers={"cluster.fencing_enabled": False}, as_of=DAY)
     other = advisor.ask("RHEL 9 HA cluster", answers={"nodes.os.release": "SLES 15 SP7"}, as_of=DAY)
@@ -143,8 +143,8 @@ def test_concurrent_threads_get_the_same_answers(advisor):
         assert list(threads.map(ask, asked * 2)) == alone * 2
 
 
-def test_the_programs_of_the_page_run_as_written(capsys, monkeypatch):
-    """`docs/library.md` begins with ten lines that print an answer and its fix; the second program asks back until nothing is left."""
+def test_the_documented_programs_run_as_written(capsys, monkeypatch):
+    """`docs/library.md` begins with ten lines that print an answer and its fix; the second program asks all follow-up questions."""
     first, second = re.findall(r"(?ms)^```python\n(.*?)^```$", PAGE.read_text())
     names: dict[str, object] = {}
     exec(first, names)
@@ -158,7 +158,7 @@ def test_the_programs_of_the_page_run_as_written(capsys, monkeypatch):
     assert "service: Pacemaker" in capsys.readouterr().out
 
 
-def test_the_calls_of_the_page_give_an_answer(advisor, tmp_path, monkeypatch):
+def test_the_documented_calls_give_an_answer(advisor, tmp_path, monkeypatch):
     """This runs each call in the page's table of inputs, with the file and the names that it mentions."""
     monkeypatch.chdir(tmp_path)
     with tarfile.open("bundle.tar.gz", "w:gz") as archive:

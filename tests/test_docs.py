@@ -15,7 +15,7 @@ ROOT = Path(__file__).parents[1]
 
 
 def test_the_readme_shows_the_real_output_of_its_example(command):
-    """The first example of the README is a file of `examples/`, and the answer beside it is what `check` prints for its day."""
+    """The README's first example is a file in `examples/`, and the answer beside it is what `check` prints for its date."""
     page = (ROOT / "README.md").read_text()
     blocks = re.findall(r"(?ms)^```(\w*)\n(.*?)^```$", page)
     typed = next(text for kind, text in blocks if kind == "yaml")
@@ -50,7 +50,7 @@ def test_the_changelog_names_every_command_and_format():
     assert [word for word in (*top_commands(), *FORMATS) if word not in page] == []
 
 
-def test_every_reader_is_found_and_says_what_it_reads(command):
+def test_every_reader_is_registered_and_listed_by_doctor(command):
     """Each module in `READERS` has a reader, and `doctor` lists it; no reader module is left out."""
     shown = command("doctor").stdout
     modules = {
@@ -62,7 +62,7 @@ def test_every_reader_is_found_and_says_what_it_reads(command):
 
 
 def test_every_public_name_can_be_imported():
-    """Each name in `supportable.__all__` is there, and `from supportable import NAME` is all one needs."""
+    """Each name in `supportable.__all__` is available through `from supportable import NAME`."""
     import supportable
 
     assert [name for name in supportable.__all__ if getattr(supportable, name, None) is None] == []

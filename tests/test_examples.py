@@ -93,8 +93,8 @@ def place(tmp_path, monkeypatch) -> Path:
     return tmp_path
 
 
-def test_every_command_and_option_that_is_named_exists():
-    """Wherever a page writes `supportable ...`, the command is there, with each of its options."""
+def test_every_documented_command_and_option_exists():
+    """Wherever a page shows `supportable ...`, the command exists and accepts each of the options."""
     wrong = []
     for typed in TYPED:
         path = next((path for path in COMMANDS if tuple(with_default_subcommand(typed.words)[: len(path)]) == path), None)
@@ -150,7 +150,7 @@ def test_a_transcript_is_what_the_command_prints(shown: Transcript, monkeypatch)
 
 
 def test_output_is_shown_in_transcripts_only():
-    """A block without a language holds commands, so that no output is shown that nobody compares; the README's has a test of its own."""
+    """Blocks without a language contain only commands, so that all output shown is verified. The README has its own test."""
     pages = [page for page in PAGES if page.name != "README.md"]
     plain = [(page.name, line) for page in pages for kind, text in blocks(page) if not kind for line in text.splitlines() if line.strip()]
 

@@ -1,4 +1,4 @@
-"""Hostile and broken input through the real command: one clear sentence, no traceback, bounded memory and time, nothing written."""
+"""Hostile and broken input to the real command: a clear message, no traceback, bounded memory and time, and nothing written."""
 
 from __future__ import annotations
 
@@ -68,7 +68,7 @@ def bomb() -> bytes:
         ("torn.zip", lambda: bomb()[:2000], "torn.zip"),
     ],
 )
-def test_a_hostile_file_is_listed_with_a_sentence(name, data, part, tmp_path):
+def test_a_hostile_file_is_listed_with_a_reason(name, data, part, tmp_path):
     """The file is listed as not read, with the reason; nothing is expanded, fetched or written."""
     file = tmp_path / name
     file.write_bytes(data() if callable(data) else data)
@@ -93,8 +93,8 @@ def test_megabytes_of_nesting_are_rejected_with_a_location(piece, tmp_path):
     assert "mail.yaml:" in done.stderr
 
 
-def test_a_gigabyte_of_nonsense_is_not_read(tmp_path):
-    """A file of 1 GB is listed with its size, in bounded memory."""
+def test_a_gigabyte_file_is_not_read(tmp_path):
+    """It is reported as too large, within the memory limit."""
     file = tmp_path / "huge.xml"
     with file.open("wb") as handle:
         handle.write(b"<cib>")

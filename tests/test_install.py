@@ -24,9 +24,9 @@ SYSTEMS = {
 
 def run(*arguments: object, **environment: str) -> str:
     """Run Python, and return what it prints."""
-    kept = {"PATH": os.environ["PATH"], "HOME": os.environ["HOME"], "SUPPORTABLE_PACKS": "", "PIP_COMPILE": "0", **environment}
-    kept |= {name: os.environ[name] for name in os.environ if name.startswith("PIP_")}
-    done = subprocess.run([sys.executable, *map(str, arguments)], capture_output=True, text=True, env=kept, timeout=600)
+    variables = {"PATH": os.environ["PATH"], "HOME": os.environ["HOME"], "SUPPORTABLE_PACKS": "", "PIP_COMPILE": "0", **environment}
+    variables |= {name: os.environ[name] for name in os.environ if name.startswith("PIP_")}
+    done = subprocess.run([sys.executable, *map(str, arguments)], capture_output=True, text=True, env=variables, timeout=600)
     assert done.returncode in (0, 10, 11), done.stderr
     return done.stdout
 
@@ -60,7 +60,7 @@ def site(wheel, tmp_path_factory) -> Path:
 
 
 def test_the_installed_wheel_answers(site, tmp_path):
-    """An Exchange, a SQL Server, a RHEL and a SLES system, each in one command, from a folder of its own."""
+    """It answers questions about Exchange, SQL Server, RHEL and SLES without using the checkout."""
     installed = {"PYTHONPATH": str(site), "SUPPORTABLE_CACHE": str(tmp_path)}
     started = "import supportable; print(supportable.__file__)"
 

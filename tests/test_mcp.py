@@ -52,7 +52,7 @@ sys.exit(main(["mcp"]))
 
 @pytest.fixture(scope="module")
 def served(tmp_path_factory):
-    """The client of a running server. When it ends, all that the server printed was protocol, and it had no complaint."""
+    """The client of a running server. At teardown, stdout must have had only protocol messages, and stderr must be empty."""
     folder = tmp_path_factory.mktemp("mcp")
     (home := folder / "home").mkdir()
     line = mcp.StdioServerParameters(
@@ -72,7 +72,7 @@ def served(tmp_path_factory):
 
 @pytest.fixture
 def call(served):
-    """Call a tool; every reply is the same in both forms, names no command, and is small unless more was asked for."""
+    """Call a tool. Its text and structured replies must match, mention no command, and be small unless more was requested."""
 
     def reply(tool, /, refused=False, **arguments):
         result = served.run(served.client.call_tool, tool, arguments)
@@ -86,8 +86,8 @@ def call(served):
     return reply
 
 
-def test_twenty_calls_at_once_get_what_each_gets_alone(served, call):
-    """They come first, so they meet the server's empty caches."""
+def test_concurrent_calls_get_the_same_replies_as_single_calls(served, call):
+    """This test runs first, so that the server's caches are still empty."""
     asked = [list(CALLS.items())[number % len(CALLS)] for number in range(20)]
     replies = {}
 
@@ -106,7 +106,7 @@ def test_twenty_calls_at_once_get_what_each_gets_alone(served, call):
 
 
 def test_the_tools_are_read_only_and_the_instructions_ask_for_citations(served, call):
-    """The example in the description of `facts` is one that `check` takes, and the resource is the schema of deployment files."""
+    """Also, `check` accepts the example in the description of `facts`, and the resource is the deployment file schema."""
     tools = served.run(served.client.list_tools).tools
     example = re.search(r"\{.*\}", tools[3].input_schema["properties"]["facts"]["description"])[0]
     schema = json.loads(served.run(served.client.read_resource, "supportable://schema/facts").contents[0].text)
@@ -131,8 +131,8 @@ def test_a_rule_that_is_found_can_be_cited(call):
     assert quoted["requires"] == "cluster.service is mscs" and "failover clustering" in quoted["quotation"]
 
 
-def test_the_examples_of_fields_are_facts_that_check_takes(call):
-    """The closest field comes first, with the value that the words state."""
+def test_check_accepts_the_field_examples(call):
+    """The closest field comes first, with the value that the query states."""
     rings = call("find_fields", **CALLS["find_fields"])["fields"]
     others = [
         field for words in ("BitLocker", "support contract", "third party") for field in call("find_fields", words=words)["fields"][:2]
@@ -144,7 +144,7 @@ def test_the_examples_of_fields_are_facts_that_check_takes(call):
 
 
 def test_check_gives_the_answer_of_the_command(call, command):
-    """For a file as facts and as evidence, and for a folder of evidence."""
+    """This holds for a file passed as facts or as evidence, and for a folder of evidence."""
     for path in (
         EXAMPLES / "file-server/today.yaml",
         EXAMPLES / "file-server/fixed.yaml",
@@ -162,7 +162,7 @@ def test_check_gives_the_answer_of_the_command(call, command):
 
 
 def test_a_fact_that_no_rule_read_is_not_judged(call):
-    """No rule limits the rings of SLES 11, while one does on RHEL 9; a focus on them has no question about anything else."""
+    """No rule limits the rings of SLES 11, while one does on RHEL 9; with a focus on rings, no unrelated question is asked."""
 
     def rings(system, links, day="2023-01-01", **more):
         return call("check", facts={**RHEL, "nodes.os": system, "cluster.links": links}, as_of=day, **more)
@@ -177,7 +177,7 @@ def test_a_fact_that_no_rule_read_is_not_judged(call):
 
 
 def test_a_focus_never_passes_by_assumption_and_never_changes_the_answer(call):
-    """What was not stated is asked for; a topic that is allowed passes on a system whose support has ended."""
+    """An unstated fact is asked for; a permitted topic passes even on a system that is past end of support."""
     unstated = call("check", facts=RHEL, focus="cluster.fencing_enabled", as_of=DAY)
     facts = {**DAG, "uses": ["bitlocker"]}
     whole, topic = call("check", facts=facts, as_of=DAY), call("check", facts=facts, focus=["bitlocker"], as_of=DAY)
@@ -190,8 +190,8 @@ def test_a_focus_never_passes_by_assumption_and_never_changes_the_answer(call):
     assert [rule["outcome"] for rule in by_rule["focus_rules"]] == ["failed"]
 
 
-def test_versions_need_no_cluster(call):
-    """Rows of the life cycle and of compatibility; where no row has a combination, the nearest ones."""
+def test_version_lookup_needs_no_cluster(call):
+    """It returns life cycle and compatibility rows, or the nearest rows if none has the combination."""
     found = call("lookup_versions", **CALLS["lookup_versions"])
     (unlisted,) = call("lookup_versions", product="Patroni 1.6", **{"with": "PostgreSQL 14"})["compatibility"]
     ended = call("lookup_versions", product="vSphere", release=7, as_of=DAY)["life_cycle"][0]
@@ -215,7 +215,7 @@ def test_a_plan_begins_with_the_answer_and_ends_in_support(call):
 
 
 def test_the_support_process_keeps_the_vendors_verbs(call):
-    """Removal may be requested on conditions and is no precondition. A product that is not known needs its kind."""
+    """Removal may be requested under conditions, and is not a precondition. An unknown product requires `kind`."""
     process = call("support_process", **{**CALLS["support_process"], "as_of": "2008-01-01"})
     duties = {duty["rule"]: duty for duty in process["duties"]}
     unknown = {"facts": {**DAG, "workload": "Exchange SE DAG", "nodes.os": "Windows Server 2022"}, "component": "Acme Shield", "as_of": DAY}
@@ -229,7 +229,7 @@ def test_the_support_process_keeps_the_vendors_verbs(call):
 
 
 def test_coverage_has_subjects_and_gaps(call):
-    """What is cut off is counted, and `full` brings it."""
+    """Omitted entries are counted, and `full` returns them."""
     brief, whole = call("coverage", product="RHEL"), call("coverage", product="RHEL", full=True)
 
     assert brief["subjects"][0].startswith("Red Hat: Red Hat Enterprise Linux High Availability")
@@ -238,7 +238,7 @@ def test_coverage_has_subjects_and_gaps(call):
 
 
 def test_invalid_or_oversized_arguments_are_refused_with_a_hint(call):
-    """Each refusal is small and names what is right."""
+    """Each error is short and suggests a valid value."""
     deep = json.loads('{"a":' * 50 + "1" + "}" * 50)
     for tool, arguments, expected in (
         ("check", {"facts": {"cluster": {"corosync_rings": 3}}}, "cluster.links"),
@@ -275,7 +275,7 @@ def test_invalid_or_oversized_arguments_are_refused_with_a_hint(call):
 
 
 def test_evidence_comes_back_as_facts_without_secrets(call):
-    """Not even in what is said about the lines that were not read."""
+    """Secrets are also absent from the messages about unread lines."""
     pasted = f"[root@a ~]# pcs stonith create f fence_ipmilan password=hunter2\nok\n[root@a ~]# PGPASSWORD=hunter2 psql\nok\n{PROPERTIES}"
     reply = call("check", evidence=pasted, facts={"nodes.os": "RHEL 9"}, as_of=DAY, full=True)
     mistaken = call("check", refused=True, evidence="cluster:\n  transport: hunter2\n")
@@ -301,7 +301,7 @@ def test_no_argument_is_treated_as_a_path_and_no_address_is_opened(served, call)
 
 
 def test_the_worked_example_shows_real_replies(call):
-    """Each member that `docs/assistants.md` shows of a reply is what the server sends."""
+    """Every field that `docs/assistants.md` shows of a reply matches what the server sends."""
     page = (EXAMPLES.parent / "docs" / "assistants.md").read_text()
     shown = re.findall(r"(?ms)^```yaml\ntool: .*?^```$", page)
 
@@ -316,7 +316,7 @@ def test_the_worked_example_shows_real_replies(call):
 
 
 def test_the_api_describes_facts_by_the_same_schema(served):
-    """The OpenAPI document holds it, and the routes that take facts refer to it."""
+    """The OpenAPI document contains the schema, and the routes that accept facts refer to it."""
     description = pytest.importorskip("supportable.serve.api.openapi", reason="the extra `serve` is not installed").description()
     schema = json.loads(served.run(served.client.read_resource, "supportable://schema/facts").contents[0].text)
 
@@ -360,6 +360,6 @@ def test_only_this_command_needs_the_sdk(command, monkeypatch):
     assert {name: all(indents) for name, indents in importing.items() if indents} == {"cli/mcp.py": True, "serve/console.py": True}
 
 
-def test_what_only_follows_from_a_name_is_never_listed_as_not_judged(call):
-    """A DAG implies several facts that nobody stated."""
+def test_derived_facts_are_never_listed_as_not_judged(call):
+    """A DAG implies several facts that the user did not state."""
     assert "not_judged" not in call("check", facts={"workload": "Exchange SE DAG", "nodes.os": "Windows Server 2022"}, as_of=DAY)

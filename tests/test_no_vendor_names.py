@@ -1,4 +1,4 @@
-"""Everything about a vendor is in its pack."""
+"""Vendor-specific knowledge belongs in packs, not in the engine."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ def strings_of(path):
 
 
 def test_no_string_of_the_engine_names_a_product_or_vendor():
-    """The names are those of the packs themselves, so a new pack's are looked for, too. Docstrings may give examples."""
+    """The names are taken from the packs, so those of a new pack are checked too. Docstrings may give examples."""
     names = {name for field in NAMING for value in FIELDS[field].values for name in (value, name_of(field, value))}
     names |= {name for field in ("nodes.os.release", "workload.release") for name in FIELDS[field].family_names}
     names |= {name for pack in whole_packs((), ()) for name in (pack.issuer, issuer_name(pack.issuer))}

@@ -1,4 +1,4 @@
-"""Every surface begins with the answer of `check`: for the typical systems, and for all real evidence."""
+"""Every output begins with the answer of `check`, for the typical systems and for all real evidence."""
 
 from __future__ import annotations
 
@@ -45,7 +45,7 @@ TABS, REPORTS = ("", "/evidence", "/history", "/waivers", "/edit", "/new-case"),
 
 
 class Checked(NamedTuple):
-    """A deployment, and what `check` says of it."""
+    """A deployment and its result from `check`."""
 
     name: str
     path: Path
@@ -71,7 +71,7 @@ def real_evidence(folder: Path) -> dict[str, Path]:
 
 
 def outcomes(judgement: Judgement) -> object:
-    """Return what equal deployments have in common: the answer, and how each clause of the involved vendors comes out."""
+    """Return what equivalent deployments have in common: the answer, and the outcome of each clause of the involved vendors."""
     answer = judgement.answer
     verdicts = [verdict for verdict in judgement.verdicts if verdict.issuer in answer.involved]
     return answer.status, answer.headline, bytes(finding.code for verdict in verdicts for finding in verdict.findings)
@@ -79,7 +79,7 @@ def outcomes(judgement: Judgement) -> object:
 
 @pytest.fixture(scope="module", autouse=True)
 def packs_loaded_once():
-    """Each surface loads the packs for each deployment, as a process that answers once does."""
+    """Cache the packs. Otherwise each output would reload them for each deployment, as a single-use process does."""
     with pytest.MonkeyPatch.context() as patch:
         for owner, name in ((load, "Cache"), (Cache, "whole"), (Cache, "compiled"), (casework, "copy_pack")):
             patch.setattr(owner, name, cache(getattr(owner, name)))
@@ -102,8 +102,8 @@ def checked(request, tmp_path_factory) -> list[Checked]:
     return list(found.values())
 
 
-def assert_agrees(checked: list[Checked], said: dict[str, object], expected=lambda entry: entry.expected) -> None:
-    assert said == {entry.name: expected(entry) for entry in checked}
+def assert_agrees(checked: list[Checked], reported: dict[str, object], expected=lambda entry: entry.expected) -> None:
+    assert reported == {entry.name: expected(entry) for entry in checked}
 
 
 def test_sarif_and_junit(checked):
@@ -121,35 +121,35 @@ def test_sarif_and_junit(checked):
 
 def test_timeline(checked):
     """The period of today has the status, and the text begins with the headline."""
-    said = {}
+    reported = {}
     for entry in checked:
         found = timelines.timeline_of(entry.reading, QUESTION, until=DAY)
-        said[entry.name] = found.coming[0].answer.status, timelines.render(found, "text", WIDE).splitlines()[1]
-    assert_agrees(checked, said)
+        reported[entry.name] = found.coming[0].answer.status, timelines.render(found, "text", WIDE).splitlines()[1]
+    assert_agrees(checked, reported)
 
 
 def test_plan(checked):
-    """What is asked of a plan does not change what it begins with, so the least is asked."""
-    said = {}
+    """The request does not affect the answer that a plan begins with, so the cheapest request is used."""
+    reported = {}
     for entry in checked:
         planned = plans.plan(entry.reading, plans.Request(level=Level.UNSUPPORTED, until=next_date(DAY), reasons=False), QUESTION)
-        said[entry.name] = planned.advice.before.status, plans.render(planned, "text", WIDE).splitlines()[1]
-    assert_agrees(checked, said)
+        reported[entry.name] = planned.advice.before.status, plans.render(planned, "text", WIDE).splitlines()[1]
+    assert_agrees(checked, reported)
 
 
 def test_case(checked):
     """The case is opened with the last involved vendor, if its policy applies. Nothing is stored."""
     store, text = SimpleNamespace(cases=tuple, append=lambda *_: None), reporter("text", WIDE, str)
-    said, speaking = {}, []
+    reported, speaking = {}, []
     for entry in checked:
         issuers = [verdict.issuer for verdict in entry.judgement.verdicts if verdict.applies]
         for issuer in [name for name in entry.judgement.answer.involved if name in issuers][-1:]:
             case = casework.open_case(store, casework.Opening(entry.reading, "it hangs", QUESTION, issuer=issuer), f"{DAY}T12:00:00Z")
-            said[entry.name] = case.answer["overall"]["status"], text.opened(case).splitlines()[1]
+            reported[entry.name] = case.answer["overall"]["status"], text.opened(case).splitlines()[1]
             speaking.append(entry)
-            assert text.show(case).splitlines()[2] == said[entry.name][1]
+            assert text.show(case).splitlines()[2] == reported[entry.name][1]
     assert len(speaking) > 5
-    assert_agrees(speaking, said)
+    assert_agrees(speaking, reported)
 
 
 def test_fleet(checked, command, tmp_path):
@@ -179,7 +179,7 @@ def test_fleet(checked, command, tmp_path):
 
 
 def first_answer(page: str) -> tuple[str, str]:
-    """Return the colour and the words of the first answer on a page, without marks of quotation."""
+    """Return the colour and the text of the first answer on a page, without quotation marks."""
     found = re.search(r'(?s)class="(?:band single|notice answer-line) ([\w -]+)">(.*?)</p>', page.partition("<main")[2])
     return (found[1].split()[-1], unquoted(html.unescape(re.sub("<.*?>", "", found[2])))) if found else ("", "")
 
@@ -202,15 +202,15 @@ def console(tmp_path_factory):
 
 def test_api(checked, console):
     """The facts are sent as plain values."""
-    said = {}
+    reported = {}
     for entry in checked:
         reply = console.api.post("/judgements", json={"facts": values_from(entry.reading.deployment)})
-        said[entry.name] = reply.raise_for_status().json()["answer"]["status"]
-    assert_agrees(checked, said, lambda entry: entry.expected[0])
+        reported[entry.name] = reply.raise_for_status().json()["answer"]["status"]
+    assert_agrees(checked, reported, lambda entry: entry.expected[0])
 
 
 def test_pages(checked, console):
-    """An upload and a report each take a process, so of each status only the deployment with most files and facts is kept."""
+    """Each upload and report needs a process, so only the deployment with the most files and facts is tested for each status."""
     by_size = sorted(checked, key=lambda entry: (len(entry.reading.read), len(entry.reading.deployment.facts)))
     chosen = {shown_status(entry.judgement.answer): entry for entry in by_size}
     for status, entry in chosen.items():

@@ -1,4 +1,4 @@
-"""`make quick` covers every package, and the lists that steer a run name files that exist."""
+"""`make quick` covers every package, and the lists that control a test run refer to existing files."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ def test_every_listed_file_exists():
     assert set(LONGEST) - {unit_of(f"tests/{name}") for name in NAMES} == set()
 
 
-def test_workers_take_units_whole_and_in_the_order_of_collection():
+def test_workers_get_whole_units_in_collection_order():
     """Files that share a server go to one worker, and a file with many tests does not overtake a long one."""
     config = Mock(**{"getvalue.return_value": ["2*popen"]})
     engines = ["tests/fleet/engines/test_a.py::test", *(f"tests/fleet/engines/test_b.py::test[{n}]" for n in range(2))]

@@ -1,4 +1,4 @@
-"""Rules of this code base that no linter knows."""
+"""Conventions of this code base that no linter checks."""
 
 from __future__ import annotations
 
@@ -111,8 +111,8 @@ OUTER = {
 }
 
 
-def reaches_out(path: Path) -> bool:
-    """Whether a module imports or calls what touches the world; only `policy/compile.py` may execute what it generated."""
+def has_side_effects(path: Path) -> bool:
+    """Return whether a module imports or calls anything with side effects. Only `policy/compile.py` may execute generated code."""
     refused = WORLD - ({"exec", "compile"} if path == SRC / "policy" / "compile.py" else set())
     calls = [node.func for node in nodes_of(path) if isinstance(node, ast.Call)]
     return (
@@ -127,7 +127,7 @@ def test_only_the_listed_modules_have_side_effects():
     found: dict[str, list[str]] = {}
     for path in sorted(SRC.rglob("*.py")):
         folder = str(path.relative_to(SRC).parent).removeprefix(".")
-        if not folder.startswith(OUTER_FOLDERS) and reaches_out(path):
+        if not folder.startswith(OUTER_FOLDERS) and has_side_effects(path):
             found.setdefault(folder, []).append(path.stem)
 
     assert {folder: " ".join(names) for folder, names in found.items()} == OUTER
@@ -145,8 +145,8 @@ def test_modules_and_functions_stay_within_their_size_limits():
     assert len((SRC / "policy" / "evaluate.py").read_text().splitlines()) <= 200
 
 
-def test_no_modules_import_each_other():
-    """Not even through others, inside a function, or for a type."""
+def test_there_are_no_import_cycles():
+    """This includes indirect imports, imports inside functions, and imports for type checking."""
     graph = grimp.build_graph("supportable", cache_dir=None)
     imported = {module: graph.find_modules_directly_imported_by(module) for module in graph.modules}
 
@@ -213,7 +213,7 @@ def test_nothing_heavy_is_imported_to_check_a_deployment_file(tmp_path):
     assert loaded & {"supportable.policy.parse", "supportable.policy.typecheck", "supportable.evidence.readers.clixml"} == set()
 
 
-def test_the_licence_is_the_one_that_is_named():
+def test_the_licence_file_matches_the_metadata():
     """`pyproject.toml` names Apache-2.0 and LICENSE is its text."""
     assert 'license = "Apache-2.0"' in (ROOT / "pyproject.toml").read_text()
     assert "Apache License" in (ROOT / "LICENSE").read_text()

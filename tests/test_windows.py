@@ -28,9 +28,11 @@ for name in ("HOME", "XDG_CACHE_HOME", "SUPPORTABLE_CACHE"): os.environ.pop(name
 
 
 def like_windows(program: str, *arguments: str, first: str = "", **environment: str) -> subprocess.CompletedProcess[bytes]:
-    """Run a program where these things are missing."""
-    kept = command_runs.environment(PATH="/usr/bin:/bin", **environment)
-    return subprocess.run([sys.executable, "-c", first + LIKE_WINDOWS + program, *arguments], capture_output=True, env=kept, timeout=300)
+    """Run a program without the modules and functions that Windows lacks."""
+    variables = command_runs.environment(PATH="/usr/bin:/bin", **environment)
+    return subprocess.run(
+        [sys.executable, "-c", first + LIKE_WINDOWS + program, *arguments], capture_output=True, env=variables, timeout=300
+    )
 
 
 def test_every_module_is_imported_without_what_windows_lacks():
@@ -56,7 +58,7 @@ print(json.dumps(failed))
 
 
 def test_every_command_starts_and_the_main_ones_answer(tmp_path):
-    """The help of each command, and real work: an answer, a start file, facts, a plan, a case."""
+    """Each command shows its help, and real calls give an answer, a starter file, facts, a plan and a case."""
     file = tmp_path / "mine.yaml"
     file.write_text("deployment: a\ncluster: {service: Pacemaker, stonith: off}\nnodes:\n  - {name: n1, os: RHEL 9.6}\n")
     store = str(tmp_path / "cases.sqlite")
@@ -97,8 +99,8 @@ print(json.dumps(codes))
     assert json.loads(done.stdout) == {}
 
 
-def test_output_for_programs_is_utf_8_on_any_console():
-    """On a console that knows Latin letters only, JSON keeps every character; a text for people shows a question mark."""
+def test_machine_readable_output_is_utf_8_on_any_console():
+    """On a cp1252 console, JSON preserves every character, while text output substitutes question marks."""
     program = "from supportable.cli.commands import main; sys.exit(main(sys.argv[1:]))"
     words = ["ask", "RHEL 9 cluster Überwachung 監視", "--exit-zero", "--full"]
     made, text = (like_windows(program, *words, *form, PYTHONIOENCODING="cp1252") for form in (["--format", "json"], []))

@@ -61,7 +61,7 @@ def write_pack(folder: Path, issuer: str, *duties: str) -> Path:
 
 
 def circle(folder: Path) -> tuple[Path, Path]:
-    """The provider refers to the cluster vendor at once, and the vendor refers back."""
+    """Write packs in which the provider refers to the cluster vendor immediately, and the vendor refers back."""
     provider = write_pack(
         folder,
         "alpha",

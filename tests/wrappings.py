@@ -68,7 +68,7 @@ WRAPPINGS: dict[str, Callable[[Lines], Lines]] = {
 
 
 def texts(*, documents: bool = False) -> list[tuple[str, str, str]]:
-    """The samples that are lines of text, or those that are `documents` of XML or JSON: reader, name of the file, text."""
+    """Return the reader, file name and text of each plain-text sample, or of each XML or JSON sample with `documents`."""
     found = []
     for module, samples in SAMPLES.items():
         for name, data in samples:
@@ -81,7 +81,7 @@ def texts(*, documents: bool = False) -> list[tuple[str, str, str]]:
 def facts(name: str, data: bytes, without_line: int = 0) -> set[tuple[object, ...]]:
     """Return all reported facts, including the names in a complete list, except those that cite `without_line`."""
     found = [entry for entry in read_file(unwrapped(Evidence(name, data))).found if entry.source.line != without_line]
-    said = {
+    reported = {
         (observation.field, observation.value)
         for observation in found
         if isinstance(observation, Observation) and observation.field != "nodes"
@@ -90,14 +90,14 @@ def facts(name: str, data: bytes, without_line: int = 0) -> set[tuple[object, ..
         name for entry in found for name in (entry.names if isinstance(entry, Listed) else [entry.value] if entry.field == "nodes" else [])
     }
     return (
-        said
+        reported
         | {("a node", name) for name in nodes}
         | {("all nodes", tuple(sorted(entry.names))) for entry in found if isinstance(entry, Listed)}
     )
 
 
 def changed(wrapping: str, name: str, text: str) -> tuple[str, bytes]:
-    """The file after it was wrapped."""
+    """Return the name and bytes of the file after a wrapping is applied."""
     lines = "\n".join(WRAPPINGS[wrapping](text.splitlines())) + "\n"
     if wrapping == "after a prompt":
         return "terminal.txt", f"[root@n1 ~]# cat {name}\n{lines}".encode()
@@ -124,7 +124,7 @@ def outcomes(*, documents: bool = False) -> dict[str, dict[str, str]]:
 
 
 def table(found: dict[str, dict[str, str]]) -> str:
-    """The outcomes as Markdown, one wrapping a row, with the formats that lost something."""
+    """Return the outcomes as a Markdown table with one row per wrapping, listing the formats that lost facts."""
     lines = ["| change | same facts | only the missing line's facts lost | fewer facts | no facts |", "| --- | --- | --- | --- | --- |"]
     for wrapping, row in found.items():
         named = {state: ", ".join(f"`{name}`" for name, outcome in row.items() if outcome == state) for state in ("fewer", "none")}

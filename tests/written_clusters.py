@@ -13,7 +13,7 @@ WORDS = {FALSE: "fails", UNKNOWN: "unknown", UNKNOWN_BUT_HARMLESS: "unknown", TR
 
 
 def requirements(pack: Pack, written: str, as_of: str = "2026-12-18", known: str = "2026-12-18") -> dict[str, str]:
-    """Return `holds`, `fails` or `unknown` of each requirement that applies, or may apply, by its id."""
+    """Return `holds`, `fails` or `unknown` for each requirement that applies or may apply, by id."""
     tree, problems = read_marked(written, "cluster")
     assert problems == []
     deployment = example_deployment(Example("holds", tree, Place("cluster")))

@@ -57,7 +57,7 @@ def deployment(facts: Facts, nodes: tuple[str, ...] = ("A", "B")) -> Deployment:
 
 @st.composite
 def systems(draw) -> Facts:
-    """Yield the facts of an ordinary system with up to four that somebody added."""
+    """Generate the facts of a typical system with up to four extra facts."""
     facts: Facts = dict(SYSTEMS[draw(st.sampled_from(sorted(SYSTEMS)))])
     for field in draw(st.lists(st.sampled_from(sorted(ADDED)), max_size=4, unique=True)):
         facts.setdefault(field, draw(st.sampled_from(ADDED[field])))

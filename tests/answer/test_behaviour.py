@@ -45,7 +45,7 @@ def answer(facts):
     return ADVISOR.check(facts, as_of=DAY, known=DAY).answer
 
 
-def each(**facts):
+def on_every_node(**facts):
     return {"nodes": [{"name": name, **facts} for name in NODES]}
 
 
@@ -54,14 +54,14 @@ def ask(words):
 
 
 def stated(deployment):
-    """The fields that are known of the deployment, or of all its nodes."""
+    """Return the fields that are known for the deployment or for all of its nodes."""
     nodes = [set(node.values) for node in deployment.listing("nodes").items]
     return set(deployment.values) | (set.intersection(*nodes) if nodes else set())
 
 
 @cache
-def answered(evidence):
-    """The typical systems, or all real evidence, with their answers; deployments with the same names and switches once."""
+def systems_with_answers(evidence):
+    """Return the typical systems, or all real evidence, with their answers; deployments with equal name and boolean facts count once."""
     if evidence is None:
         found = [system.deployment for system in load_systems()]
     else:
@@ -77,7 +77,7 @@ def answered(evidence):
 
 @pytest.fixture(params=["typical systems", "real evidence"])
 def systems(request):
-    return answered(request.getfixturevalue("shared") / "evidence" if request.param == "real evidence" else None)
+    return systems_with_answers(request.getfixturevalue("shared") / "evidence" if request.param == "real evidence" else None)
 
 
 def test_one_more_fault_never_improves_the_status(systems):
@@ -134,7 +134,7 @@ def test_on_an_expired_system_only_a_supported_product_has_limited_support(syste
 
 
 def test_no_rule_of_an_unstated_application_is_cited():
-    """Exchange has a milder rule on disk witnesses than Storage Spaces Direct has."""
+    """Exchange has a milder rule on disk witnesses than Storage Spaces Direct, but it is not cited unless Exchange is stated."""
     found = answer({**WINDOWS, "cluster": {"service": "WSFC", "storage_spaces_direct": True, "witness": {"kind": "disk"}}})
 
     assert (found.status, found.findings) == ("open", ())
@@ -173,7 +173,7 @@ def test_enabled_fencing_is_not_listed_as_a_condition():
 
 
 def test_no_date_comes_from_an_unstated_release():
-    """vSphere 8 ends before Windows Server 2022."""
+    """vSphere 8 reaches end of support before Windows Server 2022, but its date is used only if that release is stated."""
     assert answer({**WINDOWS, "hypervisor": "vSphere 8"}).until == "2027-10-11"
     assert answer({**WINDOWS, "hypervisor": "VMware"}).until == "2031-10-14"
     assert answer({"workload": "SAP HANA", "cluster": "Pacemaker", "os": "RHEL 9", "nodes": NODES}).ends == "RHEL 9 reaches end of support"
@@ -189,13 +189,16 @@ def test_no_date_comes_from_an_unstated_release():
             "workload.cumulative_update",
         ),
         ({"cluster": "Pacemaker 2.1.2", "os": "RHEL 9", "workload": "SAP HANA 2.0 SPS07"}, "nodes.os.minor_release"),
-        ({**PACEMAKER, "os": "SLES 15", **each(cluster_stack_version="2.0.1")}, "nodes.os.service_pack"),
-        ({**PACEMAKER, "os": "SLES 15", **each(os={"build": "4.12.14"})}, "nodes.os.service_pack"),
-        ({"cluster": "Patroni", "os": "RHEL 9", "workload": "PostgreSQL 16", **each(cluster_stack_version="1.6.5")}, "cluster.version"),
+        ({**PACEMAKER, "os": "SLES 15", **on_every_node(cluster_stack_version="2.0.1")}, "nodes.os.service_pack"),
+        ({**PACEMAKER, "os": "SLES 15", **on_every_node(os={"build": "4.12.14"})}, "nodes.os.service_pack"),
+        (
+            {"cluster": "Patroni", "os": "RHEL 9", "workload": "PostgreSQL 16", **on_every_node(cluster_stack_version="1.6.5")},
+            "cluster.version",
+        ),
     ],
 )
 def test_updates_are_not_assumed_to_be_current_against_an_old_build(facts, field):
-    """The update is asked for first."""
+    """An old build makes the answer ask for the service pack first."""
     found = answer({**WINDOWS, "os": "Windows Server 2019", **facts})
 
     assert (found.status, found.questions[0].fields) == ("open", (field,))
@@ -206,7 +209,7 @@ def test_updates_are_not_assumed_to_be_current_against_an_old_build(facts, field
     [
         ({"workload": {"product": "SQL Server 2016", "version": "13.0.1601.5", "extended_support": "ESU"}}, "(without a service pack)"),
         ({"workload": {**SQL_2014, "version": "12.0.2000.8"}}, "(without a service pack)"),
-        ({"workload": {**SQL_2014, "version": "12.0.6024.0"}, **each(workload_build="12.0.5000.0")}, "(SP2)"),
+        ({"workload": {**SQL_2014, "version": "12.0.6024.0"}, **on_every_node(workload_build="12.0.5000.0")}, "(SP2)"),
     ],
 )
 def test_the_oldest_build_determines_the_service_pack(facts, level):
@@ -234,8 +237,8 @@ def test_a_build_that_the_packs_know_decides_without_a_question(facts, status):
     assert answer({**WINDOWS, **facts}).status == status
 
 
-def test_the_last_update_of_exchange_is_not_assumed_beside_an_older_build():
-    """On a day on which Exchange 2019 was in support."""
+def test_the_latest_exchange_update_is_not_assumed_for_an_older_build():
+    """While Exchange 2019 is in support, an old build leaves the answer open and a recent one is supported."""
     for build, status in (("15.2.221.12", "open"), ("15.2.1748.10", "supported")):
         facts = {**WINDOWS, "workload": {"product": "Exchange 2019", "build": build}}
 
@@ -253,7 +256,7 @@ def test_the_last_update_of_exchange_is_not_assumed_beside_an_older_build():
     ],
 )
 def test_without_a_life_cycle_only_known_releases_are_supported(around, key, name, real, invented):
-    """The answer names the newest one that it knows."""
+    """An unknown release is not covered, and the headline names the latest known one."""
     found = {version: answer({**WINDOWS, **around, key: f"{name} {version}"}) for version in (*real, *invented)}
 
     assert [version for version, result in found.items() if result.status == "supported"] == real
@@ -293,8 +296,8 @@ def test_a_release_without_a_life_cycle_is_not_covered(facts):
         ("Hyper-V", "open", "Which operating system"),
     ],
 )
-def test_a_hypervisor_that_is_named_as_the_operating_system_means_its_hosts(system, status, words):
-    """Hosts have no guest system and no application to ask for."""
+def test_a_hypervisor_given_as_the_operating_system_describes_hosts(system, status, words):
+    """No guest system or application is asked for or assumed for hypervisor hosts."""
     found = answer({"os": system, "nodes": NODES})
 
     assert found.status == status and words in summary_of(found)
@@ -302,14 +305,14 @@ def test_a_hypervisor_that_is_named_as_the_operating_system_means_its_hosts(syst
 
 
 def test_ahv_hosts_follow_aos_and_hyper_v_server_follows_windows():
-    """Neither is asked for another operating system."""
+    """AHV hosts are evaluated by their AOS version, and Hyper-V Server as an edition of Windows Server."""
     hyper_v = ADVISOR.check({**WINDOWS, "os": "Hyper-V Server 2019"}, as_of=DAY, known=DAY)
     node = hyper_v.judgement.deployment.listing("nodes").items[0].values
 
     assert (node["nodes.os.release"], node["nodes.os.edition"]) == ("windows-server-2019", "hyper-v-server")
     assert hyper_v.answer.status == "supported"
-    assert answer({"os": "Nutanix AHV", **each(nutanix_aos_version="7.5")}).status == "supported"
-    assert answer({"os": "Nutanix AHV", **each(nutanix_aos_version="5.20")}).status == "not-supported"
+    assert answer({"os": "Nutanix AHV", **on_every_node(nutanix_aos_version="7.5")}).status == "supported"
+    assert answer({"os": "Nutanix AHV", **on_every_node(nutanix_aos_version="5.20")}).status == "not-supported"
 
 
 @pytest.mark.parametrize(("bought", "words"), [({}, "that SLES for SAP includes"), ({"extended_support": "LTSS"}, "purchased")])
@@ -320,7 +323,7 @@ def test_support_included_in_an_edition_is_not_called_a_purchase(bought, words):
     assert words in answer({"cluster": "Pacemaker", "nodes": nodes}).fine[0].text
 
 
-def test_machines_with_shared_disks_are_a_cluster_and_only_written_words_are_quoted():
+def test_shared_disks_imply_a_cluster_and_inferred_facts_are_not_quoted():
     """Inferred facts are shown separately from those that were read."""
     shared = ADVISOR.ask("SQL Server 2019 on two Windows 2019 VMs in VMware with shared disks", as_of=DAY, known=DAY)
     single = ADVISOR.ask("SQL Server 2019 on Windows Server 2019", as_of=DAY, known=DAY).render(width=200)

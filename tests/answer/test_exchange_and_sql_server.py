@@ -27,7 +27,7 @@ def failed(found):
 @pytest.mark.parametrize("service", ["none", "mscs"])
 @pytest.mark.parametrize("release", ["2010", "2013", "2016", "2019", "subscription-edition"])
 def test_exchange_needs_a_writable_domain_controller(release, service):
-    """Only read-only controllers are not supported, with a citation, whether or not there is a DAG or a cluster."""
+    """Having only read-only domain controllers fails with a citation, with or without a cluster."""
     clause = "exchange-requirements.writable-domain-controller"
 
     assert clause in failed(answer(release, cluster={"service": service, "writable_domain_controller": False}))
@@ -63,7 +63,7 @@ def test_synchronous_replicas_have_a_limit(year, system, service, most):
     ],
 )
 def test_an_update_that_does_not_exist_is_never_supported(release, field, real, invented):
-    """The answer asks whether there is such an update, where a real one is supported."""
+    """A real update is supported; for a nonexistent one the answer asks whether it exists."""
     good, bad = (answer(release, day="2025-09-01", **{field: update}) for update in (real, invented))
 
     assert (good.status, bad.status) == ("supported", "not-covered")
@@ -72,7 +72,7 @@ def test_an_update_that_does_not_exist_is_never_supported(release, field, real, 
 
 @pytest.mark.parametrize(("day", "oldest"), [("2021-07-01", 9), ("2023-01-01", 11), ("2025-03-01", 14), ("2025-09-01", 14)])
 def test_two_updates_of_exchange_2019_are_in_support_on_any_day(day, oldest):
-    """The update before the previous one fails, by one clause."""
+    """Only the latest two cumulative updates are supported; the one before them fails exactly one clause."""
     good, bad = (answer("2019", "Windows Server 2019", day=day, cumulative_update=number) for number in (oldest, oldest - 1))
 
     assert (good.status, bad.status, len(bad.findings)) == ("supported", "not-supported", 1)
@@ -87,8 +87,8 @@ def test_an_expired_windows_service_pack_is_reported_with_its_date(pack, day, en
 
 
 @pytest.mark.parametrize("year", ["2016", "2017", "2019", "2022", "2025"])
-def test_upgrades_are_answered_as_their_clause_says(year):
-    """The releases that an upgrade may start from are those in the sentence that is cited for it."""
+def test_upgrade_answers_match_the_cited_clause(year):
+    """Every source release that the cited sentence lists is accepted for an in-place upgrade, and SQL Server 2005 is not."""
     says = next(clause.says for pack in shipped_packs() for clause in pack.clauses if clause.id == f"sql-server-{year}-upgrades.in-place")
     sources = re.findall(r"20\d\d(?: R2)?(?: SP\d)?", says.partition(" over ")[2].partition(".")[0])
 
@@ -101,7 +101,7 @@ def test_upgrades_are_answered_as_their_clause_says(year):
 
 
 @pytest.mark.parametrize(("release", "system", "update"), [("2016", "Windows Server 2016", 24), ("2019", "Windows Server 2022", 16)])
-def test_an_update_after_the_last_of_exchange_is_never_supported(release, system, update):
+def test_an_exchange_update_after_the_final_one_is_never_supported(release, system, update):
     """No table lists an update after the last one of a release."""
     assert answer(release, system, day="2025-09-01", cumulative_update=update).status != "supported"
 
@@ -114,7 +114,7 @@ def test_an_update_after_the_last_of_exchange_is_never_supported(release, system
         "Can I host the SSRS database on SQL Server 2022 on RHEL 9?",
     ],
 )
-def test_a_topic_rule_says_no_more_than_its_clause(question):
+def test_a_topic_rule_does_not_extend_beyond_its_clause(question):
     """The size of a database is not that of a mailbox or partition, and a missing service does not rule out its databases."""
     assert ADVISOR.ask(question, as_of=DAY, known=DAY).answer.status in ("open", "not-covered")
 
@@ -128,8 +128,8 @@ def test_a_nonexistent_update_is_not_reported_as_another_problem(release, update
 
 
 @pytest.mark.parametrize(("year", "last_day"), [(2014, "2024-07-09"), (2016, "2026-07-14")])
-def test_paid_updates_prolong_only_the_editions_for_which_they_are_sold(year, last_day):
-    """Express edition ends with its release, whatever was bought."""
+def test_paid_updates_extend_only_the_editions_for_which_they_are_sold(year, last_day):
+    """Support for Express edition ends with its release, even with Extended Security Updates."""
 
     def status(edition, day):
         return answer(f"sql-server-{year}", "Windows Server 2019", day=day, edition=edition, extended_support="ESU").status
@@ -146,8 +146,8 @@ def test_paid_updates_prolong_only_the_editions_for_which_they_are_sold(year, la
         ("Exchange 2010 SP3 with NTFS compression", "Understanding Storage Configuration"),
     ],
 )
-def test_a_feature_that_later_releases_restrict_is_not_covered_without_its_page(words, title):
-    """The answer is not covered, and names the page."""
+def test_a_feature_restricted_in_later_releases_is_not_covered_without_its_document(words, title):
+    """The headline names the missing document that would decide the question."""
     found = ADVISOR.ask(f"{words} on Windows Server 2012 R2", as_of="2019-03-01", known=DAY).answer
 
     assert found.status == "not-covered" and title in found.headline
@@ -182,7 +182,7 @@ def group(system, service, releases, **workload):
 
 
 @pytest.mark.parametrize("nodes", [2, 5, 8])
-def test_each_replica_has_a_node_of_its_own(nodes):
+def test_each_replica_needs_its_own_node(nodes):
     """As many replicas as nodes are supported, and one more is not."""
     found = [group("Windows Server 2022", "mscs", [2022] * nodes, replicas=count).status for count in (nodes, nodes + 1)]
 
@@ -191,7 +191,7 @@ def test_each_replica_has_a_node_of_its_own(nodes):
 
 @pytest.mark.parametrize(("system", "service"), [("Windows Server 2022", "mscs"), ("RHEL 8", "pacemaker")])
 def test_replicas_of_two_releases_are_not_supported(system, service):
-    """Outside a rolling upgrade, under whichever cluster service."""
+    """Outside a rolling upgrade, replicas must run the same release under any cluster service."""
     assert group(system, service, [2019, 2022, 2022]).status == "not-supported"
 
 
@@ -203,7 +203,7 @@ def test_a_question_about_sles_shows_where_sql_server_runs():
     assert any("ends with SP4" in text for text in newest.looked_for)
 
 
-def test_mount_points_are_left_open_with_the_reason():
+def test_mount_points_are_not_covered_because_two_documents_conflict():
     """The policy rules them out and refers to the guide that supports them: the answer names both, and gives no yes or no."""
     found = ADVISOR.ask("SQL Server 2022 FCI with mount points", as_of=DAY, known=DAY).answer
 
@@ -285,8 +285,8 @@ LINUX = {"os": "RHEL 9"}
         ({**INSTANCE, "workload.edition": "standard", "cluster.service": "pacemaker"}, LINUX, 2),
     ],
 )
-def test_more_nodes_than_an_instance_may_have_ask_for_its_owners(facts, node, most):
-    """Beyond the limit of its edition an instance is supported only where fewer nodes are said to own it."""
+def test_possible_owners_are_asked_for_above_the_node_limit(facts, node, most):
+    """Above the node limit of its edition, an instance is supported only if its possible owners are stated and within the limit."""
     beyond = checked(facts, node, most + 1)
 
     assert checked(facts, node, most).status == "supported"
@@ -304,7 +304,7 @@ def test_more_nodes_than_an_instance_may_have_ask_for_its_owners(facts, node, mo
         (GROUP, "supported"),
     ],
 )
-def test_local_disks_serve_an_instance_only_pooled_or_replicated(facts, status):
+def test_an_instance_can_use_local_disks_only_if_pooled_or_replicated(facts, status):
     """Direct-attached disks are never supported by themselves where the nodes have to share their storage."""
     assert checked(facts, {**WINDOWS, "data_storage": "direct-attached"}).status == status
 
@@ -325,12 +325,12 @@ def test_a_clearly_documented_fact_gets_a_decided_answer(facts, node, status):
 
 
 def test_workgroup_nodes_do_not_mix_with_domain_members():
-    """The later page rules the mix out, and the answer names the earlier one that allows it; in words it is the same."""
+    """The later page prohibits the mix, and the answer cites the earlier one as a contradiction; a typed question gets the same status."""
     nodes = [{"name": role, "domain_role": role, **WINDOWS} for role in ("member-server", "stand-alone-server")]
     mixed = ADVISOR.check({**GROUP, "nodes": nodes}, as_of=DAY, known=DAY).answer
-    asked = ADVISOR.ask("SQL Server 2022 AG with one node in a workgroup and the others in a domain", as_of=DAY, known=DAY).answer
+    from_question = ADVISOR.ask("SQL Server 2022 AG with one node in a workgroup and the others in a domain", as_of=DAY, known=DAY).answer
 
-    assert (mixed.status, asked.status, len(mixed.contradictions)) == ("not-supported", "not-supported", 1)
+    assert (mixed.status, from_question.status, len(mixed.contradictions)) == ("not-supported", "not-supported", 1)
     assert checked(GROUP, {**WINDOWS, "domain_role": "stand-alone-server"}).status == "supported"
 
 
@@ -369,7 +369,7 @@ def test_exchange_2007_on_windows_server_2008_depends_on_validation(topology, co
         ("subscription-edition", "Windows Server 2022", DAY),
     ],
 )
-def test_exchange_has_no_editions_of_sql_server(release, system, day):
+def test_exchange_with_a_sql_server_edition_is_not_covered(release, system, day):
     """An edition that Exchange never had is not supported."""
     assert answer(release, system, day=day, edition="standard").status == "supported"
     assert answer(release, system, day=day, edition="web").status == "not-covered"

@@ -16,7 +16,7 @@ NO = ("not-supported", "limited")
 
 
 def advice(system, workload=None, *, day=DAY, known=DAY, nodes=2, node=None, hardware=None, **cluster):
-    """The advice on a cluster of like nodes, under the cluster software of their system."""
+    """Return the advice for a cluster of identical nodes that runs the usual cluster software of their operating system."""
     facts = {
         "workload": workload or {"product": "other"},
         "cluster": {"service": "mscs" if "Windows" in system else "pacemaker", **cluster},
@@ -46,7 +46,7 @@ NEWEST = [
 @pytest.mark.parametrize("node", [{}, {"cloud": "azure"}], ids=["physical", "azure"])
 @pytest.mark.parametrize(("system", "workload"), NEWEST)
 def test_defaults_break_no_clause_for_the_newest_release(system, workload, node):
-    """No default has to be withdrawn, and nothing is wrong but what was stated: hosts of Hyper-V in virtual machines."""
+    """No default has to be withdrawn, and the only finding comes from stated facts: Hyper-V hosts in virtual machines."""
     # Under Pacemaker an availability group needs a third server.
     found = advice(system, workload, node=node, nodes=3 if workload and system.startswith("RHEL") else 2)
     nested = ["nested-virtualization.hosts-of-clusters"] if node and workload == {"product": "hyper-v"} else []
@@ -92,7 +92,7 @@ def test_extended_life_cycle_support_is_for_the_last_minor_release(system, statu
 @pytest.mark.parametrize("topology", ["single-copy-cluster", "cluster-continuous-replication"])
 @pytest.mark.parametrize("pack", [1, 2, 3])
 def test_a_table_does_not_exclude_later_service_packs(pack, topology):
-    """Every service pack of Exchange 2007 in support has a supported cluster, also those after KB 810986."""
+    """Every supported service pack of Exchange 2007 can be clustered, including those released after KB 810986."""
     exchange = {"product": "exchange-server", "release": "2007", "edition": "enterprise", "service_pack": pack, "topology": topology}
 
     found = advice("Windows Server 2008 SP2", exchange, day="2010-10-01", hardware={"catalog_listing": "cluster-system"}).answer
@@ -107,14 +107,14 @@ def test_a_kvm_based_hypervisor_is_not_treated_as_kvm(hypervisor):
 
 
 @pytest.mark.parametrize("nodes", range(1, 17))
-def test_every_even_group_needs_its_witness(nodes):
-    """Without one a DAG is supported exactly if its members are odd in number."""
+def test_a_dag_with_an_even_number_of_members_needs_a_witness(nodes):
+    """Without a witness, a DAG fails if and only if it has an even number of members."""
     assert (advice("Windows Server 2022", DAG, nodes=nodes, witness={"kind": "none"}).answer.status in NO) == (nodes % 2 == 0)
 
 
 @pytest.mark.parametrize("system", ["RHEL 8", "RHEL 9", "SLES 15 SP7", "SLES 16.0"])
 def test_sbd_needs_a_plain_disk(system):
-    """Both vendors rule out LVM, DRBD and RAID below it."""
+    """Red Hat and SUSE both prohibit LVM, DRBD and RAID under the SBD device."""
     assert advice(system, sbd=True, sbd_devices=1, sbd_disk_plain=False).answer.status in NO
 
 
@@ -138,7 +138,7 @@ def test_a_fact_that_a_vendor_rules_out_is_never_supported(system, workload, fac
     assert advice(system, workload, **facts).answer.status != "supported"
 
 
-def test_a_count_is_asked_for_in_a_sentence_of_its_own():
+def test_a_count_field_has_its_own_question_text():
     """Putting "How many" before a field's description would be ungrammatical."""
     assert [field for field in FIELDS if not FIELDS[field].question and question_of(field).startswith(("How many", "Please specify"))] == []
 
@@ -148,7 +148,7 @@ def test_a_count_is_asked_for_in_a_sentence_of_its_own():
     ("guest", "oldest"), [("Windows Server 2019", 2016), ("Windows Server 2022", 2019), ("Windows Server 2025", 2022), ("SLES 16.0", 2019)]
 )
 def test_a_guest_needs_a_host_that_is_new_enough(guest, oldest, host):
-    """Hyper-V carries a guest from the release on that the guest's vendor names."""
+    """A guest is supported on Hyper-V only from the host release that the guest's vendor specifies."""
     found = advice(guest, node={"hypervisor": "hyper-v", "hypervisor_version": str(host), "cloud": "none"}).answer
 
     # SUSE lists hosts and refers the others to its certification database.
@@ -172,7 +172,7 @@ def test_an_old_host_is_not_supported_under_any_name(guest, host):
     ],
 )
 def test_sql_server_needs_a_host_within_its_life_cycle(host, day, status):
-    """Full support on Hyper-V ends with the Windows Server of the host."""
+    """Full support on Hyper-V ends when the host's Windows Server release reaches end of support."""
     node = {"hypervisor": "hyper-v", "hypervisor_version": host}
 
     assert advice("Windows Server 2019", sql_server(2019), day=day, node=node).answer.status == status
@@ -195,7 +195,7 @@ def test_expired_oracle_releases_have_sustaining_support(system, workload):
 
 @pytest.mark.parametrize("topology", ["failover-cluster-instance", "availability-group"])
 def test_sql_servers_own_policy_is_cited_for_its_cluster_software(topology):
-    """A clause that names a question is cited before one that only reads its field."""
+    """A clause that declares the question it answers is cited in preference to one that only reads the same field."""
     fine = advice("Windows Server 2022", sql_server(2022, topology)).answer.fine
 
     assert [check.clause for check in fine if check.text.startswith("SQL Server is supported on")] == ["kb327518.own-cluster-service"]

@@ -29,15 +29,15 @@ def answer():
 
 
 def known_fields(facts):
-    """The fields that are known of a deployment or of its nodes, what follows from others included."""
+    """Return the known fields of a deployment and its nodes, including derived ones."""
     made = deployment(facts)
     return set(made.values).union(*(node.values for node in made.listing("nodes").items))
 
 
 @settings(max_examples=120)
 @given(facts=systems())
-def test_what_left_out_makes_the_answer_better_is_named(answer, facts):
-    """Where leaving a fact out turns the status into supported or limited, it or one that followed from it, is named."""
+def test_an_omitted_fact_that_improves_the_answer_is_named(answer, facts):
+    """If omitting a fact makes the status supported or limited, the answer assumes or asks for that fact or one derived from it."""
     whole, _ = answer(facts)
     for field in [fact for fact in facts if fact not in SYSTEMS["rhel"]]:
         less, _ = answer({name: value for name, value in facts.items() if name != field})
@@ -56,7 +56,7 @@ def test_what_left_out_makes_the_answer_better_is_named(answer, facts):
         (SYSTEMS["sql-2022"] | {"workload.topology": "availability-group", "nodes.cloud": "azure"}, "cluster.shared_storage", "nfs"),
     ],
 )
-def test_a_derived_fact_that_a_deployment_can_depart_from_is_listed(answer, system, field, value):
+def test_a_derived_fact_that_may_not_hold_is_listed_as_an_assumption(answer, system, field, value):
     """The topology implies that no disks are shared. That is listed as an assumption until it is stated."""
 
     def assumed(facts):
@@ -79,8 +79,8 @@ def test_a_selected_vendor_that_is_not_involved_supports_nothing(answer, system,
 
 @settings(max_examples=80)
 @given(facts=systems())
-def test_an_answer_agrees_with_itself(answer, facts):
-    """Supported means nothing wrong and nothing uncovered; not supported means something wrong, and no question that could change it."""
+def test_an_answer_is_self_consistent(answer, facts):
+    """Supported means no problems and nothing uncovered; not supported means a definite problem and no remaining questions."""
     found, verdicts = answer(facts)
     strict = {verdict.issuer: verdict.level for verdict in verdicts if verdict.issuer in found.involved}
 
@@ -100,7 +100,7 @@ def test_an_answer_agrees_with_itself(answer, facts):
 @settings(max_examples=40)
 @given(facts=systems())
 def test_an_issuer_that_is_not_involved_changes_nothing(answer, facts):
-    """The answer is the same where only the involved issuers are asked; any pack may know of a document that is missing."""
+    """The answer is the same with only the involved issuers selected, except for missing documents, which any pack may record."""
     found, _ = answer(facts)
 
     assert answer(facts, found.involved)[0]._replace(looked_for=()) == found._replace(looked_for=())

@@ -13,12 +13,12 @@ Online: [ a b ]
 def test_the_answer_shows_the_result_for_the_likely_system(command, tmp_path):
     """The answer remains undecided, and a stated system is never replaced by a guess."""
 
-    def said() -> str:
+    def output() -> str:
         return " ".join(command("check", str(tmp_path), "--as-of", "2026-06-01").stdout.split())
 
     (tmp_path / "status.txt").write_text(STATUS)
     (tmp_path / "option.txt").write_text("stonith-enabled=false\n")
-    assert "More information needed: Do the nodes run RHEL 9.4, " in said()
-    assert "If so: Not supported by Red Hat" in said()
+    assert "More information needed: Do the nodes run RHEL 9.4, " in output()
+    assert "If so: Not supported by Red Hat" in output()
     (tmp_path / "os.yaml").write_text("nodes: [{name: a, os: Oracle Linux 9}, b]\n")
-    assert "Do the nodes run RHEL" not in said()
+    assert "Do the nodes run RHEL" not in output()

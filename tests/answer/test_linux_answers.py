@@ -14,7 +14,7 @@ ADVISOR = Advisor()
 
 
 @pytest.fixture
-def checked(tmp_path):
+def answer_for(tmp_path):
     def answer(system: str, *, nodes: int = 2, cluster: str = "", workload: str = "product: other"):
         listed = "".join(f"  - {{name: n{number}, os: {system}}}\n" for number in range(nodes))
         text = f"deployment: d\nworkload: {{{workload}}}\ncluster: {{service: pacemaker{cluster}}}\nnodes:\n{listed}"
@@ -28,32 +28,32 @@ def checked(tmp_path):
     ("nodes", "standby", "status"),
     [(13, "", "supported"), (14, "", "open"), (14, "false", "limited"), (31, "true", "supported"), (32, "true", "limited")],
 )
-def test_a_large_scale_out_needs_standby_nodes(checked, nodes, standby, status):
+def test_a_large_scale_out_needs_standby_nodes(answer_for, nodes, standby, status):
     """Beyond twelve nodes of SAP HANA and a majority maker, SUSE's answer depends on standby nodes."""
     workload = "topology: scale-out-system-replication" + (f", hana_standby_nodes: {standby}" if standby else "")
 
-    assert checked("SLES 15 SP7", nodes=nodes, workload=workload).status == status
+    assert answer_for("SLES 15 SP7", nodes=nodes, workload=workload).status == status
 
 
 @pytest.mark.parametrize("system", ["RHEL 8.10", "RHEL 9.6", "RHEL 10.0", "SLES 15 SP7"])
-def test_two_nodes_without_a_disk_need_a_tie_breaker(checked, system):
-    """SBD without a disk on two nodes is supported only with a third vote, which is asked for."""
+def test_two_nodes_without_a_disk_need_a_tie_breaker(answer_for, system):
+    """Diskless SBD on two nodes is supported only with a third vote, which the answer asks for."""
     diskless = ", sbd: true, sbd_devices: 0, watchdog_fencing: true"
 
-    assert checked(system, cluster=diskless).status == "open"
-    assert checked(system, cluster=f"{diskless}, quorum_devices: 1").status == "supported"
-    assert checked(system, cluster=f"{diskless}, quorum_devices: 0, two_node: true").status in (
+    assert answer_for(system, cluster=diskless).status == "open"
+    assert answer_for(system, cluster=f"{diskless}, quorum_devices: 1").status == "supported"
+    assert answer_for(system, cluster=f"{diskless}, quorum_devices: 0, two_node: true").status in (
         ("not-covered",) if system == "RHEL 10.0" else ("limited", "not-supported")
     )
 
 
 @pytest.mark.parametrize("name", ["Fedora", "openSUSE", "Amazon Linux"])
-def test_another_system_is_not_covered(checked, tmp_path, name):
-    """A system that no policy covers is reported as such, and not asked for again: in a file, in evidence and in words."""
+def test_an_operating_system_without_a_policy_is_not_covered(answer_for, tmp_path, name):
+    """The system is reported as not covered and is not asked for again, whether it comes from a file, evidence or a question."""
     (tmp_path / "host.txt").write_text(f"Static hostname: n1\nOperating System: {name} 9\n")
     read = answer_of(check([tmp_path / "host.txt"], as_of=DAY, known=DAY, cache=tmp_path.parent))
 
-    for answer in (checked(f"{name} 9"), read, ADVISOR.ask(f"Is Pacemaker on {name} 9 supported?", as_of=DAY).answer):
+    for answer in (answer_for(f"{name} 9"), read, ADVISOR.ask(f"Is Pacemaker on {name} 9 supported?", as_of=DAY).answer):
         assert (answer.status, answer.questions) == ("not-covered", ())
         assert name in answer.headline
 
@@ -80,9 +80,9 @@ def test_a_minor_release_has_its_own_dates(release, day, status, said):
 
 @pytest.mark.parametrize("system", ["rhel-9, minor_release: 6", "sles-15, service_pack: 7", "sles-16, service_pack: 0"])
 @pytest.mark.parametrize("product", ["sap-hana", "sap-s4hana", "sap-netweaver"])
-def test_sap_without_the_edition_for_sap_is_never_supported(checked, product, system):
-    """Both vendors describe clusters of SAP for their editions for SAP alone."""
-    assert checked(f"{{release: {system}, edition: standard}}", workload=f"product: {product}").status != "supported"
+def test_sap_without_the_sap_edition_is_never_supported(answer_for, product, system):
+    """Red Hat and SUSE document SAP clusters only for their SAP editions."""
+    assert answer_for(f"{{release: {system}, edition: standard}}", workload=f"product: {product}").status != "supported"
 
 
 @pytest.mark.parametrize(
@@ -106,9 +106,9 @@ def test_an_uncovered_red_hat_answer_names_the_missing_policy(facts, node, missi
 
 
 @pytest.mark.parametrize("system", ["SLES 15 SP7", "SLES 16.0", "RHEL 9.6"])
-def test_a_cluster_file_system_is_answered_by_facts_alone(checked, system):
+def test_a_cluster_file_system_is_answered_by_facts_alone(answer_for, system):
     """If a vendor ships DLM and the components that need it, the facts are covered without a typed question."""
-    assert checked(system, cluster=", resilient_storage: true").status == "supported"
+    assert answer_for(system, cluster=", resilient_storage: true").status == "supported"
 
 
 @pytest.mark.parametrize(
@@ -189,15 +189,15 @@ def test_rac_is_not_asked_for_its_cluster_software():
 @pytest.mark.parametrize(
     ("system", "ended"), [("RHEL 9.3", True), ("RHEL 9.4", True), ("RHEL 9.4 for SAP", False), ("RHEL 8.10", False), ("RHEL 9", False)]
 )
-def test_a_supported_answer_says_that_the_fixes_of_the_minor_release_ended(checked, system, ended):
+def test_a_supported_answer_notes_that_fixes_for_the_minor_release_have_ended(answer_for, system, ended):
     """The status follows the major release, and a note mentions the minor release."""
-    answer = checked(system)
+    answer = answer_for(system)
 
     assert (answer.status, f"fixes for {system[:8]} ended" in summary_of(answer).replace("Fixes", "fixes")) == ("supported", ended)
 
 
-def test_a_community_system_is_judged_by_its_own_life_cycle(checked):
-    """Red Hat's cluster policy says nothing of a rebuild, not even without fencing; Debian LTS is limited support."""
+def test_a_community_system_is_judged_by_its_own_life_cycle(answer_for):
+    """Red Hat's cluster policy does not apply to a rebuild, even without fencing; Debian LTS is limited support."""
     for system, status in (
         ("Rocky Linux 9.4", "not-covered"),
         ("AlmaLinux 8.10", "not-covered"),
@@ -207,16 +207,16 @@ def test_a_community_system_is_judged_by_its_own_life_cycle(checked):
         ("Debian 12", "limited"),
         ("Debian 11", "not-supported"),
     ):
-        answer = checked(system, cluster=", fencing_enabled: false")
+        answer = answer_for(system, cluster=", fencing_enabled: false")
 
         assert answer.status == status, system
         assert "Red Hat" not in answer.headline
 
 
-def test_the_note_on_ended_fixes_says_how_to_get_them_again(checked):
+def test_the_note_on_ended_fixes_says_how_to_get_them_again(answer_for):
     """It names the current minor release, and only the offers that still run, with their dates."""
-    assert checked("RHEL 9.6").details[-1] == (
+    assert answer_for("RHEL 9.6").details[-1] == (
         "To get fixes, update to RHEL 9.9, or stay on 9.6 with EUS (until 30 May 2027) or Update Services for SAP Solutions "
         "(until 30 May 2029)."
     )
-    assert checked("RHEL 9.3").details[-1] == "To get fixes, update to RHEL 9.9."
+    assert answer_for("RHEL 9.3").details[-1] == "To get fixes, update to RHEL 9.9."

@@ -18,8 +18,8 @@ def answer(node, *, cluster=None, workload=None, day=DAY):
 
 
 @pytest.mark.parametrize("workload", [{"product": "sap-hana"}, {"release": "sap-hana-2.0"}])
-def test_hana_has_a_list_of_platforms_of_its_own(workload):
-    """Where SUSE supports its guests, SAP HANA is supported only on what SAP is known to have certified."""
+def test_hana_has_its_own_list_of_platforms(workload):
+    """Even where SUSE supports its guests, SAP HANA is supported only on platforms that SAP is known to have certified."""
 
     def status(**platform):
         return answer({"os": "SLES 15 SP7", **platform}, workload=workload).status
@@ -32,7 +32,7 @@ def test_hana_has_a_list_of_platforms_of_its_own(workload):
 
 
 @pytest.mark.parametrize("system", SYSTEMS)
-def test_sbd_needs_a_watchdog_and_qnetd_a_machine_of_its_own(system):
+def test_sbd_needs_a_watchdog_and_qnetd_needs_a_separate_machine(system):
     """Leaving them unstated is supported; having no watchdog, or QNetd on a SLES node, is not."""
     assert answer({"os": system}, cluster={"sbd": True, "quorum_devices": 1}).status == "supported"
     # Red Hat's article on watchdogs names RHEL 6 to 9.
@@ -64,12 +64,12 @@ def test_an_unlisted_platform_is_not_covered_and_names_a_document(node, cluster,
 
 @pytest.mark.parametrize(("node", "cluster"), [({}, {"fencing_devices": 0}), ({"fencing_device": False}, {})])
 def test_without_a_fencing_device_sbd_is_asked_for(node, cluster):
-    """Red Hat has a rule for it, so the answer waits for the watchdog instead of finding no document."""
+    """Red Hat has a rule for this case, so the answer asks for more information instead of reporting "not covered"."""
     assert answer({"os": "RHEL 9", **node}, cluster=cluster).status == "open"
 
 
-def test_oracle_12_2_had_a_time_of_limited_fixes():
-    """The life-cycle data has only the end of that period."""
+def test_oracle_12_2_had_a_period_of_limited_fixes():
+    """Support becomes limited when that period starts, although the life-cycle data records only its end."""
     rac = {"release": "oracle-database-12.2", "topology": "real-application-clusters"}
     days = ("2020-11-30", "2020-12-01")
     found = [answer({"os": "RHEL 7.9"}, cluster={"service": "oracle-clusterware"}, workload=rac, day=day).status for day in days]

@@ -1,4 +1,4 @@
-"""Questions that people asked vendors in public, from their facts alone: the folder `shared` has them with the answers."""
+"""Questions that people asked vendors in public, checked against the vendors' answers, which are in the folder `shared`."""
 
 from __future__ import annotations
 
@@ -12,8 +12,8 @@ from supportable import Advisor
 from supportable.checking import check
 
 ADVISOR = Advisor()
-ASKED = Path(__file__).parents[3] / "shared" / "findings" / "inputs" / "knowledge" / "questions.yaml"
-CASES = yaml.safe_load(ASKED.read_text()) if ASKED.is_file() else {"questions": [], "clusters": []}
+QUESTIONS_FILE = Path(__file__).parents[3] / "shared" / "findings" / "inputs" / "knowledge" / "questions.yaml"
+CASES = yaml.safe_load(QUESTIONS_FILE.read_text()) if QUESTIONS_FILE.is_file() else {"questions": [], "clusters": []}
 QUESTIONS = [case for case in (*CASES["questions"], *CASES["clusters"]) if "expect" in case]
 DAY = "2026-12-18"
 STATUS = {
@@ -23,7 +23,7 @@ STATUS = {
     "undecided": {"open", "not-covered", "limited", "not-supported"},
 }
 """A vendor's "no" is `limited` where its document asks for something and names no grade for what does without."""
-WRITTEN_NOW = {
+EXTRA_FACTS = {
     "cloud witness": {"cluster": {"witness": {"kind": "cloud"}}},
     "client system": {"cluster": {"witness": {"kind": "file-share", "os": {"release": "windows-10"}}}},
     "Proxmox VE is only": {"nodes": {"hypervisor": "proxmox-ve"}},
@@ -31,24 +31,24 @@ WRITTEN_NOW = {
 """The point of a question that the fields could not hold when it was written down."""
 
 
-def joined(facts: Mapping, more: Mapping) -> dict:
-    """Return facts with others added; what stands for `nodes` is added to each node."""
+def merged(facts: Mapping, more: Mapping) -> dict:
+    """Return `facts` merged with `more`; a mapping under `nodes` is merged into each node."""
     made = dict(facts)
     for key, value in more.items():
         if key == "nodes" and isinstance(value, Mapping):
-            made[key] = [joined(node, value) for node in facts.get(key, [])]
+            made[key] = [merged(node, value) for node in facts.get(key, [])]
         else:
-            made[key] = joined(facts.get(key, {}), value) if isinstance(value, Mapping) else value
+            made[key] = merged(facts.get(key, {}), value) if isinstance(value, Mapping) else value
     return made
 
 
 @pytest.mark.parametrize("case", QUESTIONS, ids=[question.get("question") or question["cluster"] for question in QUESTIONS])
-def test_a_public_question_is_answered_as_its_vendor_does(case, tmp_path):
-    """Yes is yes and no is no; where no document answers, the answer is never yes."""
+def test_a_public_question_gets_its_vendors_answer(case, tmp_path):
+    """The status matches the vendor's answer, and is never "supported" if no document answers the question."""
     facts = case["deployment"]
-    for point, more in WRITTEN_NOW.items():
+    for point, more in EXTRA_FACTS.items():
         if point in case.get("cannot_be_written", ""):
-            facts = joined(facts, more)
+            facts = merged(facts, more)
     path = tmp_path / "asked.yaml"
     path.write_text(yaml.safe_dump(facts))
     day = case.get("as_of", DAY)
@@ -63,8 +63,8 @@ TYPED = [question for question in QUESTIONS if "question" in question]
 
 
 @pytest.mark.parametrize("case", TYPED, ids=[case["question"] for case in TYPED])
-def test_a_public_question_as_typed_is_never_answered_yes_where_its_vendor_says_no(case):
-    """The words of the question alone are enough."""
+def test_a_public_question_as_typed_gets_its_vendors_answer(case):
+    """The text of the question alone, without a deployment file, gives an expected status."""
     day = case.get("as_of", DAY)
 
     answer = ADVISOR.ask(case["question"], as_of=day, known=DAY, issuers=(case["issuer"],)).answer

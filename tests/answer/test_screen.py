@@ -20,12 +20,12 @@ def advisor() -> Advisor:
 
 
 def on_rhel(advisor: Advisor, *releases: str, **more: bytes) -> Advice:
-    """Two nodes, and files that name a release and no machine."""
+    """Return the advice for two nodes, given release files that do not name their machine."""
     files = {f"release-{release}": f"Red Hat Enterprise Linux release {release}\n".encode() for release in releases}
     return advisor.check(read_files({"status": STATUS, **files, **more}), **DAY)
 
 
-def test_one_unnamed_machine_applies_to_all_nodes_and_two_that_differ_to_none(advisor):
+def test_one_unnamed_machine_applies_to_all_nodes_but_two_that_differ_do_not(advisor):
     """The answer uses a fact from an unnamed machine and says so; the strict verdicts do not use it."""
     single, two = on_rhel(advisor, "9.6"), on_rhel(advisor, "9.6", "8.10")
 
@@ -50,7 +50,7 @@ def test_a_hint_names_no_command_whose_output_was_given():
 
 
 def windows(release: str, **node: object) -> dict[str, object]:
-    """Two like nodes in a failover cluster."""
+    """Return the facts of a failover cluster with two identical nodes."""
     nodes = [{"name": name, "os": f"Windows Server {release}", **node} for name in "ab"]
     return {"workload": {"product": "other"}, "cluster": {"service": "mscs"}, "nodes": nodes}
 
@@ -63,7 +63,7 @@ def test_a_missing_fact_gives_a_question_instead_of_not_covered(advisor):
 
 
 def test_an_end_of_support_names_only_a_stated_release(advisor):
-    """A version that stands in for an unknown one is never shown as the user's."""
+    """A placeholder for an unknown version is never shown as if the user had stated it."""
     assert advisor.check(windows("2022", hypervisor="vSphere 8"), **DAY).answer.ends == "VMware vSphere 8 reaches end of support"
     assert "vSphere" not in advisor.check(windows("2022", hypervisor="vmware"), **DAY).answer.ends
 

@@ -17,7 +17,7 @@ SYSTEMS = {"mscs": [f"windows-server-{release}" for release in ("2012-r2", 2016,
 PRODUCTS = [(None, None), ("other", None), *(("sql-server", f"sql-server-{release}") for release in (2016, 2019, 2022))]
 
 
-def drawn_row(drawn: random.Random) -> dict:
+def random_row(drawn: random.Random) -> dict:
     service = drawn.choice(list(SYSTEMS))
     node = {"nodes.os.release": drawn.choice(SYSTEMS[service]), "nodes.hypervisor": drawn.choice([None, "vmware", "hyper-v"])}
     nodes = [{"name": f"{drawn.choice('ab')}{at}", **node} for at in range(drawn.choice([1, 2, 2, 3, 33]))]
@@ -27,12 +27,12 @@ def drawn_row(drawn: random.Random) -> dict:
     return row | drawn.choice([{}, {"cluster.validation": "passed"}, {"cluster.geographically_dispersed": True}])
 
 
-def test_an_answer_among_many_lacks_only_passed_checks_and_notes_on_documents():
+def test_a_batch_answer_omits_only_passed_checks_and_document_notes():
     """Regardless of what the shared cache holds, the brief answer agrees with that of `check`."""
     packs, memory, drawn = prepare(shipped_packs(), as_of=DAY, known=DAY), SharedCache(), random.Random(1)
     statuses = set()
     for _ in range(120):
-        deployment = derive(deployment_of_row(drawn_row(drawn)))
+        deployment = derive(deployment_of_row(random_row(drawn)))
         alone = answer_of(Judgement(deployment, judge(deployment, packs), DAY, DAY))
         statuses.add(alone.status)
 

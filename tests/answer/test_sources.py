@@ -19,15 +19,15 @@ SILENT = "RHEL 9 cluster on vSphere 8"
 DISPUTED = "file server cluster on Windows Server 2019 domain controllers"
 
 
-def shown(words, form):
-    """The report on a question, with its texts as they are read."""
+def report_text(words, form):
+    """Return the report for a question, with HTML entities decoded and whitespace collapsed."""
     return " ".join(html.unescape(ADVISOR.ask(words, **DAY).render(form, width=200)).split())
 
 
 @pytest.mark.parametrize("form", ["text", "markdown", "html"])
 def test_an_uncovered_point_names_the_incomplete_and_the_missing_document(form):
-    """This holds in every human-readable report."""
-    answer, report = ADVISOR.ask(SILENT, **DAY).answer, shown(SILENT, form)
+    """Every human-readable report lists the document that omits the point and the one that could not be found."""
+    answer, report = ADVISOR.ask(SILENT, **DAY).answer, report_text(SILENT, form)
 
     assert answer.status == "not-covered"
     assert "VMware Virtual Machines as Cluster Members" in report.partition("Documents that do not address it: ")[2]
@@ -41,11 +41,11 @@ def test_a_missing_document_on_another_subject_is_not_named():
 
 
 @pytest.mark.parametrize("form", ["text", "markdown", "html"])
-def test_a_contradiction_is_shown_with_both_pages_and_the_rule_that_chose(form):
-    """In every report for people, without `--full`."""
-    told = shown(DISPUTED, form).partition("Two Microsoft documents disagree: ")[2]
+def test_a_contradiction_shows_both_pages_and_the_precedence_rule(form):
+    """Every human-readable report shows the contradiction, without `--full`."""
+    explanation = report_text(DISPUTED, form).partition("Two Microsoft documents disagree: ")[2]
 
-    assert all(text in told[:250] for text in ("Create a failover cluster", "KB 281662", "as the later one"))
+    assert all(text in explanation[:250] for text in ("Create a failover cluster", "KB 281662", "as the later one"))
 
 
 @pytest.mark.parametrize(
@@ -64,13 +64,13 @@ def test_a_contradiction_is_shown_only_where_it_affects_the_answer(words, disput
 
 
 @pytest.mark.parametrize("words", [SILENT, DISPUTED])
-def test_the_schema_knows_these_parts(words):
-    """Programs that validate the JSON accept them."""
+def test_document_notes_conform_to_the_schema(words):
+    """JSON with silent, missing or contradicting documents validates against the verdict schema."""
     jsonschema.validate(json.loads(ADVISOR.ask(words, **DAY).render("json")), json.loads(schema("verdict")))
 
 
-def test_a_mistake_in_the_upkeep_of_a_pack_stops_no_answer(tmp_path):
-    """The file decides nothing."""
+def test_an_invalid_upkeep_file_does_not_prevent_an_answer(tmp_path):
+    """`upkeep.yaml` does not affect verdicts, so a syntax error in it is not fatal."""
     own = shutil.copytree(SHIPPED / "patroni", tmp_path / "patroni")
     (own / "upkeep.yaml").write_text("looked_for: [{")
 
@@ -79,6 +79,6 @@ def test_a_mistake_in_the_upkeep_of_a_pack_stops_no_answer(tmp_path):
 
 def test_a_stated_fact_is_not_listed_as_an_assumption():
     """Domain controllers are not assumed to be member servers in the line below the finding."""
-    taken = [assumption.text for assumption in ADVISOR.ask(DISPUTED, **DAY).answer.assumed if "member servers" in assumption.text]
+    assumptions = [assumption.text for assumption in ADVISOR.ask(DISPUTED, **DAY).answer.assumed if "member servers" in assumption.text]
 
-    assert taken == ["the nodes are member servers of one domain (except as stated)"]
+    assert assumptions == ["the nodes are member servers of one domain (except as stated)"]

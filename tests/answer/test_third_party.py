@@ -1,4 +1,4 @@
-"""The line of the answer on each third-party component."""
+"""The note that an answer gives for each third-party component."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ def test_each_component_has_one_line_that_names_it_and_its_vendor():
     assert "SIOS." in answer.third_party[0].text
 
 
-def test_a_vendors_own_products_and_systems_that_are_unsupported_for_another_reason_have_no_line():
+def test_first_party_products_and_otherwise_unsupported_systems_get_no_note():
     """An unsupported system keeps only the line about the component that is the cause."""
     ended = answer_of("[DataKeeper]", release="2012")
 
@@ -44,17 +44,21 @@ def test_a_vendors_own_products_and_systems_that_are_unsupported_for_another_rea
 
 
 def test_storage_software_and_virus_scanners_leave_the_system_supported():
-    """In a deployment file and in words; DataKeeper's line is from KB 841696."""
-    asked = ("SQL Server 2022 FCI with SIOS DataKeeper", "SQL Server 2022 FCI with a virus scanner", "Exchange SE DAG with Sophos")
+    """They are supported both in a deployment file and in a question; the note on DataKeeper cites KB 841696."""
+    typed_questions = (
+        "SQL Server 2022 FCI with SIOS DataKeeper",
+        "SQL Server 2022 FCI with a virus scanner",
+        "Exchange SE DAG with Sophos",
+    )
     answers = [answer_of("[DataKeeper]"), answer_of("[antivirus]"), answer_of("none", "virtual: no, third_party_cluster_parts: yes")]
-    answers += [ADVISOR.ask(words, as_of=DAY).answer for words in asked]
+    answers += [ADVISOR.ask(words, as_of=DAY).answer for words in typed_questions]
 
     assert {answer.status for answer in answers} == {"supported"}
     assert [note.clause.partition(".")[0] for answer in (answers[0], answers[3]) for note in answer.third_party] == ["kb841696"] * 2
 
 
-def test_every_format_says_that_removal_is_no_precondition(command):
-    """Text, Markdown, HTML and JSON have the line of KB 810986, and the JSON fits its schema."""
+def test_every_format_says_that_removal_is_not_a_precondition(command):
+    """Text, Markdown, HTML and JSON include the note from KB 810986, and the JSON conforms to its schema."""
     shown = {
         form: command("check", ROOT / "examples" / "contoso-mail", "--as-of", "2009-06-30", "--format", form).stdout
         for form in ("text", "markdown", "html", "json")
@@ -64,16 +68,16 @@ def test_every_format_says_that_removal_is_no_precondition(command):
     validator("verdict").validate(json.loads(shown["json"]))
 
 
-def test_a_release_that_is_listed_only_in_some_editions_is_named_with_them():
-    """Releases that were not out on the day are not named."""
+def test_a_release_listed_only_for_some_editions_is_shown_with_them():
+    """The headline names the editions, and omits releases that were not yet available on the date."""
     answer = ADVISOR.ask("Which Windows versions can run an Exchange 2003 cluster?", as_of="2009-06-30").answer
 
     assert answer.headline.endswith("Windows 2000 (Datacenter or Advanced Server) and Windows Server 2003")
     assert not any("2012" in fine.text for fine in answer.fine)
 
 
-def test_a_fact_of_one_operating_system_is_not_asked_before_the_system_is_known():
-    """Azure Local's release was asked of an Exchange cluster of 2009."""
+def test_an_os_specific_fact_is_not_asked_for_before_the_os_is_known():
+    """Regression test: an Exchange cluster from 2009 was asked for its Azure Local release."""
     answer = ADVISOR.ask("Exchange 2007 on Veritas Cluster Server", as_of="2009-06-30").answer
 
     assert answer.questions[0].fields == ("nodes.os.release",)

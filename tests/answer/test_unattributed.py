@@ -56,7 +56,7 @@ def test_an_unstated_release_is_not_a_problem(system):
 
 
 def test_a_fault_for_most_applications_asks_which_one_runs():
-    """Where only an application with rules of its own escapes a requirement, the one question is the application, and names the fault."""
+    """If only an application with its own rules is exempt from a requirement, the answer asks for the application and names the fault."""
     fault = {"cluster.validation": "failed"}
     found = answer(SYSTEMS["windows"] | fault)
 
@@ -103,7 +103,7 @@ def test_support_through_a_purchase_names_the_offer():
     ],
 )
 def test_a_caveat_is_shown_and_is_not_an_assumption(facts, said):
-    """A supported answer names an update that was only announced and a minor release without fixes; each assumption is of a field."""
+    """A supported answer mentions an update that is only announced or a minor release without fixes; every assumption has a field."""
     found = answer(facts)
 
     assert found.status == "supported" and said.lower() in summary_of(found).lower()

@@ -64,7 +64,7 @@ def test_an_excluded_practice_in_a_field_fails_with_a_citation(clause, workload,
     ],
 )
 def test_a_typical_cluster_lacks_no_facts(workload, cluster, nodes):
-    """A physical node is asked for no setting of a virtual machine, and a version counts as the product prints it."""
+    """A physical node is not asked for virtual machine settings, and a version is accepted as the product prints it."""
     assert answer(workload, cluster, nodes).status == "supported"
 
 
@@ -74,7 +74,7 @@ def test_a_release_identifies_its_product():
 
 
 @pytest.mark.parametrize(("version", "status"), [("6.5.6", "supported"), ("6.7.1", "not-supported")])
-def test_a_short_term_release_ends_on_its_own_day(version, status):
+def test_a_short_term_release_has_its_own_end_of_support(version, status):
     """A newer release of Nutanix AOS can end before an older one."""
     node = {**WINDOWS, "hypervisor": "nutanix-ahv", "nutanix_aos_version": version}
 

@@ -40,7 +40,7 @@ def service_of(system):
 
 
 def answer(release, system=None, *, day=DAY, known=DAY):
-    """The answer for a release of a system, or of a product on a system that is in support on the day."""
+    """Return the answer for an operating system release, or for a product release on a system that is supported on that date."""
     if release in FIELDS[SYSTEM].values:
         return advice({"release": release}, day=day, known=known, service=service_of(release)).answer
     workload = {"release": release, **({"product": "exchange-server"} if release in EXCHANGE else {})}
@@ -48,8 +48,8 @@ def answer(release, system=None, *, day=DAY, known=DAY):
     return advice({"release": system}, workload, day=day, known=known, service="none").answer
 
 
-def moved(example: Deployment, before: str, newest: str) -> Deployment:
-    """The deployment of an example on another release, under the usual cluster software where it names none."""
+def on_release(example: Deployment, before: str, newest: str) -> Deployment:
+    """Return the example's deployment on another release, with the usual cluster software if it specifies none."""
     nodes = example.listing("nodes").items
     service = service_of(nodes[0].values.get(SYSTEM))
     stated = [(None, {"cluster.service": service, **example.values}), *((node.name, node.values) for node in nodes)]
@@ -64,7 +64,7 @@ def moved(example: Deployment, before: str, newest: str) -> Deployment:
 
 
 def faults() -> Iterator[tuple[str, Deployment]]:
-    """Each example that fails its requirement whatever the day, and is about nodes whose system it names."""
+    """Yield each example that fails its requirement on any date and states the operating system of its nodes."""
     # What Microsoft asks of one release is compared clause by clause in tests/policy.
     packs = [pack for pack in shipped_packs() if pack.issuer != "microsoft" and not pack.id.endswith("-lifecycle")]
     for clause in (clause for pack in packs for clause in pack.clauses if clause.kind == "requirement"):
@@ -73,13 +73,13 @@ def faults() -> Iterator[tuple[str, Deployment]]:
                 yield clause.id, made
 
 
-def test_no_fault_of_a_release_passes_on_the_next():
+def test_a_fault_on_one_release_is_not_supported_on_the_next():
     """A configuration that fails on the second-newest release of any product or system is not supported on the newest."""
     passed = set()
     for (clause, fault), (*_, before, newest) in product(faults(), (*RELEASES, *OF_SYSTEMS)):
         named = {fault.values.get(RELEASE), *(node.values.get(SYSTEM) for node in fault.listing("nodes").items)}
         if before in named and newest not in named:
-            found = ADVISOR.check(moved(fault, before, newest), as_of=DAY, known=DAY).answer
+            found = ADVISOR.check(on_release(fault, before, newest), as_of=DAY, known=DAY).answer
             passed |= {clause} if found.status == "supported" else set()
 
     assert passed == set(ALLOWED_SINCE)
@@ -106,7 +106,7 @@ def test_no_default_breaks_a_clause_for_any_newest_release(release):
     ],
 )
 def test_support_for_one_release_on_a_system_does_not_extend_to_the_newest(older, system):
-    """No list of systems is used for all releases of its product together."""
+    """A list of supported systems never applies to all releases of its product at once."""
     newest = next(family[-1] for family in RELEASES if older in family)
 
     assert [any(" is supported on " in check.text for check in answer(release, system).fine) for release in (older, newest)] == [
@@ -122,8 +122,8 @@ def test_support_for_one_release_on_a_system_does_not_extend_to_the_newest(older
         *product(SQL_SERVER[SQL_SERVER.index("sql-server-2012") :], ["availability-group"]),
     ],
 )
-def test_no_sql_server_is_clustered_on_domain_controllers(release, topology):
-    """Every release is refused there for that reason, on either kind of controller and on an old Windows as on a new one."""
+def test_sql_server_is_never_supported_on_clustered_domain_controllers(release, topology):
+    """Every release fails for that reason, on writable and read-only controllers and on old and new Windows releases."""
     for role, system in product(("domain-controller", "read-only-domain-controller"), ("Windows Server 2008 R2", "Windows Server 2019")):
         found = advice(system, sql_server(release.removeprefix("sql-server-"), topology), node={"domain_role": role}).answer
 
@@ -140,7 +140,7 @@ def test_no_sql_server_is_clustered_on_domain_controllers(release, topology):
     ],
 )
 def test_nodes_of_two_minor_releases_are_never_supported(system, field, first, other):
-    """A cluster that is supported on either minor release, and on a day when both are, is not on the two together."""
+    """A cluster is not supported on a mix of two minor releases, even on a date when each is supported alone."""
 
     def status(*minors):
         nodes = [{"name": f"n{place}", "os": {"release": system, field: minor}} for place, minor in enumerate(minors)]
@@ -176,7 +176,7 @@ def findings():
     return {release: answer(release, day=PAST).findings for family in (*RELEASES, *OF_SYSTEMS) for release in family}
 
 
-def test_an_earlier_cut_off_never_makes_an_ended_release_supported(findings):
+def test_an_earlier_cut_off_never_makes_an_expired_release_supported(findings):
     """For every product and system, an expired release is not supported by the data that was published on that date."""
     ended = [release for release, found in findings.items() if any(" ended " in finding.text for finding in found)]
 
@@ -206,7 +206,7 @@ def test_no_hypervisor_is_mistaken_for_another():
 
 
 @pytest.mark.parametrize("release", ["2008-r2", "2012"])
-def test_no_instance_of_standard_edition_is_supported_on_three_nodes(release):
+def test_a_standard_edition_instance_is_not_supported_on_three_nodes(release):
     """If the possible owners are unstated, two nodes are supported and three are undecided, for every source page."""
     workload = {**sql_server(release, "failover-cluster-instance"), "edition": "standard"}
     found = [advice("Windows Server 2012", workload, nodes=count, day="2014-06-01").answer.status for count in (2, 3)]

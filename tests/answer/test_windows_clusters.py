@@ -37,7 +37,7 @@ USUAL: dict[str, Facts] = {
 
 @pytest.fixture(scope="module")
 def status():
-    """The status of a file server of two nodes with these facts."""
+    """Return a function that gives the status of a two-node file server with the given facts."""
     packs = prepare([pack for pack in shipped_packs() if pack.issuer == "microsoft"], as_of=DAY, known=DAY)
 
     def ask(facts: Facts) -> str:

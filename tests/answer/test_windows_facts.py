@@ -36,23 +36,23 @@ def test_a_storage_fault_fails_with_a_citation(clause, cluster, node):
 @pytest.mark.parametrize("product", ["hyper-v", "file-server", "other"])
 @pytest.mark.parametrize(("run", "status"), [("none", "limited"), ("full-run", "supported")])
 def test_a_major_change_needs_a_new_validation(product, run, status):
-    """Whatever runs on the cluster, an earlier pass does not cover a node that was added since."""
+    """For any application, an earlier validation does not cover a node that was added afterwards."""
     changes = [{"change": "node-added", "validated_by": run}]
 
     assert answer({"validation": "passed"}, {}, product=product, release="windows-server-2025", changes=changes).status == status
 
 
-def test_the_release_of_a_host_counts_outside_azure_only():
+def test_the_host_release_matters_only_outside_azure():
     """Nothing is asked or assumed about Azure's hosts; elsewhere an old host is not supported."""
     in_azure = answer({}, {"cloud": "azure"}, release="windows-server-2025")
-    at_home = answer({}, {"hypervisor": "hyper-v", "hypervisor_version": "2019"}, release="windows-server-2025")
+    on_premises = answer({}, {"hypervisor": "hyper-v", "hypervisor_version": "2019"}, release="windows-server-2025")
 
-    assert (in_azure.status, at_home.status) == ("supported", "not-supported")
+    assert (in_azure.status, on_premises.status) == ("supported", "not-supported")
     assert "nodes.hypervisor_version" not in [name for entry in (*in_azure.assumed, *in_azure.questions) for name in entry.fields]
 
 
-def test_five_nodes_share_disks_on_vsphere():
-    """More nodes with shared disks on vSphere than its guide names are not supported."""
+def test_at_most_five_nodes_may_share_disks_on_vsphere():
+    """Shared disks on more nodes than the vSphere guide allows are not supported."""
     assert [answer({"shared_storage": "rdm-physical"}, VSPHERE, size=size).status for size in (5, 6)] == ["supported", "not-supported"]
 
 
@@ -66,7 +66,7 @@ def test_five_nodes_share_disks_on_vsphere():
     ],
 )
 def test_a_failing_question_also_fails_as_facts(clause, cluster, more):
-    """A fault for which there is a field is found in a deployment file, too."""
+    """A fault that has a field is also detected in a deployment file."""
     assert [finding.clause for finding in answer(cluster, {}, product="hyper-v", **more).findings] == [clause]
 
 
@@ -77,7 +77,7 @@ def test_a_guest_is_supported_no_longer_than_its_host():
 
 @pytest.mark.parametrize("release", ["2511", "2602", "2607", "2612"])
 def test_no_release_of_azure_local_is_supported_after_its_six_months(release):
-    """A release is named for its month, and from the seventh month after it nothing says that it is supported."""
+    """A release is named after its month, and is no longer reported as supported from the seventh month after that."""
     year, month = divmod(2000 * 12 + int(release[:2]) * 12 + int(release[2:]) + 6, 12)
 
     assert ADVISOR.ask(f"Azure Local {release}", as_of=f"{year}-{month + 1:02}-01", known="2026-12-25").answer.status != "supported"

@@ -41,7 +41,7 @@ def test_unstated_facts_do_not_allow_eight_nodes_to_share_disks_on_vsphere(versi
     ],
 )
 def test_nodes_that_must_match_may_not_differ(first, other, day):
-    """Two of one kind are supported, and one of each fails with a citation."""
+    """Two identical nodes are supported, and a mixed pair fails with a citation."""
     alike, mixed = (check([first, second], day=day, product="other").answer for second in (first, other))
 
     assert (alike.status, bool(mixed.findings)) == ("supported", True)
@@ -64,7 +64,7 @@ def test_listed_parts_do_not_make_a_listed_cluster(product):
     ],
 )
 def test_a_strict_verdict_asks_for_no_impossible_fact(release, cluster, needless):
-    """What the release or another fact rules out is not asked for."""
+    """Facts that the release or another fact rules out are not reported as missing."""
     node = {**windows(release), "virtual": False, "domain_role": "member-server"}
     findings = [finding for verdict in check([node] * 2, cluster).judgement.verdicts for finding in verdict.findings]
 

@@ -21,7 +21,7 @@ BESIDE = (
 
 
 def test_the_tables_name_fields_and_values_that_exist():
-    """Each fact of a choice, and each value that fits somewhere, is one that its field takes."""
+    """Every fact of a choice, and every context-dependent value, is valid for its field."""
     entries = [entry for field in FIELDS for entry in choices_of(field)]
     facts = [fact for entry in entries for option in entry.options for fact in option.facts.items()]
     facts += [(entry.field, value) for entry in entries for value in entry.values]
@@ -33,7 +33,7 @@ def test_the_tables_name_fields_and_values_that_exist():
 
 @pytest.mark.parametrize("field", sorted(FIELDS))
 def test_each_choice_gives_distinct_facts(field):
-    """A question about any field reads each of its choices as the facts behind it, and no two are called the same."""
+    """For every field, each choice is parsed as its own facts, and no two choices have the same label."""
     answers = {entry.field: None for entry in asked_first() if entry.field != field}
     judgement = Judgement(deployment_of("a", {}), (), "2026-12-18", "2026-12-18")
     question = next(questions_left(Answer(OPEN, "", questions=(OpenQuestion("?", (field,), ""),)), judgement, answers))

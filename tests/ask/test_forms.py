@@ -1,4 +1,4 @@
-"""Each form of question in the table of `docs/asking.md` gets what the table promises."""
+"""Each question form listed in `docs/asking.md` gets the documented answer."""
 
 from __future__ import annotations
 
@@ -54,7 +54,7 @@ def answer(words):
         ("RHEL 9 cluster, one node in New York and one in San Jose", "not-covered", "several sites"),
     ],
 )
-def test_a_form_gets_its_verdict(words, status, said):
+def test_each_question_form_gets_its_verdict(words, status, said):
     """The reply is a verdict, and the point is in its headline or directly below."""
     found = answer(words)
 
@@ -86,7 +86,7 @@ def test_a_form_gets_its_verdict(words, status, said):
         ("We have SQL Server 2014 today. Is SQL Server 2022 supported on Windows Server 2025?", "SQL Server 2022 on Windows Server 2025"),
     ],
 )
-def test_a_form_gets_the_answer_of_the_plain_question(words, plainly):
+def test_a_question_form_gets_the_same_answer_as_the_plain_question(words, plainly):
     """Both are decided, with the same headline."""
     found, plain = answer(words), answer(plainly)
 
@@ -104,8 +104,8 @@ def test_a_form_gets_the_answer_of_the_plain_question(words, plainly):
         f"Can our {DAG} with 12 members grow to 18?",
     ],
 )
-def test_a_sum_is_judged_at_its_total(words):
-    """Each comes to 18."""
+def test_node_counts_are_summed_before_evaluation(words):
+    """Each question adds up to 18 nodes, which exceeds the limit of 16."""
     assert len(parse(words).deployment.listing("nodes").items) == 18
     assert "more than 16 members" in answer(words).headline
 
@@ -119,17 +119,17 @@ def test_a_sum_is_judged_at_its_total(words):
     ],
 )
 def test_the_location_of_something_else_does_not_make_nodes_differ(words, field):
-    """Users and witnesses are not nodes."""
+    """The location of users or of a witness does not make a cluster geographically dispersed."""
     assert field not in stated_facts(parse(words).deployment)
 
 
 def test_a_list_of_more_than_four_is_never_supported():
-    """Its members are not evaluated."""
+    """A list of more than four releases is not evaluated item by item, so it cannot be reported as supported."""
     assert answer("SQL Server 2014, 2016, 2017, 2019 or 2022 on Windows Server 2019").status != "supported"
 
 
-def test_an_unrecognised_word_in_the_asking_sentence_gets_the_closest_rules():
-    """The word is named."""
+def test_an_unrecognised_word_in_the_question_gets_the_closest_rules():
+    """The reply lists rules instead of a verdict, and names the word."""
     found = answer(f"Is an {DAG} supported with Frobnicator?")
 
     assert (found.kind, found.status) == ("rules", "open") and "Frobnicator" in found.not_understood

@@ -16,12 +16,12 @@ SYSTEMS = yaml.safe_load((Path(__file__).parent / "interviews.yaml").read_text()
 
 @pytest.fixture(scope="module")
 def advisor() -> Advisor:
-    """One for all interviews."""
+    """Return one advisor that all interviews share."""
     return Advisor()
 
 
-def test_there_are_twenty():
-    """The file holds as many systems as it says."""
+def test_there_are_twenty_interviews():
+    """`interviews.yaml` contains all twenty systems."""
     assert len(SYSTEMS) == 20
 
 
@@ -30,16 +30,16 @@ def test_seven_questions_are_enough(advisor, name):
     """The answer is decided after at most seven questions, and none asks for a fact that follows from an earlier one."""
     answers: dict[str, object] = {}
     advice = advisor.check({}, as_of=DAY, known=DAY)
-    asked = []
-    while advice.question and len(asked) < QUESTIONS_MAX:
+    asked_fields = []
+    while advice.question and len(asked_fields) < QUESTIONS_MAX:
         field = advice.question.field
         deployment = advice.judgement.deployment
         assert field not in {*deployment.values, *(field for node in deployment.listing("nodes").items for field in node.values)}
-        asked.append(field)
+        asked_fields.append(field)
         answers |= advice.question.read(SYSTEMS[name]["answers"].get(field))
         advice = advisor.check({}, answers=answers, as_of=DAY, known=DAY)
 
-    assert len(set(asked)) == len(asked)
+    assert len(set(asked_fields)) == len(asked_fields)
     assert advice.answer.status == SYSTEMS[name]["status"] != "open"
-    kept = advisor.check(read_files({"cluster.yaml": advice.deployment_file().encode()}), as_of=DAY, known=DAY)
-    assert kept.answer.headline == advice.answer.headline
+    reloaded = advisor.check(read_files({"cluster.yaml": advice.deployment_file().encode()}), as_of=DAY, known=DAY)
+    assert reloaded.answer.headline == advice.answer.headline

@@ -1,4 +1,4 @@
-"""Questions that mean more than their names: a time, a sum, a range, a change, and things that the system does not have."""
+"""Questions that need interpretation: dates, sums, ranges, changes, and mentions of things that the system does not have."""
 
 from __future__ import annotations
 
@@ -45,7 +45,7 @@ def answer(words):
     ],
 )
 def test_the_date_in_a_question_is_the_evaluation_date(words, day):
-    """A time that includes today, dates something else, may be a release or is invalid does not change the date."""
+    """A time that includes today, refers to something else, could be a release number or is invalid leaves the date unchanged."""
     assert parse(words, DAY).day == day
 
 
@@ -119,7 +119,7 @@ def test_nodes_are_added_up(words, nodes):
         ("SQL 2022 on Windows Server 2019 or later", "SQL 2022 on Windows Server 2019, 2022 or 2025"),
     ],
 )
-def test_a_question_is_about_the_system_that_somebody_has_or_wants(words, plainly):
+def test_a_question_is_about_the_current_or_intended_system(words, plainly):
     """Former, rejected and merely mentioned systems are ignored; the answer is that of the plain question, and decided."""
     assert answer(words).headline == answer(plainly).headline
     assert answer(words).status not in ("open", "not-covered")
@@ -155,8 +155,8 @@ def test_the_named_vendor_answers_if_only_another_has_no_rule(words, status):
     assert status == "not-supported" or "RHEL 9 supported as a guest on VMware vSphere 8?" in summary_of(answer(words))
 
 
-def test_a_word_that_only_begins_with_a_name_states_nothing():
-    """PowerShell is no processor."""
+def test_a_word_that_only_starts_with_a_known_name_states_nothing():
+    """The word "PowerShell" is not parsed as the Power architecture."""
     assert "nodes.os.architecture" not in parse("Exchange SE with PowerShell", DAY).deployment.listing("nodes").items[0].values
 
 
@@ -185,7 +185,7 @@ def test_a_supported_answer_names_what_was_not_checked():
         "SQL Server 2022 on Windows Server 2022 or older",
     ],
 )
-def test_nothing_that_the_system_has_is_left_out(words):
+def test_nothing_that_the_system_has_is_ignored(words):
     """Something that remains in use, is only compared, or is done anyway prevents the answer "supported"."""
     assert answer(words).status != "supported"
 
@@ -198,13 +198,13 @@ def test_nothing_that_the_system_has_is_left_out(words):
         "Our scanner flags 15 SP6. The HANA cluster is on SLES for SAP 15 SP6. Are we still supported?",
     ],
 )
-def test_no_release_is_blamed_that_the_system_does_not_have(words):
+def test_no_finding_is_about_a_release_that_the_system_does_not_have(words):
     """This covers a former host's release, and a system's service pack that could be mistaken for the product's."""
     assert not answer(words).findings
 
 
-def test_no_system_is_asked_for_where_none_would_decide():
-    """What no document says of any release is not covered."""
+def test_the_operating_system_is_not_asked_for_if_it_cannot_change_the_answer():
+    """A configuration that no document covers for any release is reported as not covered."""
     assert answer("SQL 2022 FCI on vSphere 9").status == "not-covered"
 
 
@@ -222,8 +222,8 @@ PARTS = (
 
 @settings(max_examples=150)
 @given(st.lists(st.sampled_from(PARTS.split()), max_size=12).map(" ".join))
-def test_any_order_of_such_words_is_read(text):
-    """No error, and a day is one that the calendar has."""
+def test_any_sequence_of_these_words_can_be_parsed(text):
+    """Parsing never raises, and the date is either empty or a full ISO date."""
     assert len(parse(text, DAY).day) in (0, len(DAY))
 
 
@@ -242,7 +242,7 @@ def test_any_order_of_such_words_is_read(text):
     ],
 )
 def test_an_operating_system_that_is_named_is_never_dropped(words, status, in_headline):
-    """A vendor's name stands for its system only if no other is named, and one vendor's yes is not that of another."""
+    """A vendor's name implies its operating system only if no other is named, and one vendor's support does not imply another's."""
     found = answer(words)
 
     assert found.status == status and in_headline in found.headline

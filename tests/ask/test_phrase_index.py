@@ -1,4 +1,4 @@
-"""The phrases from the file in the cache are those of the vocabularies."""
+"""The cached phrase index matches the phrases in the vocabularies."""
 
 from __future__ import annotations
 
@@ -12,8 +12,8 @@ from supportable.policy.vocabularies import load_shipped_words
 STEMS = [frozenset(), frozenset({"cluster", "node", "snapshot", "upgrad", "no-such-stem"})]
 
 
-def test_the_index_finds_what_a_scan_finds():
-    """The same phrases in the same order, for each table."""
+def test_the_index_matches_a_linear_scan():
+    """For each table, the index returns the same phrases in the same order."""
     load_shipped_words()
     for key in ("phrases", "implied", "pairs"):
         for stems in STEMS:
@@ -22,7 +22,7 @@ def test_the_index_finds_what_a_scan_finds():
 
 
 def test_a_damaged_or_missing_file_gives_no_wrong_phrases(tmp_path, monkeypatch):
-    """Then there is no result, and `phrases_for` reads the vocabularies; a missing file is written again."""
+    """The lookup returns None, so that `phrases_for` falls back to the vocabularies; a missing file is rebuilt."""
     monkeypatch.setenv("SUPPORTABLE_CACHE", str(tmp_path / "cache"))
     monkeypatch.setattr(cache, "PREBUILT", tmp_path / "nothing")
     stored = StoredPhrases()

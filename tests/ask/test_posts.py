@@ -32,7 +32,7 @@ def answer(words, **more):
     ],
 )
 def test_the_text_around_a_question_does_not_change_its_answer(post, question, status):
-    """Tags, addresses, names, a story and the system of today leave status and headline as they are."""
+    """Tags, URLs, names, background text and the current system do not change the status or the headline."""
     found = answer(post.format(question))
 
     assert (found.status, found.headline) == (status, answer(question).headline)
@@ -92,7 +92,7 @@ def test_each_member_of_a_list_is_answered(words, status, headline):
     assert bool(found.findings) == (status != "supported")
 
 
-def test_an_answer_that_is_given_counts_for_every_member_of_a_list():
+def test_a_follow_up_answer_applies_to_every_member_of_a_list():
     """A release given in reply to a follow-up question applies to each."""
     assert answer("SQL 2025 on Windows Server 2016 or 2019", answers={"nodes.os.release": "windows-server-2019"}).status == "supported"
 
@@ -122,7 +122,7 @@ def test_a_question_about_a_limit_or_requirement_tests_its_violation(words, plai
     ],
 )
 def test_separately_named_releases_are_mixed_if_they_run_together(post):
-    """They are judged as two kinds of nodes."""
+    """Releases that run in the same cluster are evaluated as two kinds of nodes."""
     assert "different releases" in answer(post).headline
 
 
@@ -151,7 +151,7 @@ def test_an_undecided_answer_shows_rules_related_to_the_unrecognised_words(comma
     assert "Closest rules for your question (not a verdict)" in command("ask", words, "--as-of", DAY).stdout
 
 
-def test_the_page_of_a_question_names_no_file(command):
+def test_the_html_report_for_a_question_names_no_file(command):
     """Facts from a question have no source file."""
     page = command("ask", NO, "--as-of", DAY, "--format", "html").stdout
 
@@ -164,5 +164,5 @@ PARTS = f"{YES} or and , / . 2019 RHEL 9 Standard more than must same NEAR( * ht
 @settings(max_examples=40)
 @given(st.lists(st.sampled_from(PARTS) | st.text(max_size=4), max_size=14).map(" ".join))
 def test_any_post_is_answered(text):
-    """Whatever is pasted gets a headline, without an error."""
+    """Arbitrary text gets a headline and raises no error."""
     assert answer(text).headline

@@ -1,4 +1,4 @@
-"""Questions as administrators type them: the files `questions*.yaml` have them with the vendor's document that answers."""
+"""Questions as administrators type them, from `questions*.yaml`, each with the vendor document that answers it."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ STATUS = {"yes": {"supported"}, "no": {"not-supported", "limited"}, "open": {"op
 
 
 @cache
-def checked(text, as_of):
+def check_saved_file(text, as_of):
     answer = ADVISOR.check(read_files({"kept.yaml": text.encode()}), as_of=as_of, known=DAY).answer
     return answer.status, answer.headline
 
@@ -41,19 +41,19 @@ def faults_of(case):
     if CHANGED.get(question) and CHANGED[question] not in list(dict.fromkeys(shown))[:3]:
         yield f"does not show {CHANGED[question]} among {shown[:3]}"
     if (answer.kind, answer.about) == ("verdict", "system"):
-        status, headline = checked(advice.deployment_file(), advice.judgement.as_of)
+        status, headline = check_saved_file(advice.deployment_file(), advice.judgement.as_of)
         if status != answer.status:
             yield f"is {answer.status}, and its file is {status}: {headline}"
 
 
 @pytest.mark.parametrize("file", FILES)
-def test_a_typed_question_is_answered_as_the_document_does_and_as_check_does(file):
-    """The status is right and matches the release, or else the deciding rule is shown; the saved file has the same status."""
+def test_a_typed_question_agrees_with_the_document_and_with_check(file):
+    """The status is as expected and as in the released version (or the deciding rule is shown), and the saved file gets the same."""
     assert [f"{case['ask']!r} {fault}" for case in FILES[file] for fault in faults_of(case)] == []
 
 
 def test_few_questions_change_their_answer_since_the_released_version():
-    """At most one in twenty. A move between limited and not supported follows the rule on wording, and is only listed."""
+    """At most one in twenty changes. A move between limited and not supported follows the wording rule, so it is listed but not counted."""
     decided = [question for question, row in RELEASED.items() if row["status"] not in STATUS["open"]]
     statuses = {question: {RELEASED[question]["status"], ADVISOR.ask(question, as_of=DAY, known=DAY).answer.status} for question in CHANGED}
 

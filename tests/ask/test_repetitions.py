@@ -54,8 +54,8 @@ def test_words_that_only_look_redundant_prevent_supported(words):
     assert answer(words).status != "supported"
 
 
-def test_no_everyday_word_negates_counts_or_compares():
-    """Such a word would be ignored in the question itself."""
+def test_no_everyday_word_is_a_negation_count_or_comparison():
+    """Everyday words are ignored in a question, so none of them may change its meaning."""
     assert [word for word in sorted(word_list("everyday")) if changes_meaning(word) and not word.startswith("un")] == []
 
 
@@ -101,7 +101,7 @@ def test_two_kinds_of_nodes_are_found_however_far_apart_they_are_mentioned(words
         ("Exchange 2007 SP1 SCC in June 2009?", "202"),
     ],
 )
-def test_a_release_that_was_only_tried_is_not_named(words, tried):
+def test_a_release_that_was_only_tried_internally_is_not_named(words, tried):
     """An answer for any release names the series, and never a release that did not exist on its date."""
     found = answer(words)
 
@@ -116,8 +116,8 @@ def test_support_by_other_vendors_does_not_answer_for_the_named_one():
     assert answer("Windows Server 2022 file server cluster in guests of AHV").status == "supported"
 
 
-def test_the_condition_of_a_topic_is_valid_json():
-    """An assumption that no field holds is allowed by the schema of `check`."""
+def test_a_topic_assumption_conforms_to_the_schema():
+    """The schema of `check` allows an assumption that has no fields."""
     found = json.loads(ADVISOR.ask("SQL 2022 FCI on vSphere 8 with RDMs", as_of=DAY, known=DAY).render("json"))
 
     assert [] in [assumed["fields"] for assumed in found["answer"]["assumed"]]
@@ -136,7 +136,7 @@ def test_the_condition_of_a_topic_is_valid_json():
     ],
 )
 def test_a_supported_answer_is_never_about_something_else(words):
-    """Not for a question about how, nor for the clients' system, nor for the release that the question does not ask about."""
+    """A how-to question, a client's system and a release that the question is not about never give "supported"."""
     assert answer(words).status != "supported"
 
 
@@ -147,7 +147,7 @@ def test_a_supported_answer_is_never_about_something_else(words):
         ("Windows Server 2022 cluster, managed from my PC", "cluster.sbd"),
     ],
 )
-def test_an_abbreviation_is_not_the_singular_of_another(words, field):
+def test_an_abbreviation_is_not_mistaken_for_the_singular_of_another(words, field):
     """DR is not DRS, and a PC is not `pcs`."""
     read = ADVISOR.ask(words, as_of=DAY, known=DAY).judgement.deployment
 

@@ -37,8 +37,8 @@ def test_each_statement_of_kb_810986_is_answered_within_15_lines(statement, word
     assert any(text in first for text in (*answering, *filter(None, [statement.get("or_says")]))), first
 
 
-def test_public_questions_get_their_rule_and_never_the_opposite(shared):
-    """Three in four posts that a rule answers show it among the first three; no headline asks for a system or lists words."""
+def test_public_questions_get_their_rule_and_never_the_opposite_status(shared):
+    """Three in four posts show their rule among the first three; no headline asks for a system or lists unrecognised words."""
     posts = yaml.safe_load((shared / "faults" / "inputs" / "questions" / "posts.yaml").read_bytes())
     answers = [(post, ADVISOR.ask(post["question"], as_of=str(post["as_of"])).answer) for post in posts]
     opposite = {"yes": ("not-supported", "limited"), "no": ("supported",), "limited": ("supported",), "depends": ()}
@@ -64,14 +64,14 @@ def test_a_question_about_support_gets_the_procedure():
 
 
 def test_a_procedure_has_the_status_of_the_system_described():
-    """The question is answered first, and the cluster is still only supported in part."""
+    """The reply shows the procedure first, and its status still reports that the cluster has limited support."""
     answer = ADVISOR.ask("Can Microsoft ask us to remove Veritas from our Exchange 2007 cluster?", **THEN).answer
 
     assert (answer.kind, answer.status, answer.passages[0].clause) == ("process", "limited", "kb810986.request-removal")
 
 
-def test_a_procedure_of_today_comes_before_the_text_that_it_replaced():
-    """KB 897615 of 2020 leads; that of 2007 does not."""
+def test_the_current_procedure_ranks_above_the_one_it_replaced():
+    """The 2020 revision of KB 897615 is preferred to the 2007 revision."""
     answer = ADVISOR.ask("Can Microsoft require us to reproduce a SQL Server 2022 problem without VMware?", **DAY).answer
 
     assert answer.kind == "process"
@@ -89,7 +89,7 @@ def test_a_procedure_of_today_comes_before_the_text_that_it_replaced():
     ],
 )
 def test_a_named_document_gets_all_its_rules(words, document):
-    """By number, address or title."""
+    """A document can be identified by its number, URL or title."""
     answer = ADVISOR.ask(words, **DAY).answer
     own = {clause.id for pack in shipped_packs() for clause in pack.clauses if clause.citation.document == document}
 
@@ -106,7 +106,7 @@ def test_a_named_document_gets_all_its_rules(words, document):
     ],
 )
 def test_no_verdict_is_about_something_that_was_not_asked(words):
-    """A NAS for the witness is no NAS for the databases."""
+    """A NAS that hosts the witness is not evaluated as storage for the databases."""
     answer = ADVISOR.ask(words, **DAY).answer
 
     assert [finding.clause for finding in answer.findings] == ["exchange-manage-dags.witness-windows"]
@@ -131,8 +131,8 @@ def test_a_post_fails_only_because_of_the_system_that_it_describes(told, status)
     assert "zorblax" not in advice.render() and "zorblax" in advice.render(full=True)
 
 
-def test_the_rule_that_was_asked_about_comes_first_also_when_it_passes():
-    """The end of support is not what the question is about."""
+def test_the_rule_that_was_asked_about_comes_first_even_if_it_passes():
+    """The rule is shown before the end-of-support failure, which is not what the question is about."""
     advice = ADVISOR.ask("Is BitLocker supported on Exchange 2016 database volumes?", **DAY)
     text = advice.render()
 
@@ -146,15 +146,15 @@ def test_one_rule_asks_for_its_fact_and_is_then_judged(system, status):
     """A rule can be selected by number or id; a question answered with "don't know" is not repeated."""
     rule = "exchange-manage-dags.witness-windows"
     number = [found.clause for found in ADVISOR.ask(WITNESS, **DAY).answer.passages].index(rule) + 1
-    asked = ADVISOR.ask(WITNESS, rule=number, **DAY)
-    judged = ADVISOR.ask(WITNESS, rule=rule, answers=asked.question.read(system), **DAY)
+    undecided = ADVISOR.ask(WITNESS, rule=number, **DAY)
+    judged = ADVISOR.ask(WITNESS, rule=rule, answers=undecided.question.read(system), **DAY)
 
-    assert [question.field for question in asked.questions] == ["cluster.witness.os.release"]
+    assert [question.field for question in undecided.questions] == ["cluster.witness.os.release"]
     assert (judged.answer.status, judged.answer.only_rule, judged.question) == (status, rule, None)
 
 
 def test_a_statement_is_shown_and_never_counts_as_supported():
-    """It has no condition, so it can only apply; also where the words alone would not find it."""
+    """A statement has no requirement to pass, so the status stays open; it is shown even if the question alone would not find it."""
     advice = ADVISOR.ask("Exchange 2007 on Veritas Cluster Server", rule="kb810986.no-performance-information", **THEN)
 
     assert (advice.answer.status, advice.question) == ("open", None)
@@ -162,19 +162,19 @@ def test_a_statement_is_shown_and_never_counts_as_supported():
 
 
 def test_any_rule_asks_only_for_facts_that_it_reads():
-    """Whatever is answered, the questions come to an end."""
-    chance = random.Random(32)
+    """For any answers, the questions cover only the rule's own fields and are never repeated, so the interview terminates."""
+    rng = random.Random(32)
     clauses = [(clause, pack) for pack in shipped_packs() for clause in pack.clauses if clause.judged and clause.dates.until is None]
-    for clause, pack in chance.sample(clauses, 40):
+    for clause, pack in rng.sample(clauses, 40):
         answers = {}
         while question := ADVISOR.ask("hello", rule=clause.id, answers=answers).question:
             assert question.field in fields_read(clause, pack.matrices) and question.field not in answers
-            answers |= question.read(chance.choice(question.choices).text if question.choices else None)
+            answers |= question.read(rng.choice(question.choices).text if question.choices else None)
 
 
 @pytest.mark.parametrize("rule", [0, 6, "9" * 5000, "no-such.rule", "²"])
 def test_an_unknown_rule_is_refused_with_a_hint(rule):
-    """No other rule is judged in its place."""
+    """An invalid rule number or id raises an error instead of selecting another rule."""
     with pytest.raises(SupportableError) as refused:
         ADVISOR.ask(WITNESS, rule=rule, **DAY)
 
@@ -183,7 +183,7 @@ def test_an_unknown_rule_is_refused_with_a_hint(rule):
 
 @pytest.mark.parametrize(("words", "rule"), [(REMOVAL, None), (WITNESS, None), (WITNESS, 1), ("RHEL 9 HA without fencing", None)])
 def test_every_format_shows_the_same_reply(words, rule):
-    """JSON follows its schema; text, Markdown and HTML have the headline and, where it is no plain verdict, the best rule."""
+    """JSON conforms to its schema; text, Markdown and HTML show the headline and, unless it is a plain verdict, the top rule."""
     advice = ADVISOR.ask(words, rule=rule, **DAY)
     answer = advice.answer
     validator("verdict").validate(json.loads(advice.render("json")))
@@ -196,10 +196,10 @@ def test_every_format_shows_the_same_reply(words, rule):
 
 
 def test_the_command_goes_from_a_rule_to_a_verdict(command):
-    """It says how to answer, and the exit code is that of the rule."""
+    """`ask --rule` shows how to supply the missing fact, and the exit code reflects that rule's outcome."""
     rule = ("ask", WITNESS, "--as-of", "2026-12-18", "--rule", "exchange-manage-dags.witness-windows")
-    asked, judged = command(*rule), command(*rule, "--answer", "cluster.witness.os.release=other")
+    undecided, judged = command(*rule), command(*rule, "--answer", "cluster.witness.os.release=other")
 
-    assert (asked.returncode, judged.returncode) == (11, 10)
-    assert "--answer cluster.witness.os.release=VALUE" in asked.stdout
+    assert (undecided.returncode, judged.returncode) == (11, 10)
+    assert "--answer cluster.witness.os.release=VALUE" in undecided.stdout
     assert command("ask", "--rule", "1").returncode == command(*rule, "--answer", "other").returncode == 2

@@ -47,15 +47,15 @@ STATED = {
 
 
 def stated(text: str) -> dict[str, object]:
-    """Every fact that a text states, those of nodes from the first."""
+    """Return every fact that a text states, taking node facts from the first node."""
     made = deployment_of_words(text)
     nodes = made.listing("nodes")
     return {**made.values, **(nodes.items[0].values if nodes.items else {}), **({"nodes": len(nodes.items)} if nodes.complete else {})}
 
 
 @pytest.mark.parametrize("text", STATED)
-def test_a_sentence_states_what_a_person_would_read_in_it(text):
-    """Each fact of the sentence is there, and no relevant word is left unrecognised."""
+def test_a_sentence_is_parsed_into_the_expected_facts(text):
+    """Every expected fact is found, and no relevant word is left unrecognised."""
     found = stated(text)
 
     assert {name: found.get(name) for name in STATED[text]} == STATED[text]
@@ -83,7 +83,7 @@ def test_a_release_before_nodes_is_not_a_node_count(text):
         ("RHEL 9.4 and SBD cluster", "nodes.os.minor_release", {4}),
     ],
 )
-def test_linux_nodes_differ_where_and_joins_them(text, field, values):
+def test_linux_releases_joined_by_and_are_different_nodes(text, field, values):
     """Releases, minor releases and service packs joined by `and` are two kinds of nodes."""
     assert {node.values.get(field) for node in deployment_of_words(text).listing("nodes").items} == values
 
@@ -98,8 +98,8 @@ def test_two_releases_joined_by_and_are_two_kinds_of_nodes():
 
 
 @given(st.text(st.sampled_from("ab 2019\n\t,.?()äß-|<>&\x1b\U0001f600SQLRHE"), max_size=80))
-def test_any_text_is_a_question(text):
-    """Whatever somebody types becomes a deployment, without an error."""
+def test_any_text_can_be_parsed(text):
+    """Arbitrary text gives a deployment and raises no error."""
     assert deployment_of_words(text).name == "your question"
 
 
@@ -114,8 +114,8 @@ def test_any_text_is_a_question(text):
         ("replicas of a SQL Server 2022 availability group on domain controllers", "not-supported"),
     ],
 )
-def test_ask_answers_at_once(words, status, command):
-    """`ask` gives the JSON of `check`, with the words as the places of facts and what was understood."""
+def test_ask_answers_without_an_interview(words, status, command):
+    """`ask` prints the same JSON as `check`, with the question's words as the source of each fact."""
     found = json.loads(command("ask", words, "--format", "json", "--as-of", "2026-12-18", "--known", "2026-12-18").stdout)["answer"]
 
     assert found["status"] == status

@@ -36,20 +36,20 @@ def test_a_release_that_expires_without_a_successor_is_a_dead_end_with_a_witness
 
 
 def test_without_allowed_changes_every_end_of_support_is_a_dead_end(packs):
-    """Without any move, every expiring value is a dead end; the built-in moves never add to them."""
+    """Without any allowed change, every expiring value is a dead end; the built-in changes never increase their number."""
     model = load_model(None)
     fixed = dead_ends(packs, DAY, Model(model.work, {}, {}, model.weights))
     free = dead_ends(packs, DAY, model)
 
-    def values(found):
+    def count_values(found):
         return sum(flaw.message.count("`nodes.os.release`") + flaw.message.count("`cluster.service`") for flaw in found.flaws)
 
-    assert values(fixed) == fixed.looked_at == free.looked_at
-    assert values(free) <= values(fixed)
+    assert count_values(fixed) == fixed.looked_at == free.looked_at
+    assert count_values(free) <= count_values(fixed)
 
 
 def test_lint_reports_dead_ends_as_notes_with_the_deployment(capsys):
-    """`policy lint --dead-ends` counts the values that end and names each dead end with its day; it is no error."""
+    """`policy lint --dead-ends` counts the expiring values and reports each dead end with its date, and still exits with 0."""
     code = main(["policy", "lint", "suse-sle-lifecycle", "--dead-ends", "--notes", "--as-of", DAY])
     out = capsys.readouterr().out
 

@@ -1,4 +1,4 @@
-"""Signed feeds: what a trusted key published is installed; anything else is refused, and an interruption loses nothing."""
+"""Signed feeds: packs signed by a trusted key are installed, anything else is refused, and an interruption loses nothing."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ class Feed:
         self.key, self.pack, self.address, self.fingerprint = folder / "key.pem", folder / NAME, "", ""
 
     def edit(self, year, revision=""):
-        """Make the pack one in which RHEL 9 ends in that year."""
+        """Recreate the pack so that support for RHEL 9 ends in the given year."""
         shutil.rmtree(self.pack, ignore_errors=True)
         shutil.copytree(SHIPPED / NAME, self.pack)
         for path in self.pack.rglob("*.yaml"):
@@ -79,7 +79,7 @@ def feed(command, tmp_path):
 
 
 def test_a_trusted_feed_is_installed_and_shows_what_changed(feed, tmp_path):
-    """From a server or a copy of its folder, with the key remembered; only an unsigned or edited pack is noted in an answer."""
+    """Updates work from a server or a copied folder, and the key is remembered; answers flag only an unsigned or edited pack."""
     (tmp_path / "cluster.yaml").write_text("cluster: Pacemaker\nos: RHEL 9\nnodes: [A, B]\n")
     check = partial(feed.run, "check", tmp_path / "cluster.yaml", "--format", "json")
     feed.publish(2033)
@@ -102,8 +102,8 @@ def test_a_trusted_feed_is_installed_and_shows_what_changed(feed, tmp_path):
     assert not is_signed(feed.updates / NAME)
 
 
-def test_a_changed_cut_or_missing_file_is_refused(feed):
-    """Whichever file of a newer version it is; afterwards the whole feed is still taken."""
+def test_a_modified_truncated_or_missing_file_is_refused(feed):
+    """Damage to any file of a newer version leaves the installed packs unchanged; the intact feed is still accepted afterwards."""
     before, old = feed.installed(), set(feed.folder.rglob("*.*"))
     feed.publish(2033)
     new = [feed.folder / "metadata" / name for name in ("1.root.json", "timestamp.json")]
@@ -122,7 +122,7 @@ def test_a_changed_cut_or_missing_file_is_refused(feed):
 
 
 def test_an_older_or_expired_feed_is_refused(feed, tmp_path):
-    """An older one also from another place, and after `--undo`."""
+    """An older feed is refused even if it comes from another location and after `--undo`."""
     older = shutil.copytree(feed.folder, tmp_path / "older")
     feed.publish(2033, "--days", "2")
     with time_machine.travel(datetime.now(UTC) + timedelta(days=3)):
@@ -135,7 +135,7 @@ def test_an_older_or_expired_feed_is_refused(feed, tmp_path):
 
 
 def test_a_revision_from_the_future_is_refused_and_blocks_no_update(feed):
-    """By the publisher, signed or unsigned; one that an earlier version installed is replaced."""
+    """Publishing and both signed and unsigned updates refuse it; one that an earlier version installed can be replaced."""
     before = feed.installed()
     with time_machine.travel(datetime(2099, 1, 2, tzinfo=UTC)):
         feed.publish(2033, revision="2099-01-01")
@@ -149,7 +149,7 @@ def test_a_revision_from_the_future_is_refused_and_blocks_no_update(feed):
 
 
 def test_only_a_key_that_the_user_chose_is_trusted(feed, command, tmp_path):
-    """Not another publisher's, not a feed without its signatures, and not a key that was distrusted."""
+    """Another publisher's feed, a feed stripped of its signatures and a feed signed with a distrusted key are all refused."""
     (tmp_path / "other").mkdir()
     other, before = Feed(command, tmp_path / "other"), feed.installed()
     other.publish(2034)
@@ -184,7 +184,7 @@ class _Killed(BaseException):
 
 
 def _run_until(step, work, monkeypatch):
-    """Run `work` as if the process died at its nth change on disk: no later change happens. Return whether it came to its end."""
+    """Run `work` as if the process were killed at its nth file system change, and return whether it finished."""
     steps = count()
 
     def dying(real):
@@ -204,7 +204,7 @@ def _run_until(step, work, monkeypatch):
 
 @pytest.mark.parametrize("undo", [False, True])
 def test_an_interruption_at_any_point_leaves_the_old_or_the_new_packs(feed, tmp_path, monkeypatch, undo):
-    """Whole and signed, and running the command again finishes the job."""
+    """The installed packs are always complete and signed, and running the command again finishes the job."""
     monkeypatch.setattr("supportable.authoring.feeds.commands.TemporaryDirectory", lambda: nullcontext(tmp_path))
     # Parsing changes nothing on disk, and would be most of the time of each round.
     monkeypatch.setattr("supportable.authoring.updating.change_lines", lambda *_: ())

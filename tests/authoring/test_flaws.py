@@ -31,7 +31,7 @@ FEW = settings(max_examples=40)
 
 
 def atoms(field: str):
-    """Conditions about one field."""
+    """Return a strategy for conditions on a single field."""
     tests = [st.just(Present(field)), st.sampled_from(VALUES[field]).map(lambda value: Is(field, (value,)))]
     if field == PACK:
         tests.append(st.builds(Order, st.just(field), st.sampled_from(["at_least", "below"]), st.integers(0, 4)))
@@ -49,8 +49,8 @@ PAIRS = st.lists(LEAVES, min_size=1, max_size=2).map(tuple)
 CONDITIONS = st.one_of(LEAVES, st.builds(All, PAIRS), st.builds(Any, PAIRS), st.builds(Not, st.builds(All, PAIRS)))
 
 
-def everything(extra: dict[str, tuple] | None = None):
-    """Every deployment over the few fields, with up to three nodes of which the second and third are alike."""
+def all_deployments(extra: dict[str, tuple] | None = None):
+    """Yield every deployment over the test fields, with up to three nodes, of which the second and third are identical."""
     fields = {**VALUES, **(extra or {})}
     virtual = (True, False, ABSENT)
     nodes = [(), *((value,) for value in virtual), *product(virtual, virtual)]
@@ -62,11 +62,11 @@ def everything(extra: dict[str, tuple] | None = None):
                 yield deployment_from([*whole, (("nodes", None), size), *items])
 
 
-EVERY = list(everything())
+EVERY = list(all_deployments())
 
 
 def truth(condition, deployment, matrices=()):
-    """The truth by the reference evaluator."""
+    """Return the truth value of the condition according to the reference evaluator."""
     return evaluate(condition, deployment, {matrix.id: matrix for matrix in matrices}).truth
 
 
@@ -83,19 +83,19 @@ def pack(*clauses: Clause, matrices=()) -> Pack:
 
 @FEW
 @given(CONDITIONS, CONDITIONS)
-def test_a_witness_is_found_exactly_if_there_is_one(first, other):
-    """A search finds a deployment for two conditions if and only if one of all deployments meets both; what it finds meets both."""
+def test_a_witness_is_found_if_and_only_if_one_exists(first, other):
+    """The search finds a deployment for two conditions exactly when exhaustive enumeration does, and the result meets both."""
     found = find([first, other], ())
-    there_is = any(truth(first, deployment) is TRUE and truth(other, deployment) is TRUE for deployment in EVERY)
+    exists = any(truth(first, deployment) is TRUE and truth(other, deployment) is TRUE for deployment in EVERY)
 
-    assert found.whole and (found.witness is not None) == there_is
+    assert found.whole and (found.witness is not None) == exists
     if found.witness is not None:
         made = deployment_from(found.witness)
         assert truth(first, made) is TRUE and truth(other, made) is TRUE
 
 
 def test_a_search_that_reaches_its_limit_is_inconclusive():
-    """With too few tries there is neither a witness nor the certainty that there is none."""
+    """With too low a limit, the search neither finds a witness nor claims that none exists."""
     apart = [Is(PACK, (1,)), Is(MODE, ("active-active",)), Is(BACK, (True,))]
 
     found = find(apart, (), limit=2)
@@ -106,8 +106,8 @@ def test_a_search_that_reaches_its_limit_is_inconclusive():
 
 @FEW
 @given(CONDITIONS, CONDITIONS)
-def test_a_clause_is_dead_or_always_alike_exactly_if_no_deployment_shows_otherwise(applies, requires):
-    """ "dead", "never holds" and "never fails" are reported exactly if no deployment applies, holds or fails."""
+def test_dead_and_constant_clauses_match_exhaustive_enumeration(applies, requires):
+    """A clause is reported as dead, never holding or never failing exactly when it applies to, holds for or fails for no deployment."""
     kinds = {flaw.kind for flaw in clause_flaws(pack(clause("d1.a", applies, requires, "worst"))).flaws}
     pairs = [(truth(applies, deployment), truth(requires, deployment)) for deployment in EVERY]
 
@@ -119,8 +119,8 @@ def test_a_clause_is_dead_or_always_alike_exactly_if_no_deployment_shows_otherwi
 
 @FEW
 @given(CONDITIONS, CONDITIONS, CONDITIONS)
-def test_documents_contradict_exactly_if_each_can_hold_and_never_both(applies, first, other):
-    """Two requirements for the same deployments contradict if and only if each holds for some and both for none; the witness shows one."""
+def test_documents_contradict_if_each_can_hold_but_never_both(applies, first, other):
+    """Two requirements with the same scope contradict exactly when each can be met but not both; the witness meets one of them."""
     made = pack(clause("d1.a", applies, first, "worst"), clause("d2.b", applies, other, "worst", "D2"))
     found = [flaw for flaw in disagreements([made]).flaws if flaw.kind == "documents contradict"]
     pairs = {(truth(first, deployment), truth(other, deployment)) for deployment in EVERY if truth(applies, deployment) is TRUE}
@@ -134,7 +134,7 @@ def test_documents_contradict_exactly_if_each_can_hold_and_never_both(applies, f
         assert truth(applies, deployment_from(flaw.facts)) is TRUE and truth(first, deployment_from(flaw.facts)) is TRUE
 
 
-def test_two_documents_that_contradict_are_found_and_precedence_settles_it():
+def test_a_contradiction_is_reported_unless_precedence_resolves_it():
     """A text that requires two service packs contradicts one that forbids them, unless one yields to the other."""
     wants = clause("d1.wants", Present(MODE), Order(PACK, "at_least", 2), "worst")
     forbids = clause("d2.forbids", Present(MODE), Order(PACK, "below", 2), "middle", "D2")
@@ -144,8 +144,8 @@ def test_two_documents_that_contradict_are_found_and_precedence_settles_it():
     assert disagreements([select(pack(wants, settled))]).flaws == ()
 
 
-def test_the_same_demand_with_two_levels_is_a_disagreement():
-    """Two documents that ask the same and leave different levels disagree: an error for the same deployments, else a note."""
+def test_the_same_requirement_with_two_levels_is_a_disagreement():
+    """The same requirement with different levels in two documents is an error if their scopes are equal, and a note otherwise."""
     first = clause("d1.a", Present(MODE), Is(BACK, (True,)), "worst")
     same = clause("d2.b", Present(MODE), Is(BACK, (True,)), "middle", "D2")
     wider = same._replace(applies=Always(TRUE))
@@ -156,7 +156,7 @@ def test_the_same_demand_with_two_levels_is_a_disagreement():
 
 
 def test_a_precedence_that_never_applies_is_reported():
-    """A clause that yields to one which never applies beside it has a flaw; one that can, has none."""
+    """Yielding to a clause that can never apply at the same time is a flaw; yielding to one that can is not."""
     prevailing = clause("d1.a", Is(MODE, ("active-active",)), Is(BACK, (True,)), "worst")
     never = clause("d2.b", Is(MODE, ("active-passive",)), Is(BACK, (True,)), "worst", "D2", yields_to=(YieldsTo("d1.a", "supersedes", ""),))
     can = never._replace(applies=Present(MODE))
@@ -171,7 +171,7 @@ def test_a_precedence_that_never_applies_is_reported():
 
 
 def test_an_unreachable_tier_is_reported():
-    """A tier without a clause is an error; one whose clauses always fail beside a worse one is a note; one that stands alone is neither."""
+    """A tier without a clause is an error, and a tier whose clauses fail only together with a worse one is a note."""
     low = clause("d1.low", Always(TRUE), Is(BACK, (True,)), "worst")
     masked = clause("d1.masked", Always(TRUE), All((Is(BACK, (True,)), Is(MODE, ("active-active",)))), "middle")
     both = clause("d1.other", Is(BACK, (False,)), Is(MODE, ("active-passive",)), "other")
@@ -189,8 +189,8 @@ ROWS = st.lists(st.tuples(st.one_of(st.none(), CELLS[PACK]), st.one_of(st.none()
 
 @settings(max_examples=150)
 @given(ROWS)
-def test_rows_of_a_table_are_judged_as_looking_at_every_combination_says(written):
-    """A row repeats others exactly if each of its combinations is in one; a row contradicts exactly if another rules out all of it."""
+def test_table_flaws_match_exhaustive_enumeration(written):
+    """A row is redundant exactly when other rows cover all its combinations, and contradicted exactly when one row excludes them all."""
     rows = tuple(Row(str(number), (left, two), listed) for number, (left, two, listed) in enumerate(written))
     found = table_flaws(Matrix("m", (PACK, BACK), rows, FALSE))
     every = list(product((*VALUES[PACK], 5), VALUES[BACK]))
@@ -244,20 +244,20 @@ def test_a_gap_in_a_range_is_reported_with_a_value_in_it(low, high, hole):
 
 @settings(max_examples=15)
 @given(CONDITIONS, CONDITIONS, st.sampled_from([Is(SERVICE, ("mscs",)), Not(Is(SERVICE, ("mscs",)))]))
-def test_a_value_is_blocked_exactly_if_no_deployment_with_it_meets_everything(first, other, scope):
+def test_a_value_is_blocked_if_no_deployment_with_it_meets_all_requirements(first, other, scope):
     """A cluster service is blocked if and only if requirements can apply to it and no deployment with it meets all of them."""
     clauses = [clause("d1.a", scope, first, "worst"), clause("d1.b", first, other, "worst")]
     stuck = {dict(facts).get((SERVICE, None)) for facts in reachability_of([pack(*clauses)], DAY).stuck}
 
     for service in ("mscs", "pacemaker"):
-        every = [[(truth(c.applies, made), truth(c.requires, made)) for c in clauses] for made in everything({SERVICE: (service,)})]
+        every = [[(truth(c.applies, made), truth(c.requires, made)) for c in clauses] for made in all_deployments({SERVICE: (service,)})]
         met = any(any(a is TRUE for a, _ in outcomes) and all(a is FALSE or r is TRUE for a, r in outcomes) for outcomes in every)
         speaks = any(a is TRUE for outcomes in every for a, _ in outcomes)
         assert (service in stuck) == (speaks and not met)
 
 
 def level_of(made: Pack, deployment):
-    """The level by the letter: that of the lowest tier that a failing requirement leaves, `None` where none applies."""
+    """Return the reference level: the lowest tier that a failing requirement caps at, or `None` if no requirement applies."""
     outcomes = [(c, truth(c.applies, deployment, made.matrices), truth(c.requires, deployment, made.matrices)) for c in made.clauses]
     if all(applies is not TRUE for _, applies, _ in outcomes):
         return None
@@ -273,10 +273,10 @@ DECIDED = CONDITIONS.filter(lambda condition: all(truth(condition, deployment) i
 
 @settings(max_examples=25)
 @given(DECIDED, DECIDED, DECIDED, TIER, TIER)
-def test_packs_judge_otherwise_exactly_if_a_deployment_is_judged_otherwise(applies, first, other, before_caps, after_caps):
-    """`policy diff` finds a changed verdict if and only if there is one, and its witnesses show it."""
-    kept = clause("d1.kept", applies, other, "middle")
-    before, after = pack(kept, clause("d1.a", applies, first, before_caps)), pack(kept, clause("d1.a", first, other, after_caps))
+def test_diff_reports_a_changed_verdict_if_and_only_if_one_exists(applies, first, other, before_caps, after_caps):
+    """`policy diff` agrees with exhaustive enumeration, and its witnesses show the change."""
+    unchanged = clause("d1.kept", applies, other, "middle")
+    before, after = pack(unchanged, clause("d1.a", applies, first, before_caps)), pack(unchanged, clause("d1.a", first, other, after_caps))
     found = pack_effects(before, after, DAY)
 
     assert found.whole
@@ -306,7 +306,7 @@ def test_a_dropped_row_changes_a_verdict_on_its_dates():
 
 @pytest.mark.parametrize(("until", "lapses", "repeats"), [("2020-01-01", False, False), ("2020-01-01", True, True), (None, False, True)])
 def test_a_row_within_another_is_not_redundant_if_it_expires_sooner(until, lapses, repeats):
-    """A row's end date is a statement in itself, unless rows only lapse."""
+    """A row's end date carries information of its own, unless the table's rows merely lapse."""
     inner, outer = Row("inner", (Is(PACK, (1,)),), True), Row("outer", (Is(PACK, (1, 2)),), True)
     rows = (inner._replace(dates=inner.dates._replace(until=until)), outer)
 

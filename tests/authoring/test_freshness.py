@@ -60,7 +60,7 @@ rows:
 
 
 def git(folder, *arguments, day="2025-01-02"):
-    """Run git in a repository of the test, on a day."""
+    """Run git in a test repository, with the given author and commit date."""
     git_path, stamp = program("git"), f"{day}T12:00:00Z"
     own = {"GIT_CONFIG_GLOBAL": os.devnull, "GIT_AUTHOR_DATE": stamp, "GIT_COMMITTER_DATE": stamp}
     names = ("-c", "user.name=t", "-c", "user.email=t@vendor.example", "-c", "protocol.file.allow=always")
@@ -87,8 +87,8 @@ def vendor(tmp_path):
     return docs
 
 
-def renew(docs, old="", new="", day="2025-03-04"):
-    """Commit another text of the page."""
+def commit_edit(docs, old="", new="", day="2025-03-04"):
+    """Commit a change to the page."""
     text = (docs / "policy.md").read_text()
     assert old in text
     (docs / "policy.md").write_text(text.replace(old, new, 1))
@@ -96,8 +96,8 @@ def renew(docs, old="", new="", day="2025-03-04"):
 
 
 @pytest.fixture
-def asked(command, vendor):
-    """Run the command on the pack; return the exit code and the result for its document."""
+def run_freshness(command, vendor):
+    """Return a function that runs `policy freshness` on the pack and gives the exit code, state, affected clauses and document."""
 
     def ask(sources=None):
         pack = vendor.parents[1] / "care"
@@ -109,87 +109,89 @@ def asked(command, vendor):
     return ask
 
 
-def test_a_rewrapped_relinked_or_redated_text_is_unchanged(vendor, asked):
-    """Front matter, line breaks, links and marks of emphasis say nothing; exit code 0."""
-    assert asked()[:3] == (0, "unchanged", [])
-    renew(vendor, "01/02/2025", "03/04/2025")
-    renew(vendor, "**same release** of\nthe [operating system](https://vendor.example/systems)", "same release of the *operating system*")
+def test_a_rewrapped_relinked_or_redated_text_is_unchanged(vendor, run_freshness):
+    """Changes to front matter, line breaks, links and emphasis are ignored, and the exit code is 0."""
+    assert run_freshness()[:3] == (0, "unchanged", [])
+    commit_edit(vendor, "01/02/2025", "03/04/2025")
+    commit_edit(
+        vendor, "**same release** of\nthe [operating system](https://vendor.example/systems)", "same release of the *operating system*"
+    )
 
-    code, state, clauses, document = asked()
+    code, state, clauses, document = run_freshness()
     assert (code, state, clauses, document["difference"]) == (0, "unchanged", [], [])
 
 
-def test_a_changed_paragraph_names_its_clause_and_shows_the_difference(vendor, asked, command):
+def test_a_changed_paragraph_names_its_clause_and_shows_the_difference(vendor, run_freshness, command):
     """Other clauses are not named, except one without a quotation, whose paragraph is unknown."""
-    renew(vendor, "at most 16 nodes", "at most 32 nodes")
+    commit_edit(vendor, "at most 16 nodes", "at most 32 nodes")
 
-    code, state, clauses, document = asked()
+    code, state, clauses, document = run_freshness()
     assert (code, state, clauses) == (10, "changed", ["policy.size", "policy.systems"])
     assert document["difference"] == ["- A cluster has at most 16 nodes.", "+ A cluster has at most 32 nodes."]
     text = command("policy", "freshness", vendor.parents[1] / "care", "--sources", vendor.parent).stdout
     assert "policy.size: its quotation was removed" in text and "+ A cluster has at most 32 nodes." in text
 
 
-def test_a_changed_row_names_the_clauses_that_read_a_table(vendor, asked):
+def test_a_changed_row_names_the_clauses_that_read_a_table(vendor, run_freshness):
     """An additional release in the table does not affect the other clauses."""
-    renew(vendor, "| RHEL 8 | yes |", "| RHEL 8 | yes |\n| RHEL 9 | yes |")
+    commit_edit(vendor, "| RHEL 8 | yes |", "| RHEL 8 | yes |\n| RHEL 9 | yes |")
 
-    assert asked()[:3] == (10, "changed", ["policy.systems"])
+    assert run_freshness()[:3] == (10, "changed", ["policy.systems"])
 
 
-def test_a_moved_document_is_reported_with_its_new_path(vendor, asked):
+def test_a_moved_document_is_reported_with_its_new_path(vendor, run_freshness):
     """The new path comes from the git history."""
     (vendor / "new").mkdir()
     git(vendor, "mv", "policy.md", "new/policy.md")
     git(vendor, "commit", "-qm", "two", day="2025-03-04")
 
-    code, state, clauses, document = asked()
+    code, state, clauses, document = run_freshness()
     assert (code, state, len(clauses)) == (10, "gone", 3)
     assert document["note"] == "moved to new/policy.md"
 
 
-def test_a_clone_without_history_is_compared_by_the_quoted_words(vendor, asked, tmp_path):
-    """It has no text of the cited commit, and the answer says so; a bare clone does as well."""
-    renew(vendor, "at most 16 nodes", "at most 32 nodes")
+def test_a_clone_without_history_is_compared_by_the_quoted_words(vendor, run_freshness, tmp_path):
+    """A shallow bare clone lacks the cited commit, so only the quotations are compared, and the report says so."""
+    commit_edit(vendor, "at most 16 nodes", "at most 32 nodes")
     (tmp_path / "shallow").mkdir()
     git(tmp_path, "clone", "-q", "--bare", "--depth", "1", f"file://{vendor}", tmp_path / "shallow" / "docs.git")
 
-    code, state, clauses, document = asked(tmp_path / "shallow")
+    code, state, clauses, document = run_freshness(tmp_path / "shallow")
     assert (code, state, clauses, document["difference"]) == (10, "changed", ["policy.size"], [])
     assert document["note"].startswith("only the quoted words were compared")
 
 
-def test_a_clone_of_a_mirror_is_found_by_the_name_of_its_folder(vendor, asked, tmp_path):
-    """A company's mirror may have any name."""
+def test_a_clone_of_a_mirror_is_found_by_the_name_of_its_folder(vendor, run_freshness, tmp_path):
+    """A company's mirror may have any URL, so the clone is matched by its folder name."""
     git(tmp_path, "clone", "-q", vendor, tmp_path / "mirrored" / "docs")
     git(tmp_path / "mirrored" / "docs", "remote", "set-url", "origin", "/mirrors/17/repo")
 
-    assert asked(tmp_path / "mirrored")[1] == "unchanged"
+    assert run_freshness(tmp_path / "mirrored")[1] == "unchanged"
 
 
-def test_what_cannot_be_compared_is_undecided(vendor, asked, tmp_path):
-    """No clone of the repository, and one that is older than the cited text: exit code 11 and the reason, never "gone"."""
+def test_a_document_that_cannot_be_compared_is_undecided(vendor, run_freshness, tmp_path):
+    """A missing clone, or one older than the cited text, gives exit code 11 and the reason, never "gone"."""
     other = tmp_path / "other" / "else"
     other.mkdir(parents=True)
     git(other, "init", "-q", "-b", "main")
     git(other, "commit", "-q", "--allow-empty", "-m", "one")
-    code, state, _, document = asked(other.parent)
+    code, state, _, document = run_freshness(other.parent)
     assert (code, state, document["note"]) == (11, "not compared", "there is no clone of vendor/docs")
 
     git(vendor, "commit", "-q", "--amend", "--no-edit", day="2024-05-06")
-    code, state, _, document = asked()
+    code, state, _, document = run_freshness()
     assert (code, state) == (11, "not compared") and "ends on 2024-05-06" in document["note"]
 
 
 def test_a_folder_without_clones_is_refused(command, tmp_path):
-    """The message says how to learn what to clone."""
+    """The message explains how to find out which repositories to clone."""
     run = command("policy", "freshness", "--sources", tmp_path)
 
     assert run.returncode == 2 and "there is no clone in" in run.stderr and "`git clone` commands" in run.stderr
 
 
-def test_paragraphs_of_docbook_are_those_of_its_text():
-    """Inline elements stay in their paragraph, a row of a table is one paragraph, and comments are none."""
+def test_docbook_is_split_into_paragraphs():
+    """Inline elements stay in their paragraph, a table row is one paragraph, and comments are ignored."""
     row = "<row><entry>x</entry><entry><para>y</para></entry></row>"
     text = f"<sect1><title>A</title><!-- no --><para>Use <command>pcs</command>\n  &amp; wait.</para>{row}</sect1>"
 
@@ -197,22 +199,22 @@ def test_paragraphs_of_docbook_are_those_of_its_text():
     assert words_of("It’s `so`") == words_of("it's so")
 
 
-def test_a_quotation_that_was_never_in_the_text_is_named(vendor, asked):
-    """Also where the document is unchanged; it is found once the file that holds it is named as a part."""
+def test_a_quotation_that_was_never_in_the_text_is_named(vendor, run_freshness):
+    """A misquotation is reported even if the document is unchanged, until the file that contains it is listed as a part."""
     pack = vendor.parents[1] / "care"
     (pack / "clauses" / "policy.yaml").write_text(CLAUSES.replace("at most 16 nodes", "you lose support"))
-    code, state, _, document = asked()
+    code, state, _, document = run_freshness()
     assert (code, state, document["misquoted"]) == (10, "unchanged", [{"clause": "policy.size", "words": "you lose support"}])
 
     (vendor / "phrases.ent").write_text('<!ENTITY warning "Otherwise you &verb; support."> <!ENTITY verb "lose">')
     git(vendor, "add", ".")
-    renew(vendor, "16 nodes.", "16 nodes. &warning;")
+    commit_edit(vendor, "16 nodes.", "16 nodes. &warning;")
     (pack / "upkeep.yaml").write_text("kept_in:\n  - {document: policy, repository: vendor/docs, path: [policy.md, phrases.ent]}\n")
-    assert asked()[:3] == (0, "unchanged", [])
+    assert run_freshness()[:3] == (0, "unchanged", [])
 
 
 def test_the_report_says_what_it_could_not_check(command, vendor):
-    """The clones to make, the day on which each clone ends, and documents without a repository, oldest reading first."""
+    """The report lists the missing clones, each clone's last date, and documents without a repository, least recently read first."""
     pack = vendor.parents[1] / "care"
     more = '  - {id: ID, title: T, address: https://vendor.example/ID, revision: "1", retrieved: "DAY", confidence: full}\n'
     (pack / "pack.yaml").write_text(

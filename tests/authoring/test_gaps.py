@@ -30,14 +30,14 @@ SMALL = ("--document", "KB810986", "--document", "KB810987")
 
 
 def packs(*folders, documents=()):
-    """The compiled packs in these folders; the one on Exchange when none is named."""
+    """Return the compiled packs in these folders, or the Exchange pack by default."""
     named = [load_pack(folder) for folder in folders or [EXCHANGE]]
     return prepare(named, documents, DAY, DAY)
 
 
 @pytest.fixture(scope="module")
 def shipped():
-    """What is found in the built-in packs."""
+    """Return the gaps found in the built-in Exchange pack."""
     return find_gaps(packs())
 
 
@@ -49,8 +49,8 @@ def gap_kinds(printed: str) -> list[tuple[str, tuple[str, ...]]]:
 REFERRALS = ("kb810986.refer-when-not-reproduced", "kb810986.refer-when-believed", "kb810986.refer-otherwise")
 
 
-def test_the_shipped_policies_leave_the_gaps_that_their_texts_leave(shipped):
-    """KB 810986 sends to a silent vendor, makes nobody the liaison and stops its help; KB 810987 points to the hardware vendor."""
+def test_the_gaps_in_the_built_in_policies_are_found(shipped):
+    """KB 810986 refers to a silent vendor, names no liaison and limits its help; KB 810987 refers to the hardware vendor."""
     found = {(gap.gap.kind, gap.issue, tuple(clause.id for clause in gap.gap.clauses)) for gap in shipped.gaps}
 
     assert ("silent vendor", "yes", REFERRALS) in found
@@ -69,7 +69,7 @@ def test_every_gap_is_reported_once(shipped):
     assert len(keys) == len(set(keys))
 
 
-def test_a_witness_shows_its_gap_by_the_real_command(shipped, command, tmp_path):
+def test_a_witness_reproduces_its_gap_through_the_command(shipped, command, tmp_path):
     """`check` accepts every witness file, and `case rehearse` finds the gap again wherever a policy applies."""
     documents = [word for document in load_pack(EXCHANGE).documents for word in ("--document", document.id)]
     for number, gap in enumerate(shipped.gaps, 1):
@@ -85,8 +85,8 @@ def test_a_witness_shows_its_gap_by_the_real_command(shipped, command, tmp_path)
             assert (gap.gap.kind, tuple(clause.id for clause in gap.gap.clauses)) in gap_kinds(rehearsed.stdout)
 
 
-def test_a_witness_has_no_fact_too_many():
-    """Without any one of its facts (workload and cluster service aside) a witness no longer shows its gap."""
+def test_a_witness_is_minimal():
+    """Removing any fact other than the application and the cluster service stops the witness from showing its gap."""
     found = find_gaps(packs(documents=("KB810987",)))
     chosen = next(gap for gap in found.gaps if gap.gap.clauses and gap.gap.clauses[0].id == "kb810987.ask-the-hardware-vendor-first")
 
@@ -98,7 +98,7 @@ def test_a_witness_has_no_fact_too_many():
 
 
 def test_two_policies_that_refer_to_each_other_are_a_circle(tmp_path, command):
-    """The provider's text refers to the cluster vendor and the vendor's, of another pack, refers back: a circle."""
+    """The provider refers to the cluster vendor, whose policy in another pack refers back; this is reported as a circle."""
     folders = circle(tmp_path)
     found = find_gaps(packs(*folders))
     gap = next(gap for gap in found.gaps if gap.gap.kind == "circle")
@@ -123,7 +123,7 @@ def test_a_vendor_with_its_own_policy_is_not_a_silent_vendor(tmp_path):
     assert silent[1] is not None and dict(silent[1].witness)["cluster.service"] != "lifekeeper"
 
 
-def test_an_unconditional_duty_to_help_leaves_no_gap_of_help(tmp_path):
+def test_an_unconditional_duty_to_help_leaves_no_troubleshooting_gap(tmp_path):
     """A provider that must help in every open case covers every issue; without that clause, no party does."""
     helping = write_pack(
         tmp_path / "a", "alpha", duty("alpha", "support-provider", "must", "help-troubleshoot", "case-open", "{present: true}")
@@ -175,8 +175,8 @@ JUDGED = sorted(name for name, field in FIELDS.items() if field.listing != THIRD
 @given(st.lists(st.sampled_from(JUDGED), unique=True, min_size=1).flatmap(
     lambda names: st.tuples(*(st.tuples(st.just(name), values(name)) for name in names))
 ))  # fmt: skip
-def test_a_deployment_file_reads_back_as_the_facts_it_was_written_from(facts):
-    """Whatever the facts are, the file that is written of them is read back with each of them; two that contradict are unknown."""
+def test_a_deployment_file_round_trips(facts):
+    """Any facts written to a file are read back unchanged, except that two contradictory facts become unknown."""
     given = dict(facts)
     clash = "nodes.hypervisor" in given and given.get("nodes.virtual") is (given["nodes.hypervisor"] is ABSENT)
     made = assemble("w", READER.read(Evidence("w.yaml", deployment_file(facts, "w").encode())))
@@ -201,14 +201,14 @@ def test_referring_actions_are_known_actions():
 
 
 def test_vendors_without_any_document_are_named():
-    """The report says so, so that a missing statement is not read as agreement."""
+    """The report lists them, so that a missing statement is not mistaken for agreement."""
     report = render(find_gaps([]), [], "2026-12-18", 200, not_found=not_found_of_makers(shipped_packs()))
 
     assert [name for name in ("InfoScale", "LifeKeeper", "EXPRESSCLUSTER", "Serviceguard", "DH2i") if name not in report] == []
 
 
 def test_vendors_without_a_case_policy_are_listed(tmp_path):
-    """A duty of its own in any pack takes a maker off the list."""
+    """A vendor is removed from the list as soon as any pack gives it a duty of its own."""
     makers = silent_makers(shipped_packs())
     report = render(find_gaps([]), shipped_packs(), DAY, 400, makers=makers)
 
@@ -217,8 +217,8 @@ def test_vendors_without_a_case_policy_are_listed(tmp_path):
     assert set(makers) - set(silent_makers([*shipped_packs(), load_pack(circle(tmp_path)[1])])) == {"lifekeeper"}
 
 
-def test_all_packs_together_are_searched_whole_and_every_witness_could_be_built():
-    """Several products are among them, and the provider has a part in each deployment."""
+def test_all_packs_are_searched_exhaustively_and_every_witness_is_realistic():
+    """The witnesses cover several products, and the provider is involved in each deployment."""
     found = find_gaps(prepare(shipped_packs(), (), DAY, DAY))
     witnesses = [(gap.provider, dict(gap.witness)) for gap in found.gaps if gap.provider]
     systems = {"red-hat": "rhel", "suse": "sles"}

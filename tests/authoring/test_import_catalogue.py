@@ -28,7 +28,7 @@ DAY = "2026-11-25"
 
 
 def imported(folder: Path, rows: list[dict[str, str]]):
-    """The pack made of these rows by the sample's mapping."""
+    """Return the pack imported from these rows with the sample mapping."""
     file = folder / "list.csv"
     with file.open("w", newline="") as out:
         writer = csv.DictWriter(out, list(rows[0]))
@@ -61,7 +61,7 @@ PARTS = st.fixed_dictionaries(
 
 
 def is_listed(row: dict[str, str], part: dict[str, str]) -> bool:
-    """What a person reads in one row: this maker and model, this driver, this firmware or a later one, in its days."""
+    """Return whether the row lists the part: same maker, model and driver, at least this firmware, and within the row's dates."""
     return (
         (row["Maker"], row["Model"]) == (part["vendor"], part["model"])
         and version_key(part["firmware"]) >= version_key(row["Firmware"])
@@ -72,7 +72,7 @@ def is_listed(row: dict[str, str], part: dict[str, str]) -> bool:
 
 @settings(max_examples=25)
 @given(st.lists(ROWS, min_size=1, max_size=4), st.lists(PARTS, min_size=1, max_size=3))
-def test_a_part_is_listed_exactly_if_a_row_lists_it(tmp_path_factory, rows, parts):
+def test_a_part_is_listed_if_and_only_if_a_row_matches(tmp_path_factory, rows, parts):
     """The verdict is full if every array is in a current row, otherwise the list's own level; servers are ignored."""
     pack = imported(tmp_path_factory.mktemp("catalogue"), rows)
     observations = [
@@ -89,8 +89,8 @@ def test_a_part_is_listed_exactly_if_a_row_lists_it(tmp_path_factory, rows, part
     assert verdict.level.word == ("full" if expected else "unsupported")
 
 
-def test_every_mutant_of_an_imported_catalogue_is_noticed(tmp_path):
-    """The examples that come with a catalogue lie on each edge of each row, so that a row read wrongly breaks one."""
+def test_every_mutant_of_an_imported_catalogue_is_killed(tmp_path):
+    """The generated examples test every boundary of every row, so a misread row breaks one of them."""
     shutil.copytree(SAMPLE, tmp_path / "sample")
     import_catalogue(tmp_path / "sample" / "list.csv", tmp_path / "sample" / "mapping.yaml", tmp_path / "pack", DAY)
     pack = load_pack(tmp_path / "pack")
@@ -102,7 +102,7 @@ def test_every_mutant_of_an_imported_catalogue_is_noticed(tmp_path):
     assert run.caught > 30
 
 
-def test_the_same_catalogue_as_json_is_the_same_pack(tmp_path):
+def test_json_and_csv_catalogues_give_the_same_pack(tmp_path):
     """CSV and JSON differ in form only; `null` is an empty cell."""
     with (SAMPLE / "list.csv").open() as file:
         rows = [{key: value or None for key, value in row.items()} for row in csv.DictReader(file)]
@@ -116,7 +116,7 @@ def test_the_same_catalogue_as_json_is_the_same_pack(tmp_path):
 
 
 def test_a_near_miss_is_shown_and_not_accepted(tmp_path, command):
-    """An earlier firmware is refused; the report names the row, what it asks, and what was found."""
+    """A near miss is refused, and the report names the closest row, what it requires and what was found."""
     made = command("policy", "import-catalogue", SAMPLE / "list.csv", "--mapping", SAMPLE / "mapping.yaml", "-o", tmp_path / "pack")
     assert made.returncode == 0, made.stderr
     (tmp_path / "deployment.yaml").write_text(
@@ -152,7 +152,7 @@ def test_a_near_miss_is_shown_and_not_accepted(tmp_path, command):
     ],
 )
 def test_a_mistake_is_reported_with_its_location_and_nothing_is_written(tmp_path, change, expected):
-    """Whatever is wrong with mapping or rows is one sentence with file and line and a hint; no pack appears."""
+    """Each error in the mapping or the rows is reported with its file, line and a hint, and no pack is created."""
     text = (SAMPLE / "mapping.yaml").read_text()
     for old, new in change.items():
         assert old in text

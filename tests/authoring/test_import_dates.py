@@ -54,7 +54,7 @@ DEPLOYMENT = 'workload: {product: exchange-server, release: "2016", cumulative_u
 
 @pytest.fixture
 def sources(tmp_path):
-    """One product in the three shapes of the data."""
+    """Write the same product in each of the three input formats."""
     (tmp_path / "file.md").write_text(FILE)
     (tmp_path / "answer.json").write_text(json.dumps(V1, indent=1))
     (tmp_path / "msexchange.json").write_text(json.dumps(OLD))
@@ -102,7 +102,7 @@ def test_a_newer_pack_replaces_the_built_in_one(command, sources):
 
 
 def test_unknown_and_undated_releases_are_reported_and_skipped(command, sources):
-    """A release without a value of ours, or without a day, is listed with its line and is in no row."""
+    """A release that is not a known value, or has no date, is reported with its line and gets no row."""
     run = command("policy", "import-dates", sources / "file.md", "-o", sources / "pack")
 
     assert "skipped: file.md:11:19: `4.0`: `4.0` is not a value of `workload.release`" in run.stdout
@@ -137,7 +137,7 @@ def test_a_mistake_is_reported_with_its_line_and_nothing_is_written(command, tmp
 
 
 def test_all_mistakes_of_all_files_are_reported_at_once(command, tmp_path):
-    """Two mistakes in one file and one in another are three sentences."""
+    """Two mistakes in one file and one in another give three error messages."""
     (tmp_path / "one.md").write_text(FILE.replace("eol: 2025-10-14", "eol: soon").replace("eol: false", "eool: false"))
     (tmp_path / "two.md").write_text(FILE.replace("/msexchange", "/cpython"))
     run = command("policy", "import-dates", tmp_path / "one.md", tmp_path / "two.md", "-o", tmp_path / "pack")
@@ -147,7 +147,7 @@ def test_all_mistakes_of_all_files_are_reported_at_once(command, tmp_path):
 
 
 def test_a_folder_that_was_not_imported_is_not_touched(command, sources):
-    """A folder with anything else in it stays as it is; a pack that was imported before is replaced."""
+    """A folder with other content is left unchanged; a previously imported pack is replaced."""
     own = sources / "own"
     own.mkdir()
     (own / "notes.txt").write_text("mine")
@@ -164,8 +164,8 @@ def test_a_folder_that_was_not_imported_is_not_touched(command, sources):
 @pytest.mark.parametrize(
     "name", ["msexchange", "mssqlserver", "windows-server", "rhel", "sles", "ubuntu", "oracle-linux", "oracle-database"]
 )
-def test_the_real_files_give_packs_without_survivors(command, shared, tmp_path, name):
-    """Each real product file that our fields name is imported; the pack is clean and every mutant of it is noticed."""
+def test_the_real_files_give_packs_without_surviving_mutants(command, shared, tmp_path, name):
+    """Each real file of a known product imports to a pack that passes lint and mutation testing."""
     source = shared / "evidence" / "endoflife.date" / "products" / f"{name}.md"
     assert command("policy", "import-dates", source, "-o", tmp_path / name).returncode == 0
     assert command("policy", "lint", tmp_path / name).returncode == 0
@@ -177,8 +177,8 @@ def test_the_real_files_give_packs_without_survivors(command, shared, tmp_path, 
     ("name", "pack"),
     [("rhel", "red-hat-rhel-lifecycle"), ("sles", "suse-sle-lifecycle"), ("mssqlserver", "microsoft-sql-server-lifecycle")],
 )
-def test_the_built_in_packs_are_what_the_importer_makes(shared, name, pack):
-    """A pack that says it was imported is the import of the real file, byte for byte; the days of its history are taken from the pack."""
+def test_the_built_in_packs_match_the_importers_output(shared, name, pack):
+    """An imported pack is byte-identical to an import of the real file; publication dates are taken from the pack."""
     made = [path for path in (SHIPPED / pack).rglob("*.yaml") if path.parent.name not in ("vocabulary", "topics")]
     shipped = {path.relative_to(SHIPPED / pack).as_posix(): path.read_text() for path in made}
     loaded = load_pack(SHIPPED / pack)
@@ -216,7 +216,7 @@ def test_a_linux_cluster_is_judged_by_the_life_cycle_of_its_release(command, tmp
     assert (verdict["worst"], verdict["best"], rows) == expected
 
 
-def test_a_real_file_of_a_product_that_no_field_names_is_refused(command, shared, tmp_path):
+def test_a_real_file_of_an_unknown_product_is_refused(command, shared, tmp_path):
     """One product is never mistaken for another."""
     run = command("policy", "import-dates", shared / "evidence" / "endoflife.date" / "products" / "ibm-db2.md", "-o", tmp_path / "x")
 
@@ -233,7 +233,7 @@ ONE_RELEASE = {
 }
 
 
-def _has_none(product, release):
+def _has_no_service_packs(product, release):
     """Whether a release has no service packs by definition, so that its file names none either."""
     facts = {"workload.product": product.workload, "workload.release": release} if product.workload else {"nodes.os.release": release}
     made = deployment(facts, nodes=("A",))
@@ -242,7 +242,7 @@ def _has_none(product, release):
 
 @st.composite
 def life_cycles(draw):
-    """A life cycle of any product: releases of ours, some with service packs, with any ends, at least one of them with one."""
+    """Generate a life cycle for any product: known releases, some with service packs, at least one with an end-of-support date."""
     product = draw(st.sampled_from(list(PRODUCTS.values())))
     # A release belongs to its product: "2016" of SQL Server is no value, but a name that is understood as one.
     field, one_of_them = ("workload.release", ONE_RELEASE[product.workload]) if product.workload else ("nodes.os.release", None)
@@ -250,7 +250,7 @@ def life_cycles(draw):
     days = st.dates(date(1990, 1, 1), date(2040, 1, 1)).map(date.isoformat)
     rows = []
     for release in draw(st.lists(st.sampled_from(values), min_size=1, max_size=4, unique=True)):
-        packs = [None] if _has_none(product, release) else draw(st.lists(st.integers(0, 5), max_size=3, unique=True)) or [None]
+        packs = [None] if _has_no_service_packs(product, release) else draw(st.lists(st.integers(0, 5), max_size=3, unique=True)) or [None]
         rows += [ReleaseRow(f"{release}-{pack}", release, pack, draw(days | st.none())) for pack in packs]
     if all(row.until is None for row in rows):
         rows[0] = rows[0]._replace(until=draw(days))
@@ -258,8 +258,8 @@ def life_cycles(draw):
 
 
 @given(life_cycles())
-def test_any_life_cycle_gives_a_pack_that_loads_and_whose_examples_come_out(life):
-    """Whatever the rows are, the pack type-checks, holds until each end and fails from the day after."""
+def test_any_life_cycle_gives_a_valid_pack_whose_examples_pass(life):
+    """For any rows, the pack type-checks and its examples pass, with a failing example on the day after each end of support."""
     files = pack_files("made", [life], "2026-11-25")
     pack = parse_files([(f"made/{name}", text.encode()) for name, text in files.items()], "made")
 
@@ -270,13 +270,13 @@ def test_any_life_cycle_gives_a_pack_that_loads_and_whose_examples_come_out(life
 
 
 def test_importing_again_keeps_the_vocabulary_and_the_topics(command, sources, tmp_path):
-    """They are written by hand."""
+    """The vocabulary and topics are written by hand, so a new import must not overwrite them."""
     pack = tmp_path / "pack"
     assert command("policy", "import-dates", tmp_path / "file.md", "-o", pack).returncode == 0
-    kept = [pack / "vocabulary.yaml", pack / "vocabulary" / "values.yaml", pack / "topics" / "own.yaml"]
-    for path in kept:
+    handwritten = [pack / "vocabulary.yaml", pack / "vocabulary" / "values.yaml", pack / "topics" / "own.yaml"]
+    for path in handwritten:
         path.parent.mkdir(exist_ok=True)
         path.write_text("# mine\n")
 
     assert command("policy", "import-dates", tmp_path / "file.md", "-o", pack).returncode == 0
-    assert [path.read_text() for path in kept] == ["# mine\n"] * 3
+    assert [path.read_text() for path in handwritten] == ["# mine\n"] * 3

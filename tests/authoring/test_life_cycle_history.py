@@ -37,7 +37,7 @@ TODAY = "2026-01-01"
 
 @pytest.fixture
 def file(tmp_path):
-    """A product file with two texts in its history, the first under another name."""
+    """Return a product file with two versions in its git history, the first under another name."""
     clone = tmp_path / "clones" / "endoflife.date"
     (clone / "products").mkdir(parents=True)
     git(clone, "init", "-q", "-b", "main")
@@ -52,16 +52,16 @@ def file(tmp_path):
 
 
 def published(folder):
-    """The day from which each end of a pack counts as known, by table and row."""
+    """Return the publication date of each end-of-support date in a pack, by table and row."""
     rows = [(table.id.partition(".")[2], row) for table in load_pack(folder).matrices for row in table.rows if row.dates.until]
     return {(table, row.id): row.dates.published for table, row in rows if table in ("releases", "additions")}
 
 
 def test_an_end_date_is_known_from_the_oldest_commit_that_has_it(file, tmp_path):
     """Renamed files, keys and releases are followed. A date in no commit is known from today, and every mutant is detected."""
-    told = import_dates([file], tmp_path / "pack", TODAY)
+    message = import_dates([file], tmp_path / "pack", TODAY)
 
-    assert "oldest commit that contains it: 2020-01-02 to 2023-04-05" in told
+    assert "oldest commit that contains it: 2020-01-02 to 2023-04-05" in message
     assert published(tmp_path / "pack") == {
         ("releases", "7"): "2020-01-02",
         ("releases", "8"): "2023-04-05",
@@ -77,14 +77,14 @@ def test_an_end_date_is_known_from_the_oldest_commit_that_has_it(file, tmp_path)
 
 
 def test_a_shallow_history_is_reported(file, tmp_path):
-    """The days are those of the oldest commit that the clone has."""
+    """The report warns that the publication dates, which are those of the clone's oldest commit, may be too late."""
     git(tmp_path, "clone", "-q", "--depth", "1", f"file://{file.parents[1]}", "shallow")
 
     assert "may be too late" in import_dates([tmp_path / "shallow" / "products" / "rhel.md"], tmp_path / "pack", TODAY)
     assert set(published(tmp_path / "pack").values()) == {"2023-04-05"}
 
 
-def test_no_imported_release_is_supported_or_ended_before_its_end_was_known():
+def test_no_imported_row_applies_before_its_publication_date():
     """In every built-in imported table, each end date has a publication date, before which no row states it."""
     imported = [pack for pack in shipped_packs() if (SHIPPED / pack.id / "pack.yaml").read_text().startswith(MADE_BY)]
     tables = [matrix for pack in imported for matrix in pack.matrices if matrix.id.endswith(".releases")]
@@ -105,8 +105,8 @@ def test_no_imported_release_is_supported_or_ended_before_its_end_was_known():
         ("SLES 12 SP5 Pacemaker cluster", "2025-01-01", "ended on 31 October 2024"),
     ],
 )
-def test_an_end_date_that_was_published_is_in_the_answer_for_that_date(question, day, words):
-    """Later entries of the same file do not hide it."""
+def test_an_answer_for_a_past_date_uses_the_end_date_published_by_then(question, day, words):
+    """Later revisions of the same file do not hide an end-of-support date that was already published."""
     assert words in Advisor().ask(question, as_of=day, known=day).answer.headline
 
 
@@ -120,7 +120,7 @@ def test_an_end_date_that_was_published_is_in_the_answer_for_that_date(question,
     ],
 )
 def test_a_changed_life_cycle_date_is_a_change_and_a_new_patch_is_not(file, tmp_path, old, new, difference):
-    """The difference is the release before and after."""
+    """The diff shows the release's dates before and after the change."""
     import_dates([file], tmp_path / "pack", TODAY)
     file.write_text(NOW.replace(old, new))
     git(file.parent, "commit", "-qam", "four", day="2026-02-03")
@@ -131,7 +131,7 @@ def test_a_changed_life_cycle_date_is_a_change_and_a_new_patch_is_not(file, tmp_
 
 
 def test_dates_that_could_not_be_compared_are_not_called_unchanged(file, tmp_path):
-    """A life cycle quotes no words, so without the cited commit nothing is known of it."""
+    """A life cycle has no quotations, so it cannot be compared without the cited commit."""
     import_dates([file], tmp_path / "pack", TODAY, revision="commit 0123456789ab")
 
     assert [document.state for document in compare_documents([str(tmp_path / "pack")], (), tmp_path / "clones").followed] == [

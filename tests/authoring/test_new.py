@@ -37,7 +37,7 @@ def run(capsys, monkeypatch, tmp_path):
 
 
 def guide_blocks() -> list[str]:
-    """The YAML of the guide, in its order: tiers, scope, clauses, sentences without a rule."""
+    """Return the guide's YAML blocks in order: tiers, scope, clauses, and sentences without a rule."""
     section = GUIDE[: GUIDE.index("## Add a product")]
     return [re.sub(r"(?m)^   ", "", block) for block in re.findall(r"```yaml\n(.*?)```", section, re.S)]
 
@@ -48,7 +48,7 @@ def document() -> str:
 
 
 def follow_the_guide(run, folder: str = "contoso-care") -> Path:
-    """Do what the guide says, word for word, and return the pack."""
+    """Follow the guide step by step, and return the pack's folder."""
     Path("agreement-2026.txt").write_text(document())
     assert run("policy", "new", "agreement-2026.txt", "-o", folder, "--issuer", "contoso")[0] == 0
     tiers, scope, clauses, no_rule = guide_blocks()
@@ -63,7 +63,7 @@ def follow_the_guide(run, folder: str = "contoso-care") -> Path:
 def test_a_new_pack_loads_and_lists_the_remaining_tasks(run):
     """`policy new` lists every sentence with its hash and at most twelve words, encodes nothing, and lint counts them."""
     Path("agreement-2026.txt").write_text(document() + "One two three four five six seven eight nine ten eleven twelve thirteen.\n")
-    code, said, _ = run(
+    code, output, _ = run(
         "policy",
         "new",
         "agreement-2026.txt",
@@ -81,7 +81,7 @@ def test_a_new_pack_loads_and_lists_the_remaining_tasks(run):
     linted = run("policy", "lint", "care")
     covered = run("policy", "coverage", "agreement-2026", "--source", "agreement-2026.txt", "--pack", "care")
 
-    assert code == 0 and f"{len(every)} sentences" in said
+    assert code == 0 and f"{len(every)} sentences" in output
     assert [line[0] for line in listed] == [sentence.hash for sentence in every]
     assert listed[-1][1] == "One two three four five six seven eight nine ten eleven twelve ..."
     pack = load_pack(Path("care"))
@@ -98,12 +98,12 @@ def test_a_new_pack_loads_and_lists_the_remaining_tasks(run):
 def test_following_the_guide_gives_a_working_pack(run):
     """The guide's YAML gives a pack without problems or surviving mutants, whose verdicts are as described."""
     pack = follow_the_guide(run)
-    code, said, _ = run("policy", "lint", pack)
+    code, output, _ = run("policy", "lint", pack)
     mutated = run("policy", "mutate", pack)
     Path("d.yaml").write_text("workload: {product: sql-server}\ncluster: {service: pacemaker, fencing_enabled: false}\n")
     judged = run("check", "d.yaml", "--pack", pack, "--document", "agreement-2026")
 
-    assert code == 0 and "TO DO" not in said and "3 of 8 sentences" in said and "0 problems" in said
+    assert code == 0 and "TO DO" not in output and "3 of 8 sentences" in output and "0 problems" in output
     assert mutated[0] == 0, mutated[1]
     assert judged[0] == 10 and "Contoso: limited support - Contoso says: help with questions only" in judged[1]
 
@@ -131,9 +131,9 @@ def test_invalid_input_gives_one_sentence_and_nothing_is_written(run, tmp_path, 
     if content is not None:
         Path("d.txt").write_bytes(content)
     before = sorted(path.name for path in tmp_path.rglob("*"))
-    code, said, complaint = run("policy", "new", "d.txt", *arguments)
+    code, output, errors = run("policy", "new", "d.txt", *arguments)
 
-    assert code in (1, 2) and part in complaint and said == "" and "\nhint: " in complaint
+    assert code in (1, 2) and part in errors and output == "" and "\nhint: " in errors
     assert sorted(path.name for path in tmp_path.rglob("*")) == before
 
 
@@ -148,21 +148,21 @@ def test_lint_reports_each_flaw_with_its_location_and_a_witness(run, tmp_path):
     )
     more = "  - {id: alpha.dead, kind: statement, says: s, section: s, words: w, applies: {workload.product: sql-server}}\n"
     (pack / "clauses" / "one.yaml").write_text((pack / "clauses" / "one.yaml").read_text() + more)
-    code, said, _ = run("policy", "lint", pack, "--witnesses", tmp_path)
+    code, output, _ = run("policy", "lint", pack, "--witnesses", tmp_path)
     as_data = json.loads(run("policy", "lint", pack, "--format", "json")[1])
     flaws = as_data["packs"][0]["flaws"]
 
     line = 1 + (pack / "clauses" / "one.yaml").read_text().splitlines().index(more.rstrip())
 
-    assert code == 1 and f"alpha-pack/clauses/one.yaml:{line}:5: error: `alpha.dead` applies to no deployment\nhint: " in said
-    assert "error: table `m`: row `two` has no effect: row `up` rules out all of it" in said and "2 problems" in said
+    assert code == 1 and f"alpha-pack/clauses/one.yaml:{line}:5: error: `alpha.dead` applies to no deployment\nhint: " in output
+    assert "error: table `m`: row `two` has no effect: row `up` rules out all of it" in output and "2 problems" in output
     assert [flaw["kind"] for flaw in flaws if flaw["severity"] == "error"] == ["table rows contradict", "dead clause"]
     assert (tmp_path / "flaw-1.yaml").read_text() == flaws[0]["witness"]["deployment_file"]
     assert run("check", "flaw-1.yaml", "--pack", pack, "--document", "ALPHA1", "--exit-zero")[0] == 0
 
 
-def test_documents_that_contradict_are_shown_by_a_deployment(run, tmp_path):
-    """Two documents that cannot both be met are an error of `--deep`, and the deployment that shows it is judged against one of them."""
+def test_contradicting_documents_are_reported_with_a_witness(run, tmp_path):
+    """`--deep` reports two documents that cannot both be met as an error, and the witness fails one of them."""
     pack = write_pack(tmp_path, "alpha")
     head, file = pack / "pack.yaml", pack / "clauses" / "one.yaml"
     head.write_text(head.read_text() + head.read_text().splitlines()[-1].replace("ALPHA1", "ALPHA2") + "\n")
@@ -171,52 +171,52 @@ def test_documents_that_contradict_are_shown_by_a_deployment(run, tmp_path):
     )
     (pack / "clauses" / "two.yaml").write_text(other.replace("requires: {cluster.service: mscs}", "requires: {cluster.service: autostart}"))
     shallow = run("policy", "lint", pack)
-    code, said, _ = run("policy", "lint", pack, "--deep", "--witnesses", tmp_path, "--as-of", "2026-11-25")
+    code, output, _ = run("policy", "lint", pack, "--deep", "--witnesses", tmp_path, "--as-of", "2026-11-25")
     judged = run("check", "flaw-1.yaml", "--pack", pack, "--document", "ALPHA1", "--document", "ALPHA2")
 
     assert shallow[0] == 0, shallow[1]
-    assert code == 1 and "error: `alpha.own-service` and `alpha.other-service` apply to the same deployment and cannot both hold" in said
+    assert code == 1 and "error: `alpha.own-service` and `alpha.other-service` apply to the same deployment and cannot both hold" in output
     assert judged[0] == 10 and "Alpha: limited support" in judged[1] and "alpha.other-service: limited support" in judged[1]
 
 
 def test_the_built_in_packs_have_no_flaw(run):
-    """Lint of the built-in packs finds no error, and every note names what it is about; deep, of an issuer with few documents, too."""
-    code, said, _ = run("policy", "lint", "--notes")
+    """Lint finds no error in the built-in packs, and neither does `--deep` for issuers with few documents."""
+    code, output, _ = run("policy", "lint", "--notes")
     deep = run("policy", "lint", "suse-sle-ha", "oracle-virtualisation", "--deep", "--as-of", "2026-11-25")
 
-    assert code == 0, said
-    assert said.count(" 0 problems") == len([*SHIPPED.glob("*/pack.yaml")]) and "error: " not in said
+    assert code == 0, output
+    assert output.count(" 0 problems") == len([*SHIPPED.glob("*/pack.yaml")]) and "error: " not in output
     assert deep[0] == 0 and "suse, all documents together, on 2026-11-25: 0 problems" in deep[1], deep[1]
 
 
 def test_a_blocked_release_is_reported_with_the_blocking_clause(run):
     """After its end of support no deployment of a release is fully supported, and the life-cycle clause blocks it."""
-    said = run("policy", "lint", "microsoft-lifecycle", "--deep", "--notes", "--as-of", "2026-11-25")[1]
-    text = " ".join(said.split())
+    output = run("policy", "lint", "microsoft-lifecycle", "--deep", "--notes", "--as-of", "2026-11-25")[1]
+    text = " ".join(output.split())
 
-    told = re.findall(r"no deployment with (.*?) reaches the best tier on 2026-11-25; blocked by: (\S+)", text)
+    blocked = re.findall(r"no deployment with (.*?) reaches the best tier on 2026-11-25; blocked by: (\S+)", text)
 
     assert (
         "`workload.product` exchange-server, `workload.release` 2003, 2007, 2010, 2013, 2016, 2019",
         "microsoft-lifecycle-data.exchange",
-    ) in told
-    assert "subscription-edition" not in "".join(values for values, _ in told)
+    ) in blocked
+    assert "subscription-edition" not in "".join(values for values, _ in blocked)
 
 
-def test_a_change_is_described_and_shown_by_a_deployment(run, tmp_path):
-    """`policy diff` names what was added and changed, and its witness gets the level before and after that it says."""
+def test_a_change_is_reported_with_a_witness(run, tmp_path):
+    """`policy diff` lists the changes and the levels before and after, and `check` confirms the new level for the witness."""
     old = follow_the_guide(run)
     subprocess.run([program("git"), "init", "-q", "."], check=True)
     subprocess.run(["git", "add", "."], check=True)
     subprocess.run(["git", "-c", "user.name=a", "-c", "user.email=a@b.example", "commit", "-qm", "old"], check=True)
     file = old / "clauses" / "agreement-2026.yaml"
     file.write_text(file.read_text().replace("caps: questions-only", "caps: not-covered").replace("says: Clusters", "says: All clusters"))
-    code, said, _ = run("policy", "diff", f"{old}@HEAD", old, "--as-of", "2026-11-25", "--witnesses", tmp_path)
+    code, output, _ = run("policy", "diff", f"{old}@HEAD", old, "--as-of", "2026-11-25", "--witnesses", tmp_path)
     as_data = json.loads(run("policy", "diff", f"{old}@HEAD", old, "--format", "json")[1])
     judged = run("check", "change-1.yaml", "--pack", old, "--document", "agreement-2026")
 
-    assert code == 10 and "    caps: questions-only -> not-covered" in said and "1 clause changed" in said
-    assert "LIMITED (help with questions only) becomes UNSUPPORTED" in " ".join(said.split())
+    assert code == 10 and "    caps: questions-only -> not-covered" in output and "1 clause changed" in output
+    assert "LIMITED (help with questions only) becomes UNSUPPORTED" in " ".join(output.split())
     assert "Contoso: not supported" in judged[1] and as_data["effects"][0]["before"]["level"] == "limited"
     assert run("policy", "diff", old, old)[0] == 0
     assert "`nowhere` is not a pack" in run("policy", "diff", old, "nowhere")[2]
@@ -233,15 +233,15 @@ def test_a_change_of_wording_changes_no_verdict(run):
             "requires: {cluster.fencing_enabled: true}", "requires: {cluster.fencing_enabled: {is: true, present: true}}"
         )
     )
-    code, said, _ = run("policy", "diff", old, new, "--as-of", "2026-11-25")
+    code, output, _ = run("policy", "diff", old, new, "--as-of", "2026-11-25")
 
     assert code == 0
-    assert "changes no verdict by itself" in said
-    assert "no verdict changes on 2026-11-25" in said and "completed, covering every class of value" in " ".join(said.split())
+    assert "changes no verdict by itself" in output
+    assert "no verdict changes on 2026-11-25" in output and "completed, covering every class of value" in " ".join(output.split())
 
 
-def test_the_table_of_packs_is_the_one_in_the_docs():
-    """`docs/packs.md` is what the packs hold now; `supportable policy table -o docs/packs.md` renews it."""
-    kept = (ROOT / "docs" / "packs.md").read_text(encoding="utf-8")
+def test_the_pack_table_in_the_docs_is_up_to_date():
+    """`docs/packs.md` matches the packs; regenerate it with `supportable policy table -o docs/packs.md`."""
+    documented = (ROOT / "docs" / "packs.md").read_text(encoding="utf-8")
 
-    assert pack_table((), CACHE) == kept, "run `supportable policy table -o docs/packs.md`"
+    assert pack_table((), CACHE) == documented, "run `supportable policy table -o docs/packs.md`"

@@ -26,7 +26,7 @@ CYCLES = {
     "mssqlserver": ["2016", "2016 SP3", "2008 R2 SP1"],
     "msexchange": ["2016", "subscription"],
 }
-RIGHT = {
+VALID = {
     "$schema": SCHEMA,
     "end_of_life": "2029-05-31T23:59:59Z",
     "end_of_security_support": "2024-06-30T23:59:59Z",
@@ -36,7 +36,7 @@ RIGHT = {
 
 @st.composite
 def life_cycles(draw):
-    """A life cycle read from documents: releases of one product with any days, at least one of them with an end."""
+    """Generate a life cycle as read from documents: releases of one product, at least one with an end-of-support date."""
     product = PRODUCTS[draw(st.sampled_from(list(CYCLES)))]
     days = st.dates(date(1990, 1, 1), date(2040, 1, 1)).map(date.isoformat)
     rows = []
@@ -61,8 +61,8 @@ def read(text, stem):
 
 @given(life_cycles())
 @settings(max_examples=20)
-def test_what_is_written_is_read_again_and_judges_as_the_rows_say(life):
-    """Rows of a life cycle come back from their documents as they were, and from the pack made of them, whose examples come out."""
+def test_a_life_cycle_round_trips_through_documents_and_a_pack(life):
+    """Rows are unchanged after export and import, and after conversion to a pack, whose examples pass."""
     again = [read(document_of(row, "2026-11-23"), file_name(life.product.name, row).removesuffix(".json")) for row in life.rows]
     assert all(problems == [] for _, problems in again)
     [back] = joined([cycle for cycle, _ in again])
@@ -87,7 +87,7 @@ def test_what_is_written_is_read_again_and_judges_as_the_rows_say(life):
 )
 def test_an_invalid_document_is_reported(key, value, message):
     """Every error in a document is reported, and it gives no usable row."""
-    said = {name: text for name, text in (RIGHT | {key: value}).items() if text is not None}
+    said = {name: text for name, text in (VALID | {key: value}).items() if text is not None}
     _, problems = read(json.dumps(said), "rhel@7")
 
     assert message in " ".join(problem.message for problem in problems)
@@ -106,16 +106,16 @@ def test_an_invalid_document_is_reported(key, value, message):
     ],
 )
 def test_timestamps_must_be_in_the_order_of_the_standard(said, message):
-    """Tests 7.1.1 and 7.1.3 of the standard: by moments, not by the days as written, and without what is still to be announced."""
-    life, problems = read(json.dumps(RIGHT | said), "rhel@7")
+    """Tests 7.1.1 and 7.1.3 of the standard: instants are compared, not local dates, and dates still to be announced are skipped."""
+    life, problems = read(json.dumps(VALID | said), "rhel@7")
 
     assert message in " ".join(problem.message for problem in problems) if message else (problems == [] and life is not None)
 
 
 @pytest.mark.parametrize("stem", ["7", "rhel", "rhel@", "rhle@7"])
 def test_a_document_whose_file_names_no_product_is_refused(stem):
-    """The format has no product name, so a file whose name lacks one is never guessed."""
-    life, problems = read(json.dumps(RIGHT), stem)
+    """The format has no product field, so the product must come from the file name and is never guessed."""
+    life, problems = read(json.dumps(VALID), stem)
 
     assert life is None and len(problems) == 1 and "does not identify a product" in problems[0].message
 
@@ -128,7 +128,7 @@ def test_a_pack_can_be_exported_and_imported_with_the_command(command, tmp_path)
     assert [path.name for path in documents] == [f"rhel@{release}.json" for release in (10, 5, 6, 7, 8, 9)]
     tables = next(pack for pack in shipped_packs() if pack.id == "red-hat-rhel-lifecycle").matrices
     published = max(row.dates.published or "" for table in tables for row in table.rows)
-    assert json.loads(documents[3].read_text()) == RIGHT | {"last_updated": f"{published}T00:00:00Z"}
+    assert json.loads(documents[3].read_text()) == VALID | {"last_updated": f"{published}T00:00:00Z"}
 
     made = command("policy", "import-dates", *documents, "-o", tmp_path / "red-hat-rhel-lifecycle")
     assert made.returncode == 0, made.stderr

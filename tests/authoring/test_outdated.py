@@ -25,29 +25,29 @@ def systems(*releases: str, unlisted=UNKNOWN):
     return pack("vendor", (clause("on-system", requires=Every("nodes", InMatrix("systems"))),))._replace(matrices=(table,), id="own")
 
 
-def found(packs, upkeep=None, shipped=("own", "sql", "old")):
-    """Kind and severity of what is found, by pack."""
+def flaws_by_pack(packs, upkeep=None, shipped=("own", "sql", "old")):
+    """Return the kind and severity of each flaw, by pack."""
     flaws = outdated_flaws(packs, upkeep or {}, shipped, DAY)
     return {name: [(flaw.kind, flaw.severity) for flaw in many] for name, many in flaws.items() if many}
 
 
-def test_a_release_in_support_that_no_table_names_is_an_error_in_a_built_in_pack():
-    """In a user's own pack it is a note; a table that is closed names every release."""
+def test_a_supported_release_missing_from_a_table_is_an_error_in_a_built_in_pack():
+    """In a user's own pack it is only a note; a closed table covers every release."""
     cycles = life_cycle("rhel-8", "rhel-9", "rhel-10")
 
-    assert found([cycles, systems("rhel-8", "rhel-9")]) == {"own": [("release in no table", "error")]}
-    assert found([cycles, systems("rhel-8", "rhel-9")], shipped=()) == {"own": [("release in no table", "note")]}
-    assert found([cycles, systems("rhel-8", "rhel-9", "rhel-10")]) == {}
-    assert found([cycles, systems("rhel-8", "rhel-9", unlisted=FALSE)]) == {}
+    assert flaws_by_pack([cycles, systems("rhel-8", "rhel-9")]) == {"own": [("release in no table", "error")]}
+    assert flaws_by_pack([cycles, systems("rhel-8", "rhel-9")], shipped=()) == {"own": [("release in no table", "note")]}
+    assert flaws_by_pack([cycles, systems("rhel-8", "rhel-9", "rhel-10")]) == {}
+    assert flaws_by_pack([cycles, systems("rhel-8", "rhel-9", unlisted=FALSE)]) == {}
 
 
 def test_a_recorded_search_is_not_a_flaw():
-    """It excuses the release and the clause that it names, and no other release."""
+    """A `looked_for` entry exempts the release and clause that it names, and no other release."""
     sought = LookedFor("a newer copy", DAY, ((SYSTEM, Is(SYSTEM, ("rhel-10",))),), ("on-system",))
     cycles = life_cycle("rhel-8", "rhel-9", "rhel-10")
 
-    assert found([cycles, systems("rhel-8", "rhel-9")], {"own": Upkeep(looked_for=(sought,))}) == {}
-    assert found([cycles, systems("rhel-8")], {"own": Upkeep(looked_for=(sought,))}) == {"own": [("release in no table", "error")]}
+    assert flaws_by_pack([cycles, systems("rhel-8", "rhel-9")], {"own": Upkeep(looked_for=(sought,))}) == {}
+    assert flaws_by_pack([cycles, systems("rhel-8")], {"own": Upkeep(looked_for=(sought,))}) == {"own": [("release in no table", "error")]}
 
 
 def test_an_expired_release_need_not_be_listed():
@@ -56,11 +56,11 @@ def test_an_expired_release_need_not_be_listed():
     (table,) = cycles.matrices
     ended = table._replace(rows=(table.rows[0], table.rows[1]._replace(dates=Dates(until="2025-05-31"))))
 
-    assert found([cycles._replace(matrices=(ended,)), systems("rhel-8")]) == {}
+    assert flaws_by_pack([cycles._replace(matrices=(ended,)), systems("rhel-8")]) == {}
 
 
 @pytest.mark.parametrize("by", ["address", "file"])
-def test_a_document_of_which_another_pack_has_a_newer_revision_is_an_error(by):
+def test_citing_an_older_revision_than_another_pack_is_an_error(by):
     """The older citation is reported, whether both name the same address or the same file; one pack may cite both."""
     address = "https://www.vendor.example/en-us/policy/"
     old = document("DOC1", revision="2020-01-02", address=address)
@@ -71,19 +71,19 @@ def test_a_document_of_which_another_pack_has_a_newer_revision_is_an_error(by):
         upkeep = {"old": Upkeep(kept_in=(DocumentSource("DOC1", "vendor/docs", "policy.md", ""),))}
     first, second = (pack("vendor", (clause(f"{name}.x"),), (text,))._replace(id=name) for name, text in (("old", old), ("own", new)))
 
-    assert found([first, second], upkeep) == {"old": [("newer revision known", "error")]}
-    assert found([first._replace(documents=(old, new._replace(id="DOC2", address=address)))]) == {}
+    assert flaws_by_pack([first, second], upkeep) == {"old": [("newer revision known", "error")]}
+    assert flaws_by_pack([first._replace(documents=(old, new._replace(id="DOC2", address=address)))]) == {}
 
 
 def test_a_pack_revision_older_than_its_documents_is_an_error():
     """Updates compare revisions to find the newer pack; a revision that is not a date is the author's own numbering."""
     read = document("DOC1", retrieved="2025-12-31")
 
-    assert found([pack("vendor", documents=(read,))._replace(id="own", revision="2025-12-30")]) == {
+    assert flaws_by_pack([pack("vendor", documents=(read,))._replace(id="own", revision="2025-12-30")]) == {
         "own": [("pack older than its documents", "error")]
     }
-    assert found([pack("vendor", documents=(read,))._replace(id="own", revision="2025-12-31")]) == {}
-    assert found([pack("vendor", documents=(read,))._replace(id="own", revision="7")]) == {}
+    assert flaws_by_pack([pack("vendor", documents=(read,))._replace(id="own", revision="2025-12-31")]) == {}
+    assert flaws_by_pack([pack("vendor", documents=(read,))._replace(id="own", revision="7")]) == {}
 
 
 def sql(*cells: object, answers: tuple[str, ...] = ()):
@@ -97,21 +97,21 @@ def sql(*cells: object, answers: tuple[str, ...] = ()):
 
 
 def test_a_table_that_supports_an_unlisted_release_is_an_error():
-    """A row without a release would answer for the next one, too; so would a clause that answers the question without asking for it."""
+    """A row without a release would also match future releases, as would a clause that answers the question without reading the release."""
     named = Is(RELEASE, ("sql-server-2022",))
     newest = Is(RELEASE, ("sql-server-2025",))
 
-    assert found([sql(named)]) == {}
-    assert found([sql(named, None)]) == {"sql": [("table used beyond what it says", "error")]}
-    assert found([sql(newest, None)]) == {}, "another row names the newest release on this system"
-    assert found([sql(named, answers=("product-on-system",))]) == {"sql": [("table used beyond what it says", "error")]}
+    assert flaws_by_pack([sql(named)]) == {}
+    assert flaws_by_pack([sql(named, None)]) == {"sql": [("table used beyond what it says", "error")]}
+    assert flaws_by_pack([sql(newest, None)]) == {}, "another row names the newest release on this system"
+    assert flaws_by_pack([sql(named, answers=("product-on-system",))]) == {"sql": [("table used beyond what it says", "error")]}
 
 
 @pytest.mark.parametrize(
     "name", ["kb2681562.windows", "sql-linux-installation.platforms", "postgresql-downloads.systems", "mariadb-platforms.systems"]
 )
-def test_a_table_of_systems_that_loses_its_column_of_releases_is_an_error(name):
-    """It would say "A works on B" of all releases together; one that stands beside a table with releases may."""
+def test_a_table_of_systems_without_a_release_column_is_an_error(name):
+    """Such a table would claim support for all releases at once; it is allowed only alongside a table that has releases."""
 
     def cut(table):
         kept = [number for number, column in enumerate(table.columns) if column != RELEASE]

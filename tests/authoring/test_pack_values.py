@@ -1,4 +1,4 @@
-"""A policy for programs and auditors: every rule and every row, as values and as a page."""
+"""Exporting a pack for programs and auditors: every rule and table row, as JSON and as HTML."""
 
 from __future__ import annotations
 

@@ -14,7 +14,7 @@ RELEASES = ("rhel-8", "rhel-9", "rhel-10")
 
 
 def life_cycle(*releases: str):
-    """A pack that says until when these releases are in support."""
+    """Return a pack that gives end-of-support dates for these releases."""
     rows = tuple(Row(release, (Is("nodes.os.release", (release,)),), dates=Dates(until="2032-05-31")) for release in releases)
     table = Matrix("ends", ("nodes.os.release",), rows, UNKNOWN)
     within = clause("ends.within", requires=Every("nodes", InMatrix("ends")))
@@ -22,13 +22,13 @@ def life_cycle(*releases: str):
 
 
 def policy(*releases: str):
-    """A pack that asks for fencing on these releases."""
+    """Return a pack that requires fencing on these releases."""
     runs = Some("nodes", Is("nodes.os.release", releases))
     return pack("vendor", (clause("fencing", applies=All((runs,)), requires=Is("cluster.fencing_enabled", (True,))),), (document("DOC1"),))
 
 
-def test_a_release_in_support_that_no_clause_on_a_subject_names_is_a_note():
-    """What is asked of RHEL 8 and 9 and not of RHEL 10 is named, with the release by its name."""
+def test_a_supported_release_that_no_clause_on_a_subject_covers_is_a_note():
+    """A requirement for RHEL 8 and 9 but not RHEL 10 is reported, with the release's display name."""
     (found,) = release_gaps([life_cycle(*RELEASES), policy("rhel-8", "rhel-9")])
 
     assert (found.severity, found.kind, found.clauses) == (NOTE, "release not covered", ("fencing",))
@@ -36,7 +36,7 @@ def test_a_release_in_support_that_no_clause_on_a_subject_names_is_a_note():
 
 
 def test_nothing_is_reported_if_all_are_named_or_a_release_has_no_life_cycle():
-    """A release that no life cycle names, and one that another clause on the same subject has, are no gap."""
+    """A release is not a gap if it has no life cycle, or if another clause on the same subject covers it."""
     assert list(release_gaps([life_cycle(*RELEASES), policy(*RELEASES)])) == []
     assert list(release_gaps([life_cycle("rhel-8"), policy("rhel-8")])) == []
     assert list(release_gaps([life_cycle(*RELEASES), policy("rhel-8", "rhel-9"), policy("rhel-10")])) == []
@@ -44,7 +44,9 @@ def test_nothing_is_reported_if_all_are_named_or_a_release_has_no_life_cycle():
 
 def test_a_requirement_without_a_failure_message_is_a_note():
     """`failed` and `fix` are expected; with both, there is no note."""
-    bare = clause("a", requires=Is("cluster.fencing_enabled", (True,)))
-    worded = bare._replace(id="b", failed="Fencing is off.", fix="Switch it on.")
+    without_messages = clause("a", requires=Is("cluster.fencing_enabled", (True,)))
+    with_messages = without_messages._replace(id="b", failed="Fencing is off.", fix="Switch it on.")
 
-    assert [flaw.message for flaw in _missing_messages(pack("vendor", (bare, worded)))] == ["`a` has no `failed` and no `fix`"]
+    assert [flaw.message for flaw in _missing_messages(pack("vendor", (without_messages, with_messages)))] == [
+        "`a` has no `failed` and no `fix`"
+    ]

@@ -19,7 +19,7 @@ NEWER = f"{max(map(revision_of, SHIPPED.iterdir()))}.1"
 
 @pytest.fixture
 def release(tmp_path):
-    """A newer release: one pack with another day in it and a later revision, and one as it ships."""
+    """Return a newer release: one pack with a changed date and a later revision, and one unchanged pack."""
     packs = tmp_path / "release" / "supportable" / "packs"
     for name in (NAME, OTHER):
         shutil.copytree(SHIPPED / name, packs / name)
@@ -36,14 +36,14 @@ def revise(folder, revision):
 
 
 def change(folder, old, new):
-    """Write another text into all files of a pack."""
+    """Replace a string in all YAML files of a pack."""
     for path in folder.rglob("*.yaml"):
         path.write_text(path.read_text().replace(old, new))
 
 
 @pytest.fixture
-def told(command, tmp_path):
-    """Run the command with a folder of updates; return exit code and text."""
+def run_with_updates(command, tmp_path):
+    """Return a function that runs the command with a folder of updates and gives the exit code and output."""
 
     def run(*arguments):
         done = command(*arguments, SUPPORTABLE_PACKS=str(tmp_path / "updates"))
@@ -52,13 +52,15 @@ def told(command, tmp_path):
     return run
 
 
-def end_of_rhel_9(told):
+def end_of_rhel_9(run_with_updates):
     """The reported end of support of RHEL 9."""
-    return next(line for line in told("ask", "RHEL 9 HA cluster on physical machines")[1].splitlines() if "in support until" in line)
+    return next(
+        line for line in run_with_updates("ask", "RHEL 9 HA cluster on physical machines")[1].splitlines() if "in support until" in line
+    )
 
 
 @pytest.mark.parametrize("form", ["folder", "whl", "tar.gz"])
-def test_a_newer_pack_applies_as_soon_as_it_is_installed(release, told, tmp_path, form):
+def test_a_newer_pack_applies_as_soon_as_it_is_installed(release, run_with_updates, tmp_path, form):
     """The source is a folder, a wheel or an archive. A pack that is not newer is skipped, and `--undo` reverts."""
     source = release
     if form != "folder":
@@ -66,21 +68,21 @@ def test_a_newer_pack_applies_as_soon_as_it_is_installed(release, told, tmp_path
         made = shutil.make_archive(str(tmp_path / "made"), kind, release)
         source = tmp_path / f"supportable-99.{form}"
         shutil.move(made, source)
-    assert "2032" in end_of_rhel_9(told)
+    assert "2032" in end_of_rhel_9(run_with_updates)
 
-    code, text = told("policy", "update", source)
+    code, text = run_with_updates("policy", "update", source)
     assert code == 0 and f"{NAME}: revision {revision_of(SHIPPED / NAME)}, now {NEWER}" in text and "1 pack skipped" in text
-    assert "2033" in end_of_rhel_9(told)
-    assert f"updated to {NEWER}" in told("doctor")[1]
-    assert told("policy", "update", "--undo")[0] == 0
-    assert "2032" in end_of_rhel_9(told)
+    assert "2033" in end_of_rhel_9(run_with_updates)
+    assert f"updated to {NEWER}" in run_with_updates("doctor")[1]
+    assert run_with_updates("policy", "update", "--undo")[0] == 0
+    assert "2032" in end_of_rhel_9(run_with_updates)
 
 
-def test_a_pack_that_this_version_does_not_understand_is_refused_and_nothing_changes(release, told, tmp_path):
+def test_a_pack_that_this_version_does_not_understand_is_refused_and_nothing_changes(release, run_with_updates, tmp_path):
     """One sentence names the pack and what is unknown in it, and the hint gives the fix; the other pack is not installed either."""
     revise(release / "supportable" / "packs" / OTHER, NEWER)
     change(release / "supportable" / "packs" / OTHER, "nodes.os.service_pack", "nodes.os.moon_phase")
-    code, text = told("policy", "update", release)
+    code, text = run_with_updates("policy", "update", release)
 
     assert code == 1 and f"this version of supportable cannot load the pack `{OTHER}`" in text
     assert "moon_phase" in text and "install a newer version" in text and len(text.splitlines()) == 2
@@ -98,7 +100,7 @@ def test_a_pack_with_a_failing_example_is_refused_for_that_reason(release, tmp_p
 
 
 def test_an_older_program_says_that_a_pack_is_newer_than_itself(release, command, tmp_path):
-    """This comes before the errors about unknown keys, so that the user learns that the program is outdated."""
+    """The message comes before the errors about unknown keys, so that the user learns that the program is outdated."""
     folder = release / "supportable" / "packs" / NAME
     change(folder, "nodes.os.release", "nodes.os.moon_phase")
     (tmp_path / "cluster.yaml").write_text("cluster: Pacemaker\nos: RHEL 9\nnodes: [A, B]\n")
@@ -107,7 +109,7 @@ def test_an_older_program_says_that_a_pack_is_newer_than_itself(release, command
     assert run.returncode == 1 and f"cannot load revision {NEWER} of the pack `{NAME}`" in run.stderr.splitlines()[1]
 
 
-def test_a_program_that_was_upgraded_uses_its_own_newer_packs(release):
+def test_an_upgraded_program_prefers_its_newer_built_in_packs(release):
     """An update is used only while it is newer than the built-in pack, and never alongside a named pack with the same name."""
     folder = release / "supportable" / "packs"
     assert updated_packs(folder) == (folder / NAME,)
@@ -116,31 +118,31 @@ def test_a_program_that_was_upgraded_uses_its_own_newer_packs(release):
     assert updated_packs(folder) == updated_packs(folder / "none") == updated_packs(None) == ()
 
 
-def test_a_source_without_packs_is_refused(told, command, tmp_path):
+def test_a_source_without_packs_is_refused(run_with_updates, command, tmp_path):
     """The hint lists the accepted sources."""
     (tmp_path / "notes.txt").write_text("nothing")
 
-    assert told("policy", "update", tmp_path / "notes.txt")[0] == 2
-    assert told("policy", "update")[0] == told("policy", "update", tmp_path, "--undo")[0] == 2
+    assert run_with_updates("policy", "update", tmp_path / "notes.txt")[0] == 2
+    assert run_with_updates("policy", "update")[0] == run_with_updates("policy", "update", tmp_path, "--undo")[0] == 2
     assert "no folder for updates" in command("policy", "update", tmp_path).stderr
 
 
-def test_an_update_brings_a_release_that_another_of_its_packs_uses(told, tmp_path):
-    """Whichever of the two is read first, and the vocabulary is kept with its pack."""
+def test_an_update_can_define_a_release_that_another_of_its_packs_uses(run_with_updates, tmp_path):
+    """The order in which the packs are read does not matter, and the vocabulary is installed with its pack."""
     owner, user = (shutil.copytree(SHIPPED / name, tmp_path / "new" / name) for name in ("xcp-ng-lifecycle", "patroni"))
     for pack in (owner, user):
         revise(pack, NEWER)
     (owner / "vocabulary" / "new.yaml").write_text("values: {nodes.os.release: [{family: acme, name: 'Acme {release}', releases: ['1']}]}")
     (user / "vocabulary" / "new.yaml").write_text("fields: {cluster.acme: {kind: name, meaning: x, like: nodes.os.release, from: acme-1}}")
 
-    assert told("policy", "update", tmp_path / "new")[0] == 0
+    assert run_with_updates("policy", "update", tmp_path / "new")[0] == 0
     assert (tmp_path / "updates" / owner.name / "vocabulary" / "new.yaml").is_file()
-    assert "Acme 1" in told("ask", "Patroni on Acme 1")[1]
+    assert "Acme 1" in run_with_updates("ask", "Patroni on Acme 1")[1]
 
 
-def test_an_answer_warns_when_its_policy_data_is_over_six_months_old(told):
-    """In the headline, which every output shows."""
+def test_an_answer_warns_when_its_policy_data_is_over_six_months_old(run_with_updates):
+    """The warning is part of the headline, so it appears even with `--quiet`."""
     ask = ("ask", "RHEL 9 HA cluster on physical machines", "--quiet", "--as-of")
 
-    assert "over six months old" in told(*ask, add_days(NEWER[:10], 200))[1]
-    assert "over six months old" not in told(*ask, NEWER[:10])[1]
+    assert "over six months old" in run_with_updates(*ask, add_days(NEWER[:10], 200))[1]
+    assert "over six months old" not in run_with_updates(*ask, NEWER[:10])[1]

@@ -33,22 +33,22 @@ def test_the_built_in_upkeep_files_are_valid():
     """Every file loads, and none repeats what an address already gives."""
     for pack in shipped_packs():
         upkeep = load_upkeep(SHIPPED / pack.id, pack)
-        plain = [kept.document for kept in upkeep.kept_in if not kept.branch and not kept.parts]
+        plain = [source.document for source in upkeep.kept_in if not source.branch and not source.parts]
         assert [name for name in plain if "github.com" in pack.document(name).address] == []
 
 
 def test_a_github_address_gives_the_source_of_the_text():
     """Repository, commit and path are read from it."""
     pack = next(pack for pack in shipped_packs() if pack.id == "microsoft-sql-server-clusters")
-    kept = source_of(pack.document("KB2681562"), load_upkeep(SHIPPED / pack.id, pack))
+    source = source_of(pack.document("KB2681562"), load_upkeep(SHIPPED / pack.id, pack))
 
-    assert kept is not None
-    assert (kept.repository, kept.commit[:7]) == ("MicrosoftDocs/SupportArticles-docs", "19e6edc")
-    assert kept.path == "support/sql/database-engine/install/windows/use-sql-server-in-windows.md"
+    assert source is not None
+    assert (source.repository, source.commit[:7]) == ("MicrosoftDocs/SupportArticles-docs", "19e6edc")
+    assert source.path == "support/sql/database-engine/install/windows/use-sql-server-in-windows.md"
 
 
-def test_a_mistake_in_the_upkeep_fails_the_check_of_its_pack(command, tmp_path):
-    """Of a user's own pack, too, with the location."""
+def test_an_invalid_upkeep_file_fails_lint(command, tmp_path):
+    """Errors are reported with their location, also for a user's own pack."""
     shutil.copytree(SHIPPED / "red-hat-sap-ha", tmp_path / "own")
     (tmp_path / "own" / "upkeep.yaml").write_text(WRONG)
     run = command("policy", "lint", tmp_path / "own")

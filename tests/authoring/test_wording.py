@@ -40,7 +40,7 @@ def kinds(*arguments, **more):
 
 
 def test_each_wording_allows_its_level_and_no_other():
-    """A quotation in `level_words` counts in place of `words`."""
+    """Each quotation allows only the levels that its wording supports; `level_words` takes precedence over `words`."""
     levels = ("none", "limited", "advice")
 
     assert {words: {level for level in levels if not kinds(words, level)} for words in ALLOWED} == ALLOWED
@@ -49,7 +49,7 @@ def test_each_wording_allows_its_level_and_no_other():
 
 
 def test_a_statement_that_forbids_must_be_evaluated():
-    """By its quotation or its stance; what it names as evaluating it must exist."""
+    """A statement that forbids by its quotation or stance needs `evaluated_by`, and the clauses listed there must exist."""
     assert kinds("MPIO is not supported") == kinds("Nodes must be alike") == kinds("MPIO", stance="not-allowed") == [NOT_EVALUATED]
     assert kinds("MPIO is supported") == kinds("You must restart it", stance="process") == []
     assert kinds("MPIO is not supported", evaluated_by=("a.c",)) == []

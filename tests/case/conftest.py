@@ -1,4 +1,4 @@
-"""The command as a support engineer types it, run in the process of the test: a case is many commands."""
+"""Fixtures that run the command in-process, because a case test runs many commands."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from supportable.cli import main
 
 @pytest.fixture
 def typed(tmp_path, capsys):
-    """Run what follows `supportable` on a line, in the folder of the test and on a store there."""
+    """Return a function that runs a `supportable` command line in the test's folder, with a store in that folder."""
 
     def run(line: str) -> CompletedProcess[str]:
         code = main(shlex.split(line))

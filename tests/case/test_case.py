@@ -30,7 +30,7 @@ def act(party: str, name: str, minute: int) -> Perform:
     return Perform(party, name, at(minute))
 
 
-def held(log, today: str = "2009-03-02") -> list[tuple[str, str]]:
+def violations(log, today: str = "2009-03-02") -> list[tuple[str, str]]:
     return [(objected.objection.kind, objected.objection.act) for objected in conduct(log, duties(), today)]
 
 
@@ -42,7 +42,7 @@ def test_every_case_condition_of_the_language_can_be_evaluated():
 
 @settings(max_examples=150)
 @given(logs())
-def test_a_log_verifies_and_only_grows(log):
+def test_a_recorded_log_verifies(log):
     """Any recorded log passes verification and is numbered without gaps."""
     assert check_log(log) == []
     assert [event.number for event in log] == list(range(1, len(log) + 1))
@@ -69,7 +69,7 @@ def test_the_order_of_recording_does_not_matter(data, minutes):
 
 @settings(max_examples=150)
 @given(logs(), st.sampled_from(["2009-03-02", "2010-01-01"]))
-def test_the_conduct_of_a_case_only_grows(log, today):
+def test_compliance_problems_only_accumulate(log, today):
     """A compliance problem is never removed by later entries."""
     earlier = [objected for objected in conduct(log[:-1], duties(), today) if objected.number] if len(log) > 1 else []
 
@@ -80,7 +80,7 @@ def test_the_conduct_of_a_case_only_grows(log, today):
 
 @settings(max_examples=150)
 @given(logs())
-def test_an_act_is_objected_to_just_when_next_does_not_offer_it(log):
+def test_an_action_is_a_violation_exactly_when_next_does_not_offer_it(log):
     """`next` and `conduct` agree: a burdensome action is a compliance problem exactly if `next` does not show it as allowed."""
     state = ledger_of(log).state
     if not state.is_open:
@@ -98,21 +98,21 @@ def test_removal_needs_both_conditions():
     """A request for removal is allowed only after efforts have failed and a basis has been stated."""
     ask = act("support-provider", "request-removal", 3)
 
-    assert held(recorded(opened(), ask)) == [(NOT_SHOWN, "request-removal")]
-    assert held(recorded(opened(), FAILED, ask)) == [(NOT_SHOWN, "request-removal")]
-    assert held(recorded(opened(), SUSPECTED, ask)) == [(NOT_SHOWN, "request-removal")]
-    assert held(recorded(opened(), FAILED, SUSPECTED, ask)) == []
-    assert held(recorded(opened(), FAILED, SUSPECTED, ask._replace(when=at(0)))) == [(NOT_SHOWN, "request-removal")]
+    assert violations(recorded(opened(), ask)) == [(NOT_SHOWN, "request-removal")]
+    assert violations(recorded(opened(), FAILED, ask)) == [(NOT_SHOWN, "request-removal")]
+    assert violations(recorded(opened(), SUSPECTED, ask)) == [(NOT_SHOWN, "request-removal")]
+    assert violations(recorded(opened(), FAILED, SUSPECTED, ask)) == []
+    assert violations(recorded(opened(), FAILED, SUSPECTED, ask._replace(when=at(0)))) == [(NOT_SHOWN, "request-removal")]
     resolved = FAILED._replace(details={"effort": "restart", "outcome": "resolved"})
-    assert held(recorded(opened(), resolved, SUSPECTED, ask)) == [(AGAINST, "request-removal")]
+    assert violations(recorded(opened(), resolved, SUSPECTED, ask)) == [(AGAINST, "request-removal")]
 
 
 def test_removal_is_never_a_precondition():
     """Making removal a condition for help is against the policy at every moment of an open case, also when a request is allowed."""
     demand = act("support-provider", "require-removal-for-help", 4)
 
-    assert held(recorded(opened("no"), demand)) == [(AGAINST, "require-removal-for-help")]
-    assert held(recorded(opened(), FAILED, SUSPECTED, demand)) == [(AGAINST, "require-removal-for-help")]
+    assert violations(recorded(opened("no"), demand)) == [(AGAINST, "require-removal-for-help")]
+    assert violations(recorded(opened(), FAILED, SUSPECTED, demand)) == [(AGAINST, "require-removal-for-help")]
 
 
 def test_help_is_due_until_the_incompatibility_is_believed():
@@ -121,13 +121,13 @@ def test_help_is_due_until_the_incompatibility_is_believed():
     believed = SUSPECTED._replace(details={"attribution": "shown", "basis": "a dump"})
     no_basis = SUSPECTED._replace(details={"attribution": "shown"})
 
-    assert held(recorded(opened(), refuse)) == [(AGAINST, "refuse-help")]
-    assert held(recorded(opened("unknown"), refuse)) == [(NOT_SHOWN, "refuse-help")]
-    assert held(recorded(opened("no"), refuse)) == []
-    assert held(recorded(opened(), SUSPECTED, refuse)) == [(AGAINST, "refuse-help")]
-    assert held(recorded(opened(), no_basis, refuse)) == [(NOT_SHOWN, "refuse-help")]
-    assert held(recorded(opened(), believed, refuse)) == []
-    assert set(held(recorded(opened(), believed, act("support-provider", "end-help", 9)))) == {(NOT_PROVIDED, "end-help")}
+    assert violations(recorded(opened(), refuse)) == [(AGAINST, "refuse-help")]
+    assert violations(recorded(opened("unknown"), refuse)) == [(NOT_SHOWN, "refuse-help")]
+    assert violations(recorded(opened("no"), refuse)) == []
+    assert violations(recorded(opened(), SUSPECTED, refuse)) == [(AGAINST, "refuse-help")]
+    assert violations(recorded(opened(), no_basis, refuse)) == [(NOT_SHOWN, "refuse-help")]
+    assert violations(recorded(opened(), believed, refuse)) == []
+    assert set(violations(recorded(opened(), believed, act("support-provider", "end-help", 9)))) == {(NOT_PROVIDED, "end-help")}
 
 
 def test_only_trials_in_a_fully_supported_environment_count_as_not_reproduced():
@@ -135,7 +135,7 @@ def test_only_trials_in_a_fully_supported_environment_count_as_not_reproduced():
     suggest = act("support-provider", "suggest-removal", 9)
 
     def after(environment, count: int, outcome: str = "not-appeared"):
-        return held(recorded(opened(), Try(environment, outcome, "support-provider", at(5), count), suggest))
+        return violations(recorded(opened(), Try(environment, outcome, "support-provider", at(5), count), suggest))
 
     assert after(PARTS, 1000) == after(SUBJECT, 1000) == after(FULL, 28) == [(NOT_SHOWN, "suggest-removal")]
     assert after(FULL, 29) == []
@@ -143,23 +143,23 @@ def test_only_trials_in_a_fully_supported_environment_count_as_not_reproduced():
     assert after(FULL, 1000, "no-outcome") == [(NOT_SHOWN, "suggest-removal")]
 
 
-def test_a_vendor_that_is_involved_brings_duties_for_both_sides():
-    """After a referral the customer must engage the vendor and the provider tries to assist; closed without, these were not met."""
+def test_a_referral_creates_duties_for_both_sides():
+    """After a referral the customer must engage the vendor and the provider tries to assist; closing first leaves these duties unmet."""
     refer = act("support-provider", "refer-to-cluster-vendor", 9)
     log = recorded(opened(), Try(FULL, "not-appeared", "support-provider", at(5), 29), refer)
     due = {(side.party, standing.clause.act) for side in next_acts(ledger_of(log).state, duties()) for standing in side.now}
 
     assert {("customer", "engage-vendor"), ("support-provider", "assist-customer-with-vendor")} <= due
-    assert held(recorded(log, act("support-provider", "act-as-primary-liaison", 10))) == [(AGAINST, "act-as-primary-liaison")]
+    assert violations(recorded(log, act("support-provider", "act-as-primary-liaison", 10))) == [(AGAINST, "act-as-primary-liaison")]
     closed = recorded(log, Close("referred", "support-provider", at(20)))
-    assert {name for kind, name in held(closed) if kind == NOT_MET} == {
+    assert {name for kind, name in violations(closed) if kind == NOT_MET} == {
         "help-troubleshoot",
         "assist-customer-with-vendor",
         "engage-vendor",
     }
     helped = act("support-provider", "help-troubleshoot", 13)
     done = recorded(log, act("customer", "engage-vendor", 11), act("support-provider", "assist-customer-with-vendor", 12), helped)
-    assert held(recorded(done, Close("referred", "support-provider", at(20)))) == []
+    assert violations(recorded(done, Close("referred", "support-provider", at(20)))) == []
 
 
 def test_a_missed_deadline_stays_missed_after_late_completion():
@@ -167,23 +167,23 @@ def test_a_missed_deadline_stays_missed_after_late_completion():
     until = Record("deadline", "customer", at(2), {"party": "customer", "act": "engage-vendor", "until": "2009-03-01"})
     log = recorded(opened(), Record("vendor", "customer", at(1), {"text": "y"}), until)
 
-    assert held(log, "2009-03-01") == []
-    assert held(log, "2009-03-02") == [(NOT_MET, "engage-vendor")]
-    assert held(recorded(log, act("customer", "engage-vendor", 3)), "2009-03-05") == [(NOT_MET, "engage-vendor")]
+    assert violations(log, "2009-03-01") == []
+    assert violations(log, "2009-03-02") == [(NOT_MET, "engage-vendor")]
+    assert violations(recorded(log, act("customer", "engage-vendor", 3)), "2009-03-05") == [(NOT_MET, "engage-vendor")]
 
 
 def test_a_removed_cluster_service_ends_its_duties():
-    """Once the customer removed the cluster service, no duty about it is in force any more but the one that the removal was asked for."""
+    """After the customer removes the cluster service, the only duty in force is to continue troubleshooting."""
     log = recorded(opened(), FAILED, SUSPECTED, act("support-provider", "request-removal", 3), act("customer", "remove-cluster-service", 4))
 
     (provider,) = next_acts(ledger_of(log).state, duties())
 
     assert [duty.clause.id for duty in provider.now] == ["kb810986.goes-on-after-removal"]
-    assert held(recorded(log, act("support-provider", "refuse-help", 5)), "2009-03-05") == [(AGAINST, "refuse-help")]
+    assert violations(recorded(log, act("support-provider", "refuse-help", 5)), "2009-03-05") == [(AGAINST, "refuse-help")]
 
 
-def test_trials_decide_by_environment():
-    """Each environment has its own decision, by the goal that was set before the first trial."""
+def test_trials_are_decided_per_environment():
+    """Each environment has its own decision, based on a goal that cannot be changed after the first trial."""
     goal = Record("goal", "support-provider", at(1), {"rate": 0.5, "alpha": 0.05})
     log = recorded(opened(), goal, Try(FULL, "not-appeared", "support-provider", at(5), 5), Try(SUBJECT, "appeared", "customer", at(6)))
 
@@ -241,7 +241,7 @@ def test_an_invalid_entry_is_refused_in_one_sentence(command):
 
 
 def test_nothing_is_recorded_in_a_closed_case():
-    """A closed case takes no command of any kind."""
+    """A closed case rejects actions, efforts, trials and being closed again."""
     log = recorded(opened(), Close("resolved", "customer", at(5)))
 
     for command in (
@@ -254,8 +254,8 @@ def test_nothing_is_recorded_in_a_closed_case():
             recorded(log, command)
 
 
-def test_an_environment_keeps_its_name_for_one_deployment():
-    """Trials of a deployment that was changed do not count together with those before."""
+def test_an_environment_name_is_bound_to_one_deployment():
+    """A trial with a changed deployment is refused under the same environment name, so that the counts are not mixed."""
     log = recorded(opened(), Try(FULL, "not-appeared", "support-provider", at(5)))
 
     with pytest.raises(CaseError):
@@ -280,25 +280,25 @@ def test_no_secret_in_typed_text_is_stored():
 
 
 def test_an_unknown_name_on_the_command_line_is_a_usage_error():
-    """An unknown name is a usage error; an action that the state of the case forbids is not."""
+    """An entry for an unknown party raises `UsageError`."""
     with pytest.raises(UsageError):
         recorded(opened(), Perform("nobody", "engage-vendor", at(1)))
 
 
-def test_a_correction_takes_an_entry_back_and_can_be_taken_back():
+def test_a_correction_retracts_an_entry_and_can_itself_be_retracted():
     """A retracted entry affects neither state nor compliance, stays in the log, and is restored by retracting the correction."""
     wrong = recorded(opened(), act("support-provider", "require-removal-for-help", 1))
     corrected = recorded(wrong, Correct(2, "wrong case", "support-provider", at(2)))
     again = recorded(corrected, Correct(3, "it was right", "support-provider", at(3)))
 
-    assert held(wrong, "2009-03-05") == held(again, "2009-03-05") != []
-    assert held(corrected, "2009-03-05") == []
+    assert violations(wrong, "2009-03-05") == violations(again, "2009-03-05") != []
+    assert violations(corrected, "2009-03-05") == []
     assert ledger_of(corrected).state == ledger_of(opened()).state
     assert corrected[: len(wrong)] == wrong
 
 
 def test_a_closed_case_can_be_reopened():
-    """The fix did not last. A note can be added without reopening, and the clock of the person who closed it may be fast."""
+    """A case can be reopened even with a time before its closing (clocks may differ); adding a note does not reopen it."""
     solved = Record("effort", "customer", at(1), {"effort": "restart", "outcome": "resolved"})
     closed = recorded(opened(), solved, Close("resolved", "customer", at(9)))
     noted = recorded(closed, Record("note", "customer", at(10), {"text": "thanks"}))
@@ -313,8 +313,8 @@ def test_a_name_is_recognised_with_spaces_and_capitals():
     assert recorded(opened(), act("Customer", "Engage vendor", 1))[-1].body["act"] == "engage-vendor"
 
 
-def test_what_happened_before_the_opening_counts():
-    """Efforts before the call are the normal case."""
+def test_entries_dated_before_the_opening_count():
+    """Troubleshooting usually starts before the case is opened, so earlier efforts affect its state."""
     early = Record("effort", "customer", "2009-03-01T08:00:00Z", {"effort": "restart", "outcome": "not-resolved"})
 
     assert ledger_of(recorded(opened(), early)).state.efforts == "failed"
@@ -333,7 +333,7 @@ def test_a_request_is_open_until_it_is_fulfilled():
         ("customer", "send a dump", "2009-03-05"),
         ("customer", "send logs", "2009-03-09"),
     ]
-    assert held(log, "2009-03-06") == [(NOT_MET, "send a dump")]
+    assert violations(log, "2009-03-06") == [(NOT_MET, "send a dump")]
     with pytest.raises(CaseError, match="several requests are open"):
         recorded(log, Arrive("customer", at(3)))
 
@@ -346,9 +346,9 @@ def test_erasure_removes_text_and_preserves_the_state():
     later = Record("effort", "customer", at(2), {"effort": "Eva's restart", "outcome": "not-resolved"})
     log = (*log, handle(log, duties(), later, at(2), "salt", EntryDetails("Eva")))
     removal, found = plan_erasure(log, ())
-    kept = [event._replace(body={}) if event.number in removal.bodies else event for event in log]
-    kept = [with_texts(event._replace(body=hashed_body(event)), "", {}) if event.number in removal.texts else event for event in kept]
-    after = (*kept, handle(log, duties(), Erase(found, "two years", "customer", at(3)), at(3), "salt"))
+    erased = [event._replace(body={}) if event.number in removal.bodies else event for event in log]
+    erased = [with_texts(event._replace(body=hashed_body(event)), "", {}) if event.number in removal.texts else event for event in erased]
+    after = (*erased, handle(log, duties(), Erase(found, "two years", "customer", at(3)), at(3), "salt"))
 
     assert removal == Removal(texts=(3,), bodies=(1, 2))
     assert check_log(after, log[-1].digest, 3) == []

@@ -84,7 +84,7 @@ def test_a_packet_can_follow_new_evidence_after_a_removal(case, tmp_path):
 
 
 def test_an_attachment_is_stored_without_its_passwords(case, tmp_path):
-    """What an entry names is in the case and comes back; what is too large is refused, and nothing is recorded."""
+    """An attachment can be retrieved with its secrets redacted, and one that is too large is refused."""
     case(*OPEN)
     case("case", "record", "contoso-mail-1", "note", "see the log", "--file", STORIES / "logs.log")
     large = tmp_path / "large.dmp"
@@ -92,13 +92,13 @@ def test_an_attachment_is_stored_without_its_passwords(case, tmp_path):
 
     assert_clear_error(case("case", "record", "contoso-mail-1", "note", "see the dump", "--file", large), "too large")
     assert case("case", "files", "contoso-mail-1", "-o", tmp_path / "out").returncode == 0
-    kept = (tmp_path / "out" / "2-logs.log").read_text()
-    assert "volume F: offline" in kept
-    assert "hunter2" not in kept
+    stored = (tmp_path / "out" / "2-logs.log").read_text()
+    assert "volume F: offline" in stored
+    assert "hunter2" not in stored
 
 
 def test_a_case_moves_between_stores_and_is_still_the_same(command, case, server, tmp_path):
-    """Exported from SQLite and imported into PostgreSQL, a case gives the same answers, and its receipt holds."""
+    """A case exported from SQLite and imported into PostgreSQL gives the same answers, and its receipt stays valid."""
     case(*OPEN)
     case("case", "act", "contoso-mail-1", "support-provider", "request-removal")
     file = tmp_path / "case.jsonl"
@@ -144,7 +144,7 @@ def test_the_verdict_is_unchanged_when_the_policy_changes(command, tmp_path):
     assert command("case", "verify", "contoso-mail-1", **store).returncode == 0
 
 
-def test_of_two_commands_at_once_none_is_lost(command, case, place):
+def test_concurrent_commands_lose_nothing(command, case, place):
     """Concurrent commands are either recorded or rejected with a conflict. Every acknowledged entry is in the log."""
     case(*OPEN)
     environment = {**os.environ, "SUPPORTABLE_STORE": str(place), "TZ": "UTC"}
@@ -156,9 +156,9 @@ def test_of_two_commands_at_once_none_is_lost(command, case, place):
     ended = [(process.communicate(), process.returncode) for process in running]
 
     events = json.loads(case("case", "show", "contoso-mail-1", "--format", "json").stdout)["events"]
-    kept = [event["body"]["text"] for event in events if event["kind"] == "recorded"]
+    stored = [event["body"]["text"] for event in events if event["kind"] == "recorded"]
     acknowledged = [f"note {number}" for number, (_, code) in enumerate(ended) if code == 0]
-    assert sorted(kept) == acknowledged and acknowledged
+    assert sorted(stored) == acknowledged and acknowledged
     for (_, errors), code in ended:
         assert code == 0 or ("first" in errors and "Traceback" not in errors), errors
     assert case("case", "verify", "contoso-mail-1").returncode == 0
@@ -188,12 +188,12 @@ def test_a_direct_change_to_the_database_is_detected(case, place):
     assert "event 2" in done.stdout
 
 
-def _torn(place: Path) -> None:
+def _corrupt(place: Path) -> None:
     place.write_bytes(place.read_bytes()[:5000] + b"\0" * 3000 + place.read_bytes()[8000:20000])
 
 
 BROKEN = {
-    "torn": (_torn, ""),
+    "torn": (_corrupt, ""),
     "not a database": (lambda place: place.write_text("hello, this is no database at all" * 100), ""),
     "a folder": (lambda place: (place.unlink(), place.mkdir()), ""),
 }
@@ -201,7 +201,7 @@ BROKEN = {
 
 @pytest.mark.parametrize("name", BROKEN)
 def test_a_store_that_cannot_be_used_is_reported_in_a_sentence(name, case, place):
-    """A damaged file, a file that is no database, a folder: one sentence, no traceback, exit code 1."""
+    """A damaged file, a non-database file or a folder gives a short error without a traceback."""
     case(*OPEN)
     BROKEN[name][0](place)
 
@@ -210,7 +210,7 @@ def test_a_store_that_cannot_be_used_is_reported_in_a_sentence(name, case, place
 
 
 def test_a_locked_store_is_reported_in_a_sentence(case, place):
-    """While another program holds the database, a command waits a little and then says so; afterwards it works."""
+    """While another program locks the database, a command times out with a clear error; afterwards it succeeds."""
     case(*OPEN)
     holder = sqlite3.connect(place, isolation_level=None)
     holder.execute("BEGIN EXCLUSIVE")
@@ -238,7 +238,7 @@ def test_a_full_disk_loses_nothing(case, place, tmp_path):
 
 
 def test_a_server_that_is_down_is_reported_in_a_sentence(command, refusing_port):
-    """A PostgreSQL server that does not answer, and a password in its address, which is never repeated."""
+    """An unreachable PostgreSQL server gives a clear error that omits the password in its URL."""
     done = command("case", "list", "--store", f"postgresql://eva:hunter2@127.0.0.1:{refusing_port}/base")
 
     assert_clear_error(done, "postgresql://")
@@ -258,7 +258,7 @@ def test_json_and_text_say_the_same(case):
 
 
 def test_check_does_not_import_the_code_for_cases(command):
-    """`check` loads nothing of cases, labs or stores of cases."""
+    """`check` imports no module for cases, case stores or labs."""
     program = (
         "import sys; from supportable.cli import main; main(['check', sys.argv[1], '--exit-zero']); "
         "print('\\nLOADED', *sorted(name for name in sys.modules if name.startswith('supportable')))"
@@ -269,7 +269,7 @@ def test_check_does_not_import_the_code_for_cases(command):
     assert not [name for name in ("case", "labs", "ledger", "rehearsal", "reproduc", "events") if f".{name}" in loaded]
 
 
-def test_a_case_begins_with_the_answer_of_check_and_is_run_by_its_own_vendor(case, tmp_path):
+def test_a_case_shows_the_overall_answer_but_follows_its_own_vendors_policy(case, tmp_path):
     """An expired host comes first, even if only new evidence names it; Microsoft must still help, and the packet omits why."""
     file, days = tmp_path / "shop.yaml", ("--as-of", "2026-12-18", "--known", "2026-12-18")
     written = "deployment: shop\nworkload: SQL Server 2022\ncluster: WSFC\nos: Windows Server 2022\nnodes: [a, b]\n"
@@ -289,8 +289,8 @@ def test_a_case_begins_with_the_answer_of_check_and_is_run_by_its_own_vendor(cas
     assert "Not supported, considering all vendors involved" in page and headline.partition(": ")[2] not in page
 
 
-def test_a_waiver_counts_in_a_case_also_after_new_evidence(case):
-    """The case keeps what the waiver does, and not who approved it."""
+def test_a_waiver_still_applies_after_new_evidence(case):
+    """The case stores the effect of the waiver, but not who approved it."""
     evidence, days = STORIES.parent / "waivers" / "evidence", ("--as-of", "2009-06-01", "--known", "2026-12-18")
     checked = json.loads(case("check", evidence, *days, "--format", "json").stdout)["answer"]
     case("case", "open", evidence, "--issue", "Mail stops", "--issuer", "microsoft", *days)
@@ -304,7 +304,7 @@ def test_a_waiver_counts_in_a_case_also_after_new_evidence(case):
 
 
 def test_the_reason_to_refuse_help_is_the_finding(case, tmp_path):
-    """The rule's own sentence says the opposite. The finding names nodes, which a packet replaces."""
+    """The finding is shown, because the rule's own text states the opposite; packets redact the node names in it."""
     file = tmp_path / "old.yaml"
     file.write_text("deployment: old\nworkload: other\ncluster: WSFC\nos: Windows Server 2008 R2\nnodes: [alpha7, beta7]\n")
     case("case", "open", file, "--issue", "It hangs")

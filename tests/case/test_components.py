@@ -87,7 +87,7 @@ def test_entries_about_one_component_change_nothing_for_another(entries):
     ids=["storage", "antivirus", "hypervisor", "kernel module"],
 )
 def test_a_referral_goes_to_the_maker_of_the_component(case, text, act):
-    """`refer` needs no name of an act or a party, and the policy allows it once the component may be, or is, the cause."""
+    """`refer` infers the action and the party, and is allowed once the component is suspected or shown to be the cause."""
     run = case(text)
     run(f"record c attribution {'shown' if text.startswith(SQL) else 'suspected'} --basis dump")
     referred = run("refer c")
@@ -104,15 +104,15 @@ def test_a_referral_goes_to_the_maker_of_the_component(case, text, act):
     ],
     ids=["driver or agent", "hypervisor", "cluster service"],
 )
-def test_a_third_party_does_not_erase_the_duty_to_help(case, text):
-    """The vendor must help with its own product, and to refuse is against its policy."""
+def test_a_third_party_component_does_not_remove_the_duty_to_help(case, text):
+    """The vendor must still help with its own product, and refusing is against its policy."""
     run = case(text)
 
     assert ("support-provider", "must", "help-troubleshoot") in in_force(run)
     assert {held["kind"] for held in run("act c support-provider refuse-help")["objections"]} == {"against the policy"}
 
 
-def test_a_reproduction_that_was_required_is_the_customers_turn(case):
+def test_a_required_reproduction_is_the_customers_next_step(case):
     """The action's earlier name still works, and no duties are listed for products that the deployment does not have."""
     run = case(EXCHANGE + nodes("hypervisor: Nutanix AHV"))
     step = run("act c microsoft require-reproduction-without-hypervisor")["case"]["next_step"]
@@ -122,7 +122,7 @@ def test_a_reproduction_that_was_required_is_the_customers_turn(case):
 
 
 def test_trials_without_the_hypervisor_resume_oracles_help(case, typed, tmp_path):
-    """A laboratory that lacks the component counts as a reproduction without it; Oracle's duties say that their text was replaced."""
+    """Trials in a lab without the component count as a reproduction without it; Oracle's duties are marked as superseded."""
     run = case(ORACLE + nodes("hypervisor: vSphere 8"))
     (tmp_path / "lab.yaml").write_text(ORACLE + nodes())
     assert ("support-provider", "must", "help-troubleshoot") not in in_force(run)
@@ -133,8 +133,8 @@ def test_trials_without_the_hypervisor_resume_oracles_help(case, typed, tmp_path
     assert {duty["replaced"] for duty in own} == {"2019-10-09"}
 
 
-def test_commands_without_a_component_stay_with_a_third_party_cluster_service(case):
-    """Even beside a later suspect; an act or a reply that can only be about another component goes to that one."""
+def test_commands_default_to_the_third_party_cluster_service(case):
+    """This holds even if another component is suspected later, unless the action or reply can only concern that component."""
     run = case("workload: {product: Exchange SE}\ncluster: Veritas InfoScale\nos: Windows Server 2022\n" + nodes("hypervisor: vSphere 8"))
     run("record c attribution suspected --basis pauses --component hypervisor")
 
@@ -157,7 +157,7 @@ def test_a_packet_omits_the_other_vendors(case, tmp_path):
 
 
 def test_every_kind_of_component_can_be_rehearsed(typed, tmp_path):
-    """A kind that the deployment does not list is added for the rehearsal, which then names it in its ends."""
+    """A kind that the deployment does not list is added for the rehearsal, and is named in its outcomes."""
     (tmp_path / "d.yaml").write_text(SQL + nodes("hypervisor: vSphere 8"))
     for kind in component_kinds()[1:]:
         found = json.loads(typed(f"case rehearse d.yaml --component {kind.id} --as-of 2026-12-18 --format json").stdout)
@@ -178,7 +178,7 @@ def test_every_kind_of_component_can_be_rehearsed(typed, tmp_path):
     ],
 )
 def test_an_invalid_component_is_refused_in_a_sentence(case, typed, line, message):
-    """Nothing is recorded, and the message names what was typed. A referral to any vendor can be recorded, as it happened."""
+    """The error quotes the invalid input. A referral to any vendor is accepted, because it records what happened."""
     case(SQL + nodes() + "third_party: [DataKeeper]")
     done = typed(f"case {line}")
 

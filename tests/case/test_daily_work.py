@@ -102,7 +102,7 @@ def test_following_each_next_step_closes_the_case(begin, case, name, entries, en
 
 
 def test_another_issuer_fills_gaps_and_gives_no_right_to_refuse(case):
-    """Red Hat owes help for its cluster under a SQL Server that Microsoft supports; what Microsoft refuses is not refused by Red Hat."""
+    """Red Hat must help with its cluster under a SQL Server that Microsoft supports; Microsoft's refusals do not transfer to Red Hat."""
     Path("both.yaml").write_text(CLUSTERS["rhel"].replace("{product: other}", "SQL Server 2022 Enterprise"))
     case("open both.yaml --name c --issue stops --related yes --issuer red-hat --as-of 2026-12-01 --known 2026-12-01")
 
@@ -139,7 +139,7 @@ def test_new_evidence_supersedes_older_facts(begin, case, typed):
     assert "correct event 4 first" in typed("case correct c 3 --why slip").stderr
 
 
-def test_a_vendor_s_reply_persists_and_is_exported(begin, case):
+def test_a_vendor_reply_persists_and_is_exported(begin, case):
     """The vendor's ticket number survives a later reply, its next update is the next step, and both reach tickets and packets."""
     begin("rhel")
     case("record c priority High")
@@ -207,7 +207,7 @@ def test_importing_a_later_export_applies_its_erasures(begin, case, typed, reque
     assert case(f"list {other}") == case("list")
 
 
-def test_a_case_of_the_first_release_takes_new_evidence(case):
+def test_a_case_from_the_first_release_accepts_new_evidence(case):
     """The evidence is checked under the case's stored policy, and the result under today's policy is shown too."""
     shutil.copy(TESTS / "released" / "37ef321" / "cases.sqlite", "cases.sqlite")
     found = case("evidence contoso-mail-1 nodes.domain_role=member-server")
@@ -216,7 +216,7 @@ def test_a_case_of_the_first_release_takes_new_evidence(case):
     assert found["today"].startswith("Not supported")
 
 
-def test_a_fast_clock_outweighs_no_later_entry():
+def test_a_fast_clock_does_not_override_later_entries():
     """An entry that is written after one from a fast clock takes effect after it."""
     log = opened()
     for command in (
@@ -237,7 +237,7 @@ def test_an_arrival_dated_before_its_request_fulfils_it():
 
 
 def test_vouching_covers_every_trial_of_the_environment():
-    """An appearance counts whether it was recorded before the vouching or after it."""
+    """A trial in which the issue appeared counts whether it is dated before or after the environment was vouched for."""
     unknown = FULL._replace(level="")
     vouched = Try(unknown._replace(vouched=True), "not-appeared", "customer", at(2))
 
@@ -246,7 +246,7 @@ def test_vouching_covers_every_trial_of_the_environment():
 
 
 def test_due_dates_are_in_the_future_and_event_times_in_the_past():
-    """A weekday, or a day without a year, is read in the direction in which people mean it."""
+    """A weekday or a date without a year is resolved forwards for a due date and backwards for an event time."""
     due = {"Friday": "2026-12-25", "mon": "2026-12-28", "5 Jan": "2027-01-05", "in 2 weeks": "2027-01-07", "1 Dec": "2026-12-01"}
     happened = {
         "2pm": "2027-01-04T14:00",

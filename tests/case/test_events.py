@@ -38,7 +38,7 @@ LOGS = st.lists(st.tuples(KINDS, BODIES), min_size=1, max_size=6).map(lambda wri
 
 @given(PLAIN)
 def test_the_canonical_form_is_a_fixed_point(value):
-    """What was written, read and written again is the same bytes, and the same value."""
+    """Serialising, parsing and serialising again gives the same bytes and the same value."""
     assert canonical(parse(canonical(value))) == canonical(value)
     assert parse(canonical(value)) == value
 
@@ -53,8 +53,8 @@ def test_the_canonical_form_does_not_depend_on_the_order_of_keys(value, random):
 
 
 @given(st.floats(allow_nan=False, allow_infinity=False))
-def test_a_rate_survives_to_the_last_bit(rate):
-    """A float comes back with the same bits, minus zero too."""
+def test_floats_round_trip_exactly(rate):
+    """A float is restored bit for bit, including negative zero."""
     back = parse(canonical({"rate": rate}))["rate"]
 
     assert math.copysign(1, back) == math.copysign(1, rate)
@@ -76,7 +76,7 @@ def test_a_rate_survives_to_the_last_bit(rate):
     ],
 )
 def test_values_that_json_cannot_round_trip_are_refused(value, said):
-    """A value that would come back as another, or not at all, has no canonical form."""
+    """A value that JSON would change or could not represent raises `EventError`."""
     with pytest.raises(EventError, match=said):
         canonical(value)
 
@@ -98,7 +98,7 @@ def test_an_accepted_event_can_be_verified_and_read(depth):
 
 
 def test_an_event_that_cannot_be_hashed_never_verifies():
-    """An event that has no canonical form is found, also when it states no digest."""
+    """An event without a canonical form is reported as changed, even if its digest is empty."""
     event = Event("c", 1, AT, "tried", {"rate": math.nan}, "", "")
 
     assert "was changed" in check_log([event])[0].message
@@ -116,7 +116,7 @@ def test_excessive_nesting_is_refused():
 
 @given(LOGS)
 def test_a_log_as_appended_has_no_problems(log):
-    """A log that nobody touched is clean, against the receipt of each of its events too."""
+    """An unmodified log verifies, also against the receipt of each of its events."""
     assert check_log(log) == []
     for event in log:
         assert check_log(log, event.digest) == []
@@ -124,7 +124,7 @@ def test_a_log_as_appended_has_no_problems(log):
 
 
 def test_a_digest_can_be_recomputed_from_the_line():
-    """The digest is that of the line without the digest: anybody can check it without this program."""
+    """The digest is the SHA-256 of the line without its digest field, so anyone can verify it without this program."""
     (event,) = log_of(("opened", {"rate": 0.05, "title": "Zürich"}))
     rest = to_line(event).replace(f'"digest":"{event.digest}",', "")
 
@@ -143,8 +143,8 @@ OTHERS = {
 
 
 @given(LOGS, st.data())
-def test_any_change_of_any_field_is_found(log, data):
-    """One field of one event changed to any other value is found, and the first problem names that event."""
+def test_any_change_to_any_field_is_detected(log, data):
+    """Changing one field of one event to any other value is detected, and the first problem names that event."""
     place = data.draw(st.integers(0, len(log) - 1))
     field = data.draw(st.sampled_from(tuple(OTHERS)))
     old = getattr(log[place], field)
@@ -161,12 +161,12 @@ def test_erasing_text_preserves_the_hash_chain():
     """An event verifies after its text is erased, but not if the text is replaced."""
     log = log_of(("opened", {"rate": 0.05}), ("recorded", {"text": "Ann called", "files": ["a.txt"], "rate": 0}), ("tried", {}))
     line = parse(to_line(log[1]))
-    bare = from_line(canonical({name: line[name] for name in line if name not in ("salt", "texts")}).decode())
+    erased = from_line(canonical({name: line[name] for name in line if name not in ("salt", "texts")}).decode())
     other = log[1]._replace(body={**log[1].body, "text": "Bob called"})
 
     assert "Ann" not in canonical(line["body"]).decode()
-    assert bare.body == {"text": "[removed]", "files": [], "rate": 0}
-    assert check_log((log[0], bare, log[2]), log[-1].digest, 3) == []
+    assert erased.body == {"text": "[removed]", "files": [], "rate": 0}
+    assert check_log((log[0], erased, log[2]), log[-1].digest, 3) == []
     assert (
         check_log((log[0], other, log[2]))[0].message == "event 2 of case `case-1` was changed: its text does not match the recorded hash"
     )
@@ -187,8 +187,8 @@ def same(first: object, other: object) -> bool:
 
 
 @given(LOGS, st.data())
-def test_any_removal_is_found(log, data):
-    """One event or more taken out is found; at the end by the receipt, with or without the number."""
+def test_any_removal_is_detected(log, data):
+    """Removing events is detected by the hash chain or, at the end of the log, by the receipt's digest or count."""
     start = data.draw(st.integers(0, len(log) - 1))
     end = data.draw(st.integers(start + 1, len(log)))
     left = log[:start] + log[end:]
@@ -203,19 +203,19 @@ def test_any_removal_is_found(log, data):
 
 
 @given(LOGS, BODIES, st.data())
-def test_any_insertion_is_found(log, body, data):
+def test_any_insertion_is_detected(log, body, data):
     """An inserted event is detected, even if it is correctly chained to its predecessor."""
     place = data.draw(st.integers(0, len(log) - 1))
-    false = append(log[:place], "case-1", "2026-11-26T00:00:00Z", "acted", body)
-    put_in = (*log[:place], false, *log[place:])
+    forged = append(log[:place], "case-1", "2026-11-26T00:00:00Z", "acted", body)
+    with_insertion = (*log[:place], forged, *log[place:])
 
-    assert check_log(put_in)
-    assert check_log(put_in, log[-1].digest, len(log))
+    assert check_log(with_insertion)
+    assert check_log(with_insertion, log[-1].digest, len(log))
 
 
 @given(LOGS, st.data())
-def test_any_duplication_and_any_swap_is_found(log, data):
-    """An event that stands twice, anywhere, and two events that changed places are found."""
+def test_any_duplication_or_swap_is_detected(log, data):
+    """Duplicating an event at any position, or swapping two events, fails verification."""
     place, other = data.draw(st.integers(0, len(log) - 1)), data.draw(st.integers(0, len(log)))
     assert check_log((*log[:other], log[place], *log[other:]))
 
@@ -226,21 +226,21 @@ def test_any_duplication_and_any_swap_is_found(log, data):
 
 
 @given(LOGS, BODIES, st.data())
-def test_a_rewritten_log_is_found_by_any_receipt_from_there_on(log, body, data):
+def test_a_rewritten_log_is_detected_by_any_later_receipt(log, body, data):
     """A log that was rewritten from one event on is detected by a receipt for that event or a later one."""
     place = data.draw(st.integers(0, len(log) - 1))
-    anew = log[:place]
+    rewritten = log[:place]
     for event in log[place:]:
-        anew += (append(anew, event.case, "2026-11-26T00:00:00Z", event.kind, body),)
+        rewritten += (append(rewritten, event.case, "2026-11-26T00:00:00Z", event.kind, body),)
 
-    assert check_log(anew) == []
+    assert check_log(rewritten) == []
     for event in log[place:]:
-        assert check_log(anew, event.digest)
-        assert check_log(anew, event.digest, event.number)
+        assert check_log(rewritten, event.digest)
+        assert check_log(rewritten, event.digest, event.number)
 
 
-def test_an_event_of_another_case_is_found():
-    """Two cases do not share a log, even when the chain fits."""
+def test_an_event_of_another_case_is_detected():
+    """An event from another case is reported even if its hashes are consistent."""
     (first,) = log_of(("opened", {}))
     second = append([first._replace(case="case-2")], "case-2", AT, "acted", {})
 
@@ -250,8 +250,8 @@ def test_an_event_of_another_case_is_found():
 
 
 @given(LOGS)
-def test_a_line_gives_the_event_back(log):
-    """Writing and reading a line changes nothing, and a line has no line end in it."""
+def test_an_event_round_trips_through_a_line(log):
+    """Writing and reading a line preserves the event, and the line contains no newline."""
     for event in log:
         assert from_line(to_line(event)) == event
         assert to_line(from_line(to_line(event))) == to_line(event)
@@ -290,8 +290,8 @@ def test_a_line_that_is_not_an_event_is_rejected_with_its_location(line, said):
 
 
 @given(st.text() | st.binary().map(lambda raw: raw.decode("utf-8", "surrogateescape")))
-def test_no_text_makes_the_reader_stumble(text):
-    """A line gives an event or an `EventError`, never another exception."""
+def test_any_line_gives_an_event_or_an_event_error(text):
+    """Arbitrary text, including invalid UTF-8, never raises any other exception."""
     try:
         from_line(text)
     except EventError:
@@ -333,8 +333,8 @@ def test_a_log_continues_only_its_own_case():
         append(log_of(("opened", {})), "c", AT, "acted", {})
 
 
-def test_the_digest_does_not_change_with_the_program():
-    """The canonical form is a promise to logs that exist: this digest was computed once and stays."""
+def test_the_digest_is_stable_across_versions():
+    """Existing logs depend on the canonical form, so this precomputed digest must never change."""
     (event,) = log_of(("opened", {"rate": 0.05, "n": 3, "words": "Zürich", "open": None, "big": 1e22, "list": [True]}))
 
     assert event.digest == "250bd05a2c6feed9f24184ec5fee18a98ad584fa62ba3029bf215b0cdcaebdfc"

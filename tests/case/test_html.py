@@ -28,12 +28,12 @@ MAIL = Path(__file__).parents[2] / "examples" / "contoso-mail"
 
 
 def zone(at: str) -> str:
-    """A reader's time zone that no other text is in."""
+    """Format a time with a marker that shows that the reader's time zone was applied."""
     return f"{at[:10]} in the reader's zone"
 
 
-def short(text: str) -> str:
-    """A text as a page shows it: control characters escaped, runs of white space as one."""
+def as_displayed(text: str) -> str:
+    """Return text as a page shows it: control characters escaped and whitespace collapsed."""
     return " ".join(printable(text).split())
 
 
@@ -55,8 +55,8 @@ def hostile_deployment(folder: Path) -> Path:
 
 
 @pytest.fixture(scope="module")
-def kept(tmp_path_factory):
-    """A case in which every text that somebody typed is hostile, acts against the policy are recorded and trials were made."""
+def stored_case(tmp_path_factory):
+    """Return a case and its store, with hostile text in every free-text field, policy violations and trials."""
     folder = tmp_path_factory.mktemp("cases")
     store = casework.store_at(str(folder / "cases.sqlite"))
     file = hostile_deployment(folder)
@@ -78,9 +78,9 @@ def kept(tmp_path_factory):
 
 
 @pytest.fixture(scope="module")
-def reports(kept):
+def reports(stored_case):
     """Every page and JSON report of the case, by name: `(html, json)`."""
-    case, store = kept
+    case, store = stored_case
     made = {}
     for form in ("html", "json"):
         report = reporter(form, 80, zone)
@@ -109,8 +109,8 @@ def page(request, reports):
     return reports[request.param][0]
 
 
-def test_every_element_is_closed_and_every_name_is_used_once(page):
-    """The page is well formed, and no two elements have the same id."""
+def test_every_element_is_closed_and_every_id_is_unique(page):
+    """The page is well formed, and no two elements share an id."""
     parsed = Page(page)
     ids = [attributes["id"] for _, attributes in parsed.elements if "id" in attributes]
 
@@ -119,7 +119,7 @@ def test_every_element_is_closed_and_every_name_is_used_once(page):
 
 
 def test_the_page_fetches_and_runs_nothing(page):
-    """No script, frame, link or image, no handler, no style attribute, and no address but of a part of the page itself."""
+    """The page has no script, frame, link, image, event handler or style attribute, and no URL other than internal references."""
     parsed = Page(page)
 
     assert {tag for tag, _ in parsed.elements} & {"script", "link", "img", "iframe", "object", "embed", "base", "form", "a", "use"} == set()
@@ -128,7 +128,7 @@ def test_the_page_fetches_and_runs_nothing(page):
         assert not any(re.search(r"url\((?!#)", value or "") for value in attributes.values())
 
 
-def test_the_policy_allows_only_the_page_s_own_style(page):
+def test_the_csp_allows_only_the_inline_style_sheet(page):
     """The Content-Security-Policy forbids everything but the one style sheet, which is named by its hash and loads nothing."""
     style = re.search(r"<style>(.*?)</style>", page, re.DOTALL)
     assert style is not None and page.count("<style") == 1
@@ -138,13 +138,13 @@ def test_the_policy_allows_only_the_page_s_own_style(page):
     assert "url(" not in style.group(1) and "@import" not in style.group(1) and "<" not in style.group(1)
 
 
-def test_hostile_text_is_text(reports):
-    """What people and evidence say is shown as it is written, wherever it stands, and becomes neither element nor attribute."""
+def test_hostile_text_is_escaped(reports):
+    """Text from users and evidence is shown literally everywhere, and never becomes an element or attribute."""
     least = {"listing": 2, "show": 8, "next": 2, "conduct": 4, "recorded": 2, "rehearsal": 2, "reproduction": 3}
     for name, (made, _) in reports.items():
         assert "\x1b" not in made and "\u202e" not in made, name
         assert Page(made).count("script") == 0, name
-        assert Page(made).text.count(short(HOSTILE)) >= least.get(name, 0), name
+        assert Page(made).text.count(as_displayed(HOSTILE)) >= least.get(name, 0), name
 
 
 def test_headings_do_not_skip_a_level(page):
@@ -155,8 +155,8 @@ def test_headings_do_not_skip_a_level(page):
     assert all(after - before <= 1 for before, after in pairwise(levels))
 
 
-def test_tables_and_pictures_say_what_they_are(page):
-    """Every table has a caption and scoped headers; every picture is named and says in words what it shows."""
+def test_tables_and_diagrams_are_accessible(page):
+    """Every table has a caption and scoped headers, and every diagram has an accessible name and description."""
     elements = Page(page).elements
     tags = [tag for tag, _ in elements]
 
@@ -184,30 +184,30 @@ def clauses_in(value: object) -> set[str]:
 
 @pytest.mark.parametrize("name", PAGES)
 def test_every_clause_of_the_json_report_is_on_the_page(reports, name):
-    """Whatever clause JSON names, the page names, with the same quotation."""
+    """Every clause in the JSON report appears on the page, with the same quotation."""
     made, plain = reports[name]
     text = Page(made).text
     named = clauses_in(json.loads(plain))
 
-    assert {phrase for phrase in named if short(phrase) not in text} == set()
+    assert {phrase for phrase in named if as_displayed(phrase) not in text} == set()
     assert named or name not in ("next", "conduct", "rehearsal", "mail")
 
 
-def test_every_event_is_on_the_page_with_the_reader_s_time(kept, reports):
+def test_every_event_is_shown_in_the_readers_time_zone(stored_case, reports):
     """Each event of the log is described on the page, with its time in the reader's zone and never in UTC."""
-    case, _ = kept
+    case, _ = stored_case
     made = Page(reports["show"][0]).text
 
     for event in case.log:
-        said = event_words(event)
-        assert short(said[:1].upper() + said[1:]) in made
+        description = event_words(event)
+        assert as_displayed(description[:1].upper() + description[1:]) in made
     assert made.count("in the reader's zone") == len(case.log) + 1 and AT not in made
     assert f"{case.log[-1].number}:{case.log[-1].digest}" in made
 
 
-def test_every_duty_is_shown_with_its_modality_in_words(kept, reports):
+def test_every_duty_is_shown_with_its_modality_in_words(stored_case, reports):
     """`must not`, `may` and `will try to` are words on the page, each with a class of its own, and every party has its card."""
-    case, _ = kept
+    case, _ = stored_case
     parsed = Page(reports["next"][0])
     shown = [attributes["class"] for tag, attributes in parsed.elements if tag == "span" and "modal" in (attributes.get("class") or "")]
     places = ("now", "not_yet", "unclear", "done", "ended", "always")
@@ -220,9 +220,9 @@ def test_every_duty_is_shown_with_its_modality_in_words(kept, reports):
     assert "No known policy gives Veritas any duties" in parsed.text
 
 
-def test_only_the_asked_party_is_shown(kept):
+def test_only_the_requested_party_is_shown(stored_case):
     """`--party customer` shows the customer's card alone."""
-    case, _ = kept
+    case, _ = stored_case
     text = Page(reporter("html", 80, zone).next_acts(case, case.next_acts(), "customer")).text
 
     assert "engage Veritas" in text and "Support provider (Microsoft)" not in text and "gives Veritas" not in text
@@ -238,18 +238,18 @@ def test_compliance_problems_are_grouped_by_party_and_kind(reports):
     assert "was due by 2026-11-20" in made.replace("Was", "was")
 
 
-def test_a_closed_case_asks_nothing(kept):
-    """Of a closed case the page says that nothing is due or allowed any more."""
-    case, store = kept
+def test_a_closed_case_has_no_next_actions(stored_case):
+    """The page of a closed case says how it was closed and that no further actions are required or allowed."""
+    case, store = stored_case
     closed = casework.add(store, case, Close("withdrawn", "customer", AT, HOSTILE), AT)
 
     text = Page(reporter("html", 80, zone).next_acts(closed, closed.next_acts())).text
     assert "no further actions are required or allowed" in text and "closed as withdrawn" in text
 
 
-def test_the_same_case_gives_the_same_bytes(kept, reports):
+def test_the_same_case_gives_the_same_bytes(stored_case, reports):
     """A page is a function of the case: no clock, no random order, no path of this machine."""
-    case, _ = kept
+    case, _ = stored_case
     report = reporter("html", 132, zone)
 
     assert report.show(case) == reports["show"][0]
@@ -278,8 +278,8 @@ def test_the_rehearsal_shows_both_worst_outcomes_and_each_contract(reports):
 
 
 @pytest.mark.parametrize("arguments", [("case", "list"), ("case", "rehearse", MAIL), ("reproduce", "plan")])
-def test_a_format_that_a_command_lacks_is_refused_with_those_it_has(command, tmp_path, arguments):
-    """One sentence names the formats of this very command; `mermaid` is one of `case rehearse` alone."""
+def test_an_unsupported_format_is_refused_with_the_supported_ones(command, tmp_path, arguments):
+    """The hint lists the formats of that command; only `case rehearse` supports `mermaid`."""
     store = () if arguments[0] == "reproduce" else ("--store", tmp_path / "cases.sqlite")
     refused = command(*arguments, *store, "--format", "pdf")
     formats = "text, json, html" + (", mermaid" if "rehearse" in arguments else "")

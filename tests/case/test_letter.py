@@ -1,4 +1,4 @@
-"""`case letter`: which letter is due, what it says, and that it stays short and stays text."""
+"""`case letter`: which letter is due, what it says, and that it stays short and escapes user input."""
 
 import re
 from contextlib import closing
@@ -46,7 +46,7 @@ def enter(typed):
 
 
 def test_the_letter_follows_the_case(enter):
-    """After each entry the letter is the one that the policy calls for, and never an engineer's that it does not allow."""
+    """After each entry the letter is the one that the policy calls for, and no support engineer's letter is offered unless allowed."""
     course = (
         (act("help-troubleshoot"), None, None, "once it is recorded that less drastic efforts"),
         (act("require-removal-for-help"), "objection", "against the policy", "solution is not a precondition"),
@@ -76,8 +76,8 @@ def test_the_letter_follows_the_case(enter):
             assert letter["source"]["title"] in letter["body"] and "https://support.microsoft.com/kb/810986" in letter["body"]
 
 
-def test_the_command_names_other_letters_and_writes_a_file_by_its_ending(enter, typed):
-    """Where several letters are due the others are named, and `-o` takes the format from the ending."""
+def test_the_command_lists_other_letters_and_infers_the_format_from_the_extension(enter, typed):
+    """If several letters are due, the others are mentioned, and `-o` chooses the format from the file extension."""
     enter(EFFORT, SUSPECTED, act("refuse-help"))
     typed("case forget c --why private")
     first, refused = typed("case letter c"), typed("case letter c --kind referral -o no.txt")
@@ -110,8 +110,8 @@ PIECES += ("\u202e", "{maker}", "&amp;", "\\", '"', ",", "ü😀", "word " * 300
 TEXTS = st.lists(st.sampled_from(PIECES) | st.text(max_size=5), min_size=1, max_size=5).map("".join).filter(str.strip)
 
 
-def test_with_any_typed_text_a_letter_is_short_and_stays_text(enter):
-    """Under 200 words; no name or free text becomes Markdown or a mail header."""
+def test_a_letter_is_short_and_escaped_for_any_user_text(enter):
+    """A letter has fewer than 200 words, and no name or free text can inject Markdown or a mail header."""
     case = enter(EFFORT, SUSPECTED, act("require-removal-for-help"), act("decline-removal", "customer"))
     due = letters_due(case)
     assert [letter.kind for letter in due] == ["objection", "referral"]

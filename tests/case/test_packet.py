@@ -58,8 +58,8 @@ STEPS = (
 
 
 @pytest.fixture(scope="module")
-def kept(command, tmp_path_factory):
-    """A store with a case full of names and secrets: typed, in names of files and folders, in evidence."""
+def run_case(command, tmp_path_factory):
+    """Create a case with names and secrets in its text, paths and evidence; return a function that runs `case` on its store."""
     place = tmp_path_factory.mktemp("packets")
     folder = place / "fabrikam-FABEX1"
     folder.mkdir()
@@ -83,20 +83,20 @@ def kept(command, tmp_path_factory):
     return run
 
 
-def made(kept, target: Path, *more: object, to: str = "cluster-vendor", **environment: str) -> dict[str, bytes]:
-    """The members of a packet."""
-    done = kept("packet", "fabrikam-mail-1", "--to", to, "-o", target, *more, **environment)
+def packet_members(run_case, target: Path, *more: object, to: str = "cluster-vendor", **environment: str) -> dict[str, bytes]:
+    """Create a packet and return its members by name."""
+    done = run_case("packet", "fabrikam-mail-1", "--to", to, "-o", target, *more, **environment)
     assert done.returncode == 0, done.stderr
     with zipfile.ZipFile(target) as file:
         return {name: file.read(name) for name in file.namelist()}
 
 
-def test_the_same_case_gives_the_same_bytes(kept, tmp_path):
+def test_the_same_case_gives_the_same_bytes(run_case, tmp_path):
     """A packet is byte-identical in another folder, time zone and locale, and does not reveal when or where it was made."""
     (tmp_path / "there").mkdir()
     first, second = tmp_path / "one.zip", tmp_path / "there" / "two.zip"
-    made(kept, first, TZ="UTC", LANG="C.UTF-8")
-    members = made(kept, second, TZ="Pacific/Auckland", LANG="de_DE.UTF-8", PYTHONHASHSEED="7", COLUMNS="40")
+    packet_members(run_case, first, TZ="UTC", LANG="C.UTF-8")
+    members = packet_members(run_case, second, TZ="Pacific/Auckland", LANG="de_DE.UTF-8", PYTHONHASHSEED="7", COLUMNS="40")
 
     assert first.read_bytes() == second.read_bytes()
     assert list(members) == ["packet.html", "packet.json", "tsanet.json", "MANIFEST.json"]
@@ -106,18 +106,18 @@ def test_the_same_case_gives_the_same_bytes(kept, tmp_path):
 
 
 @pytest.mark.parametrize("to", ["cluster-vendor", "storage-vendor", "customer"])
-def test_nothing_in_a_packet_names_anybody(kept, tmp_path, to):
+def test_a_packet_contains_no_identifying_names(run_case, tmp_path, to):
     """It has no name, secret or email address from facts, free text, file names, source locations or the case id."""
-    members = made(kept, tmp_path / "p.zip", to=to)
+    members = packet_members(run_case, tmp_path / "p.zip", to=to)
     whole = b"\n".join(members.values()).decode().casefold()
 
     assert [name for name in NAMES if re.search(rf"(?<![a-z0-9]){re.escape(name)}", whole)] == []
     assert re.findall(r"[\w.+-]@\w*", whole) == []
 
 
-def test_a_packet_says_what_happened_and_what_is_left_out(kept, tmp_path):
+def test_a_packet_says_what_happened_and_what_is_left_out(run_case, tmp_path):
     """It has the trials and their decision, the clauses, all parties' duties and counts of omitted data, but no compliance report."""
-    members = made(kept, tmp_path / "p.zip")
+    members = packet_members(run_case, tmp_path / "p.zip")
     packet = json.loads(members["packet.json"])
 
     jsonschema.Draft202012Validator(json.loads(schema("packet"))).validate(packet)
@@ -135,10 +135,10 @@ def test_a_packet_says_what_happened_and_what_is_left_out(kept, tmp_path):
     assert b"29 trials" in members["packet.html"] and b"refer-otherwise" in members["packet.html"]
 
 
-def test_a_recorded_referral_is_cited_with_its_clause(kept, command, tmp_path):
+def test_a_recorded_referral_is_cited_with_its_clause(run_case, command, tmp_path):
     """Once the customer is referred, the packet names the act and the clause that was in force for it."""
     exported, store = tmp_path / "case.jsonl", tmp_path / "copy.sqlite"
-    assert kept("export", "fabrikam-mail-1", "-o", exported).returncode == 0
+    assert run_case("export", "fabrikam-mail-1", "-o", exported).returncode == 0
     command("case", "import", exported, "--store", store)
     command("case", "act", "fabrikam-mail-1", "support-provider", "refer-to-cluster-vendor", "as told", "--store", store)
     command("case", "close", "fabrikam-mail-1", "--end", "referred", "--store", store)
@@ -153,26 +153,26 @@ def test_a_recorded_referral_is_cited_with_its_clause(kept, command, tmp_path):
     assert packet["duties"] == [] and packet["case"]["state"]["end"] == "referred"
 
 
-def test_the_manifest_has_the_members_hashes_and_the_receipt(kept, tmp_path):
-    """Each other member with its SHA-256, and the receipt that `verify` takes."""
-    members = made(kept, tmp_path / "p.zip")
+def test_the_manifest_has_the_members_hashes_and_the_receipt(run_case, tmp_path):
+    """The manifest lists the SHA-256 of every other member, and a receipt that `verify` accepts."""
+    members = packet_members(run_case, tmp_path / "p.zip")
     manifest = json.loads(members["MANIFEST.json"])
 
     assert {member["name"]: member["sha256"] for member in manifest["members"]} == {
         name: sha256(data).hexdigest() for name, data in members.items() if name != "MANIFEST.json"
     }
     receipt = f"{manifest['receipt']['number']}:{manifest['receipt']['digest']}"
-    assert kept("verify", "fabrikam-mail-1", "--receipt", receipt).returncode == 0
+    assert run_case("verify", "fabrikam-mail-1", "--receipt", receipt).returncode == 0
 
 
-def test_the_request_has_the_fields_and_limits_of_tsanet(kept, command, tmp_path):
-    """The known fields only, contact fields empty, and the texts cut to the limits however long the issue is."""
+def test_the_request_has_the_fields_and_limits_of_tsanet(run_case, command, tmp_path):
+    """The request has exactly TSANet's fields, with empty contact details and texts truncated to its length limits."""
     store, target = tmp_path / "long.sqlite", tmp_path / "p.zip"
     command("case", "open", LAB, "--issue", "\U0001f4e7 hangs " * 2000, "--name", "long", "--document", "KB810986", "--store", store)
     assert command("case", "packet", "long", "--to", "cluster-vendor", "-o", target, "--store", store).returncode == 0
     with zipfile.ZipFile(target) as file:
         long = json.loads(file.read("tsanet.json"))
-    request = json.loads(made(kept, tmp_path / "q.zip")["tsanet.json"])
+    request = json.loads(packet_members(run_case, tmp_path / "q.zip")["tsanet.json"])
 
     for fields in (request, long):
         assert len(fields["problemSummary"].encode("utf-16-le")) // 2 <= MAX_SUMMARY
@@ -186,12 +186,12 @@ def test_the_request_has_the_fields_and_limits_of_tsanet(kept, command, tmp_path
     assert long["problemSummary"].endswith("...")
 
 
-def test_names_stay_with_the_sender_in_a_file_of_their_own(kept, tmp_path):
-    """The mapping turns every pseudonym back, only its owner can read it, and it is not in the packet; with `--keep-names` names stay."""
+def test_the_name_mapping_is_a_separate_private_file(run_case, tmp_path):
+    """The mapping resolves the pseudonyms, is readable only by its owner and is not in the packet; `--keep-names` retains names."""
     names = tmp_path / "names.json"
-    members = made(kept, tmp_path / "p.zip", "--mapping", names)
+    members = packet_members(run_case, tmp_path / "p.zip", "--mapping", names)
     mapping = {entry["name"]: entry["pseudonym"] for entry in json.loads(names.read_text())["names"]}
-    plain = b"".join(made(kept, tmp_path / "q.zip", "--keep-names").values())
+    plain = b"".join(packet_members(run_case, tmp_path / "q.zip", "--keep-names").values())
 
     assert mapping["FABEX1"] == "node-1" and mapping["FABEX2"] == "node-2" and mapping["fabmail"] == "cluster-1"
     assert mapping["corp.fabrikam.example"] == mapping["fabrikam"] and "Litware gold" not in mapping
@@ -199,32 +199,36 @@ def test_names_stay_with_the_sender_in_a_file_of_their_own(kept, tmp_path):
     assert b"FABEX1" in plain and b"hunter2" not in plain and b"ann.lee" not in plain
 
 
-def refused(done: subprocess.CompletedProcess[str], words: str) -> None:
-    """One sentence and a hint, and nothing else."""
+def assert_refused(done: subprocess.CompletedProcess[str], words: str) -> None:
+    """Assert that the command failed with a short error and no other output."""
     assert done.returncode in (1, 2) and done.stdout == "" and "Traceback" not in done.stderr
     assert words in done.stderr and len(done.stderr.splitlines()) <= 3
 
 
-def test_invalid_input_is_refused_in_one_sentence(kept, tmp_path):
+def test_invalid_input_is_refused_in_one_sentence(run_case, tmp_path):
     """Nothing is written for an unknown party, the provider itself, an unknown case, an existing file or a missing folder."""
-    there = tmp_path / "there.zip"
-    there.write_bytes(b"mine")
+    existing = tmp_path / "there.zip"
+    existing.write_bytes(b"mine")
     ask = ("packet", "fabrikam-mail-1", "--to", "cluster-vendor", "-o")
-    refused(kept("packet", "fabrikam-mail-1", "--to", "cluster-vender", "-o", tmp_path / "a.zip"), "did you mean `cluster-vendor`?")
-    refused(kept("packet", "fabrikam-mail-1", "--to", "support-provider", "-o", tmp_path / "a.zip"), "`support-provider` is not a packet")
-    refused(kept("packet", "no-such-case", "--to", "customer", "-o", tmp_path / "a.zip"), "no-such-case")
-    refused(kept(*ask, there), "already exists")
-    refused(kept(*ask, tmp_path / "no" / "a.zip"), "is not an existing folder")
-    refused(kept(*ask, tmp_path), "is a folder")
-    refused(kept(*ask, tmp_path / "a.zip", "--mapping", tmp_path / "a.zip"), "specified twice")
-    refused(kept(*ask, tmp_path / "a.zip", "--mapping", tmp_path / "b.json", "--keep-names"), "cannot be used with")
-    refused(kept(*ask, tmp_path / "a.zip", "--mapping", there), "already exists")
+    assert_refused(
+        run_case("packet", "fabrikam-mail-1", "--to", "cluster-vender", "-o", tmp_path / "a.zip"), "did you mean `cluster-vendor`?"
+    )
+    assert_refused(
+        run_case("packet", "fabrikam-mail-1", "--to", "support-provider", "-o", tmp_path / "a.zip"), "`support-provider` is not a packet"
+    )
+    assert_refused(run_case("packet", "no-such-case", "--to", "customer", "-o", tmp_path / "a.zip"), "no-such-case")
+    assert_refused(run_case(*ask, existing), "already exists")
+    assert_refused(run_case(*ask, tmp_path / "no" / "a.zip"), "is not an existing folder")
+    assert_refused(run_case(*ask, tmp_path), "is a folder")
+    assert_refused(run_case(*ask, tmp_path / "a.zip", "--mapping", tmp_path / "a.zip"), "specified twice")
+    assert_refused(run_case(*ask, tmp_path / "a.zip", "--mapping", tmp_path / "b.json", "--keep-names"), "cannot be used with")
+    assert_refused(run_case(*ask, tmp_path / "a.zip", "--mapping", existing), "already exists")
 
-    assert sorted(path.name for path in tmp_path.iterdir()) == ["there.zip"] and there.read_bytes() == b"mine"
-    assert kept(*ask, there, "--force").returncode == 0 and zipfile.is_zipfile(there)
+    assert sorted(path.name for path in tmp_path.iterdir()) == ["there.zip"] and existing.read_bytes() == b"mine"
+    assert run_case(*ask, existing, "--force").returncode == 0 and zipfile.is_zipfile(existing)
 
 
-def test_a_full_disk_leaves_nothing(kept, tmp_path):
+def test_a_full_disk_leaves_nothing(run_case, tmp_path):
     """Neither packet nor mapping is written, existing files are unchanged, and one sentence reports the error."""
     files = [(tmp_path / "names.json", 10), (tmp_path / "packet.zip", 50_000)]
     (tmp_path / "packet.zip").write_bytes(b"before")

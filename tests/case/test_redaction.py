@@ -25,7 +25,7 @@ NAMES = ["exn1", "EXN2.contoso.example", "node-1", "exn3.b.example", "10.0.0.5"]
 
 
 def texts(field: str):
-    """A fact of a field of free text: names, names in other letters, secrets, and what pseudonyms look like."""
+    """Return a strategy for facts of a free-text field: names, case variants, secrets, and values that look like pseudonyms."""
     return st.one_of(
         st.sampled_from(TEXTS[field]).map(lambda value: Known(value, (SOURCE,))), st.just(Absent()), st.just(Unknown("not looked at"))
     )
@@ -36,7 +36,7 @@ SOURCE = Source("contoso/exn1.contoso.example.log", 3, "node exn1")
 
 @st.composite
 def named_deployments(draw):
-    """A generated deployment with free texts and machines whose names stand in them."""
+    """Generate a deployment with free-text facts that contain the names of its machines."""
     deployment = draw(strategies.deployments())
     facts = {**deployment.facts, "cluster.name": draw(texts("cluster.name"))}
     listings = dict(deployment.listings)
@@ -51,7 +51,7 @@ def named_deployments(draw):
 
 @st.composite
 def named_packs(draw):
-    """A generated pack with clauses that compare free texts: with each other, and with words of their own."""
+    """Generate a pack whose clauses compare free-text facts with each other and with literals."""
     pack = draw(strategies.packs())
     of_nodes = st.sampled_from(
         [Is("nodes.hba", (value,)) for value in TEXTS["nodes.hba"]]
@@ -78,7 +78,7 @@ def redacted(deployment, pack, recipient="cluster-vendor", keep_names=False):
 @settings(max_examples=60)
 @given(named_deployments(), named_packs(), st.booleans())
 def test_redacted_facts_give_the_same_verdict(deployment, pack, keep_names):
-    """Level, both ends and the outcome of each clause are those of the deployment as it is, for any pack and deployment."""
+    """For any pack and deployment, redaction preserves the level, its bounds and the outcome of each clause."""
     after, _ = redacted(deployment, pack, keep_names=keep_names)
     compiled = [compile_pack(pack)]
 
@@ -87,7 +87,7 @@ def test_redacted_facts_give_the_same_verdict(deployment, pack, keep_names):
 
 @settings(max_examples=20)
 @given(named_deployments(), named_packs())
-def test_what_differed_differs_and_what_was_equal_is_equal(deployment, pack):
+def test_redaction_preserves_equality_and_inequality(deployment, pack):
     """A replacement is one-to-one for the values of a field and for the names of the items of a list."""
     _, redaction = redacted(deployment, pack)
 
@@ -100,14 +100,14 @@ def test_what_differed_differs_and_what_was_equal_is_equal(deployment, pack):
 
 @settings(max_examples=20)
 @given(named_deployments(), named_packs())
-def test_only_what_a_clause_reads_is_left(deployment, pack):
+def test_only_facts_that_a_clause_reads_remain(deployment, pack):
     """Facts that no clause reads are not in the redacted deployment, and nothing else is missing."""
     after, _ = redacted(deployment, pack)
-    kept = fields_to_include([(clause, pack.matrices) for clause in pack.clauses], ())
+    included = fields_to_include([(clause, pack.matrices) for clause in pack.clauses], ())
 
-    assert set(after.facts) == set(deployment.facts) & kept
+    assert set(after.facts) == set(deployment.facts) & included
     for name, listing in after.listings.items():
-        assert [set(item.facts) for item in listing.items] == [set(item.facts) & kept for item in deployment.listing(name).items]
+        assert [set(item.facts) for item in listing.items] == [set(item.facts) & included for item in deployment.listing(name).items]
 
 
 def mail(*names: str):
@@ -121,7 +121,7 @@ def redact_text(text: str, *names: str, recipient: str = "cluster-vendor") -> st
 
 
 def test_names_are_replaced_in_free_text_as_whole_words_whatever_their_case():
-    """Longest first, next to any sign but a letter or digit, with their domain, and never within a word."""
+    """Names are replaced longest first, together with their domain, next to any non-alphanumeric character, and never inside a word."""
     assert redact_text("exn1 and EXN2.contoso.example") == "node-1 and node-2.domain-1"
     assert (
         redact_text(r"CONTOSO\svc on exn1_old, contoso-mail, Contoso_Mail, exn10")
@@ -143,13 +143,13 @@ def test_a_pseudonym_never_equals_a_real_name():
     st.lists(st.text(alphabet="ab-\u0130\u00df", min_size=2, max_size=5), max_size=4),
 )
 @example("İß", ["İ-", "ß"])
-def test_any_text_with_any_names_is_replaced_without_fault(text, names):
-    """No name and no text breaks the replacement, and the same text gives the same again."""
+def test_redaction_is_deterministic_for_any_text_and_names(text, names):
+    """Arbitrary text and names raise no error, and give the same result each time."""
     assert redact_text(text, *names) == redact_text(text, *names)
 
 
 def test_secrets_and_accounts_are_redacted():
-    """Passwords, keys, tokens, mail addresses and accounts, as people type them."""
+    """Passwords, keys, tokens, email addresses and accounts are removed in the forms in which people type them."""
     for secret in (
         "password: Winter12",
         "the password is Winter12",
@@ -169,7 +169,7 @@ def test_secrets_and_accounts_are_redacted():
 
 
 def test_a_value_that_a_clause_names_is_kept():
-    """The policy is published: its own words identify nobody, and a comparison with them must come out as before."""
+    """A value from the published policy identifies nobody, and must be preserved so that comparisons with it give the same result."""
     rules = [(strategies.clause(1, "requirement", Is("cluster.name", ("contoso_mail",)), Present("cluster.service"), "worst"), ())]
     redaction = Redaction(names_of((mail("exn1"),), [], "cluster-vendor", rules), rules)
 
@@ -199,8 +199,8 @@ def test_a_contract_with_the_recipient_keeps_its_name_and_others_do_not():
     )
     deployment = deployment_of("mail", {}, {"contracts": Listing(items, True, "")})
     redaction = Redaction(names_of((deployment,), [], "cluster-vendor", ()), ())
-    kept = frozenset({"contracts", "contracts.party"})
-    after = redact_deployment(deployment, redaction, kept, frozenset({"cluster-vendor"}))
+    included = frozenset({"contracts", "contracts.party"})
+    after = redact_deployment(deployment, redaction, included, frozenset({"cluster-vendor"}))
 
     assert [item.name for item in after.deployment.listing("contracts").items] == ["Veritas gold"]
     assert not after.deployment.listing("contracts").complete
@@ -209,6 +209,6 @@ def test_a_contract_with_the_recipient_keeps_its_name_and_others_do_not():
 
 
 @pytest.mark.parametrize("word", ["x", "A", "aB1-", "password", "a.b", '"a', "a@b+", "api key "])
-def test_a_long_text_is_cleaned_like_a_short_one(word):
+def test_a_long_text_is_redacted_in_linear_time(word):
     """Redacting a megabyte takes linear time; a pattern that retried at every letter of a long word would take an hour."""
     assert without_secrets(word * 250_000 + " , password=hunter2").endswith("[secret]")

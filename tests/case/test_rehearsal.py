@@ -31,13 +31,13 @@ def test_the_exploration_is_complete():
         assert (course[-1].after if course else found.start) == state
 
 
-def test_no_open_state_is_without_a_next_act():
-    """In every open state somebody has something to do other than the customer giving up."""
+def test_every_open_state_has_a_next_action():
+    """In every open state, some party can do something other than the customer withdrawing."""
     assert [state for state in explored().steps if state.is_open and not can_advance(state, duties())] == []
 
 
 def test_removal_is_never_requested_without_both_conditions():
-    """In every allowed course, a request for removal comes after failed efforts and a stated basis; it is never made a precondition."""
+    """On every allowed path, a request for removal follows failed efforts and a stated basis, and is never a precondition for help."""
     requests = [state for state, steps in explored().steps.items() for step in steps if step.move.what == "request-removal"]
 
     assert requests
@@ -46,7 +46,7 @@ def test_removal_is_never_requested_without_both_conditions():
 
 
 def test_a_referral_or_suggestion_has_a_reason():
-    """A suggestion to remove follows trials without the issue; a referral follows these, a declined request, or the belief."""
+    """Removal is suggested only if the issue was not reproduced; a referral needs that, a declined request or a shown cause."""
     for state, steps in explored().steps.items():
         for step in steps:
             if step.move.what == "suggest-removal":
@@ -57,7 +57,7 @@ def test_a_referral_or_suggestion_has_a_reason():
 
 
 def test_every_path_can_end_without_the_customer_giving_up():
-    """From every open state a case can come to be closed as resolved or referred."""
+    """From every open state, the case can be closed as resolved or referred."""
     steps = explored().steps
     ends = {state for state in steps if not state.is_open and state.end != "withdrawn"}
     backwards: dict[object, set[object]] = {}
@@ -74,7 +74,7 @@ def test_every_path_can_end_without_the_customer_giving_up():
     assert {state for state in steps if state.is_open} - reached == set()
 
 
-def test_no_allowed_act_is_objected_to():
+def test_no_allowed_action_is_a_violation():
     """No action in the exploration is a compliance problem: `rehearse`, `next` and `conduct` agree."""
     for state, steps in explored().steps.items():
         for step in steps:
@@ -83,7 +83,7 @@ def test_no_allowed_act_is_objected_to():
 
 
 def command_of(move: Move, number: int):
-    """What somebody would record in a case when this move happens."""
+    """Return the command that records this move in a case."""
     when = at(number)
     match move.kind:
         case "act":
@@ -128,7 +128,7 @@ def test_the_worst_and_the_best_outcome_are_known():
     assert {gap.kind for gap in found.gaps} == {"no one troubleshoots", "no primary liaison", "silent vendor"}
 
 
-def test_the_platforms_own_cluster_service_has_no_such_paths():
+def test_the_platforms_own_cluster_service_has_no_removal_or_referral_paths():
     """On the platform's own cluster service nobody may ask for its removal or refer to another vendor."""
     found = rehearse(duties(service="mscs"))
 

@@ -23,7 +23,7 @@ def mail():
 
 
 def closed_by_others(rehearsed):
-    """Every closed state that the customer did not bring about by giving up, with its place among the ends."""
+    """Return every closed state other than a withdrawal by the customer."""
     return [state for state in rehearsed.rehearsal.exploration.steps if not state.is_open and state.end != "withdrawn"]
 
 
@@ -36,7 +36,7 @@ def test_no_outcome_is_worse_than_the_worst(mail):
         assert end_of(worst.course[-1].after) == worst.end
 
 
-def test_a_customer_who_engages_the_vendor_is_not_left_alone(mail):
+def test_the_worst_outcome_depends_on_whether_the_customer_engages_the_vendor(mail):
     """Under KB 810986, the worst outcome is a referral: to an engaged vendor if the customer fulfils its duty, else to one that is not."""
     assert mail.rehearsal.worst.end == "referred to the vendor, whom the customer engaged"
     assert mail.rehearsal.neglectful.end == "referred to the vendor, whom nobody engaged"
@@ -63,20 +63,20 @@ def test_every_move_is_drawn_or_listed(mail):
     """Each move is an edge of the diagram or is listed within a stage; edges never lead back."""
     exploration = mail.rehearsal.exploration
     edges = picture(exploration)
-    told = {(edge.party, edge.words, edge.clause) for edge in (*edges, *within_stages(exploration))}
+    shown = {(edge.party, edge.words, edge.clause) for edge in (*edges, *within_stages(exploration))}
     moves = {(move.party, move.words, move.clause.id if move.clause else "") for steps in exploration.steps.values() for move, _ in steps}
 
-    assert moves == told
+    assert moves == shown
     assert all(STAGES.index(edge.origin) < STAGES.index(edge.target) for edge in edges)
     assert {stage_of(state) for state in exploration.steps} == {"open", *(edge.target for edge in edges)}
 
 
-def test_a_path_passes_through_stages_that_edges_join(mail):
-    """The stages along any shortest course are joined by edges of the picture."""
+def test_consecutive_stages_of_a_path_are_connected(mail):
+    """The diagram has an edge between consecutive stages on the shortest path to each request."""
     exploration = mail.rehearsal.exploration
     joined = {(edge.origin, edge.target) for edge in picture(exploration)}
 
-    for asked in mail.rehearsal.requests:
-        if asked.course:
-            along = stages_along(exploration, asked.course)
+    for request in mail.rehearsal.requests:
+        if request.course:
+            along = stages_along(exploration, request.course)
             assert all(pair in joined for pair in pairwise(along))

@@ -17,8 +17,8 @@ HEAD = "cluster: {service: lifekeeper}\n"
 VERDICT_OF = compile_pack(select(pack()))
 
 
-def found(text: str) -> dict[str, tuple[str, str]]:
-    """The state and the end of the contract with each vendor of a deployment file, on 2026-11-25."""
+def contract_states(text: str) -> dict[str, tuple[str, str]]:
+    """Return the state and end date of the contract with each vendor in a deployment file, as of 2026-11-25."""
     made = assemble("d", READER.read(Evidence("d.yaml", text.encode())))
     (verdict,) = judge(made, [VERDICT_OF])
     return {vendor.party: (vendor.state, vendor.until) for vendor in relationships(made, verdict, "2026-11-25").vendors}
@@ -44,11 +44,11 @@ def found(text: str) -> dict[str, tuple[str, str]]:
 )
 def test_an_unlisted_contract_is_missing_only_in_a_complete_list(contracts, state):
     """Without a list it is unknown; a listed contract is active until its end date."""
-    assert found(HEAD + contracts)["cluster-vendor"] == state
+    assert contract_states(HEAD + contracts)["cluster-vendor"] == state
 
 
 def test_the_vendors_are_those_whose_product_is_deployed():
-    """Windows' own cluster service has no vendor of its own; a virtual machine has one; hardware is under every cluster."""
-    assert list(found("cluster: {service: mscs}\n")) == ["hardware-vendor"]
-    assert list(found(HEAD + "nodes: [{virtual: true}]\n")) == ["cluster-vendor", "hardware-vendor", "hypervisor-vendor"]
+    """Windows clustering adds no third-party vendor, a virtual machine adds its hypervisor's, and every cluster has a hardware vendor."""
+    assert list(contract_states("cluster: {service: mscs}\n")) == ["hardware-vendor"]
+    assert list(contract_states(HEAD + "nodes: [{virtual: true}]\n")) == ["cluster-vendor", "hardware-vendor", "hypervisor-vendor"]
     assert vendors_in(assemble("d", [])) == ()

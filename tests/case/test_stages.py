@@ -35,7 +35,7 @@ FILES = {
 
 @pytest.fixture(scope="module", params=["mail", "circle", *FILES])
 def rehearsed(request, tmp_path_factory):
-    """A rehearsal: a third-party cluster service, the vendor's own, nobody knows which, hardware not listed, two texts in a circle."""
+    """Return each rehearsal: third-party, first-party and unknown cluster service, unlisted hardware, and circular referrals."""
     if request.param == "mail":
         return rehearsal_setup.rehearse_evidence([MAIL], Question(documents=("KB810986",), as_of=DAY, known=DAY))
     folder = tmp_path_factory.mktemp("file")
@@ -61,7 +61,7 @@ def test_the_arrows_are_exactly_the_possible_transitions(rehearsed):
 
 
 def test_stages_that_cannot_be_reached_are_left_out(rehearsed):
-    """Each stage that is drawn is the first, or an arrow leads to it; each is drawn once, with words of its own."""
+    """Every drawn stage is the first or has an incoming arrow, and appears once with a unique label."""
     shown = diagram(rehearsed.rehearsal)
 
     assert set(shown.stages) == {"open", *(way.target for way in shown.ways)}
@@ -70,7 +70,7 @@ def test_stages_that_cannot_be_reached_are_left_out(rehearsed):
     assert len(labels) == len(STAGES) and len(ENDS) == len(END_ORDER)
 
 
-def test_a_number_means_one_thing(rehearsed):
+def test_each_number_has_one_legend_entry(rehearsed):
     """Numbers start at 1, each is explained once, and an arrow is marked as based on a clause if its event is."""
     shown = diagram(rehearsed.rehearsal)
     entries = {entry.number: entry for entry in shown.entries}
@@ -111,7 +111,7 @@ CONDITIONS = ["case-open", "reasonable-basis", "not-reproduced-in-full-environme
 
 @st.composite
 def policies(draw):
-    """Duties of any party to do anything, under a condition that cases can come to."""
+    """Generate duties for arbitrary parties and actions, each under a reachable condition."""
     acts = draw(st.lists(st.sampled_from(sorted(ACTS)), min_size=1, max_size=3, unique=True))
     made = []
     for act in acts:
@@ -122,8 +122,8 @@ def policies(draw):
 
 @settings(max_examples=30)
 @given(policies())
-def test_any_policy_has_a_picture(duties):
-    """Whatever a policy allows, the arrows are the ways that there are, boxes do not overlap, and everything is inside the picture."""
+def test_any_policy_has_a_valid_diagram(duties):
+    """For any policy, the arrows match the possible transitions, boxes do not overlap, and all arrows are within the diagram."""
     made = rehearse(duties)
     shown = diagram(made)
     drawn = draw(shown)
@@ -155,7 +155,7 @@ def mermaid(rehearsed) -> list[str]:
 
 
 def test_the_mermaid_form_is_a_state_diagram(rehearsed):
-    """Each line is one of the forms of `stateDiagram-v2`, braces match, and every state that an arrow or a class names is declared once."""
+    """Each line is valid `stateDiagram-v2` syntax, braces match, and every referenced state is declared exactly once."""
     lines = mermaid(rehearsed)
     declared = [found[1] for line in lines if (found := re.search(r'^ +state ".*" as (\w+)', line))]
     used = {name for line in lines if (found := re.match(r" +(\S+) --> (\S+)", line)) for name in found.groups()} - {"[*]"}
@@ -167,7 +167,7 @@ def test_the_mermaid_form_is_a_state_diagram(rehearsed):
 
 
 def test_the_mermaid_form_has_every_arrow(rehearsed):
-    """As many arrows as the picture has, and one from the beginning and one to the end for each end."""
+    """The Mermaid output has all arrows of the diagram, plus one from the initial state and one to the final state per outcome."""
     shown = diagram(rehearsed.rehearsal)
     ends = sum(stage in ENDS for stage in shown.stages)
 

@@ -37,8 +37,8 @@ def fixed_date():
         yield
 
 
-def standing_now(case: str) -> list[str]:
-    """What `next` and `conduct` answer at this moment, in short."""
+def status_lines(case: str) -> list[str]:
+    """Return a short summary of the current results of `next` and `conduct`."""
     store = store_at(os.environ["SUPPORTABLE_STORE"])
     found = load_case(store, case, Path(os.environ["SUPPORTABLE_CACHE"]))
     store.close()
@@ -77,13 +77,13 @@ def replay(story: Path, typed, folder: Path) -> str:
             lines += ["", line, *(answer + done.stderr.replace(f"{folder}/", ".../")).splitlines()]
             if done.returncode:
                 lines.append(f"[exit {done.returncode}]")
-            elif _steps(arguments):
-                lines += standing_now(_case_of(arguments, answer))
+            elif _is_step(arguments):
+                lines += status_lines(_case_of(arguments, answer))
             lines.append("")
     return "\n".join(lines).replace("\n\n\n", "\n\n").rstrip("\n") + "\n"
 
 
-def _steps(arguments: list[str]) -> bool:
+def _is_step(arguments: list[str]) -> bool:
     return arguments[0] == "case" and arguments[1] in STEPS
 
 
@@ -93,7 +93,7 @@ def _case_of(arguments: list[str], answer: str) -> str:
 
 @pytest.mark.parametrize("story", STORIES, ids=lambda path: path.stem)
 def test_the_story_matches_its_transcript(story, typed, tmp_path):
-    """Every step of the story is answered byte for byte as it was reviewed."""
+    """The output of every step matches the reviewed transcript byte for byte."""
     text = replay(story, typed, tmp_path)
     if os.environ.get("UPDATE_GOLDEN"):
         story.write_text(text)
@@ -103,9 +103,9 @@ def test_the_story_matches_its_transcript(story, typed, tmp_path):
 
 @pytest.mark.parametrize("name", ["lived-in", "trials-find-the-cause", "third-party-several"])
 def test_the_story_is_the_same_on_postgresql(name, typed, server, tmp_path, monkeypatch):
-    """Every answer of a story on a PostgreSQL server is that on SQLite, but for the name of the place; its cases are whole.
+    """The output on PostgreSQL equals that on SQLite except for the store's location, and the cases verify.
 
-    These three have every kind of event between them.
+    Together, these three stories cover every kind of event.
     """
     story = FOLDER / f"{name}.txt"
     monkeypatch.setenv("SUPPORTABLE_STORE", server.new_database())
@@ -115,12 +115,12 @@ def test_the_story_is_the_same_on_postgresql(name, typed, server, tmp_path, monk
         assert typed(f"case verify {case['id']}").returncode == 0
 
 
-def test_every_process_sentence_of_the_first_document_has_its_story():
-    """Each duty of KB 810986 comes into force in a story, and each that binds the support provider is broken or kept in one."""
-    told_there = "\n".join(story.read_text() for story in STORIES)
+def test_every_duty_of_kb_810986_is_covered_by_a_story():
+    """Each duty of KB 810986 is in force at some step of at least one story."""
+    transcripts = "\n".join(story.read_text() for story in STORIES)
     duties = [clause for pack in shipped_packs() for clause in pack.clauses if clause.id.startswith("kb810986.") and clause.kind == "duty"]
 
-    lines = [line for line in told_there.splitlines() if line.startswith("| ") and " now: " in line]
+    lines = [line for line in transcripts.splitlines() if line.startswith("| ") and " now: " in line]
     in_force = {clause.id for clause in duties if any(f"({_short(clause)})" in line for line in lines)}
 
     assert {clause.id for clause in duties} - in_force == set()
@@ -140,7 +140,7 @@ def test_a_typical_case_is_short(story):
 
 @pytest.mark.parametrize("name", ["datakeeper", "oracle-on-vsphere", "drbd", "exchange-on-nutanix", "virus-scanner"])
 def test_a_third_party_case_can_be_completed_by_following_its_hints(name):
-    """At most ten commands, each entry the one that the case named as next, and no objection to any of them."""
+    """The case takes at most ten commands, each one suggested by earlier output, and has no compliance problem."""
     lines = (FOLDER / f"third-party-{name}.txt").read_text().splitlines()
     commands = [(number, shlex.split(line)[3:]) for number, line in enumerate(lines) if line.startswith("$ ")]
     hints = [(number + 1, shlex.split(line)[2:]) for number, line in enumerate(lines) if line.lstrip().startswith("supportable case")]

@@ -12,7 +12,7 @@ MAIL = Path(__file__).parents[1] / "scenarios" / "cases" / "mail.yaml"
 
 
 def test_a_ticket_has_what_its_system_needs_and_fits_its_fields(typed):
-    """The required fields are there, and no text is longer than the system takes."""
+    """The required fields are present, and no text exceeds the ticket system's length limit."""
     long = "line\r\n😀😀😀 " * 400
     typed(f"case open {MAIL} --name c --issue '{long}' --as-of 2009-03-02")
     notes = [Record("note", "customer", now(), {"text": f"note {number} {long}"}) for number in range(12)]
@@ -25,7 +25,7 @@ def test_a_ticket_has_what_its_system_needs_and_fits_its_fields(typed):
         done = typed(f"case ticket c --for {options}")
         return json.loads(done.stdout), done.stderr
 
-    (zammad, said), (jira, _), (incident, _) = map(ticket, ("zammad --group Users --customer ann@example.org", "jira", "servicenow"))
+    (zammad, warnings), (jira, _), (incident, _) = map(ticket, ("zammad --group Users --customer ann@example.org", "jira", "servicenow"))
     summary, description = jira["requestFieldValues"].values()
     lines = (
         (zammad["title"], 250),
@@ -35,10 +35,10 @@ def test_a_ticket_has_what_its_system_needs_and_fits_its_fields(typed):
         (incident["correlation_id"], 100),
     )
 
-    assert (zammad["group"], zammad["customer_id"], said) == ("Users", "guess:ann@example.org", "")
+    assert (zammad["group"], zammad["customer_id"], warnings) == ("Users", "guess:ann@example.org", "")
     for text, most in lines:
         assert text.isprintable() and most - 3 <= len(text.encode("utf-16-le")) // 2 <= most
     assert len(description.encode("utf-16-le")) // 2 <= 32_767
     assert "note 11 " in description and "earlier entries are omitted" in description
-    by_login, said = ticket("zammad --customer ann")
-    assert by_login["customer"] == "ann" and "--group" in said and "--customer" not in said
+    by_login, warnings = ticket("zammad --customer ann")
+    assert by_login["customer"] == "ann" and "--group" in warnings and "--customer" not in warnings

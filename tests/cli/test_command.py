@@ -114,8 +114,8 @@ def test_a_mistake_in_a_deployment_file_is_reported_with_its_location(command, f
     assert "hint: did you mean `cluster.service`?" in run.stderr
 
 
-def test_a_file_no_reader_knows_is_listed_and_stops_nothing(command, tmp_path):
-    """In a directory the unknown file is named with its reason, and the rest is judged."""
+def test_an_unrecognised_file_is_listed_and_is_not_fatal(command, tmp_path):
+    """An unrecognised file in a directory is listed with the reason, and the other files are still checked."""
     (tmp_path / "d.yaml").write_text(VCS)
     (tmp_path / "notes.txt").write_text("call Bob")
 
@@ -127,7 +127,7 @@ def test_a_file_no_reader_knows_is_listed_and_stops_nothing(command, tmp_path):
 
 
 def test_nothing_to_check_is_not_a_pass(command, tmp_path):
-    """An empty directory is neither met nor failed: 3, or undecided with everything missing."""
+    """An empty directory exits with 3 (nothing to check) or 11 (undecided), never with success."""
     run = command("check", tmp_path)
 
     assert run.returncode in (3, 11)
@@ -145,8 +145,8 @@ def test_a_closed_pipe_gives_no_traceback(command, file):
     assert "Traceback" not in run.stderr and "Error" not in run.stderr
 
 
-def test_secrets_and_terminal_escapes_do_not_come_through(command, file):
-    """A mail address or password in a text field is replaced, and an escape sequence is shown, not sent."""
+def test_secrets_and_terminal_escapes_are_not_printed(command, file):
+    """An email address or password in a text field is redacted, and no raw escape sequence reaches the terminal."""
     text = VCS.replace('version: "5.1"', 'name: "ops@example.com password=hunter2 \\u001b[31mred"')
     run = command("facts", file(text))
 
@@ -166,7 +166,7 @@ def test_two_sources_that_disagree_are_both_named(command, tmp_path):
 
 
 def test_dates_decide_which_documents_apply(command, file):
-    """A document that was not published by the known date is set aside with the reason, and nothing passes for it."""
+    """A document published after the `--known` date is skipped with the reason, and gives no pass."""
     run = command("check", file(FULL), *ONE, "--known", "2005-01-01", "--format", "json")
     answer = json.loads(run.stdout)
 
@@ -217,7 +217,7 @@ def test_a_directory_its_zip_and_its_tar_are_one_bundle(command, tmp_path):
     assert [seen(path) == expected for path in made] == [True, True, True]
 
 
-def test_files_named_one_by_one_are_one_deployment(command):
+def test_files_given_separately_are_one_deployment(command):
     """The files of the sample bundle, given as several paths, give the verdict of the bundle."""
     from pathlib import Path
 
@@ -235,7 +235,7 @@ def test_files_named_one_by_one_are_one_deployment(command):
 
 @pytest.mark.parametrize(("redirect", "code"), [("> /dev/full", 1), (">&-", 10), ("2>&-", 10), ("> /dev/full 2> /dev/full", 1)])
 def test_output_that_cannot_be_written_is_reported_without_a_traceback(redirect, code, file):
-    """A full disk is an error in one sentence; a stream that is closed from the start is no error."""
+    """A full disk gives exit code 1; a stream that is closed from the start does not affect the exit code."""
     import subprocess
     import sys
 

@@ -33,27 +33,27 @@ SHELLS = {
 }
 
 
-def names(*words: str) -> list[str]:
-    """What can stand in place of the last word."""
+def candidates(*words: str) -> list[str]:
+    """Return the completions for the last word."""
     return [name for name, _ in completions(words)]
 
 
 def test_every_command_and_option_can_be_completed():
-    """Each word of the command, each command of a group, and each option with two dashes."""
-    assert names("") == list(top_commands())
+    """Completion offers every top-level command and subcommand, and completes a long option for each of them."""
+    assert candidates("") == list(top_commands())
     for path, command in every_command().items():
-        assert path[-1] in names(*path), path
-        assert "--color" in names(*path, "--col"), command
+        assert path[-1] in candidates(*path), path
+        assert "--color" in candidates(*path, "--col"), command
 
 
-def test_values_are_those_that_the_option_takes():
-    """Formats, shells, issuers, fields and clauses; a path is left to the shell."""
-    assert names("check", "--format", "") == list(FORMATS)
-    assert names("completion", "") == list(SCRIPTS)
-    assert names("check", "--issuer", "mic") == ["microsoft"]
-    assert names("plan", "--keep", "nodes.os.ed") == ["nodes.os.edition"]
-    assert names("explain", "kb810986.own") == ["kb810986.own-cluster-service"]
-    assert names("check", "ex") == names("no-command", "") == []
+def test_option_values_are_completed():
+    """Formats, shells, issuers, fields and clauses are completed; paths are left to the shell."""
+    assert candidates("check", "--format", "") == list(FORMATS)
+    assert candidates("completion", "") == list(SCRIPTS)
+    assert candidates("check", "--issuer", "mic") == ["microsoft"]
+    assert candidates("plan", "--keep", "nodes.os.ed") == ["nodes.os.edition"]
+    assert candidates("explain", "kb810986.own") == ["kb810986.own-cluster-service"]
+    assert candidates("check", "ex") == candidates("no-command", "") == []
 
 
 @pytest.mark.parametrize("shell", SHELLS)
@@ -74,8 +74,8 @@ def test_a_shell_completes(shell, tmp_path):
     assert (done.stdout.split(), done.stderr) == (["--format", "verify", "files"], "")
 
 
-def test_the_script_for_powershell_is_powershell():
-    """A parser of PowerShell reads it without an error; it was not run."""
+def test_the_powershell_script_has_valid_syntax():
+    """The script parses without errors; it is not executed here, and the documentation says so."""
     parser = tree_sitter.Parser(tree_sitter.Language(tree_sitter_powershell.language()))
 
     assert not parser.parse(SCRIPTS["powershell"].encode()).root_node.has_error

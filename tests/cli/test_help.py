@@ -17,8 +17,8 @@ def test_help_for_a_command_equals_its_help_option(command):
     assert command("help", "case", "open").stdout == command("case", "open", "--help").stdout != ""
 
 
-def test_a_word_is_looked_for_in_everything(command):
-    """Commands, facts and rules; a word that matches nothing is an error, as an unknown id is."""
+def test_help_searches_commands_facts_and_rules(command):
+    """A word is searched for everywhere; like an unknown id, a word without matches is a usage error."""
     shown = command("help", "fencing").stdout
     assert "cluster.fencing_enabled" in shown and "article-2881341.fencing-enabled" in shown
     assert "article-2881341.fencing-enabled" in command("explain", "fencing").stdout
@@ -34,8 +34,8 @@ def test_the_manual_page_is_current_and_names_every_command(command):
     assert [path for path in every_command() if f"\\fBsupportable {' '.join(path)}\\fR\n".replace("-", r"\-") not in page] == []
 
 
-def test_the_manual_page_is_read_without_a_warning():
-    """groff formats it without warnings."""
+def test_the_manual_page_renders_without_warnings():
+    """groff formats the page with all warnings enabled and prints none."""
     done = subprocess.run([program("groff"), "-man", "-Tutf8", "-ww", str(PAGE)], capture_output=True, text=True, timeout=60)
 
     assert done.stderr == "" and "Check a deployment against" in done.stdout

@@ -141,8 +141,8 @@ def test_the_hook_checks_deployments_and_skips_the_files_of_other_tools(reposito
     assert [command(*words, *files).returncode for files in (UNRELATED, [*UNRELATED, good], [*BROKEN, good])] == [0, 0, 1]
 
 
-def test_formats_for_programs_are_utf_8_whatever_the_terminal_has(tmp_path):
-    """Python writes to a pipe as Windows or the locale has it; programs and browsers read UTF-8. Text follows the terminal."""
+def test_machine_readable_formats_are_always_utf_8(tmp_path):
+    """Programs and browsers expect UTF-8, whatever the locale or Windows code page; only text output uses the terminal's encoding."""
     file = tmp_path / "d.yaml"
     file.write_text(
         "deployment: Köln 東京\ncluster: {service: mscs}\nworkload: {product: exchange-server, release: '2016'}\n", encoding="utf-8"

@@ -18,18 +18,18 @@ DAY = "2026-12-18"
 
 @pytest.fixture(scope="module")
 def advisor() -> Advisor:
-    """One for all conversations."""
+    """Return one advisor that all interviews share."""
     return Advisor()
 
 
 @pytest.fixture
 def talk(advisor, tmp_path):
-    """Answer line by line, then hang up: `talk("RHEL 9", "1")` -> the advice, and all that was said."""
+    """Return a function that answers with the given lines, then sends end of file, and returns the advice and the output."""
 
     def run(*lines: str, file: str = "cluster.yaml"):
-        left, said = iter(lines), list[str]()
+        left, output = iter(lines), list[str]()
 
-        def hear(_prompt: str) -> str:
+        def next_line(_prompt: str) -> str:
             try:
                 return next(left)
             except StopIteration:
@@ -38,29 +38,29 @@ def talk(advisor, tmp_path):
         interview = Interview(
             lambda known, answers: advisor.check(known, answers=answers, as_of=DAY, known=DAY),
             tmp_path / file,
-            write=said.append,
-            read_line=hear,
+            write=output.append,
+            read_line=next_line,
         )
-        return interview.run(80), "".join(said)
+        return interview.run(80), "".join(output)
 
     return run
 
 
 def test_numbers_names_and_dont_know_lead_to_an_answer(talk):
     """After each answer (a number, free text or Enter), the headline and the recognised facts are shown."""
-    advice, said = talk("another application", "RHEL 9.4", "1", "off", "")
+    advice, output = talk("another application", "RHEL 9.4", "1", "off", "")
 
     assert advice.answer.status == "not-supported"
-    assert "= Red Hat Enterprise Linux 9, minor release 4" in said and "= Pacemaker" in said
-    assert "So far: Not supported by Red Hat: Fencing (STONITH) is disabled" in said
+    assert "= Red Hat Enterprise Linux 9, minor release 4" in output and "= Pacemaker" in output
+    assert "So far: Not supported by Red Hat: Fencing (STONITH) is disabled" in output
 
 
 def test_an_invalid_answer_is_asked_again_and_the_last_answer_can_be_undone(talk):
     """An unrecognised word shows the choices; `back` repeats the previous question."""
-    _, said = talk("blue", "SQL Server", "back", "file server")
+    _, output = talk("blue", "SQL Server", "back", "file server")
 
-    assert "`blue` was not recognised" in said
-    assert said.count("Which application runs on the cluster?") == 2
+    assert "`blue` was not recognised" in output
+    assert output.count("Which application runs on the cluster?") == 2
 
 
 def test_an_interrupted_interview_can_be_resumed(talk, tmp_path):
@@ -68,14 +68,14 @@ def test_an_interrupted_interview_can_be_resumed(talk, tmp_path):
     talk("another application", "SLES 15 SP7", "Pacemaker", "stop")
     file = tmp_path / "cluster.yaml"
     file.write_text(file.read_text().replace("deployment: my cluster\n", "deployment: Mail  # ours, since May\n"))
-    advice, said = talk("on, and every node can be fenced", "physical")
+    advice, output = talk("on, and every node can be fenced", "physical")
 
-    assert "Which operating system" not in said and advice.question is None
+    assert "Which operating system" not in output and advice.question is None
     written = file.read_text()
     assert "# ours, since May" in written and "Is fencing" not in written
-    kept = read_evidence([file]).deployment
-    assert kept.name == "Mail" and kept.fact("cluster.fencing_enabled").value is True  # type: ignore[union-attr]
-    assert [node.values["nodes.virtual"] for node in kept.listing("nodes").items] == [False, False]
+    saved = read_evidence([file]).deployment
+    assert saved.name == "Mail" and saved.fact("cluster.fencing_enabled").value is True  # type: ignore[union-attr]
+    assert [node.values["nodes.virtual"] for node in saved.listing("nodes").items] == [False, False]
 
 
 @pytest.mark.parametrize(
@@ -89,15 +89,15 @@ def test_an_interrupted_interview_can_be_resumed(talk, tmp_path):
     ],
 )
 def test_answers_are_saved_for_any_kind_of_file(text, talk, tmp_path):
-    """A file without nodes, JSON, a partial list or only names gets the answers, or is unchanged and they go into a second file."""
+    """For a file without nodes, in JSON, with a partial list or with only names, the answers are saved in it or in a second file."""
     file, beside = tmp_path / "cluster.yaml", tmp_path / "cluster-2.yaml"
     data = text.encode("utf-16" if "ü" in text else "utf-8")
     file.write_bytes(data)
     talk("another application", "RHEL 9.6", "", "physical")
-    kept = beside if beside.exists() else file
+    saved = beside if beside.exists() else file
 
-    assert kept is file or file.read_bytes() == data
-    values = [node.values for node in read_evidence([kept]).deployment.listing("nodes").items]
+    assert saved is file or file.read_bytes() == data
+    values = [node.values for node in read_evidence([saved]).deployment.listing("nodes").items]
     assert values and {(node["nodes.os.release"], node["nodes.os.minor_release"], node["nodes.virtual"]) for node in values} == {
         ("rhel-9", 6, False)
     }
@@ -106,14 +106,14 @@ def test_answers_are_saved_for_any_kind_of_file(text, talk, tmp_path):
 def test_a_typed_question_can_be_saved_and_continued(command, talk, tmp_path):
     """`ask WORDS --keep FILE` saves the recognised facts, and the remaining questions follow. No file is overwritten."""
     runs = [command("ask", "SLES 15 SP7 HA cluster", "--keep", tmp_path / "mail.yaml") for _ in range(2)]
-    advice, said = talk("another application", file="mail.yaml")
+    advice, output = talk("another application", file="mail.yaml")
 
     assert (runs[0].returncode, runs[1].returncode) == (11, 2) and "already exists" in runs[1].stderr
-    assert "Which operating system" not in said and advice.judgement.deployment.name == "mail"
+    assert "Which operating system" not in output and advice.judgement.deployment.name == "mail"
 
 
 def test_without_a_terminal_nothing_is_asked(command):
-    """A script gets an error with an example, not a question that nobody answers."""
+    """Without a terminal, `ask` fails with a usage error instead of prompting."""
     done = command("ask")
 
     assert done.returncode == 2 and "no question given" in done.stderr
@@ -121,25 +121,25 @@ def test_without_a_terminal_nothing_is_asked(command):
 
 @pytest.mark.skipif(sys.platform == "win32", reason="there are no pseudo-terminals on Windows")
 def test_the_command_asks_at_a_terminal(tmp_path):
-    """`supportable ask` at a terminal asks, keeps the answers, and ends with the whole answer."""
-    terminal, its_end = os.openpty()
+    """At a terminal, `supportable ask` prompts, saves the answers and prints the full result."""
+    terminal, child_end = os.openpty()
     command = [sys.executable, "-m", "supportable", "ask", "--as-of", DAY]
-    running = subprocess.Popen(command, cwd=tmp_path, stdin=its_end, stdout=its_end, stderr=its_end)
-    os.close(its_end)
+    running = subprocess.Popen(command, cwd=tmp_path, stdin=child_end, stdout=child_end, stderr=child_end)
+    os.close(child_end)
     os.write(terminal, b"Exchange 2019\n\x04")
-    said = b""
+    output = b""
     with suppress(OSError):
         while read := os.read(terminal, 4096):
-            said += read
+            output += read
     os.close(terminal)
 
     assert running.wait(60) == 10
-    assert b"Support for Exchange Server 2019 ended" in said and b"Saved to cluster.yaml" in said
+    assert b"Support for Exchange Server 2019 ended" in output and b"Saved to cluster.yaml" in output
     assert "Exchange Server 2019" in Path(tmp_path / "cluster.yaml").read_text()
 
 
-def test_a_file_keeps_its_line_ends(talk, tmp_path):
-    """A file from Windows gets its answers without another change."""
+def test_a_file_keeps_its_line_endings(talk, tmp_path):
+    """Answers are added to a file with CRLF line endings without changing anything else."""
     file = tmp_path / "cluster.yaml"
     file.write_bytes(b"deployment: a\r\ncluster: {service: Pacemaker}\r\nnodes:\r\n  - name: n1\r\n")
     talk("another application", "RHEL 9.6")

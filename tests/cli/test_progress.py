@@ -5,7 +5,7 @@ from __future__ import annotations
 from supportable.cli import progress, terminal
 
 
-def test_nothing_is_drawn_in_the_first_second_and_nothing_stays(capsys, monkeypatch):
+def test_progress_appears_after_a_second_and_is_erased(capsys, monkeypatch):
     """Quick work shows nothing. Longer work shows one line with the elapsed time, which is erased before the report."""
     now = [100.0]
     monkeypatch.setattr(progress.time, "monotonic", lambda: now[0])

@@ -20,7 +20,7 @@ ELSEWHERE = {
 
 
 def test_every_command_gives_the_same_bytes_in_two_processes(tmp_path_factory):
-    """With two hash seeds, in two folders, packs read and packs cached: what is printed is the same, and what is written."""
+    """Printed output and written files are identical with two hash seeds, in two folders, with or without cached packs."""
     lines, found, written = command_lines(), [], []
     for seed in ("1", "2"):
         folder, results = run_all(tmp_path_factory.getbasetemp(), seed)
@@ -34,7 +34,7 @@ def test_every_command_gives_the_same_bytes_in_two_processes(tmp_path_factory):
     assert [(" ".join(line), err) for line, (code, out, err) in zip(lines, found[0], strict=True) if code in (1, 2) or not out] == []
 
 
-def test_no_command_is_forgotten(capsys):
+def test_every_command_is_compared_or_exempt(capsys):
     """Each command that the help shows is compared above, or named with the reason why it is not."""
 
     def commands(*group: str) -> list[str]:

@@ -29,7 +29,7 @@ def test_the_file_gives_the_same_answer_and_contains_no_names(command, tmp_path)
 
 
 def test_evidence_gives_a_file_that_can_be_run(command, tmp_path):
-    """The facts of a whole bundle, nodes and contracts among them, are read back without a mistake."""
+    """The file written from a whole bundle is anonymised and gives the same answer when it is checked."""
     bundle = Path(__file__).parents[2] / "examples" / "contoso-mail"
     wrong = tmp_path / "wrong.yaml"
     runs = [

@@ -13,11 +13,11 @@ import pytest
 
 from evidence_table import table
 
-KEPT = Path(__file__).parents[1] / "evidence_answers"
+GOLDEN_FOLDER = Path(__file__).parents[1] / "evidence_answers"
 
 
 class _Part(NamedTuple):
-    """Folders of one table, and which folders below hold what belongs to one deployment."""
+    """The evidence folders of one table, and the subfolders that each count as a single deployment."""
 
     folders: tuple[str, ...]
     together: tuple[str, ...]
@@ -38,15 +38,15 @@ PARTS = {
 @pytest.mark.parametrize("name", PARTS)
 def test_every_bundle_has_its_reviewed_answer(name, shared):
     """The facts and answers of all bundles match those that were reviewed against the evidence."""
-    found, kept = table(shared / "evidence", *PARTS[name]), KEPT / f"{name}.txt"
+    found, kept = table(shared / "evidence", *PARTS[name]), GOLDEN_FOLDER / f"{name}.txt"
     if os.environ.get("UPDATE_GOLDEN"):
         kept.write_text(found)
 
     assert found == kept.read_text(), f"{kept.name} differs; UPDATE_GOLDEN=1 rewrites it for review"
 
 
-def test_no_folder_of_evidence_is_left_out(shared):
-    """Each folder of evidence is in one of the tables, except for the one that holds dates of products and no machine."""
+def test_every_evidence_folder_is_in_a_table(shared):
+    """The only exception is `endoflife.date`, which contains product dates and no machine data."""
     folders = [folder for part in PARTS.values() for folder in part.folders]
 
     assert sorted(folders) == sorted(

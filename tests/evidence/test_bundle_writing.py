@@ -18,7 +18,7 @@ MEMBERS = (("MANIFEST.json", b"{}"), ("commands/a.txt", b"a\n"), ("files/etc/b",
 
 
 @pytest.mark.parametrize("place", ["a.tar.gz", "a.zip", "a/"])
-def test_what_is_written_is_what_is_read_back_by_its_owner_only(place, tmp_path):
+def test_a_bundle_round_trips_and_only_its_owner_can_read_it(place, tmp_path):
     """Each format has every member, owner-only permissions, and the same bytes for the same timestamp."""
     target = tmp_path / place
     save_bundle(f"{tmp_path}/{place}", MEMBERS, "node1", 1_700_000_000)
@@ -37,7 +37,7 @@ def test_what_is_written_is_what_is_read_back_by_its_owner_only(place, tmp_path)
     "place", ["there.tar.gz", "there.zip", "full/", "no-such-folder/a.tar.gz", "no-such-folder/a/", "a.txt", "there.zip/"]
 )
 def test_nothing_is_overwritten_and_an_invalid_path_is_rejected(place, tmp_path):
-    """One sentence with a hint, and everything as it was."""
+    """The error has a hint, and no file is created or changed."""
     for name in ("there.tar.gz", "there.zip"):
         (tmp_path / name).write_text("kept")
     (tmp_path / "full").mkdir()

@@ -1,4 +1,4 @@
-"""Bundles: what is read from files, directories and archives, what is left unread and why, and that no bundle can do harm."""
+"""Which members are read from files, directories and archives, which are skipped and why, and the limits on malicious input."""
 
 import bz2
 import errno
@@ -85,8 +85,8 @@ def test_a_file_is_one_member_named_by_its_basename(tmp_path: Path) -> None:
     assert opened(file_of(tmp_path / "empty", b"")) == [Member("empty", b"")]
 
 
-def test_a_directory_is_walked_in_the_order_of_its_names(tmp_path: Path) -> None:
-    """Files come out sorted part by part, whatever order the file system keeps, beginning with the directory's name."""
+def test_a_directory_is_walked_in_name_order(tmp_path: Path) -> None:
+    """Members are sorted by path component regardless of file system order, and their names begin with the directory's name."""
     for name, data in reversed(FILES.items()):
         (tmp_path / "bundle" / name).parent.mkdir(parents=True, exist_ok=True)
         file_of(tmp_path / "bundle" / name, data)
@@ -109,7 +109,7 @@ def test_a_path_without_a_name_never_gives_an_absolute_name(path: str, tmp_path:
 
 
 def test_the_argument_may_be_a_link(tmp_path: Path) -> None:
-    """What the user names is read although it is a link, under the name the user gave it."""
+    """A symbolic link given as the argument is followed, and its members are named after the link."""
     (tmp_path / "real").mkdir()
     file_of(tmp_path / "real" / "x", b"1")
     (tmp_path / "link").symlink_to("real")
@@ -119,7 +119,7 @@ def test_the_argument_may_be_a_link(tmp_path: Path) -> None:
 
 
 def test_links_inside_a_directory_are_not_followed(tmp_path: Path) -> None:
-    """A link to a file, to a directory, to nothing or around in a circle is reported and skipped."""
+    """Links to files and directories, dangling links and link loops are reported and skipped."""
     file_of(tmp_path / "secret", b"1")
     bundle = tmp_path / "bundle"
     bundle.mkdir()
@@ -131,7 +131,7 @@ def test_links_inside_a_directory_are_not_followed(tmp_path: Path) -> None:
 
 
 def test_special_files_are_never_opened(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """A pipe, a socket and a device are reported and skipped: to open a pipe would wait for ever."""
+    """A pipe, a socket and a device are reported and skipped, because opening a pipe would block forever."""
     os.mkfifo(tmp_path / "pipe")
     monkeypatch.chdir(tmp_path)
     expected = {"pipe": "a named pipe, which is not read", "socket": "a socket, which is not read"}
@@ -145,7 +145,7 @@ def test_special_files_are_never_opened(tmp_path: Path, monkeypatch: pytest.Monk
 
 
 def test_a_special_file_as_the_argument_is_a_usage_error(tmp_path: Path) -> None:
-    """A named pipe that the user names is refused with a hint, not waited for."""
+    """A named pipe given as the argument is rejected with a hint, without blocking."""
     os.mkfifo(tmp_path / "pipe")
     with pytest.raises(UsageError, match="is a named pipe") as raised:
         opened(tmp_path / "pipe")
@@ -154,7 +154,7 @@ def test_a_special_file_as_the_argument_is_a_usage_error(tmp_path: Path) -> None
 
 @pytest.mark.parametrize("name", ["missing", "file/below", "nul\0byte"])
 def test_a_missing_path_is_a_usage_error(name: str, tmp_path: Path) -> None:
-    """A path that leads nowhere is an error with a hint, whatever is wrong with it."""
+    """Every kind of nonexistent path gives an error with a hint."""
     file_of(tmp_path / "file", b"")
     with pytest.raises(UsageError, match="no such file or directory:") as raised:
         opened(tmp_path / name)
@@ -174,10 +174,8 @@ def denied(monkeypatch: pytest.MonkeyPatch, call: str, where: Path) -> None:
 
 
 @pytest.mark.parametrize(("call", "name"), [("open", "bundle/file"), ("scandir", "bundle")])
-def test_no_permission_for_the_argument_is_an_error_about_the_evidence(
-    call: str, name: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    """When what the user named may not be read there is nothing to judge (simulated, because root may read everything)."""
+def test_an_unreadable_argument_is_an_evidence_error(call: str, name: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Without permission to read the argument, there is nothing to check. The error is simulated, because root can read everything."""
     (tmp_path / "bundle").mkdir()
     file_of(tmp_path / "bundle" / "file", b"")
     denied(monkeypatch, call, tmp_path / name)
@@ -185,8 +183,8 @@ def test_no_permission_for_the_argument_is_an_error_about_the_evidence(
         opened(tmp_path / name)
 
 
-def test_no_permission_inside_a_directory_stops_nothing_else(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """A file and a directory that may not be read are named, and the rest is read."""
+def test_unreadable_entries_do_not_stop_a_directory_walk(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """A file and a directory without read permission are reported, and the rest is read."""
     bundle = tmp_path / "bundle"
     (bundle / "closed").mkdir(parents=True)
     for name in ("closed/x", "secret", "zebra"):
@@ -253,8 +251,8 @@ def test_a_huge_file_is_skipped_without_being_read(tmp_path: Path, peak_mib: Cal
     assert peak_mib() < 1
 
 
-def test_the_largest_file_fits_and_one_byte_more_does_not(tmp_path: Path, peak_mib: Callable[[], float]) -> None:
-    """The limit is inclusive, and reading a file at the limit takes little more memory than the file."""
+def test_the_file_size_limit_is_inclusive(tmp_path: Path, peak_mib: Callable[[], float]) -> None:
+    """A file at the limit is read with bounded memory, and a file that is one byte larger is skipped."""
     with (tmp_path / "a").open("wb") as file:
         file.truncate(64 * MIB)
     with (tmp_path / "b").open("wb") as file:
@@ -265,15 +263,15 @@ def test_the_largest_file_fits_and_one_byte_more_does_not(tmp_path: Path, peak_m
 
 
 @pytest.mark.skipif(not Path("/proc/self/status").exists(), reason="this system has no /proc")
-def test_a_file_is_read_to_its_end_whatever_size_it_claims() -> None:
-    """The files of /proc claim to be empty, and are read all the same."""
+def test_a_file_is_read_completely_regardless_of_its_reported_size() -> None:
+    """Files in /proc report a size of zero, but still have content."""
     (found,) = opened(Path("/proc/self/status"))
     assert isinstance(found, Member)
     assert found.data.startswith(b"Name:")
 
 
 def test_depth_is_limited(tmp_path: Path) -> None:
-    """A directory deeper than 64 is reported and skipped; what lies above it is read."""
+    """A directory more than 64 levels deep is reported and skipped; files at lower depths are read."""
     deepest = tmp_path.joinpath(*["d"] * 66)
     deepest.mkdir(parents=True)
     file_of(deepest / "below", b"")
@@ -287,7 +285,7 @@ def test_depth_is_limited(tmp_path: Path) -> None:
 
 
 def test_the_number_of_files_is_limited(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """After the last file that fits, one line says how many were left, counted over directories and archives."""
+    """When the limit is reached, one entry reports how many files were left unread across all subdirectories."""
     monkeypatch.setattr(members, "FILES_MAX", 3)
     for name in ("a/1", "a/2", "b/3", "c/4", "c/5"):
         (tmp_path / "x" / name).parent.mkdir(parents=True, exist_ok=True)
@@ -299,7 +297,7 @@ def test_the_number_of_files_is_limited(tmp_path: Path, monkeypatch: pytest.Monk
 
 @pytest.mark.parametrize("form", ["folder", "zip"])
 def test_logs_do_not_use_up_the_limit_before_evidence(form, tmp_path, monkeypatch):
-    """A folder of logs is read after everything beside it, so that a limit leaves out logs."""
+    """A log folder is read after its siblings, so that the limit drops logs first."""
     monkeypatch.setattr(members, "FILES_MAX", 2)
     for file in ("x/logs/a", "x/logs/b", "x/n1/cib.xml", "x/n2/cib.xml"):
         (tmp_path / file).parent.mkdir(parents=True, exist_ok=True)
@@ -309,8 +307,8 @@ def test_logs_do_not_use_up_the_limit_before_evidence(form, tmp_path, monkeypatc
     assert [member.name.partition("/")[2] for member in open_bundle(place) if isinstance(member, Member)] == ["n1/cib.xml", "n2/cib.xml"]
 
 
-def test_a_directory_with_too_many_entries_is_cut_in_the_order_of_its_names(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """Which files are read of too many does not depend on the order the file system keeps, and those left are counted."""
+def test_a_directory_with_too_many_entries_is_truncated_in_name_order(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Which files are read does not depend on file system order, and the skipped files are counted."""
     monkeypatch.setattr(members, "FILES_MAX", 2)
     for number in range(9, -1, -1):
         file_of(tmp_path / str(number), b"")
@@ -320,15 +318,15 @@ def test_a_directory_with_too_many_entries_is_cut_in_the_order_of_its_names(tmp_
 
 
 def test_twenty_thousand_members_of_an_archive_are_read_and_the_rest_counted(tmp_path: Path) -> None:
-    """The default limit holds inside an archive, and the rest is counted exactly."""
+    """The default limit applies inside an archive, and the remaining members are counted exactly."""
     *read, rest = opened(zip_of(tmp_path / "a.zip", {f"{number:05}": b"" for number in range(20_003)}))
     assert len(read) == 20_000
     assert rest == Unopened("a.zip", "the limit of 20,000 files was reached, and 3 more were left unread")
 
 
 @pytest.mark.parametrize("kind", ["directory", "zip", "tar", "tar.gz"])
-def test_the_bytes_of_a_bundle_are_limited(kind: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """No more than the limit comes out of any bundle, and it says that the limit was reached."""
+def test_the_total_size_of_a_bundle_is_limited(kind: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """No bundle yields more bytes than the limit, and reaching the limit is reported."""
     monkeypatch.setattr(members, "BYTES_MAX", 5000)
     files = {str(number): os.urandom(1500) for number in range(6)}
     path = tmp_path / "x"
@@ -350,16 +348,16 @@ def test_the_bytes_of_a_bundle_are_limited(kind: str, tmp_path: Path, monkeypatc
 
 
 @pytest.mark.parametrize("name", ["x.zip", "x", "x.txt"])
-def test_a_zip_is_recognised_by_content_and_read_by_name(name: str, tmp_path: Path) -> None:
-    """A zip yields its members in the order of their names, whatever its own name ends in."""
+def test_a_zip_is_recognised_by_content_and_read_in_name_order(name: str, tmp_path: Path) -> None:
+    """The file extension makes no difference."""
     path = zip_of(tmp_path / name, FILES)
     assert opened(path) == [Member(f"{name}/{inner}", FILES[inner]) for inner in IN_ORDER]
 
 
 @pytest.mark.parametrize("form", [tarfile.USTAR_FORMAT, tarfile.GNU_FORMAT, tarfile.PAX_FORMAT])
 @pytest.mark.parametrize("mode", ["w", "w:gz", "w:bz2", "w:xz"])
-def test_a_tar_is_recognised_by_content_in_every_format_and_packing(mode: str, form: int, tmp_path: Path) -> None:
-    """A plain tar is read by name and a compressed one in its own order; directories yield nothing."""
+def test_a_tar_is_recognised_by_content_in_every_format_and_compression(mode: str, form: int, tmp_path: Path) -> None:
+    """A plain tar is read in name order and a compressed one in archive order; directory entries yield nothing."""
     entries = [entry("./c", kind=tarfile.DIRTYPE), *(entry(f"./{name}", data) for name, data in FILES.items())]
     path = file_of(tmp_path / "bundle.txt", tar_bytes(*entries, mode=mode, form=form))
     order = IN_ORDER if mode == "w" else FILES
@@ -367,7 +365,7 @@ def test_a_tar_is_recognised_by_content_in_every_format_and_packing(mode: str, f
 
 
 def test_a_tar_from_before_posix_is_recognised_by_its_checksum(tmp_path: Path) -> None:
-    """A header without the word ustar is a tar all the same."""
+    """A header without the `ustar` magic is still accepted."""
     header = bytearray(entry("old", b"x")[0].tobuf(tarfile.USTAR_FORMAT))
     header[257:] = bytes(255)
     header[148:156] = b" " * 8
@@ -378,7 +376,7 @@ def test_a_tar_from_before_posix_is_recognised_by_its_checksum(tmp_path: Path) -
 
 @pytest.mark.parametrize("form", [tarfile.GNU_FORMAT, tarfile.PAX_FORMAT])
 @pytest.mark.parametrize("mode", ["w", "w:gz"])
-def test_long_and_foreign_names_in_a_tar_are_read(form: int, mode: str, tmp_path: Path) -> None:
+def test_long_and_non_ascii_names_in_a_tar_are_read(form: int, mode: str, tmp_path: Path) -> None:
     """A name over 100 characters or outside ASCII is preserved, also after a link with a long target."""
     long = "/".join(["é" * 60] * 5)
     entries = entry("link", kind=tarfile.SYMTYPE, target="t" * 200), entry(long, b"1"), entry("next", b"2")
@@ -391,7 +389,7 @@ def test_long_and_foreign_names_in_a_tar_are_read(form: int, mode: str, tmp_path
 
 @pytest.mark.parametrize("pack", [gzip.compress, bz2.compress, lzma.compress])
 def test_a_compressed_file_that_is_not_a_tar_is_skipped(pack: Callable[[bytes], bytes], tmp_path: Path) -> None:
-    """A single compressed file is named with what to do about it."""
+    """A single compressed file is reported, with advice to decompress it."""
     path = file_of(tmp_path / "pe-input.bz2", pack(b"<cib/>"))
     assert opened(path) == [Unopened("pe-input.bz2", "a compressed file, not an archive: decompress it first")]
 
@@ -407,7 +405,7 @@ def test_an_unsupported_archive_format_is_named(head: bytes, kind: str, tmp_path
 
 
 def test_an_archive_in_a_directory_is_opened_and_one_in_an_archive_is_not(tmp_path: Path) -> None:
-    """Archives are opened one level deep, in a directory too; what lies deeper is named."""
+    """Archives are opened one level deep, including those in a directory; nested archives are reported."""
     inner = zip_of(tmp_path / "inner", {"x": b"1"}).read_bytes()
     (tmp_path / "inner").unlink()
     tar = tar_bytes(entry("n.gz", gzip.compress(b"1")), entry("n.zip", inner), entry("ok", b"2"))
@@ -427,8 +425,8 @@ ESCAPES = ["../x", "a/../../x", "/etc/passwd", "C:\\x", "c:/x", "\\\\host\\share
 
 
 @pytest.mark.parametrize("kind", ["zip", "tar", "tar.gz"])
-def test_a_name_that_points_out_of_its_archive_is_skipped(kind: str, tmp_path: Path) -> None:
-    """A member that claims to lie elsewhere is named below its archive and left; the others are read."""
+def test_a_member_whose_path_escapes_the_archive_is_skipped(kind: str, tmp_path: Path) -> None:
+    """It is reported under the archive's name, and the other members are read."""
     path = tmp_path / "x"
     if kind == "zip":
         zip_of(path, dict.fromkeys([*ESCAPES, "ok"], b"1"))
@@ -438,8 +436,8 @@ def test_a_name_that_points_out_of_its_archive_is_skipped(kind: str, tmp_path: P
     assert reasons(path) == dict.fromkeys([f"x/{name}" for name in ESCAPES], "its path points outside the archive")
 
 
-def test_a_backslash_separates_in_a_zip_and_is_a_letter_in_a_tar(tmp_path: Path) -> None:
-    """Windows tools wrote zips with backslashes; systemd writes file names with them, which a sosreport holds."""
+def test_a_backslash_is_a_separator_in_a_zip_and_literal_in_a_tar(tmp_path: Path) -> None:
+    """Some Windows tools write zip paths with backslashes, while a sosreport has systemd file names that contain them."""
     assert names(zip_of(tmp_path / "x.zip", {"sub\\file.xml": b"", "sub\\": b""})) == ["x.zip/sub/file.xml"]
     path = file_of(tmp_path / "x.tar", tar_bytes(entry("dev-a\\x2db.swap")))
     assert names(path) == ["x.tar/dev-a\\x2db.swap"]
@@ -447,8 +445,8 @@ def test_a_backslash_separates_in_a_zip_and_is_a_letter_in_a_tar(tmp_path: Path)
 
 @pytest.mark.parametrize("kind", ["zip", "tar", "tar.gz"])
 @pytest.mark.filterwarnings("ignore:Duplicate name")
-def test_of_two_members_with_one_name_the_first_is_read(kind: str, tmp_path: Path) -> None:
-    """Two members with one name, however it is spelt, are never both evidence, and the second is named."""
+def test_only_the_first_of_duplicate_members_is_read(kind: str, tmp_path: Path) -> None:
+    """Later members with the same normalised path are reported and never used as evidence."""
     path = tmp_path / "x"
     if kind == "zip":
         with zipfile.ZipFile(path, "w") as archive:
@@ -466,7 +464,7 @@ def test_of_two_members_with_one_name_the_first_is_read(kind: str, tmp_path: Pat
 
 @pytest.mark.parametrize("kind", ["zip", "tar"])
 def test_control_characters_in_an_archive_are_escaped_and_long_names_refused(kind: str, tmp_path: Path) -> None:
-    """What an archive calls its members is safe to print and bounded in length."""
+    """Member names are safe to print and limited in length."""
     bad = {"a\x1b]0;x\x07": b"1", "b" * 5000: b"2"}
     path = tmp_path / "x"
     if kind == "zip":
@@ -480,7 +478,7 @@ def test_control_characters_in_an_archive_are_escaped_and_long_names_refused(kin
 
 @pytest.mark.parametrize("mode", ["w", "w:gz"])
 def test_links_devices_and_pipes_in_a_tar_are_skipped(mode: str, tmp_path: Path) -> None:
-    """Whatever is not a regular file in a tar is reported and skipped, and what comes after it is read."""
+    """Every entry that is not a regular file is reported and skipped, and later entries are read."""
     special = {
         "char": (tarfile.CHRTYPE, "a device, which is not read"),
         "block": (tarfile.BLKTYPE, "a device, which is not read"),
@@ -506,7 +504,7 @@ def test_links_in_a_zip_are_skipped(tmp_path: Path) -> None:
 
 
 def test_a_sparse_file_in_a_tar_is_skipped_and_the_next_one_read(tmp_path: Path) -> None:
-    """A sparse file of GNU tar, which claims any size for a few bytes, is reported and skipped."""
+    """A GNU sparse file, which can declare any size in a few bytes, is reported and skipped."""
     info = entry("sparse", b"x" * 512)[0]
     header = bytearray(info.tobuf(tarfile.GNU_FORMAT))
     header[156:157] = tarfile.GNUTYPE_SPARSE
@@ -533,7 +531,7 @@ def test_a_zip_bomb_is_stopped_while_it_unpacks(tmp_path: Path, peak_mib: Callab
 
 
 def test_a_zip_bomb_that_lies_about_its_size_is_stopped_too(tmp_path: Path, peak_mib: Callable[[], float]) -> None:
-    """200 MB of zeros that claim to be small, or to come from more than they do, are not believed."""
+    """A member with 200 MiB of zeros is skipped with bounded memory, even if its header has false sizes."""
     path = tmp_path / "x.zip"
     with zipfile.ZipFile(path, "w", zipfile.ZIP_DEFLATED) as archive, archive.open("bomb", "w") as member:
         for _ in range(200):
@@ -550,7 +548,7 @@ def test_a_zip_bomb_that_lies_about_its_size_is_stopped_too(tmp_path: Path, peak
 
 
 def quick_xz(data: bytes) -> bytes:
-    """Compress without much searching; to unpack it takes the usual dictionary."""
+    """Compress with the fastest preset, but with the default dictionary size, which decompression must allocate."""
     return lzma.compress(data, filters=[{"id": lzma.FILTER_LZMA2, "preset": 0, "dict_size": 8 * MIB}])
 
 
@@ -558,7 +556,7 @@ def quick_xz(data: bytes) -> bytes:
 def test_a_bomb_in_a_compressed_tar_is_stopped_while_it_unpacks(
     pack: Callable[[bytes], bytes], tmp_path: Path, peak_mib: Callable[[], float]
 ) -> None:
-    """A member that unpacks to over 200 times its size, or is too big, is left, and what comes after it is read."""
+    """A member that expands more than 200 times or is too large is skipped, and later members are read."""
     bombs = [entry("bomb", bytes(60 * MIB)), entry("huge", bytes(65 * MIB))]
     path = file_of(tmp_path / "x", pack(tar_bytes(entry("a", b"1"), *bombs, entry("z", b"2"))))
     del bombs
@@ -572,8 +570,8 @@ def test_a_bomb_in_a_compressed_tar_is_stopped_while_it_unpacks(
     assert peak_mib() < 60
 
 
-def test_text_that_repeats_itself_is_not_a_bomb(tmp_path: Path) -> None:
-    """A log of many like lines compresses well, and is read."""
+def test_repetitive_text_is_not_a_bomb(tmp_path: Path) -> None:
+    """A log with many similar lines compresses well, and is still read."""
     log = b"".join(b"2026-01-01T00:00:%02d node%d corosync: token received %d\n" % (n % 60, n % 3, n * 7919 % 65521) for n in range(50_000))
     for mode in ("w:gz", "w:bz2", "w:xz"):
         assert opened(file_of(tmp_path / "x", tar_bytes(entry("log", log), mode=mode))) == [Member("x/log", log)]
@@ -581,10 +579,10 @@ def test_text_that_repeats_itself_is_not_a_bomb(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("pack", [gzip.compress, bz2.compress, quick_xz])
-def test_a_compressed_tar_without_end_uses_up_the_limit_and_stops(
+def test_an_endless_compressed_tar_stops_at_the_size_limit(
     pack: Callable[[bytes], bytes], tmp_path: Path, monkeypatch: pytest.MonkeyPatch, peak_mib: Callable[[], float]
 ) -> None:
-    """What is unpacked only to be skipped counts as well, so that no stream keeps the program busy for hours."""
+    """Data that is decompressed only to be skipped counts towards the limit, so that no stream can take hours."""
     monkeypatch.setattr(members, "BYTES_MAX", 20 * MIB)
     huge = tarfile.TarInfo("huge")
     huge.size = 2**40
@@ -597,8 +595,8 @@ def test_a_compressed_tar_without_end_uses_up_the_limit_and_stops(
     assert peak_mib() < 10
 
 
-def test_a_compressed_stream_without_end_is_not_unpacked_to_see_what_it_is(tmp_path: Path, peak_mib: Callable[[], float]) -> None:
-    """Whether a compressed file is a tar shows in its first 512 bytes; no more is unpacked."""
+def test_format_detection_decompresses_only_the_start_of_a_stream(tmp_path: Path, peak_mib: Callable[[], float]) -> None:
+    """The first 512 bytes show whether a compressed file is a tar, so memory use stays small."""
     path = file_of(tmp_path / "x.gz", gzip.compress(bytes(200 * MIB)))
     tracemalloc.reset_peak()
     assert list(reasons(path).values()) == ["a compressed file, not an archive: decompress it first"]
@@ -630,7 +628,7 @@ def test_ten_thousand_extended_headers_cause_no_recursion(tmp_path: Path) -> Non
 
 
 @pytest.mark.parametrize("body", [b"0 a=b\n", b"5 a=b\n" * 2, b"99 path=x\n", b"x path=y\n", b"1" * 64, b"12 size=-12\n", b"-5 a=b\n"])
-def test_a_malformed_pax_header_is_damage(body: bytes, tmp_path: Path) -> None:
+def test_a_malformed_pax_header_is_reported_as_damage(body: bytes, tmp_path: Path) -> None:
     """A record with a wrong length or number ends the archive with a reason, and never loops."""
     info = entry("h", body, tarfile.XHDTYPE)[0]
     path = file_of(tmp_path / "x", info.tobuf() + body.ljust(512, b"\0") + tar_bytes(entry("a", b"1")))
@@ -639,7 +637,7 @@ def test_a_malformed_pax_header_is_damage(body: bytes, tmp_path: Path) -> None:
     assert "damaged" in found[-1].reason
 
 
-def test_damage_in_the_middle_of_a_tar_is_not_its_end(tmp_path: Path) -> None:
+def test_damage_in_the_middle_of_a_tar_is_reported(tmp_path: Path) -> None:
     """Members before the damage are read and the damage is reported, whereas `tarfile` would stop silently."""
     data = bytearray(tar_bytes(entry("a", b"1"), entry("b", b"2"), entry("c", b"3")))
     data[1024 + 10] ^= 0xFF
@@ -648,8 +646,8 @@ def test_damage_in_the_middle_of_a_tar_is_not_its_end(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("mode", ["w", "w:gz", "w:bz2", "w:xz"])
-def test_a_tar_cut_anywhere_says_so(mode: str, tmp_path: Path) -> None:
-    """Wherever a tar is truncated, the intact members are read and one entry reports the rest as missing."""
+def test_a_truncated_tar_is_reported(mode: str, tmp_path: Path) -> None:
+    """Wherever a tar is truncated, the last entry reports that it was not read completely."""
     data = tar_bytes(*(entry(str(number), os.urandom(700)) for number in range(4)), mode=mode)
     # Only the padding after the end mark of a plain tar may be missing without loss.
     whole = 4 * 1536 + 512 if mode == "w" else len(data)
@@ -658,7 +656,7 @@ def test_a_tar_cut_anywhere_says_so(mode: str, tmp_path: Path) -> None:
         assert isinstance(found[-1], Unopened), length
 
 
-def test_a_tar_without_its_end_mark_says_so(tmp_path: Path) -> None:
+def test_a_missing_tar_end_marker_is_reported(tmp_path: Path) -> None:
     """A tar truncated between two members looks complete, except for the missing end marker."""
     path = file_of(tmp_path / "x", tar_bytes(entry("a", b"1"), entry("b", b"2"))[:1024])
     assert opened(path) == [
@@ -674,15 +672,15 @@ def test_data_after_the_end_of_a_tar_is_reported(mode: str, tmp_path: Path) -> N
     assert opened(path) == [Member("x/a", b"1"), Unopened("x", "data after the end of the archive was not read")]
 
 
-def test_an_xz_that_wants_gigabytes_of_memory_is_skipped(tmp_path: Path) -> None:
-    """The dictionary that an xz header asks for is bounded; the header could ask for 4 GiB."""
+def test_an_xz_with_an_oversized_dictionary_is_skipped(tmp_path: Path) -> None:
+    """The dictionary size is limited, because an xz header can request up to 4 GiB."""
     filters = [{"id": lzma.FILTER_LZMA2, "preset": 1, "dict_size": 256 * MIB}]
     path = file_of(tmp_path / "x", lzma.compress(tar_bytes(entry("a", b"1")), filters=filters))
     assert list(reasons(path).values()) == ["the xz file is truncated or damaged"]
 
 
 def test_a_compressed_tar_in_several_streams_is_one_archive(tmp_path: Path) -> None:
-    """Parallel packers write several streams one after the other; they are read as one."""
+    """Parallel compressors write concatenated streams, which are read as one."""
     data = tar_bytes(entry("a", b"1"), entry("b", b"2"))
     for pack in (gzip.compress, bz2.compress, lzma.compress):
         path = file_of(tmp_path / "x", pack(data[:700]) + pack(data[700:]))
@@ -690,7 +688,7 @@ def test_a_compressed_tar_in_several_streams_is_one_archive(tmp_path: Path) -> N
 
 
 def test_an_encrypted_member_is_skipped_and_the_others_read(tmp_path: Path) -> None:
-    """A member that needs a password is named with what to do about it."""
+    """A member that needs a password is reported, with advice to extract it."""
     data = bytearray(zip_of(tmp_path / "x", {"a": b"1", "b": b"2"}, zipfile.ZIP_STORED).read_bytes())
     data[data.index(b"PK\x01\x02") + 8] |= 1
     data[6] |= 1
@@ -699,8 +697,8 @@ def test_an_encrypted_member_is_skipped_and_the_others_read(tmp_path: Path) -> N
 
 
 @pytest.mark.parametrize("method", [zipfile.ZIP_BZIP2, zipfile.ZIP_LZMA, 9, 97])
-def test_a_zip_method_that_cannot_be_bounded_or_is_unknown_is_skipped(method: int, tmp_path: Path) -> None:
-    """Only stored and deflated members are read, and the method of another one is named."""
+def test_an_unsupported_zip_method_is_skipped(method: int, tmp_path: Path) -> None:
+    """Only stored and deflated members are read; for any other member, the method number is reported."""
     real = method if method in (zipfile.ZIP_BZIP2, zipfile.ZIP_LZMA) else zipfile.ZIP_STORED
     data = bytearray(zip_of(tmp_path / "x", {"a": b"1"}, real).read_bytes())
     struct.pack_into("<H", data, data.index(b"PK\x01\x02") + 10, method)
@@ -709,14 +707,14 @@ def test_a_zip_method_that_cannot_be_bounded_or_is_unknown_is_skipped(method: in
 
 
 def test_a_zip_member_with_a_wrong_checksum_is_damaged_and_the_next_is_read(tmp_path: Path) -> None:
-    """Bytes that differ from what the archive says are never evidence."""
+    """Content that does not match its checksum is never used as evidence."""
     data = bytearray(zip_of(tmp_path / "x", {"a": b"supported", "b": b"2"}, zipfile.ZIP_STORED).read_bytes())
     data[data.index(b"supported")] ^= 1
     found = opened(file_of(tmp_path / "x", bytes(data)))
     assert found == [Unopened("x/a", "damaged: the contents do not match the archive's header"), Member("x/b", b"2")]
 
 
-def test_a_zip_cut_anywhere_says_so(tmp_path: Path) -> None:
+def test_a_truncated_zip_is_reported(tmp_path: Path) -> None:
     """A zip has its table of contents at the end, so a truncated one is reported and not read at all."""
     data = zip_of(tmp_path / "x", FILES).read_bytes()
     for length in range(4, len(data), 13):
@@ -736,8 +734,8 @@ def test_a_huge_table_of_contents_is_not_read(tmp_path: Path, peak_mib: Callable
     assert peak_mib() < 20
 
 
-def test_an_archive_over_the_limit_of_all_bytes_is_not_opened(tmp_path: Path) -> None:
-    """A tar of many GiB is skipped by its size alone, without a walk through it."""
+def test_an_archive_over_the_total_size_limit_is_not_opened(tmp_path: Path) -> None:
+    """A tar of several GiB is skipped by its size alone, without being scanned."""
     path = file_of(tmp_path / "x", tar_bytes(entry("a", b"1")))
     with path.open("r+b") as file:
         file.truncate(3000 * MIB)
@@ -755,8 +753,8 @@ SAMPLES = {"zip": ZIP.getvalue(), "tar": TAR, "tar.gz": gzip.compress(TAR), "tar
 
 
 @pytest.mark.parametrize("kind", SAMPLES)
-def test_no_damage_makes_a_bundle_raise(kind: str, tmp_path: Path) -> None:
-    """Whatever bytes of an archive are changed, removed or put in, only members and reasons come out, twice the same."""
+def test_a_corrupted_archive_never_raises(kind: str, tmp_path: Path) -> None:
+    """After any bytes are changed, removed or inserted, the result is a deterministic list of members and skip reasons."""
     sample = SAMPLES[kind]
     path = tmp_path / "x"
     place = st.integers(0, len(sample) - 1)
@@ -780,8 +778,8 @@ def test_no_damage_makes_a_bundle_raise(kind: str, tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("kind", ["tar", "tar.gz"])
-def test_a_changed_tar_header_with_a_right_checksum_never_raises(kind: str, tmp_path: Path) -> None:
-    """The same with checksums fixed, so that the damage gets past the first check of each header."""
+def test_a_corrupted_tar_header_with_a_valid_checksum_never_raises(kind: str, tmp_path: Path) -> None:
+    """The checksums are recomputed, so that the corruption gets past the first check of each header."""
     path = tmp_path / "x"
 
     @given(st.lists(st.tuples(st.integers(0, 6), st.integers(0, 511), st.binary(min_size=1, max_size=12)), min_size=1, max_size=4))
@@ -800,8 +798,8 @@ def test_a_changed_tar_header_with_a_right_checksum_never_raises(kind: str, tmp_
     check()
 
 
-def test_any_small_file_comes_out_unchanged_or_refused(tmp_path: Path) -> None:
-    """Arbitrary bytes are one member with exactly these bytes, or a reason."""
+def test_any_small_file_is_read_unchanged_or_skipped(tmp_path: Path) -> None:
+    """Arbitrary bytes give either one member with exactly those bytes, or a skip reason."""
     path = tmp_path / "x"
 
     @given(st.binary(max_size=600))
@@ -814,7 +812,7 @@ def test_any_small_file_comes_out_unchanged_or_refused(tmp_path: Path) -> None:
     check()
 
 
-def test_a_directory_and_its_zip_and_tar_say_the_same(tmp_path: Path) -> None:
+def test_a_directory_and_its_zip_and_tar_give_the_same_members(tmp_path: Path) -> None:
     """The same files give the same members in the same order, however they are bundled."""
     (tmp_path / "x").mkdir()
     for name, data in FILES.items():

@@ -42,7 +42,7 @@ def items(*more: Item) -> tuple[Item, ...]:
 
 
 def bundle(place: Path, host: str, root: Path, *more: Item) -> str:
-    """A bundle of a node of a small cluster, made by the real use case."""
+    """Create a bundle for one node of a small cluster with the real collector."""
     corosync = root / "etc" / "corosync" / "corosync.conf"
     corosync.parent.mkdir(parents=True, exist_ok=True)
     corosync.write_text(COROSYNC)
@@ -51,7 +51,7 @@ def bundle(place: Path, host: str, root: Path, *more: Item) -> str:
 
 
 def test_bundles_of_all_nodes_are_one_deployment(tmp_path):
-    """Facts of a machine belong to the machine that its bundle names, although the configuration in it names all; nothing contradicts."""
+    """Machine facts are assigned to the host in each manifest, although the cluster configuration lists all nodes."""
     places = [bundle(tmp_path / f"{host}.tar.gz", host, tmp_path / host) for host in ("n1", "n2")]
     reading = read_evidence(places)
 
@@ -66,8 +66,8 @@ def test_bundles_of_all_nodes_are_one_deployment(tmp_path):
 
 
 @pytest.mark.parametrize("form", ["a.tar.gz", "a.zip", "a/"])
-def test_every_form_of_a_bundle_gives_the_same_facts(form, tmp_path):
-    """A tar, a zip and a folder are read alike, with their manifest."""
+def test_every_bundle_format_gives_the_same_facts(form, tmp_path):
+    """A tar, a zip and a folder are read in the same way, including their manifest."""
     place = bundle(f"{tmp_path}/{form}", "n1", tmp_path / "n1")
     reading = read_evidence([place])
 
@@ -81,7 +81,7 @@ def unpacked(tmp_path: Path) -> Path:
 
 
 def test_a_modified_file_is_reported_and_not_read(tmp_path):
-    """One letter is enough: none of its facts counts, in text and JSON it says why; the other files still count."""
+    """None of its facts is used and the reason is reported; the other files are still read."""
     folder = unpacked(tmp_path)
     cib = folder / "commands" / "cib.xml"
     cib.write_text(cib.read_text().replace('"stonith-enabled" value="true"', '"stonith-enabled" value="false"'))
@@ -108,7 +108,7 @@ def test_the_manifest_may_come_last(tmp_path):
 
 
 def test_removed_and_added_files_are_reported_and_a_users_own_file_is_read(tmp_path):
-    """What the manifest names and is gone, what lies in its folders unnamed; a deployment file next to the manifest counts."""
+    """Missing files and unlisted files in the bundle's folders are reported; a deployment file beside the manifest is used."""
     folder = unpacked(tmp_path)
     (folder / "commands" / "cib.xml").unlink()
     (folder / "commands" / "more.conf").write_text(COROSYNC.replace("5000", "9000"))
@@ -148,7 +148,7 @@ def test_facts_show_what_was_not_collected(tmp_path, capsys):
 
 
 def test_the_list_shows_every_command_and_file_before_anything_runs(tmp_path, capsys, monkeypatch):
-    """All ways of all items, in 80 columns and as JSON, and no bundle."""
+    """`--list` shows every collection method of every item, as wrapped text and as JSON, and writes no bundle."""
     monkeypatch.chdir(tmp_path)
     monkeypatch.setenv("COLUMNS", "80")
     assert main(["collect", "--list"]) == 0
@@ -163,7 +163,7 @@ def test_the_list_shows_every_command_and_file_before_anything_runs(tmp_path, ca
 
 
 def test_the_command_collects_on_this_machine(tmp_path, capsys, monkeypatch):
-    """A bundle under its name, a manifest that holds, an exit code that says whether all of it was there; a summary of both kinds."""
+    """It writes a bundle whose manifest verifies, gives a reason for each item not collected, and prints a JSON or text summary."""
     if shutil.which("uname") is None or os.name != "posix":
         pytest.skip("this is no Linux machine")
     monkeypatch.chdir(tmp_path)
@@ -197,7 +197,7 @@ def test_the_command_collects_on_this_machine(tmp_path, capsys, monkeypatch):
     ],
 )
 def test_invalid_arguments_are_refused_before_anything_runs(arguments, hint, tmp_path, capsys, monkeypatch):
-    """Exit code 2, one sentence and what to do, nothing written."""
+    """The command exits with 2, prints a hint and writes nothing."""
     monkeypatch.chdir(tmp_path)
 
     assert main(["collect", *arguments]) == 2
@@ -220,8 +220,8 @@ ENTRIES = st.builds(
 
 @given(st.lists(ENTRIES, max_size=3, unique_by=lambda entry: entry.name), st.text(max_size=12), st.data())
 @settings(max_examples=60)
-def test_a_manifest_is_read_back_as_written_and_damage_is_one_sentence(entries, text, data):
-    """Whatever is in it; cut, changed or mixed with other bytes it is read or refused with a line, never anything else."""
+def test_a_manifest_round_trips_and_damage_gives_a_clear_error(entries, text, data):
+    """A truncated or corrupted manifest is either read or rejected with a line number and a hint; nothing else is raised."""
     manifest = Manifest("supportable 1", "linux", text, text, "2026-11-25T23:40:00Z", tuple(entries))
     whole = written(manifest).encode()
     assert parse_manifest(whole) == manifest
@@ -248,14 +248,14 @@ def test_a_manifest_is_read_back_as_written_and_damage_is_one_sentence(entries, 
     ],
 )
 def test_an_invalid_manifest_is_refused(text):
-    """Each error gives one sentence."""
+    """Each kind of invalid manifest raises `EvidenceError` with a hint."""
     with pytest.raises(EvidenceError) as refused:
         list(READER.read(Evidence("MANIFEST.json", text.encode())))
     assert refused.value.hint
 
 
 def test_two_manifests_apply_to_their_own_folders(tmp_path):
-    """A folder of bundles: each manifest is compared with the files beside it only, and names its own machine."""
+    """In a folder of bundles, each manifest verifies only the files beside it and identifies its own machine."""
     for host in ("n1", "n2"):
         bundle(f"{tmp_path}/all-{host}/", host, tmp_path / host)
     (tmp_path / "all").mkdir()

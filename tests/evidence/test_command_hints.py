@@ -89,15 +89,15 @@ COMMAND = re.compile(r"(?:\(?Get-\w+|SELECT |[a-z_-]+ (?:-|/|\w)|virt-what|syste
 NO_COMMANDS = {"none", "yes", "supported", "broadcast", "changes: none"}
 
 
-def named() -> set[str]:
-    """The commands that the catalogue of fields names, without what exports their answer."""
+def suggested_commands() -> set[str]:
+    """Return the commands that the field catalogue suggests, without a trailing `Export-Clixml`."""
     texts = [entry.collect for entry in (*FIELDS.values(), *LISTINGS.values())]
     found = {re.sub(r" \| Export-Clixml$", "", words) for text in texts for words in re.findall("`([^`]+)`", text)}
     return {words for words in found if COMMAND.fullmatch(words) and words not in NO_COMMANDS}
 
 
 @pytest.mark.parametrize("command", READ)
-def test_the_printed_output_of_a_named_command_is_read(command: str):
+def test_the_output_of_a_suggested_command_is_read(command: str):
     """Running a suggested command and pasting the terminal output answers the question."""
     prompt, output, fact = READ[command]
     end = ").FileVersionInfo" if prompt.endswith("(Get-Command ") else ""
@@ -109,8 +109,8 @@ def test_the_printed_output_of_a_named_command_is_read(command: str):
 
 def test_a_suggested_command_that_is_not_read_is_reported_with_its_field():
     """If no reader recognises the output, the answer names the field to fill in."""
-    assert set(READ) <= named()
-    for command in named() - set(READ):
+    assert set(READ) <= suggested_commands()
+    for command in suggested_commands() - set(READ):
         assert "add the value to a deployment file" in field_hint([command]), command
 
     seen = read_file(Evidence("terminal.txt", (LINUX + "lsmod\nsoftdog 20480 1\n").encode()))

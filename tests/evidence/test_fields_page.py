@@ -1,4 +1,4 @@
-"""The catalogue of fields: found by a word, and current as a page."""
+"""Searching the field catalogue, and keeping `docs/fields.md` up to date."""
 
 from __future__ import annotations
 
@@ -12,13 +12,13 @@ from supportable.evidence.fields_report import fields_with, render_fields, rende
 PAGE = Path(__file__).parents[2] / "docs" / "fields.md"
 
 
-def test_the_page_of_fields_is_current():
+def test_the_fields_page_is_up_to_date():
     """`supportable facts --fields --format markdown > docs/fields.md` changes nothing."""
     assert PAGE.read_text(encoding="utf-8") == render_fields_page()
 
 
 def test_fields_are_found_by_words_that_people_use():
-    """A word of the name, the meaning or a value finds a field; a word that none has is a mistake."""
+    """A field is found by a word in its name, description or values; a word without a match is a usage error."""
     found = {field.name for field in fields_with(["fencing"])}
 
     assert "cluster.fencing_enabled" in found and "workload.product" not in found

@@ -36,7 +36,7 @@ def bundle(kind: str, path: Path, files: dict[str, bytes]) -> Path:
 
 @pytest.mark.parametrize("kind", KINDS)
 def test_relevant_files_are_read_beyond_the_limit(kind, tmp_path, monkeypatch):
-    """Whatever fills the quota before them, and the rest is still reported."""
+    """They are read even if other files have used up the quota, and the skipped files are still reported."""
     monkeypatch.setattr(members, "FILES_MAX", 10)
     filler = {f"sos/{folder}/{number}": b"1\n" for folder in ("etc", "proc") for number in range(11)}
     found = read_evidence([bundle(kind, tmp_path / "b", filler | {"sos/sos_commands/pacemaker/pcs_status": PCS_STATUS})])
@@ -46,7 +46,7 @@ def test_relevant_files_are_read_beyond_the_limit(kind, tmp_path, monkeypatch):
 
 
 def test_relevant_files_have_a_limit_too(tmp_path, monkeypatch):
-    """Any file can be given a relevant name."""
+    """The limit is needed because any file can be given a relevant name."""
     monkeypatch.setattr(members, "FILES_MAX", 2)
     monkeypatch.setattr(members, "WANTED_FILES_MAX", 3)
 
@@ -54,8 +54,8 @@ def test_relevant_files_have_a_limit_too(tmp_path, monkeypatch):
 
 
 @pytest.mark.parametrize("kind", KINDS)
-def test_of_a_log_that_is_too_large_the_beginning_is_read(kind, tmp_path, monkeypatch):
-    """Not so of another format, whose end may say something else."""
+def test_only_the_beginning_of_an_oversized_log_is_read(kind, tmp_path, monkeypatch):
+    """Oversized files in other formats are skipped, because their end could contradict their beginning."""
     for module in (bundles, tars, zips):
         monkeypatch.setattr(module, "FILE_BYTES_MAX", 300_000)
     rest = b"2026-03-03 09:00:00.00 Logon       Login succeeded.\n" * 6000
@@ -70,7 +70,7 @@ def test_of_a_log_that_is_too_large_the_beginning_is_read(kind, tmp_path, monkey
 
 @pytest.mark.parametrize(("output", "field"), [(PCS_STATUS, "cluster.service"), (SQL_SERVER, "workload.release")])
 def test_an_output_is_found_anywhere_in_a_post_and_cites_its_line(output, field):
-    """Below 60 KiB of prose, and with an empty line after each of its own."""
+    """It is found after 60 KiB of prose, and when every line is followed by a blank line."""
 
     def line(data: bytes) -> int:
         return read_files({"post.txt": data}).deployment.fact(field).sources[0].line

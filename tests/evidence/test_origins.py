@@ -29,7 +29,7 @@ OBSERVED = st.lists(
 
 @settings(max_examples=80, deadline=None)
 @given(OBSERVED, st.sampled_from(["nodes.virtual", "cluster.name", "nodes"]))
-def test_the_account_gives_the_deployments_facts_and_loses_no_observation(found, name: str):
+def test_origins_match_the_deployment_and_lose_no_observation(found, name: str):
     """Each origin has the deployment's fact, and every observation of the field appears exactly once."""
     deployment = assemble("d", found)
     result = origins(name, found)
@@ -47,7 +47,7 @@ def test_the_account_gives_the_deployments_facts_and_loses_no_observation(found,
 
 
 def test_missing_evidence_and_conflicting_sources_are_different_reasons():
-    """An unknown fact says which of the reasons it is."""
+    """`why_unknown` distinguishes a fact without evidence from one whose sources disagree."""
     first, other = Observation("cluster.name", "a", Source("x", 1)), Observation("cluster.name", "b", Source("y", 1))
 
     assert [origin.why_unknown for origin in origins("cluster.name", []).origins] == ["nobody-looked"]
@@ -56,7 +56,7 @@ def test_missing_evidence_and_conflicting_sources_are_different_reasons():
 
 
 def test_an_unassigned_observation_is_shown_as_such():
-    """Between two machines named equally near, an observation counts for neither, and the fact says so."""
+    """An observation that is equally close to two named machines is assigned to neither, and the reason is reported."""
     named = [Observation("nodes", name, Source(f"{name}/a", 1), name) for name in ("n1", "n2")]
     stray = Observation("nodes.virtual", True, Source("z", 1), THIS_MACHINE)
     result = origins("nodes.virtual", [*named, stray])
@@ -72,12 +72,12 @@ def test_a_name_that_is_neither_field_nor_listing_is_a_programming_error():
 
 
 def test_a_fact_with_sources_is_never_reported_as_lacking_evidence():
-    """What follows from other facts names their places, known or not, and says why where it stays open."""
-    said = [Observation("cluster.validated_on", "2019-02-01", Source("report", 1))]
+    """A derived fact cites the sources of its inputs, and gives the reason if it remains unknown."""
+    inputs = [Observation("cluster.validated_on", "2019-02-01", Source("report", 1))]
     for number, day in enumerate(("2019-01-15", "2019-02-01", "2019-03-20")):
-        said.append(Observation("changes.made_on", day, Source("record", number + 1), f"change {number}"))
+        inputs.append(Observation("changes.made_on", day, Source("record", number + 1), f"change {number}"))
 
-    result = origins("changes.validated_by", said)
+    result = origins("changes.validated_by", inputs)
 
     assert [origin.why_unknown for origin in result.origins] == [None, "other-facts", "other-facts"]
     for number, origin in enumerate(result.origins, 1):

@@ -1,4 +1,4 @@
-"""A system that no policy names is an unknown fact with its source."""
+"""An operating system that no policy covers becomes an unknown fact with a source."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from supportable.facts.fact import Unknown
 RELEASE = "nodes.os.release"
 OLD = {"a.yaml": b"deployment: d\nnodes:\n  - {name: n1, os: RHEL 8.6}\n  - {name: n2, os: RHEL 8.6}\n"}
 OS_RELEASE = b'ID="fedora"\nVERSION_ID="41"\n'
-OF_N1 = (
+N1_OUTPUTS = (
     b"Static hostname: n1\nOperating System: Fedora Linux 41\n",
     b"Host Name:    n1\nOS Name:    Microsoft Windows 11 Pro\n",
     b'{"ansible_hostname": "n1",\n"ansible_distribution": "Fedora", "ansible_distribution_version": "41"}',
@@ -22,15 +22,15 @@ OF_N1 = (
 
 
 def still_known(text: bytes) -> list[str]:
-    """The nodes of which anything is left of the old system after this text."""
+    """Return the nodes that still have facts about the old operating system after this text is added."""
     nodes = with_reading(read_files(OLD).deployment, read_files({"new.txt": text})).listing("nodes")
     assert nodes.complete
     return [item.name for item in nodes.items if any(name.startswith("nodes.os.") for name in item.values)]
 
 
-@pytest.mark.parametrize("text", OF_N1)
-def test_another_system_is_unknown_with_its_line(text: bytes):
-    """Each reader reports where it found a system that no policy names, which clears the old system of that node only."""
+@pytest.mark.parametrize("text", N1_OUTPUTS)
+def test_an_uncovered_os_is_unknown_and_cites_its_line(text: bytes):
+    """Each reader reports where it found the operating system, and the old one is cleared for that node only."""
     fact = read_files({"new.txt": text}).deployment.listing("nodes").items[0].fact(RELEASE)
 
     assert isinstance(fact, Unknown)
@@ -38,7 +38,7 @@ def test_another_system_is_unknown_with_its_line(text: bytes):
     assert still_known(text) == ["n2"]
 
 
-def test_another_system_clears_the_old_system_of_each_possible_node():
+def test_an_uncovered_os_clears_the_old_os_of_each_possible_node():
     """A file without a machine name may be from any node; a text that names no system clears none."""
     assert still_known(OS_RELEASE) == []
     assert still_known(b"[root@n2 ~]# cat /etc/os-release\n" + OS_RELEASE) == ["n1"]
@@ -47,4 +47,4 @@ def test_another_system_clears_the_old_system_of_each_possible_node():
 
 def test_a_deployment_file_can_set_the_equivalent_release():
     """A release in a deployment file is not contradicted by a name that no table knows."""
-    assert read_files({**OLD, "new.txt": OF_N1[0]}).deployment.listing("nodes").items[0].values[RELEASE] == "rhel-8"
+    assert read_files({**OLD, "new.txt": N1_OUTPUTS[0]}).deployment.listing("nodes").items[0].values[RELEASE] == "rhel-8"

@@ -25,7 +25,7 @@ def test_every_reader_has_its_row():
     assert set(ROWS) == {open_reader(module).READER.name for module in READERS}
 
 
-def test_a_reader_without_a_real_sample_says_so_itself():
+def test_a_reader_without_a_real_sample_documents_that():
     """The docstring of a reader that was written from documentation says that there is no sample."""
     for module in READERS:
         reader = open_reader(module)
@@ -36,8 +36,8 @@ def test_a_reader_without_a_real_sample_says_so_itself():
             assert "No sample was available" not in words, module
 
 
-def test_what_is_not_read_of_the_real_evidence_is_what_the_page_says(shared):
-    """Every file that is not read is one of those that are named, and none of them is read."""
+def test_the_page_lists_exactly_the_unread_real_evidence(shared):
+    """Every unread file matches the list, and no file that matches it is read."""
     folder = shared / "evidence"
     found = gather([folder])
     unread = {skipped.file.partition("/")[2] for skipped in found.unread}

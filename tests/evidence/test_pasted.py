@@ -1,4 +1,4 @@
-"""Outputs in the forms that threads and manuals have them."""
+"""Command output as it appears in forum threads and manuals."""
 
 from __future__ import annotations
 
@@ -15,12 +15,12 @@ CASES = yaml.safe_load(Path(__file__).with_name("pasted.yaml").read_text())
 
 
 @pytest.mark.parametrize("name", CASES)
-def test_a_pasted_text_gives_what_it_proves_and_no_more(name):
+def test_a_pasted_text_gives_only_the_facts_it_proves(name):
     """Output is read regardless of the surrounding text, and partial output is never treated as complete."""
     found = facts("pasted.txt", CASES[name]["text"].encode())
-    said = {f"{field}={' '.join(value) if isinstance(value, tuple) else value}" for field, value in found}
+    reported = {f"{field}={' '.join(value) if isinstance(value, tuple) else value}" for field, value in found}
 
-    assert set(CASES[name].get("gives", ())) - said == set()
+    assert set(CASES[name].get("gives", ())) - reported == set()
     assert {field for field, _ in found} & set(CASES[name].get("never", ())) == set()
 
 
@@ -33,7 +33,7 @@ def test_a_pasted_text_gives_what_it_proves_and_no_more(name):
     ],
 )
 def test_an_output_far_down_in_a_post_is_cited_by_its_line(above: int, output: str):
-    """The words and marks above an output neither hide it nor move it."""
+    """Text above an output neither hides it nor shifts the line number that is cited."""
     text = "We have tried many things since Monday.\n" * above + output + "\n"
 
     assert {entry.source.line for entry in read_file(Evidence("a", text.encode())).found} == {text.count("\n")}

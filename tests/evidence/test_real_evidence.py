@@ -1,4 +1,4 @@
-"""Every real evidence file there is: facts, or "unread" with a reason; never a crash, never a secret."""
+"""Every real evidence file gives facts or is listed as unread with a reason, and none causes a crash."""
 
 from __future__ import annotations
 
@@ -37,8 +37,8 @@ def test_every_file_is_read_or_listed_with_a_reason(file):
 
 
 @pytest.mark.parametrize(("folder", "count"), KNOWN_FORMATS.items())
-def test_the_formats_that_are_promised_are_read(folder, count, shared):
-    """Folders in a supported format are read completely."""
+def test_supported_formats_are_read(folder, count, shared):
+    """Each folder in a supported format has at least the expected number of files read."""
     reading = read_evidence([shared / "evidence" / folder])
 
     assert len(reading.read) >= count, reading.unread

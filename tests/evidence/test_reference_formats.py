@@ -29,7 +29,7 @@ def same(found: object, expected: object) -> bool:
 
 
 def scored(case: dict) -> Iterator[tuple[str, str]]:
-    """Yield each expectation with its outcome; one under `never` only where it is broken."""
+    """Yield each expectation with its outcome. An expectation under `never` is yielded only if it is violated."""
     deployment = read_evidence([FOLDER / case["file"]]).deployment
     nodes = deployment.listing("nodes").items
     for key, expected in case.get("facts", {}).items():
@@ -49,7 +49,7 @@ def scored(case: dict) -> Iterator[tuple[str, str]]:
 
 @pytest.mark.skipif(not FOLDER.is_dir(), reason="the inputs (../shared/faults/inputs/evidence) are not next to this checkout")
 def test_nearly_all_expected_facts_are_read_and_none_is_false():
-    """At least 95 in 100."""
+    """At least 95% of the expected facts are read."""
     cases = yaml.safe_load((FOLDER / "expected.yaml").read_text())
     outcomes = [(case["file"], key, outcome) for case in cases for key, outcome in scored(case)]
     wrong = [entry for entry in outcomes if entry[2] != RIGHT]

@@ -26,8 +26,8 @@ def shown(fact) -> object:
     return fact.value if isinstance(fact, Known) else "none" if isinstance(fact, Absent) else None
 
 
-def written(value: object) -> object:
-    """A list of one value is that value; numbers and texts compare by their words."""
+def normalised(value: object) -> object:
+    """Return a value as lower-case text, for comparison."""
     return str(value).lower()
 
 
@@ -46,7 +46,7 @@ def test_a_pasted_text_gives_its_expected_facts(case):
 
     def compare(place, want, fact):
         want, is_ = better.get(place.partition(" ")[0], want), shown(fact)
-        if written(is_) != written(want) and not (is_ is None and case.get("or_unknown")):
+        if normalised(is_) != normalised(want) and not (is_ is None and case.get("or_unknown")):
             wrong.append(f"{place}: {is_!r}, not {want!r}")
 
     for field, want in case.get("facts", {}).items():
@@ -61,7 +61,7 @@ def test_a_pasted_text_gives_its_expected_facts(case):
             compare(f"{field} of {name}", want, nodes[name.lower()].fact(field))
     for field, want in case.get("nodes_any", {}).items():
         want = better.get(field, want)
-        if not any(written(shown(node.fact(field))) == written(want) for node in nodes.values()):
+        if not any(normalised(shown(node.fact(field))) == normalised(want) for node in nodes.values()):
             wrong.append(f"{field}: {[shown(node.fact(field)) for node in nodes.values()]}, not {want!r}")
     if "nodes_complete" in case and deployment.listing("nodes").complete != case["nodes_complete"]:
         wrong.append(f"nodes complete: {deployment.listing('nodes').complete}")

@@ -1,4 +1,4 @@
-"""A text copied from a terminal or a ticket: each output goes to its reader, and each machine keeps its own."""
+"""Text copied from a terminal or a ticket: each output goes to its reader, and facts stay with the right machine."""
 
 from evidence_samples import COROSYNC, OS_RELEASE, PCS_CONFIG, PCS_STATUS
 from supportable.evidence.dispatch import read_file
@@ -26,7 +26,7 @@ def facts(text: bytes) -> set[tuple[object, ...]]:
     }
 
 
-def test_each_output_goes_to_its_reader_and_two_machines_stay_two():
+def test_each_output_goes_to_its_reader_and_machines_stay_separate():
     """The prompt identifies the machine, and unrecognised lines are counted with their command."""
     seen = read_file(Evidence("a.txt", TERMINAL))
     packs = {
@@ -43,8 +43,8 @@ def test_each_output_goes_to_its_reader_and_two_machines_stay_two():
     assert seen.reason == "1 other line not read, after `uptime`"
 
 
-def test_fences_of_markdown_hold_outputs():
-    """A ticket or a page of notes is prose with outputs in it."""
+def test_outputs_are_read_from_markdown_code_fences():
+    """Tickets and notes mix prose with command output."""
     text = b"Our cluster:\n\n```\n" + PCS_CONFIG + b"```\n\nand its file:\n\n~~~ini\n" + COROSYNC + b"~~~\n"
 
     assert read_file(Evidence("a.md", text)).known == ("pcs-config", "corosync-conf")
@@ -60,15 +60,15 @@ def test_nothing_is_inferred_from_what_a_filtered_output_omits():
     assert not [entry for entry in read_file(Evidence("a", b"$ pcs config | grep -v x\n" + text)).found if isinstance(entry, Listed)]
 
 
-def test_a_comment_that_looks_like_a_command_splits_no_deployment_file():
-    """A person may write in a comment where a value came from."""
+def test_a_comment_that_looks_like_a_command_does_not_split_a_deployment_file():
+    """Users may note in a comment where a value came from."""
     text = b"deployment: d\ncluster:\n# pcs status\n  service: pacemaker\n"
 
     assert read_file(Evidence("a.yaml", text)).known == ("deployment-file",)
 
 
 def test_a_page_that_quotes_a_deployment_file_is_not_one():
-    """A document beside the evidence must not stop the reading of everything else with a mistake in YAML."""
+    """Invalid YAML quoted in a document must not prevent the other evidence from being read."""
     page = "# How to\n\nwaivers: see below.\n\n```yaml\ncluster: {service: x\n```\n"
     seen = read_file(Evidence("howto.md", page.encode()))
 
@@ -77,14 +77,14 @@ def test_a_page_that_quotes_a_deployment_file_is_not_one():
 
 
 def test_a_command_that_was_not_read_is_named_without_its_arguments():
-    """They may hold a password."""
+    """The arguments may contain a password."""
     text = b"[root@a ~]# mysql -phunter2\nsomething\n[root@a ~]# PGPASSWORD=hunter2 psql\nsomething\n"
 
     assert "after `mysql`, `psql`" in read_file(Evidence("a", text)).reason
 
 
-def test_two_outputs_of_one_kind_without_prompts_are_not_joined():
-    """Two clusters are no one cluster with the nodes of both, and two machines are both named."""
+def test_two_outputs_of_one_kind_without_prompts_are_not_merged():
+    """Two clusters are not merged into one with the nodes of both, and two machines are both listed."""
     status = b"Cluster name: c\nStack: corosync\n2 nodes configured\nOnline: [ %b ]\n"
     uname = b"Linux %b 5.14.0-1.el9.x86_64 #1 SMP x86_64 GNU/Linux\n"
 

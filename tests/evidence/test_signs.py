@@ -1,4 +1,4 @@
-"""The application is recognised from agents, resource types and packages, and only where they show it."""
+"""The application is detected from resource agents, resource types and packages, but only if they identify it."""
 
 from __future__ import annotations
 
@@ -55,15 +55,15 @@ CASES = {
 
 
 @pytest.mark.parametrize(("texts", "expected"), CASES.values(), ids=CASES)
-def test_the_application_is_what_all_files_together_show(texts, expected):
-    """In whichever order the files come."""
+def test_the_application_is_detected_from_all_files_together(texts, expected):
+    """The order of the files makes no difference."""
     files = [(f"{number}.txt", text.encode()) for number, text in enumerate(texts)]
 
     assert application(read_files(files).deployment) == application(read_files(files[::-1]).deployment) == expected
 
 
-def test_every_form_of_the_resources_shows_the_agent():
-    """Configuration and status, as text and as XML."""
+def test_the_agent_is_detected_in_every_resource_format():
+    """This covers configuration and status output, as text and as XML."""
     texts = [
         '<cib><configuration><resources><template id="t" class="ocf" provider="mssql" type="ag"/>'
         '<primitive id="a" template="t"/></resources></configuration></cib>',
@@ -75,8 +75,8 @@ def test_every_form_of_the_resources_shows_the_agent():
     assert {application(read_files({"a": text.encode()}).deployment) for text in texts} == {("sql-server", "availability-group", None)}
 
 
-def test_a_share_is_the_application_only_where_no_other_runs():
-    """SQL Server keeps FILESTREAM on a file server resource."""
+def test_a_file_server_is_the_application_only_if_no_other_runs():
+    """SQL Server uses a file server resource for FILESTREAM."""
 
     def of(*types: str) -> tuple[object, ...]:
         return application(assemble("a", resolve_hints(list(shown_by("resource_type", [(name, Source("a")) for name in types])))))

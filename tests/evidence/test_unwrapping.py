@@ -47,14 +47,14 @@ WRAPPINGS: dict[str, Callable[[str], bytes]] = {
 @pytest.mark.parametrize("wrapping", WRAPPINGS)
 @pytest.mark.parametrize("name", TEXTS)
 def test_wrapped_text_gives_the_same_facts(name: str, wrapping: str):
-    """The facts and the lines they are cited by are those of the bare text."""
+    """The facts and their line numbers match those of the original text."""
     bare, around = TEXTS[name], unwrapped(Evidence(name, WRAPPINGS[wrapping](TEXTS[name].decode())))
 
     assert read_file(around) == read_file(unwrapped(Evidence(name, bare)))
 
 
-def test_xml_in_utf_16_is_read_whatever_its_first_line_declares():
-    """A shell that redirects an output changes its encoding and not its declaration."""
+def test_utf_16_xml_is_read_regardless_of_its_declared_encoding():
+    """Shell redirection changes the encoding of an output, but not its XML declaration."""
     text = '<?xml version="1.0" encoding="utf-8"?>\n' + MONITOR.decode()
 
     assert read_file(unwrapped(Evidence("a.xml", ("\ufeff" + text).encode("utf-16-le")))) == read_file(Evidence("a.xml", text.encode()))

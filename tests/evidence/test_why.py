@@ -1,4 +1,4 @@
-"""`supportable facts --why`: where a value came from, what was translated by whom, why it is unknown, and how to get it."""
+"""`supportable facts --why`: a value's source, how it was mapped, why it is unknown, and how to find it."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ def bundle(tmp_path):
     return tmp_path / "b"
 
 
-def told(capsys, *arguments: object) -> str:
+def facts_why(capsys, *arguments: object) -> str:
     """Run `facts --why` in this process and return what it prints."""
     assert main(["facts", "--why", *map(str, arguments)]) == 0
     return capsys.readouterr().out
@@ -32,7 +32,7 @@ def told(capsys, *arguments: object) -> str:
 
 def test_two_sources_that_disagree_are_both_shown(bundle, capsys):
     """The fact is unknown; the report shows each source's value, line and reader, and how to find the value."""
-    text = " ".join(told(capsys, "nodes.hypervisor", bundle).split())
+    text = " ".join(facts_why(capsys, "nodes.hypervisor", bundle).split())
 
     assert "nodes.hypervisor of n1: unknown, because these sources disagree" in text
     assert "`kvm` in b/commands/hostnamectl.txt:2 (Virtualization), read as hostnamectl" in text
@@ -41,12 +41,12 @@ def test_two_sources_that_disagree_are_both_shown(bundle, capsys):
     assert "b/notes.bin: the file format was not recognised" in text
 
 
-def test_a_hypervisor_under_a_physical_machine_is_shown_with_both_places(tmp_path, capsys):
-    """Each of the two facts names the other; what follows elsewhere names the line it follows from."""
+def test_a_hypervisor_on_a_physical_machine_shows_both_sources(tmp_path, capsys):
+    """The two conflicting facts are shown with their locations, and a derived fact cites the line it was derived from."""
     file = tmp_path / "a.yaml"
     file.write_text("nodes:\n- name: n1\n  virtual: false\n  hypervisor: vmware\n- name: n2\n  virtual: false\n")
 
-    text = " ".join(told(capsys, "nodes.hypervisor", file).split())
+    text = " ".join(facts_why(capsys, "nodes.hypervisor", file).split())
 
     assert "`virtual: false` in a.yaml:3 (nodes.virtual); `hypervisor: vmware` in a.yaml:4 (nodes.hypervisor)" in text
     assert "nodes.hypervisor of n2 = none derived from a.yaml:6" in text
@@ -61,8 +61,8 @@ def test_the_list_of_facts_shows_both_sources_of_a_machine_too(bundle, capsys):
 
 
 def test_a_mapped_name_is_shown_with_its_original_text_and_its_table(bundle, capsys):
-    """Which table of names, and which source in it; and why a file without a name belongs to this machine."""
-    text = " ".join(told(capsys, "nodes.os.release", bundle).split())
+    """The report names the mapping table, and explains why a file without a host name was assigned to this machine."""
+    text = " ".join(facts_why(capsys, "nodes.os.release", bundle).split())
 
     assert "nodes.os.release of n1 = rhel-9" in text
     assert "written as `rhel 9`, mapped by names/linux-releases.yaml: " in text
@@ -71,24 +71,24 @@ def test_a_mapped_name_is_shown_with_its_original_text_and_its_table(bundle, cap
 
 
 def test_a_field_without_evidence_is_reported_as_such(bundle, capsys):
-    """Without a path the account says what the field is and how to get it."""
+    """With or without a path, the report says that there is no evidence and how to find the value."""
     for paths in ((), (bundle,)):
-        text = " ".join(told(capsys, "cluster.quorum", *paths).split())
+        text = " ".join(facts_why(capsys, "cluster.quorum", *paths).split())
         assert "unknown, because the evidence does not mention" in text
         assert "How to find it: `Get-ClusterQuorum`" in text
 
 
-def test_a_listing_says_whether_it_is_complete_and_who_lists(bundle, capsys):
-    """A machine that is only named leaves the list incomplete, with the reason."""
-    text = " ".join(told(capsys, "nodes", bundle).split())
+def test_a_listing_reports_whether_it_is_complete(bundle, capsys):
+    """A machine that is only mentioned leaves the list incomplete, and the reason is given."""
+    text = " ".join(facts_why(capsys, "nodes", bundle).split())
 
     assert "n1 is mentioned" in text
     assert "The list of nodes is incomplete: no evidence gives the complete list." in text
 
 
 def test_json_has_the_same_origins(bundle, capsys):
-    """The same account as data."""
-    made = json.loads(told(capsys, "nodes.hypervisor", bundle, "--format", "json"))
+    """The JSON report has the same state, reason and sources as the text."""
+    made = json.loads(facts_why(capsys, "nodes.hypervisor", bundle, "--format", "json"))
     (fact,) = made["facts"]
 
     assert made["schema"] == "supportable/facts-why/1"
@@ -103,22 +103,22 @@ def test_json_has_the_same_origins(bundle, capsys):
     assert made["listing"]["complete"] is False
 
 
-def test_every_field_and_listing_has_an_account(bundle, capsys):
+def test_every_field_and_listing_can_be_explained(bundle, capsys):
     """No field makes the command fail, and no line is wider than 80 columns unless one word is."""
     for name in [*FIELDS, *LISTINGS]:
-        lines = told(capsys, name, bundle).split("\n")
+        lines = facts_why(capsys, name, bundle).split("\n")
         assert [line for line in lines if len(line) > 80 and " " in line.strip()] == []
 
 
-def test_no_secret_is_in_an_account(tmp_path, capsys):
-    """A value of text, and what was written, pass the same redaction as facts."""
+def test_explanations_contain_no_secrets(tmp_path, capsys):
+    """Text values and their original text are redacted in the same way as facts."""
     (tmp_path / "d.yaml").write_text("cluster: {service: mscs, name: 'password=hunter2 ann@contoso.example'}\n")
 
-    assert "hunter2" not in told(capsys, "cluster.name", tmp_path / "d.yaml")
-    assert "ann@" not in told(capsys, "cluster.name", tmp_path / "d.yaml", "--format", "json")
+    assert "hunter2" not in facts_why(capsys, "cluster.name", tmp_path / "d.yaml")
+    assert "ann@" not in facts_why(capsys, "cluster.name", tmp_path / "d.yaml", "--format", "json")
 
 
 def test_a_field_that_does_not_exist_is_a_usage_error(capsys):
-    """The nearest name is offered."""
+    """The closest field name is suggested."""
     assert main(["facts", "--why", "cluster.nme"]) == 2
     assert "unknown field `cluster.nme`\nhint: did you mean `cluster.name`?" in capsys.readouterr().err

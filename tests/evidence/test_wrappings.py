@@ -25,7 +25,7 @@ def documents() -> dict[str, dict[str, str]]:
 
 
 def test_every_format_is_in_the_table(found, documents):
-    """No reader of what a program prints is left out of the tables."""
+    """Every reader of program output appears in the tables."""
     readers = {open_reader(module).READER.name for module in READERS if module not in WRITTEN}
 
     assert all({*found[wrapping], *documents[wrapping]} == readers for wrapping in WRAPPINGS)
@@ -39,7 +39,7 @@ def test_only_truncation_removes_facts(found, documents):
 
 
 def test_the_page_matches_the_readers(found, documents):
-    """What the documentation promises of pasted texts was tried."""
+    """The documented tables are generated from the actual results for pasted text."""
     text = PAGE.read_text()
     tables = f"{table(found)}\n\nXML and JSON documents:\n\n{table(documents)}"
     whole = re.sub(r"(?s)(<!-- wrappings -->\n).*(?=<!-- /wrappings -->)", lambda mark: f"{mark[1]}\n{tables}\n\n", text)
@@ -50,10 +50,10 @@ def test_the_page_matches_the_readers(found, documents):
 
 
 def test_nearly_all_wrapped_texts_give_the_same_facts_and_none_gives_more(found):
-    """95 in 100 give the same facts, a cut text except for those of its lost line, and none gives another."""
+    """At least 95% give the same facts, apart from those on a truncated line, and none gives a wrong fact."""
     every = [state for row in found.values() for state in row.values()]
-    kept = [state for wrapping, row in found.items() if wrapping not in CUTS for state in row.values()]
+    untruncated = [state for wrapping, row in found.items() if wrapping not in CUTS for state in row.values()]
 
     assert [(wrapping, name) for wrapping, row in found.items() for name, state in row.items() if state == "false"] == []
-    assert kept.count("same") >= 0.99 * len(kept)
+    assert untruncated.count("same") >= 0.99 * len(untruncated)
     assert every.count("same") + every.count("rest") >= 0.95 * len(every)

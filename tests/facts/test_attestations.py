@@ -23,18 +23,18 @@ DAYS = st.dates(date(2020, 1, 1), date(2020, 1, 6)).map(str)
 def test_a_complete_run_covers_the_changes_before_it(changes, runs):
     """A stated value is preserved; otherwise a run on a later date is a full run, and any other date gives unknown."""
     observations = [Observation("cluster.validated_on", day, REPORT) for day in runs]
-    for number, (made, said) in enumerate(changes):
+    for number, (made, stated) in enumerate(changes):
         observations.append(Observation("changes.change", "node-added", SOURCE, f"change {number}"))
         observations += [Observation("changes.made_on", made, SOURCE, f"change {number}")] if made else []
-        observations += [Observation("changes.validated_by", said, SOURCE, f"change {number}")] if said else []
+        observations += [Observation("changes.validated_by", stated, SOURCE, f"change {number}")] if stated else []
 
     deployment = assemble("sample", observations)
 
     run = runs[0] if len(set(runs)) == 1 else None
-    for item, (made, said) in zip(deployment.listing("changes").items, changes, strict=True):
+    for item, (made, stated) in zip(deployment.listing("changes").items, changes, strict=True):
         fact = item.fact("changes.validated_by")
-        if said is not None:
-            assert item.values["changes.validated_by"] == said
+        if stated is not None:
+            assert item.values["changes.validated_by"] == stated
         elif made is None or run is None:
             assert "changes.validated_by" not in item.facts
         elif made < run:
@@ -48,12 +48,12 @@ def test_a_complete_run_covers_the_changes_before_it(changes, runs):
 @given(DAYS, DAYS)
 def test_the_age_is_counted_to_the_evaluation_date(made, as_of):
     """A dated attestation always has an age; an undated or disputed one has none."""
-    told = [Observation("cluster.validation", "passed", REPORT), Observation("cluster.validated_on", made, REPORT)]
+    observed = [Observation("cluster.validation", "passed", REPORT), Observation("cluster.validated_on", made, REPORT)]
 
-    (age,) = ages(assemble("sample", told).facts, as_of)
+    (age,) = ages(assemble("sample", observed).facts, as_of)
 
     assert (age.field, age.value, age.made_on) == ("cluster.validation", "passed", made)
     assert age.days == date.fromisoformat(as_of).toordinal() - date.fromisoformat(made).toordinal()
-    assert ages(assemble("sample", told[:1]).facts, as_of) == ()
-    disagreeing = [*told, Observation("cluster.validated_on", "1999-01-01", SOURCE)]
+    assert ages(assemble("sample", observed[:1]).facts, as_of) == ()
+    disagreeing = [*observed, Observation("cluster.validated_on", "1999-01-01", SOURCE)]
     assert ages(assemble("sample", disagreeing).facts, as_of) == ()

@@ -47,7 +47,7 @@ def values(deployment):
 
 
 def test_every_way_of_writing_datakeeper_gives_the_same_facts():
-    """Listed, named in a field or a topic, in one file or two, as newer evidence, or stored and restored."""
+    """The facts are the same whether it is listed, named in a field or topic, in a second file, newer evidence, or restored."""
     ways = [
         WSFC + "third_party: [SIOS DataKeeper]",
         WSFC + "third_party: data keeper",
@@ -71,7 +71,7 @@ def test_every_way_of_writing_datakeeper_gives_the_same_facts():
 
 
 def test_removing_a_component_leaves_the_others():
-    """Whether it is listed, shown by a fact, or has no name; also where two components imply the same fact."""
+    """This holds for listed, implied and unnamed components, even if two components imply the same fact."""
     listed = "third_party: [DataKeeper, Veeam Agent, {kind: virus scanner, product: Acme Shield, maker: Acme}, filter driver, VMware]"
     linux = "cluster: Pacemaker\nuses: [drbd, antivirus]\nnodes: [{name: a, os: RHEL 9, hypervisor: AHV, live_migration: yes}]"
     unnamed = "replication: {mechanism: third-party}\nnodes: [{name: a, virtual: yes, kernel_module_support: not-set}]"
@@ -83,15 +83,15 @@ def test_removing_a_component_leaves_the_others():
             assert components_of(without_component(deployment, component)) == tuple(other for other in components if other != component)
 
 
-def test_what_is_stated_wins_over_what_a_list_implies():
-    """A listed product sets no fact that the file gives otherwise."""
+def test_a_stated_fact_overrides_one_that_the_list_implies():
+    """A listed product does not change a fact that the file states explicitly."""
     deployment = read(WSFC + "replication: {mechanism: none}\nthird_party: [DataKeeper, VMware]")
 
     assert values(deployment)[0]["replication.mechanism"] == read("replication: {mechanism: none}").values["replication.mechanism"]
     assert [node["nodes.virtual"] for node in values(deployment)[1]] == [False, False]
 
 
-def test_a_newer_complete_list_takes_back_what_the_old_one_implied():
+def test_a_newer_complete_list_drops_facts_that_the_old_one_implied():
     """Implied facts are not kept once their component is gone."""
     after = with_reading(read(WSFC + "third_party: [DataKeeper, Sophos]"), read_files({"b.yaml": b"third_party: none"}))
 
@@ -141,7 +141,7 @@ def test_errors_have_a_hint():
         assert [(message in problem.message, hint in problem.hint) for problem in raised.value.problems] == [(True, True)], written
 
 
-def test_the_schema_takes_the_short_forms():
+def test_the_schema_accepts_the_short_forms():
     """The JSON schema of deployment files accepts names and mappings as items."""
     written = yaml.safe_load("third_party: [DRBD, {name: DRBD}, {kind: antivirus, product: Acme Shield, maker: Acme}]")
 
@@ -171,9 +171,9 @@ def test_a_clause_names_kinds_and_placeholders_that_exist():
     assert [problem.hint for problem in problems] == ["did you mean `antivirus`?", "use {component} and {maker}"]
 
 
-def test_words_name_components_and_a_start_file_keeps_them():
-    """The file that is written from the words has the same components and facts; words for no or several systems are refused."""
-    said = {
+def test_components_in_a_question_are_saved_to_the_start_file():
+    """The file has the same components and facts as the question; a question about no system or several is refused."""
+    cases = {
         "SQL Server 2022 FCI with SIOS DataKeeper and CrowdStrike": ["SIOS DataKeeper", "CrowdStrike"],
         "Exchange SE DAG with a virus scanner": ["the antivirus software"],
         "Exchange SE DAG with McAfee, Trend Micro and a Veeam agent": ["McAfee VirusScan", "Trend Micro OfficeScan", "Veeam Agent"],
@@ -181,11 +181,11 @@ def test_words_name_components_and_a_start_file_keeps_them():
         "RHEL 9.6 pacemaker cluster with DRBD, 2 physical nodes": ["Pacemaker", "DRBD"],
         "We run Exchange 2007 on Veritas, and it does not fail on MSCS": ["Veritas Cluster Server"],
     }
-    for words, expected in said.items():
+    for words, expected in cases.items():
         deployment = reading_of_words(words, DAY).deployment
-        kept = read(start_file(deployment, [], "d.yaml"))
-        assert names(deployment) == names(kept) == expected
-        assert values(kept)[0] == values(deployment)[0]
+        reloaded = read(start_file(deployment, [], "d.yaml"))
+        assert names(deployment) == names(reloaded) == expected
+        assert values(reloaded)[0] == values(deployment)[0]
         assert [part.words for part in deployment.words if not part.fields] == []
     for words in ("good morning", "SQL Server 2019 or SQL Server 2022 on Windows Server 2022"):
         with pytest.raises(UsageError):

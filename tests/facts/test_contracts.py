@@ -49,7 +49,7 @@ def test_each_vendors_contract_counts_until_its_end_date(vendor):
 
 
 def test_without_contracts_nothing_changes():
-    """A deployment of which no contract is known stays the same object."""
+    """A deployment without known contracts is returned as the same object."""
     nothing = assemble("nothing", [])
 
     assert with_active_contracts(nothing, "2026-01-01") is nothing

@@ -18,7 +18,7 @@ def test_all_agreeing_sources_are_cited():
 
 
 def test_disagreeing_sources_make_the_fact_unknown_and_are_both_named():
-    """Neither wins; the reason holds both values and both places. Absence against a value is a disagreement too."""
+    """Neither source wins, and the reason cites both locations. Absence conflicting with a value is also a disagreement."""
     for value in ("pacemaker", ABSENT):
         fact = assemble("d", [Observation("cluster.service", "mscs", A), Observation("cluster.service", value, B)]).fact("cluster.service")
 
@@ -26,7 +26,7 @@ def test_disagreeing_sources_make_the_fact_unknown_and_are_both_named():
         assert "one.xml:3" in fact.reason and "two.xml:5" in fact.reason and fact.sources == (A, B)
 
 
-def test_versions_agree_by_number():
+def test_versions_are_compared_numerically():
     """`15.01.2375.007` and `15.1.2375.7` are one version."""
     fact = assemble("d", [Observation("workload.build", "15.01.2375.007", A), Observation("workload.build", "15.1.2375.7", B)]).fact(
         "workload.build"
@@ -43,7 +43,7 @@ def test_absence_is_a_fact_and_missing_evidence_is_not():
     assert isinstance(made.fact("cluster.version"), Unknown)
 
 
-def test_a_machine_is_one_whatever_its_file_calls_it():
+def test_short_and_qualified_host_names_are_the_same_node():
     """`EXN1` and `exn1.contoso.local` are the same node."""
     made = assemble(
         "d", [Observation("nodes.virtual", True, A, "EXN1"), Observation("nodes.domain_role", "member-server", B, "exn1.contoso.local")]
@@ -53,7 +53,7 @@ def test_a_machine_is_one_whatever_its_file_calls_it():
     assert len(made.listing("nodes").items[0].facts) == 2
 
 
-def test_a_file_that_names_no_machine_is_about_the_one_named_beside_it():
+def test_an_unnamed_file_belongs_to_the_nearest_named_machine():
     """The nearest folder with exactly one named machine decides; with two equally near, the fact is unassigned."""
     named = [Observation("nodes.virtual", True, A, "EXN1"), Observation("nodes.virtual", True, B, "EXN2")]
     beside = Observation("nodes.domain_role", "member-server", Source("b/a/sub/three.xml", 1), THIS_MACHINE)
@@ -77,19 +77,19 @@ def test_a_file_that_names_no_machine_is_about_the_one_named_beside_it():
         ("report/n3/sysinfo.txt", None),
     ],
 )
-def test_a_folder_that_has_the_name_of_a_node_names_it(file: str, owner: str | None):
+def test_a_folder_named_after_a_node_identifies_its_files(file: str, owner: str | None):
     """Files belong to the innermost folder with a listed node's name, unless a file in it names another node."""
-    told = Observation("nodes.domain_role", "member-server", Source(file, 1), THIS_MACHINE)
+    unnamed = Observation("nodes.domain_role", "member-server", Source(file, 1), THIS_MACHINE)
     named = Observation("nodes.virtual", True, Source("report/named/n2/hostname.txt", 1), "other")
-    made = assemble("d", [told, Listed("nodes", ("n1", "n2"), Source("report/cib.xml", 1)), *([named] if owner == "other" else [])])
+    made = assemble("d", [unnamed, Listed("nodes", ("n1", "n2"), Source("report/cib.xml", 1)), *([named] if owner == "other" else [])])
     owners = [item.name for item in made.listing("nodes").items if isinstance(item.fact("nodes.domain_role"), Known)]
 
     assert owners == ([owner] if owner else [])
-    assert made.unattributed == (() if owner else (told,))
+    assert made.unattributed == (() if owner else (unnamed,))
 
 
 def test_a_list_is_complete_only_if_all_sources_of_it_agree():
-    """One list makes it complete; another list, or a machine that is in none, makes it open again and says why."""
+    """One list is complete; a conflicting list, or a machine that is not listed, makes it incomplete, with the reason."""
     first = Listed("nodes", ("a", "b"), A)
 
     assert assemble("d", [first]).listing("nodes").complete
@@ -107,7 +107,7 @@ def test_secrets_in_texts_do_not_become_facts():
     assert "ops@" not in repr(fact) and "hunter2" not in repr(fact)
 
 
-def test_a_file_that_names_no_machine_makes_no_machine_beside_a_list():
+def test_an_unnamed_file_adds_no_machine_to_a_list():
     """With several listed machines the fact is unassigned, with one it is that machine's, and with none it is an unnamed machine's."""
     beside = Observation("nodes.domain_role", "member-server", A, THIS_MACHINE)
 

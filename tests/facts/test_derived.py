@@ -10,8 +10,8 @@ from supportable.facts.fact import ABSENT, Absent, Known, Observation, Source, U
 from supportable.facts.fields import FIELDS
 
 
-def made(*said):
-    """A deployment of which a file says these facts, one a line; those of nodes are about the node `n`."""
+def deployment_with(*said):
+    """Return a deployment from a file with these facts, one per line; node facts apply to the node `n`."""
     seen = [
         Observation(field, value, Source("a.yaml", line), "n" if FIELDS[field].listing else None)
         for line, (field, value) in enumerate(said, 1)
@@ -49,23 +49,23 @@ def value(deployment, field):
         ([("cluster.quorum", "node-and-file-share-majority")], {"cluster.witness.kind": "file-share"}),
     ],
 )
-def test_what_follows_by_definition_is_known(said, follows):
-    """No hypervisor under a physical machine, no service packs where the vendor makes none, and their like."""
-    deployment = made(*said)
+def test_facts_that_follow_by_definition_are_derived(said, follows):
+    """For example, a physical machine has no hypervisor, and a release has no service pack if the vendor issues none."""
+    deployment = deployment_with(*said)
 
     assert {field: value(deployment, field) for field in follows} == follows
 
 
 def test_a_stated_fact_wins():
     """A derived fact never replaces a stated one."""
-    deployment = made(("workload.topology", "database-availability-group"), ("cluster.service", "expresscluster"))
+    deployment = deployment_with(("workload.topology", "database-availability-group"), ("cluster.service", "expresscluster"))
 
     assert deployment.fact("cluster.service") == Known("expresscluster", (Source("a.yaml", 2),))
 
 
 def test_a_derived_fact_cites_its_source():
     """The source is the line of the fact that it follows from, with the reason."""
-    found = fact(made(("nodes.virtual", False)), "nodes.hypervisor")
+    found = fact(deployment_with(("nodes.virtual", False)), "nodes.hypervisor")
 
     assert found == Absent((Source("a.yaml", 1, "a physical machine has no hypervisor"),))
 
@@ -78,8 +78,8 @@ def test_a_derived_fact_cites_its_source():
     ],
 )
 def test_a_hypervisor_under_a_physical_machine_is_a_contradiction(first, second, told):
-    """Both facts are unknown, with both places, and nothing follows from either."""
-    deployment = made(first, second)
+    """Both facts become unknown, citing both locations, and nothing is derived from either."""
+    deployment = deployment_with(first, second)
 
     for field, _ in (first, second):
         assert fact(deployment, field) == Unknown(f"sources disagree: {told}", (Source("a.yaml", 1), Source("a.yaml", 2)))
@@ -87,8 +87,8 @@ def test_a_hypervisor_under_a_physical_machine_is_a_contradiction(first, second,
 
 
 def test_usual_values_are_not_derived():
-    """Verdicts do not rely on them; the answer asks about them."""
-    deployment = made(
+    """Usual values are derived only for the answer, never for strict verdicts."""
+    deployment = deployment_with(
         ("workload.product", "exchange-server"), ("workload.release", "2019"), ("cluster.service", "mscs"), ("nodes.virtual", True)
     )
 
@@ -100,7 +100,7 @@ def test_usual_values_are_not_derived():
 
 @pytest.mark.parametrize("rule", rules(), ids=lambda rule: f"{rule.field}: {rule.why}")
 def test_each_rule_gives_a_value_of_its_field(rule):
-    """The table names fields and values that there are, and says why."""
+    """Every derivation rule uses existing fields and values, and has a reason."""
     for name, values in ((rule.field, (rule.value,)), *((field, getattr(test, "values", ())) for field, test in rule.when)):
         named = [value for value in values if isinstance(value, str)]
         assert FIELDS[name].kind != "name" or set(named) <= set(FIELDS[name].values)
@@ -111,6 +111,6 @@ def test_a_product_does_not_contradict_the_hypervisor_it_is_built_on():
     """A guest sees KVM, and Proxmox VE is more specific. Two products, or Xen under it, remain a contradiction."""
     kvm, proxmox, xen = (("nodes.hypervisor", hypervisor) for hypervisor in ("kvm", "proxmox-ve", "xen"))
 
-    assert value(made(kvm, proxmox), "nodes.hypervisor") == "proxmox-ve"
-    assert value(made(kvm, kvm), "nodes.hypervisor") == "kvm"
-    assert value(made(xen, proxmox), "nodes.hypervisor") is None
+    assert value(deployment_with(kvm, proxmox), "nodes.hypervisor") == "proxmox-ve"
+    assert value(deployment_with(kvm, kvm), "nodes.hypervisor") == "kvm"
+    assert value(deployment_with(xen, proxmox), "nodes.hypervisor") is None

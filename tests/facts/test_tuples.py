@@ -1,4 +1,4 @@
-"""The quickly defined named tuples are those of the standard library."""
+"""The project's fast `NamedTuple` behaves like the standard library's."""
 
 from __future__ import annotations
 
@@ -16,8 +16,8 @@ import supportable
 from supportable.facts.tuples import NamedTuple
 
 
-def defined() -> list[type]:
-    """Every named tuple of the modules that use the quick way."""
+def named_tuples() -> list[type]:
+    """Return every named tuple in the modules that use the fast implementation."""
     root = Path(supportable.__file__).parent
     paths = [path for path in root.rglob("*.py") if "facts.tuples import" in path.read_text()]
     modules = [import_module(".".join(path.relative_to(root.parent).with_suffix("").parts)) for path in paths]
@@ -30,7 +30,7 @@ def defined() -> list[type]:
 
 
 def behaviour(kind) -> list[object]:
-    """All that a program can see of a named tuple."""
+    """Return the observable behaviour of a named tuple class."""
     fields = kind._fields
     instance = kind(**{name: name.upper() for name in reversed(fields)})
     seen = [repr(instance), instance._asdict(), [getattr(instance, name) for name in fields], kind.__match_args__, kind.__bases__]
@@ -51,9 +51,9 @@ def behaviour(kind) -> list[object]:
     return [*seen, [(parameter.name, parameter.default) for parameter in inspect.signature(kind).parameters.values()]]
 
 
-def test_every_class_behaves_as_that_of_the_standard_library():
-    """Construction, access, copies, text, pickles and the messages of mistakes are those of `collections.namedtuple`."""
-    kinds = defined()
+def test_every_class_behaves_like_the_standard_namedtuple():
+    """Construction, attribute access, copying, repr, pickling and error messages match `collections.namedtuple`."""
+    kinds = named_tuples()
 
     assert len(kinds) > 50
     for kind in kinds:
@@ -61,8 +61,8 @@ def test_every_class_behaves_as_that_of_the_standard_library():
         assert repr(pickle.loads(pickle.dumps(kind._make(kind._fields)))) == repr(kind._make(kind._fields))
 
 
-def test_a_default_never_moves_to_another_field():
-    """A field without a default after one with a default is refused."""
+def test_a_required_field_cannot_follow_a_default():
+    """Otherwise the default would silently shift to another field."""
     with pytest.raises(TypeError, match="without a default"):
 
         class Wrong(NamedTuple):
@@ -70,8 +70,8 @@ def test_a_default_never_moves_to_another_field():
             second: int
 
 
-def test_classes_are_defined_whenever_garbage_is_collected():
-    """No class depends on an object that nothing keeps."""
+def test_class_creation_survives_garbage_collection():
+    """With the most aggressive collection threshold, no class depends on an object that has been freed."""
     program = "import gc, supportable.facts.tuples; gc.freeze(); gc.set_threshold(1, 1, 1); import supportable.policy.clauses"
 
     subprocess.run([sys.executable, "-c", program], check=True)

@@ -24,7 +24,7 @@ def test_new_facts_replace_old_ones_and_the_others_stay():
 
 
 def test_facts_that_depended_on_a_replaced_fact_are_dropped():
-    """Minor release and paid support of an old release, and the hypervisor of what is physical now, are no longer known."""
+    """An old release's minor release and paid support, and the hypervisor of a node that is now physical, are dropped."""
     assert first(with_newer(node(os="RHEL 8.10"), node(os="RHEL 9"))) == first(node(os="RHEL 9"))
     assert first(with_newer(node(os="RHEL 9.4"), node(os="RHEL 9"))) == first(node(os="RHEL 9.4"))
     bought = node(os={"release": "Windows Server 2012 R2", "extended_support": "ESU"})
@@ -42,7 +42,7 @@ def test_a_disagreement_is_never_lost():
 
 
 def test_only_a_complete_list_removes_nodes():
-    """A complete new list says which nodes are left; a stray node makes the old list incomplete."""
+    """A complete new list replaces the nodes; an extra node in a partial list makes the merged list incomplete."""
     whole = with_newer(node(), deployment_from({"nodes": [{"name": "b"}]})).listing("nodes")
     part = with_newer(node(), deployment_from({"nodes": {"partial": True, "items": [{"name": "b", "os": "RHEL 9"}]}})).listing("nodes")
 

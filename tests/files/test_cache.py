@@ -36,7 +36,7 @@ def entries(folder: Path | None, source: Path, also: object = None) -> Entries:
 
 
 def test_prebuilt_entries_survive_installation(source, tmp_path):
-    """With new modification times it is found, with or without a cache folder, and a cache folder has it from then on."""
+    """An entry is found despite new modification times, with or without a cache folder, and is copied to the cache folder."""
     os.utime(source, (1, 1))
 
     assert [entries(folder, source).load("made") for folder in (None, source / "no-folder", tmp_path / "cache")] == ["prebuilt"] * 3
@@ -46,7 +46,7 @@ def test_prebuilt_entries_survive_installation(source, tmp_path):
 
 @pytest.mark.parametrize("change", ["edited", "added", "renamed", "also"])
 def test_a_change_invalidates_a_prebuilt_entry_and_its_copy(source, tmp_path, change):
-    """After any change the entry is missing; made again, it replaces the old one in the cache folder, and leaves the package alone."""
+    """After any change the entry is a miss; saving it again replaces the cached copy and leaves the package untouched."""
     assert entries(tmp_path / "cache", source).load("made") == "prebuilt"
     prebuilt, also = list(cache.PREBUILT.iterdir()), change == "also" or None
     if change == "edited":
@@ -67,7 +67,7 @@ def test_a_change_invalidates_a_prebuilt_entry_and_its_copy(source, tmp_path, ch
 @pytest.mark.parametrize("mode", [0o020, 0o002])
 @pytest.mark.parametrize("which", ["file", "folder"])
 def test_entries_that_other_users_can_write_are_not_read(source, tmp_path, which, mode):
-    """Not from the cache folder; and from the package only where they may write the program as well."""
+    """Such entries are never read from the cache folder, and from the package only if the program itself is equally writable."""
     entries(tmp_path / "cache", source).save("own", "kept")
     for folder in (tmp_path / "cache", cache.PREBUILT):
         place = folder if which == "folder" else next(folder.iterdir())
@@ -80,6 +80,6 @@ def test_entries_that_other_users_can_write_are_not_read(source, tmp_path, which
 
 
 @with_users
-def test_every_user_can_read_what_was_prebuilt(source):
-    """One user installs, and another runs."""
+def test_prebuilt_entries_are_world_readable(source):
+    """The user who runs the program may not be the one who installed it."""
     assert [file.stat().st_mode & 0o777 for file in cache.PREBUILT.iterdir()] == [0o644]

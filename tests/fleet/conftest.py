@@ -12,14 +12,14 @@ from supportable.facts import vocabulary
 
 @pytest.fixture(scope="session", autouse=True)
 def _tables_compiled_once() -> Iterator[None]:
-    """Dozens of tests judge a fleet by the same packs of the same day, and tables cannot be changed."""
+    """Cache the compiled tables: they are immutable, and dozens of tests use the same packs and date."""
     snapshots = pytest.importorskip("supportable.fleet.engines.snapshots")
-    compile_tables, kept = snapshots.compile_tables, {}
+    compile_tables, compiled_tables = snapshots.compile_tables, {}
 
     def once(pack):
         plain = pack._replace(clauses=tuple(clause._replace(examples=()) for clause in pack.clauses))
         key = (plain, tuple(added.digest for added in vocabulary.ADDED))
-        return kept.get(key) or kept.setdefault(key, compile_tables(pack))
+        return compiled_tables.get(key) or compiled_tables.setdefault(key, compile_tables(pack))
 
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(snapshots, "compile_tables", once)

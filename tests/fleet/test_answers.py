@@ -31,8 +31,8 @@ def test_rows_with_the_same_facts_are_answered_once_and_counted_together():
     )
 
 
-def test_a_fleet_in_which_too_many_differ_has_no_answers():
-    """Beyond the stated number of different deployments nothing is answered."""
+def test_a_fleet_with_too_many_distinct_deployments_has_no_answers():
+    """Above `different_max`, the collector returns no answers and sets `too_many`."""
     from supportable.fleet.engines import answers
 
     answering = answers.AnswerCollector([], "2026-12-18", different_max=1)
@@ -108,8 +108,15 @@ def test_a_comparison_gives_the_reason_for_each_change():
         (problem("A ended."), problem("B fails.")),
     )
     before = {"worse": fine, "better": ended, "open": fine, "same": ended, "more": ended, "gone": fine}
-    asked = Answer("open", "", questions=(OpenQuestion("Which system?", (), ""),))
-    after = {"worse": ended, "better": fine, "open": asked, "same": ended, "more": Answer("limited", "", findings=two), "new": ended}
+    with_question = Answer("open", "", questions=(OpenQuestion("Which system?", (), ""),))
+    after = {
+        "worse": ended,
+        "better": fine,
+        "open": with_question,
+        "same": ended,
+        "more": Answer("limited", "", findings=two),
+        "new": ended,
+    }
 
     assert [(change.kind, change.why, change.keys) for change in compare_answers(before, after)] == [
         ("worse", "A ended.", ("worse",)),

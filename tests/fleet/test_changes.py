@@ -17,13 +17,13 @@ STATES = st.fixed_dictionaries({mix: st.sampled_from("abc") for mix in COMBINATI
 
 @given(STATES)
 def test_shares_add_up_to_the_change(states):
-    """The three shares are one deployment where it changed, and nothing where it did not."""
+    """The three shares sum to 1 if the deployment's state changed, and to 0 otherwise."""
     assert sum(shares(states)) == (states[0, 0, 0] != states[1, 1, 1])
 
 
 @given(STATES)
 def test_shares_are_the_mean_over_all_orders(states):
-    """Each share is what its factor adds to reaching the state after, averaged over the six orders in which three things can change."""
+    """Each share is its factor's contribution to the final state, averaged over the six orders in which three factors can change."""
     expected = [Fraction(0)] * 3
     for order in permutations(range(3)):
         mix = (0, 0, 0)
@@ -42,8 +42,8 @@ def test_an_irrelevant_factor_has_no_share(states, factor):
     assert shares(same)[factor] == 0
 
 
-def test_every_pair_of_states_has_a_kind_and_the_opposite_pair_the_opposite_kind():
-    """Falling is the opposite of rising, becoming decided of becoming undecided, and so on; nothing changes without a kind."""
+def test_every_state_change_has_a_kind_and_its_reverse_has_the_opposite_kind():
+    """For example, "falls" is the opposite of "rises". Only an unchanged state has no kind."""
     opposite = {"falls": "rises", "becomes undecided": "becomes decided", "becomes silent": "is spoken of", "is new": "is gone"}
     opposite |= {value: key for key, value in opposite.items()} | {"moves within undecided": "moves within undecided"}
     levels = LEVELS[:3]

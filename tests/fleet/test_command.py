@@ -1,4 +1,4 @@
-"""Fleets through the real command: the same verdicts as `check`, deployment by deployment, and a table that is whole or not there."""
+"""Fleet commands give each deployment the same verdict as `check`, and write their output table completely or not at all."""
 
 from __future__ import annotations
 
@@ -37,11 +37,11 @@ def inventory(tmp_path_factory) -> tuple[Path, Path]:
 
 
 @pytest.mark.parametrize("documents", [("KB810986",), ()], ids=["one-document", "all-documents"])
-def test_every_deployment_is_judged_as_by_the_reference(inventory, documents, tmp_path):
-    """Level, both ends, failing and unknown requirements of each row are those of the reference evaluator on its facts and what follows."""
+def test_every_deployment_matches_the_reference_evaluator(inventory, documents, tmp_path):
+    """Each row has the same level, worst and best levels, and failing and unknown requirements, given its stated and derived facts."""
     table, mapping = inventory
-    asked = FleetQuestion(str(table), mapping, documents, (), "2026-11-25", "2026-11-25", searches=8, alone=False)
-    found = check_fleet(asked, tmp_path / "out.jsonl", lambda _: None, None)
+    fleet_question = FleetQuestion(str(table), mapping, documents, (), "2026-11-25", "2026-11-25", searches=8, alone=False)
+    found = check_fleet(fleet_question, tmp_path / "out.jsonl", lambda _: None, None)
     rows = {(row[KEY], row["issuer"]): row for row in map(json.loads, (tmp_path / "out.jsonl").read_text().splitlines())}
     compiled = prepare(shipped_packs(), documents, "2026-11-25", "2026-11-25")
     requiring = [prepared.pack.issuer for prepared in compiled if any(clause.kind == "requirement" for clause in prepared.pack.clauses)]
@@ -76,7 +76,7 @@ def test_every_deployment_is_judged_as_by_the_reference(inventory, documents, tm
 
 
 def _unknown(pack, deployment) -> list[str]:
-    """The requirements that the reference leaves unknown; it is asked for what they require only where they may apply."""
+    """Return the requirements that the reference evaluator leaves unknown. Only those that may apply are evaluated in full."""
     matrices = {matrix.id: matrix for matrix in pack.matrices}
     requirements = [clause for clause in pack.clauses if clause.kind == "requirement"]
     remembered = {}
@@ -94,7 +94,7 @@ def _slot(slot: tuple[str, str | None]) -> str:
     return slot[0] if slot[1] is None else f"{slot[0]} of {slot[1]}"
 
 
-def test_explain_is_what_check_says(inventory, command, tmp_path):
+def test_explain_agrees_with_check(inventory, command, tmp_path):
     """The level that `fleet explain` gives one deployment is the one in the table."""
     table, mapping = inventory
     done = command("fleet", "check", table, "--mapping", mapping, "--document", "KB810986", "-o", tmp_path / "out.csv")
@@ -111,28 +111,28 @@ def test_the_summary_lists_unrecognised_values(inventory, command):
     """Levels add up to the deployments, unrecognised values have counts, and the next fact to collect has its share."""
     table, mapping = inventory
     done = command("fleet", "check", table, "--mapping", mapping, "--document", "KB810986", "--format", "json", "--deciding")
-    said = json.loads(done.stdout)
+    summary_json = json.loads(done.stdout)
 
-    assert sum(said["issuers"][0]["levels"].values()) == said["deployments"] == 300
-    assert [name["text"] for name in said["unknown_names"]] == ["Xchange"]
-    assert said["issuers"][0]["decides_alone"][0]["deployments"] > 0
-    assert said["issuers"][0]["undecided_searched"] == said["issuers"][0]["levels"]["undecided"]
+    assert sum(summary_json["issuers"][0]["levels"].values()) == summary_json["deployments"] == 300
+    assert [name["text"] for name in summary_json["unknown_names"]] == ["Xchange"]
+    assert summary_json["issuers"][0]["decides_alone"][0]["deployments"] > 0
+    assert summary_json["issuers"][0]["undecided_searched"] == summary_json["issuers"][0]["levels"]["undecided"]
 
 
-def test_parquet_holds_the_same_rows(inventory, tmp_path):
-    """The three formats of the table say the same."""
+def test_parquet_has_the_same_rows_as_json_lines(inventory, tmp_path):
+    """The output format does not affect the results."""
     import pyarrow.parquet as pq
 
     table, mapping = inventory
-    asked = FleetQuestion(str(table), mapping, ("KB810986",), (), "2026-11-25", "2026-11-25")
+    fleet_question = FleetQuestion(str(table), mapping, ("KB810986",), (), "2026-11-25", "2026-11-25")
     for name in ("out.parquet", "out.jsonl"):
-        check_fleet(asked, tmp_path / name, lambda _: None, None)
+        check_fleet(fleet_question, tmp_path / name, lambda _: None, None)
 
     lines = [json.loads(line) for line in (tmp_path / "out.jsonl").read_text().splitlines()]
     assert pq.read_table(tmp_path / "out.parquet").to_pylist() == lines
 
 
-def test_bad_input_gives_one_sentence_and_writes_nothing(inventory, command, tmp_path):
+def test_bad_input_gives_a_clear_error_and_writes_nothing(inventory, command, tmp_path):
     """Covers a missing column, an unknown field, a wrong extension and a missing inventory."""
     table, mapping = inventory
     wrong = tmp_path / "wrong.yaml"
@@ -180,8 +180,8 @@ def test_an_interrupted_query_ends_with_one_line(inventory):
     assert (done.returncode, done.stderr) == (130, "supportable: interrupted\n")
 
 
-def test_a_full_disk_leaves_no_half_table(inventory, tmp_path):
-    """When the table cannot be written whole, nothing of it is left, and a sentence says so."""
+def test_a_full_disk_leaves_no_partial_table(inventory, tmp_path):
+    """The command exits with 1 without a traceback, and removes what it had written."""
     table, mapping = inventory
     line = [sys.executable, "-m", "supportable", "fleet", "check", table, "--mapping", mapping, "-o", tmp_path / "out.csv"]
     line += ["--document", "KB810986"]

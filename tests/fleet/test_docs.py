@@ -13,8 +13,8 @@ DOCS = Path(__file__).parents[2] / "docs"
 PAGE = "".join((DOCS / name).read_text() for name in ("fleet-mappings.md", "fleet-inventories.md"))
 
 
-def test_the_mapping_of_the_page_is_read():
-    """The example is a mapping without problems."""
+def test_the_documented_mapping_is_valid():
+    """The YAML example in the documentation parses without errors."""
     (text,) = re.findall(r"```yaml\n(.*?)```", PAGE, re.S)
 
     assert read_mapping(text, "docs/fleet-mappings.md").rows == "node"

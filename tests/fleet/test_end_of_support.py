@@ -33,7 +33,7 @@ D,Fabrikam,d1,Windows Server 2012 R2,
 
 
 @pytest.fixture(scope="module")
-def asked(tmp_path_factory):
+def fleet_question(tmp_path_factory):
     folder = tmp_path_factory.mktemp("fleet")
     (folder / "a.csv").write_text(ROWS, encoding="utf-8")
     (folder / "m.yaml").write_text(MAPPING, encoding="utf-8")
@@ -41,8 +41,8 @@ def asked(tmp_path_factory):
 
 
 @pytest.fixture(scope="module")
-def forecast(asked):
-    return over_time.forecast_fleet(asked, "2027-12-31", lambda _: None)
+def forecast(fleet_question):
+    return over_time.forecast_fleet(fleet_question, "2027-12-31", lambda _: None)
 
 
 def test_an_end_of_support_counts_each_cluster_with_that_release(forecast):
@@ -53,7 +53,7 @@ def test_an_end_of_support_counts_each_cluster_with_that_release(forecast):
     ]
 
 
-def test_every_form_of_a_forecast_names_the_loss(forecast):
+def test_every_forecast_format_reports_the_end_of_support(forecast):
     """Text, HTML, calendar and JSON report the same for the same date."""
     said = "Windows Server 2016 reaches end of support on 12 January 2027, affecting 2 systems of 2 customers"
     assert said in " ".join(over_time.render_forecast(forecast, "text", 100).split())
@@ -73,11 +73,11 @@ def test_a_level_drop_without_an_end_of_support_is_also_reported(forecast):
     assert "From 13 January 2027: a requirement of Microsoft" in over_time.render_forecast(forecast._replace(losses=()), "text", 100)
 
 
-def test_extended_support_expires_too(asked):
+def test_extended_support_expires_too(fleet_question):
     """Extended support is reported with its last day. A fleet without answers says why, and how to get them."""
-    bought = asked.mapping.with_name("bought.yaml")
+    bought = fleet_question.mapping.with_name("bought.yaml")
     bought.write_text(MAPPING.replace("WSFC", "WSFC, workload.extended_support: ESU"), encoding="utf-8")
-    found = judging.check_fleet(asked._replace(mapping=bought, different_max=3), None, lambda _: None, None)
+    found = judging.check_fleet(fleet_question._replace(mapping=bought, different_max=3), None, lambda _: None, None)
 
     assert ("2027-07", "SQL Server 2014 reaches end of Extended Security Updates", ("B",)) in [
         (loss.day[:7], loss.text, loss.keys) for loss in found.losses
@@ -85,9 +85,9 @@ def test_extended_support_expires_too(asked):
     assert "More than 3 systems differ" in judging.render(found, "html", 100)
 
 
-def test_the_report_opens_with_the_status_and_the_next_end_of_support(asked):
+def test_the_report_opens_with_the_status_and_the_next_end_of_support(fleet_question):
     """The table also lists expired releases with their customers."""
-    found = judging.check_fleet(asked, None, lambda _: None, None)
+    found = judging.check_fleet(fleet_question, None, lambda _: None, None)
     text = " ".join(judging.render(found, "text", 100).split())
 
     assert found.answers is not None and sum(found.answers.statuses.values()) == 4
@@ -98,21 +98,23 @@ def test_the_report_opens_with_the_status_and_the_next_end_of_support(asked):
     assert any(problem.text.startswith("Support for SQL Server 2014 ended") for problem in found.answers.matters)
 
 
-def test_nothing_is_assumed_where_rows_disagree(asked, tmp_path):
+def test_nothing_is_assumed_where_rows_disagree(fleet_question, tmp_path):
     """A conflicting or unrecognised validation result is asked for; a missing one is assumed to have passed."""
     rows = [("A", "a1", ""), ("A", "a2", ""), ("B", "b1", "passed"), ("B", "b2", "failed"), ("C", "c1", "ask Jim")]
     lines = "".join(f"{','.join(row)},X,Windows Server 2022,File Server\n" for row in rows)
     (tmp_path / "a.csv").write_text(f"cluster,server,valid,customer,os,app\n{lines}", encoding="utf-8")
     (tmp_path / "m.yaml").write_text(f"{MAPPING}  valid: cluster.validation\n", encoding="utf-8")
-    found = judging.check_fleet(asked._replace(inventory=str(tmp_path / "a.csv"), mapping=tmp_path / "m.yaml"), None, lambda _: None, None)
+    found = judging.check_fleet(
+        fleet_question._replace(inventory=str(tmp_path / "a.csv"), mapping=tmp_path / "m.yaml"), None, lambda _: None, None
+    )
 
     assert {answered.key: answered.status for answered in found.answers.each} == {"A": "supported", "B": "open", "C": "open"}
     assert "1 cell not recognised, such as `ask Jim`" in judging.render(found, "text", 100).partition("\n\n")[0]
 
 
-def test_each_deployment_has_a_row_with_its_answer(asked, tmp_path):
+def test_each_deployment_has_a_row_with_its_answer(fleet_question, tmp_path):
     """The table of answers has each deployment once, with its owner, and its statuses add up to those in the report."""
-    found = judging.check_fleet(asked, None, lambda _: None, None, answers=tmp_path / "answers.jsonl")
+    found = judging.check_fleet(fleet_question, None, lambda _: None, None, answers=tmp_path / "answers.jsonl")
     rows = [json.loads(line) for line in (tmp_path / "answers.jsonl").read_text(encoding="utf-8").splitlines()]
 
     assert [(row["key"], row["whose"]) for row in rows] == [("A", "Contoso"), ("B", "Fabrikam"), ("C", "Fabrikam"), ("D", "Fabrikam")]
@@ -121,7 +123,7 @@ def test_each_deployment_has_a_row_with_its_answer(asked, tmp_path):
     assert sorted(found.answers.each) == [
         (row["key"], row["whose"], row["status"], row["headline"], tuple(row["conditions"])) for row in rows
     ]
-    alone = judging.explain_key(asked, "A", None).answer
+    alone = judging.explain_key(fleet_question, "A", None).answer
     assert (rows[0]["headline"], set(rows[0]["assumed"])) == (alone.headline, {assumption.text for assumption in alone.assumed})
     assert rows[0]["assumed"] and dict(found.answers.assumed) == dict.fromkeys(rows[0]["assumed"], 1)
     assert rows[0]["until"] == "2027-01-12" and rows[0]["ends"] == "Windows Server 2016 reaches end of support"

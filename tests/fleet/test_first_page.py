@@ -32,7 +32,7 @@ def quietly(_) -> None:
 
 
 @pytest.fixture(scope="module")
-def asked(tmp_path_factory):
+def fleet_question(tmp_path_factory):
     folder = tmp_path_factory.mktemp("first-page")
     lines = [f"m{at},{system},{owner}" for at, (system, owner) in enumerate(ROWS)]
     (folder / "machines.csv").write_text("\n".join(["Name,Operating system,Customer", *lines]), encoding="utf-8")
@@ -41,23 +41,23 @@ def asked(tmp_path_factory):
 
 
 @pytest.fixture(scope="module")
-def checked(asked):
-    """The result with plans, and the different answers behind it."""
+def checked(fleet_question):
+    """The fleet result with plans, and the distinct answers behind it."""
     kinds, own = [], AnswerCollector.kinds
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(AnswerCollector, "kinds", lambda self: kinds.extend(own(self)) or kinds)
-        return judging.check_fleet(asked._replace(plans_max=PLANS_MAX), None, quietly, None), kinds
+        return judging.check_fleet(fleet_question._replace(plans_max=PLANS_MAX), None, quietly, None), kinds
 
 
 def parts_of(found) -> tuple[str, str]:
-    """The first page, and all that follows it."""
+    """Return the HTML of the first page and of the rest of the report."""
     first, _, rest = judging.render(found, "html", 80).partition("</header>")
     summed, _, rest = rest.partition("</section>")
     return first.partition("<header>")[2] + summed, rest
 
 
 def test_every_count_of_the_page_adds_up(checked):
-    """Statuses, owners, findings and actions each hold a machine once; a life cycle that is over has one finding."""
+    """Statuses, owners, findings and actions each count a machine once; an ended life cycle gives one finding."""
     found, _ = checked
     owners = summary.owner_rows(found.answers)
 
@@ -71,16 +71,16 @@ def test_every_count_of_the_page_adds_up(checked):
     assert "also" not in json.loads(judging.render(found, "json", 80))["answers"]["matters"][0]
 
 
-def test_the_actions_are_the_work_of_the_plan(asked, checked):
-    """The same steps, for as many machines, in as many hours."""
-    jobs = plan.plan_fleet(asked, Request(), None, quietly, None).jobs
+def test_the_actions_match_the_plan(fleet_question, checked):
+    """They have the same steps, numbers of machines and hours as `fleet plan`."""
+    jobs = plan.plan_fleet(fleet_question, Request(), None, quietly, None).jobs
     planned = {(action.steps, action.deployments, action.hours) for action in checked[0].actions.ranked if action.hours is not None}
 
     assert planned and planned == {(job.steps, job.deployments, job.hours) for job in jobs if job.by is None}
 
 
-def test_planning_is_bounded_and_the_page_says_so(checked):
-    """Common configurations get the plans, and none does if they cover too little; the others are counted under their fixes."""
+def test_planning_is_limited_and_the_page_reports_that(checked):
+    """The most common configurations get plans, unless they cover too few machines; the others are counted under their fixes."""
     found, kinds = checked
     for plans_max, plans, unplanned in ((9, 4, 0), (2, 2, 2), (1, 0, 21)):
         calls = []
@@ -93,7 +93,7 @@ def test_planning_is_bounded_and_the_page_says_so(checked):
 
 
 def test_a_fix_with_a_remark_is_the_same_action(checked):
-    """Two findings with the same fix are counted together."""
+    """A sentence appended to a fix does not make it a separate action."""
     answer, alike = next(kind for kind in checked[1] if kind[0].findings)
     longer = answer._replace(findings=tuple(finding._replace(fix=f"{finding.fix} It takes a while.") for finding in answer.findings))
     (action,) = actions_of([(longer, alike), (answer, alike)], DAY, lambda *_: None, 0).ranked
@@ -102,7 +102,7 @@ def test_a_fix_with_a_remark_is_the_same_action(checked):
 
 
 def test_the_first_page_is_a_management_summary(checked):
-    """One picture, three actions, one noun, the owners as text; no clause, field or unread cell."""
+    """It has one chart, three actions, a consistent noun and escaped owner names, but no clause ids, fields or unrecognised cells."""
     found, _ = checked
     first, rest = parts_of(found)
     words = Page(first).text
@@ -114,28 +114,28 @@ def test_the_first_page_is_a_management_summary(checked):
     assert not re.search(r">(Clusters|Deployments|deployments|All)<|\d deployments?", first + rest)
 
 
-def test_no_line_ends_inside_a_number(checked):
-    """The headline of a large fleet keeps its groups of digits together."""
+def test_numbers_do_not_wrap(checked):
+    """The headline of a large fleet separates digit groups with non-breaking spaces."""
     found, _ = checked
 
     assert "of 60\N{NO-BREAK SPACE}000 systems" in parts_of(found._replace(report=found.report._replace(deployments=60_000)))[0]
 
 
 def test_a_single_owner_gives_no_breakdown(checked):
-    """Nothing is split by a label that all share."""
+    """Results are not grouped by a label that all machines share."""
     found, _ = checked
     alone = found.answers._replace(displayed_by_group={"South": summary.whole_row(found.answers).counts})
 
     assert not re.search('class="(owners|split)"', "".join(parts_of(found._replace(answers=alone))))
 
 
-def test_a_forecast_gives_findings_and_no_clause(asked):
-    """Whether or not a release ends in its time."""
-    coming = over_time.forecast_fleet(asked, "2029-12-31", quietly, None)
+def test_a_forecast_shows_findings_instead_of_clause_ids(fleet_question):
+    """This holds whether or not the forecast lists an end of support."""
+    coming = over_time.forecast_fleet(fleet_question, "2029-12-31", quietly, None)
     for variant in (coming, coming._replace(losses=())):
         for form in ("text", "html", "ics"):
-            told = over_time.render_forecast(variant, form, 200).partition("<details")[0].replace("\r\n ", "")
-            assert "All support for RHEL 7 ended on 31 May 2029" in told and "endoflife-rhel" not in told
+            rendered = over_time.render_forecast(variant, form, 200).partition("<details")[0].replace("\r\n ", "")
+            assert "All support for RHEL 7 ended on 31 May 2029" in rendered and "endoflife-rhel" not in rendered
 
 
 def test_every_count_in_the_text_has_a_noun(checked):

@@ -16,14 +16,14 @@ FOUND = st.lists(st.builds(Liftable, st.integers(1, 9), st.integers(1, 30), WAYS
 
 
 def lifted(found: list[Liftable], done: set[Change]) -> int:
-    """How many deployments have a way of which every change is done."""
+    """Return the number of deployments that have a plan whose changes are all in `done`."""
     return sum(liftable.deployments for liftable in found if any(done.issuperset(way) for way in liftable.ways))
 
 
 @settings(max_examples=60)
 @given(FOUND)
-def test_the_order_counts_what_it_lifts(found):
-    """After each round as many are lifted as have a way among the changes so far, at their own cost; at the end all that have a way."""
+def test_the_ranking_counts_the_deployments_it_fixes(found):
+    """Each round counts the deployments fixed by the changes so far; the last includes all that have a plan, at their own cost."""
     done, points = set[Change](), 0
     for step in ChangeRanker(found).rounds():
         done.update(step.changes)
@@ -38,8 +38,8 @@ def test_the_order_counts_what_it_lifts(found):
 
 @settings(max_examples=40)
 @given(FOUND)
-def test_the_best_sets_are_those_of_trying_all(found):
-    """What the best set of so many changes lifts is the most that any set of so many does, and the set that is named lifts it."""
+def test_the_best_sets_match_exhaustive_search(found):
+    """No set of the same size fixes more deployments, and the reported set fixes the reported number."""
     for step in ChangeRanker(found).rounds():
         tried = [lifted(found, set(some)) for size in range(step.steps + 1) for some in combinations(CHANGES, size)]
 
@@ -49,13 +49,13 @@ def test_the_best_sets_are_those_of_trying_all(found):
 
 @settings(max_examples=30)
 @given(FOUND)
-def test_each_plan_is_listed_with_the_number_that_it_lifts(found):
+def test_each_plan_is_listed_with_the_number_of_deployments_it_fixes(found):
     """Each complete set of changes appears once, largest number first."""
-    told = ChangeRanker(found).alone()
+    ranked_plans = ChangeRanker(found).alone()
 
-    assert {frozenset(changes) for changes, _ in told} == {way for liftable in found for way in liftable.ways}
-    assert all(count == lifted(found, set(changes)) for changes, count in told)
-    assert [count for _, count in told] == sorted((count for _, count in told), reverse=True)
+    assert {frozenset(changes) for changes, _ in ranked_plans} == {way for liftable in found for way in liftable.ways}
+    assert all(count == lifted(found, set(changes)) for changes, count in ranked_plans)
+    assert [count for _, count in ranked_plans] == sorted((count for _, count in ranked_plans), reverse=True)
 
 
 def test_no_best_set_is_claimed_for_too_many_changes(monkeypatch):

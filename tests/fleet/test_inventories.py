@@ -1,4 +1,4 @@
-"""Inventories: what was written is what is read, in every format and layout, and nothing broken is lost silently."""
+"""Inventories round-trip in every format and layout, and malformed data is never dropped silently."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ LISTINGS = ("nodes", "contracts")
 
 
 def column_of(name: str, item: int | None = None) -> str:
-    """One column of a mapping: its fields have no words of their own but the one for absent."""
+    """Return one column of a mapping. Its only custom value is the marker for an absent fact."""
     parts = [f"field: {name}"]
     if name in FIELDS and FIELDS[name].none_is is None:
         parts.append(f'absent: ["{ABSENT_WORD}"]')
@@ -47,7 +47,7 @@ def fields_of(listing: str | None) -> list[str]:
 
 
 def mapping_of(layout: str) -> str:
-    """The mapping of a layout of columns: `nested`, `spread` or `nodes`."""
+    """Return the mapping for a column layout: `nested`, `spread` or `nodes`."""
     lines = ["mapping: generated", f"rows: {'node' if layout == 'nodes' else 'deployment'}", "key: id"]
     listings = LISTINGS if layout == "nested" else ("nodes",)
     lines.append("complete: {" + ", ".join(f"{listing}: {{column: {listing} complete}}" for listing in listings) + "}")
@@ -76,7 +76,7 @@ def cell(name: str, fact, messy: bool) -> object:
 
 
 def rows_as(layout: str, fleet, messy: bool) -> list[dict[str, object]]:
-    """The rows of an inventory in a layout of columns."""
+    """Return the rows of an inventory in a column layout."""
     rows = []
     for deployment in fleet:
         top = {"id": deployment.name} | {name: cell(name, deployment.fact(name), messy) for name in fields_of(None)}
@@ -102,7 +102,7 @@ def rows_as(layout: str, fleet, messy: bool) -> list[dict[str, object]]:
 
 
 def written(folder: Path, kind: str, rows: list[dict[str, object]]) -> str:
-    """Write rows in a format; return the INVENTORY that names them."""
+    """Write rows in a format, and return the INVENTORY argument that refers to them."""
     flat = [{name: json.dumps(value) if isinstance(value, list) else value for name, value in row.items()} for row in rows]
     names = list(rows[0])
     if kind == "csv":
@@ -151,15 +151,15 @@ def read(where: str, mapping: str, **options):
         return rows, fleet.report()
 
 
-def essence(deployment, listings) -> object:
-    """What a deployment says, whatever its row looks like. A list that is empty and not complete says nothing."""
-    told = {}
+def comparable_facts(deployment, listings) -> object:
+    """Return a deployment's facts, independent of row layout. An empty, incomplete list is omitted."""
+    listing_facts = {}
     for name in listings:
         listing = deployment.listing(name)
         if listing.items or listing.complete:
-            told[name] = ([(item.name, item.values) for item in listing.items], listing.complete)
+            listing_facts[name] = ([(item.name, item.values) for item in listing.items], listing.complete)
     # Rows of nodes are compared by what a version means, and one spelling of it is kept.
-    return {name: _meaning(name, value) for name, value in deployment.values.items()}, told
+    return {name: _meaning(name, value) for name, value in deployment.values.items()}, listing_facts
 
 
 def _meaning(name: str, value):
@@ -168,8 +168,8 @@ def _meaning(name: str, value):
 
 def same(fleet, rows, layout) -> None:
     listings = LISTINGS if layout == "nested" else ("nodes",)
-    found = {row["key"]: essence(deployment_of_row(row), listings) for row in rows}
-    assert found == {deployment.name: essence(deployment_of_row(row_of(deployment)), listings) for deployment in fleet}
+    found = {row["key"]: comparable_facts(deployment_of_row(row), listings) for row in rows}
+    assert found == {deployment.name: comparable_facts(deployment_of_row(row_of(deployment)), listings) for deployment in fleet}
     assert len(rows) == len(fleet)
 
 
@@ -179,8 +179,8 @@ def named(fleet):
 
 @pytest.mark.parametrize("kind", ["csv", "jsonl.gz", "parquet", "sqlite", "duckdb"])
 @pytest.mark.parametrize("layout", ["nested", "spread", "nodes"])
-def test_what_is_written_is_what_is_read(kind, layout):
-    """A fleet written in any format and layout, and read through a mapping, is the same fleet: values, absences, lists, completeness."""
+def test_a_fleet_round_trips(kind, layout):
+    """In every format and layout, reading it through a mapping preserves values, absent facts, lists and completeness."""
     # The first alone: the simplest deployment leaves most columns empty.
     for fleet, messy in ((sample_deployments()[:1], False), (sample_deployments()[1:31], False), (sample_deployments()[-30:], True)):
         with tempfile.TemporaryDirectory() as folder:
@@ -192,8 +192,8 @@ def test_what_is_written_is_what_is_read(kind, layout):
 
 @settings(max_examples=4)
 @given(fleet=st.lists(deployments(), min_size=1, max_size=5).map(named))
-def test_a_table_of_postgresql_is_read_like_a_file(server, fleet):
-    """A real PostgreSQL table, with lists as `jsonb`, is the same fleet."""
+def test_a_postgresql_table_is_read_like_a_file(server, fleet):
+    """A real PostgreSQL table, with lists as `jsonb`, gives the same fleet."""
     import psycopg
 
     rows = rows_as("nested", fleet, True)
@@ -209,7 +209,7 @@ def test_a_table_of_postgresql_is_read_like_a_file(server, fleet):
     same(fleet, found, "nested")
 
 
-def test_a_table_of_postgresql_that_cannot_be_read_is_one_sentence_without_a_password(server, nobody):
+def test_postgresql_errors_are_clear_and_hide_the_password(server, nobody):
     """A missing table, an unreachable server and a wrong password each give the location, and never the password."""
     url = server.new_database()
     said = []
@@ -248,15 +248,15 @@ def test_malformed_csv_lines_are_skipped_and_reported(tmp_path):
     assert [(name.text, name.rows) for name in report.unknown_names] == [("no idea", 1)]
 
 
-def test_a_line_end_inside_quotes_is_part_of_the_cell(tmp_path):
+def test_a_line_break_inside_quotes_is_part_of_the_cell(tmp_path):
     """Multi-line cells do not affect the neighbouring rows, with any line ending; empty lines are ignored."""
     for number, content in enumerate((b'id,sw,sp\n1,"a\r\nb",1\n\n2,mscs,1\n\n', b'\xef\xbb\xbfid,sw,sp\r\n1,"a\nb",1\r\n2,mscs,1')):
         rows, report = read(file_of(tmp_path, f"{number}.csv", content), SIMPLE)
         assert [row["key"] for row in rows] == ["1", "2"] and report.rows_set_aside == 0
 
 
-def test_a_quote_that_never_ends_loses_no_row_silently(tmp_path):
-    """A quote that is never closed costs its own line, and no other."""
+def test_an_unclosed_quote_loses_no_row_silently(tmp_path):
+    """Only the line with the quote is skipped, and it is reported."""
     rows, report = read(file_of(tmp_path, "a.csv", b'id,sw,sp\n1,mscs,1\n2,"mscs,1\n3,mscs,1\n'), SIMPLE)
 
     assert [row["key"] for row in rows] == ["1", "3"]
@@ -310,8 +310,8 @@ BAD_FILES = {
 
 
 @pytest.mark.parametrize("name", BAD_FILES)
-def test_an_unreadable_file_gives_one_sentence_with_its_location(tmp_path, name):
-    """An empty, damaged or misnamed file is an error that names it, in one sentence, and says what to do where that is known."""
+def test_an_unreadable_file_gives_one_error_with_its_location(tmp_path, name):
+    """An empty, damaged or misnamed file gives a single problem that begins with the file's name."""
     content, said = BAD_FILES[name]
     where = file_of(tmp_path, name, content)
     with pytest.raises(InventoryError) as caught:
@@ -321,8 +321,8 @@ def test_an_unreadable_file_gives_one_sentence_with_its_location(tmp_path, name)
     assert first.startswith(where) and said in first and len(caught.value.problems) == 1
 
 
-def test_a_parquet_file_that_is_damaged_within_is_an_error(tmp_path):
-    """A file whose data are overwritten while its footer is sound is not read as if nothing had happened."""
+def test_a_parquet_file_with_corrupted_data_is_an_error(tmp_path):
+    """Overwritten data is detected even though the footer is intact."""
     table = pyarrow.table({"id": [str(n) for n in range(5000)], "sw": ["mscs"] * 5000, "sp": ["1"] * 5000})
     pyarrow.parquet.write_table(table, tmp_path / "a.parquet", compression="zstd")
     data = bytearray((tmp_path / "a.parquet").read_bytes())
@@ -332,7 +332,7 @@ def test_a_parquet_file_that_is_damaged_within_is_an_error(tmp_path):
 
 
 @pytest.mark.parametrize("kind", ["duckdb", "sqlite"])
-def test_a_database_that_cannot_be_read_is_one_sentence(tmp_path, kind):
+def test_an_unreadable_database_gives_a_clear_error(tmp_path, kind):
     """Covers an invalid file, a missing file, an unspecified table and a missing table."""
     where = file_of(tmp_path, f"a.{kind}", b"this is no database at all" * 100)
     with pytest.raises(InventoryError, match="cannot be read as"):
@@ -366,8 +366,8 @@ def test_a_missing_inventory_is_a_usage_error(tmp_path, monkeypatch, where):
         (pyarrow.array([1, 2], pyarrow.uint8()), None),
     ],
 )
-def test_a_column_of_the_wrong_type_is_one_sentence(tmp_path, column, said):
-    """A type that cannot be the field is refused with column, type and file; a number that is not whole is an unknown name."""
+def test_a_column_of_the_wrong_type_gives_a_clear_error(tmp_path, column, said):
+    """An incompatible type is rejected with column, type and file; a non-integer number is counted as an unrecognised value."""
     pyarrow.parquet.write_table(pyarrow.table({"id": [1, 2], "sw": ["mscs", None], "sp": column}), tmp_path / "a.parquet")
     if said is not None:
         with pytest.raises(InventoryError, match=r"a\.parquet: the column `sp` " + said):
@@ -378,8 +378,8 @@ def test_a_column_of_the_wrong_type_is_one_sentence(tmp_path, column, said):
     assert (first is None) == (report.unknown_cells == 1) and [row["key"] for row in rows] == ["1", "2"]
 
 
-def test_rows_that_share_a_key_are_one_deployment_whose_fact_is_unknown_where_they_disagree(tmp_path):
-    """Two rows of one key never give two deployments, nor the first or the last answer; both are counted."""
+def test_rows_with_the_same_key_are_merged_and_conflicts_become_unknown(tmp_path):
+    """Neither the first nor the last value wins, and both duplicates and conflicts are counted."""
     rows, report = read(file_of(tmp_path, "a.csv", b"id,sw,sp\n1,mscs,1\n2,mscs,2\n1,lifekeeper,1\n 1 ,,\n"), SIMPLE)
 
     assert [(row["key"], row["cluster.service"], row["workload.service_pack"]) for row in rows] == [("2", "mscs", 2), ("1", None, 1)]
@@ -388,15 +388,15 @@ def test_rows_that_share_a_key_are_one_deployment_whose_fact_is_unknown_where_th
 
 
 def test_a_duplicate_node_is_one_node(tmp_path):
-    """Two rows of one host, by any spelling of its name, are one node; rows without a host are nodes of their own."""
+    """Rows for the same host are merged regardless of case and domain; rows without a host are separate nodes."""
     rows, report = read(file_of(tmp_path, "a.csv", b"id,host,sp\n1,N1,1\n1,n1.corp.example,2\n1,n2,2\n1,,3\n1,,3\n"), NODES)
 
     assert [(item["name"], item["nodes.os.service_pack"]) for item in rows[0]["nodes"]] == [("N1", None), ("n2", 2), (None, 3), (None, 3)]
     assert [(duplicate.key, duplicate.item, duplicate.rows) for duplicate in report.duplicate_keys] == [("1", "N1", 2)]
 
 
-def test_no_list_of_nodes_is_complete_while_a_row_is_lost(tmp_path):
-    """A row that cannot be read may be a node of any deployment, so that none is complete, unless the mapping says so or counts."""
+def test_a_skipped_row_makes_every_node_list_incomplete(tmp_path):
+    """The row could be a node of any deployment. A mapping can override this with `despite-lost-rows` or a node count."""
     content = b"id,host,sp,n\n1,a,1,2\n1,b,1,2\n2,c,1,2\nbroken\n"
     where = file_of(tmp_path, "a.csv", content)
     always, report = read(where, NODES)
@@ -411,7 +411,7 @@ def test_no_list_of_nodes_is_complete_while_a_row_is_lost(tmp_path):
 
 
 def test_a_row_without_a_key_is_skipped(tmp_path):
-    """A row that names no deployment is counted, not judged and not joined to another."""
+    """It is counted, but neither evaluated nor merged with another row."""
     mapping = SIMPLE.replace("key: id", "key: [customer, id]")
     rows, report = read(file_of(tmp_path, "a.csv", b"customer,id,sw,sp\na/b,c,mscs,1\na,b/c,mscs,1\na,,mscs,1\n,c,mscs,1\n"), mapping)
 
@@ -428,8 +428,8 @@ def test_secrets_in_free_text_are_not_output(tmp_path):
     assert rows[0]["cluster.name"] == "EX [secret]"
 
 
-def test_several_files_are_one_inventory_and_others_are_named(tmp_path):
-    """A folder is read file by file in the order of names; files of other kinds are reported; one without a column is an error."""
+def test_several_files_form_one_inventory_and_other_files_are_reported(tmp_path):
+    """A folder is read in name order; unsupported files are reported, and a file that lacks a mapped column is an error."""
     file_of(tmp_path, "b.csv", b"id;sw;sp\n2;mscs;1\n")
     file_of(tmp_path, "a.jsonl", b'{"id": "1", "sw": "mscs", "sp": "1"}\n')
     file_of(tmp_path, "readme.txt", b"hello")
@@ -442,7 +442,7 @@ def test_several_files_are_one_inventory_and_others_are_named(tmp_path):
 
 
 @pytest.mark.parametrize("encoding", ["latin-1", "utf-16"])
-def test_another_encoding_is_read_when_the_mapping_says_so(tmp_path, encoding):
+def test_the_mapping_can_specify_an_encoding(tmp_path, encoding):
     """The same file in another encoding is read through `csv: {encoding: ...}`."""
     mapping = f"mapping: m\nrows: deployment\nkey: id\ncsv: {{encoding: {encoding}}}\ncolumns: {{größe: cluster.name}}\n"
     rows, _ = read(file_of(tmp_path, "a.csv", "id,größe\n1,süß\n".encode(encoding)), mapping)
@@ -450,8 +450,8 @@ def test_another_encoding_is_read_when_the_mapping_says_so(tmp_path, encoding):
     assert [row["cluster.name"] for row in rows] == ["süß"]
 
 
-def test_without_the_extra_it_says_what_to_install(command, tmp_path):
-    """Where DuckDB or Arrow is not installed, one sentence says so and how to get it."""
+def test_a_missing_extra_gives_installation_advice(command, tmp_path):
+    """Without DuckDB, the error names the package and the command that installs it."""
     import subprocess
     import sys
 

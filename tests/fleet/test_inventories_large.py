@@ -1,4 +1,4 @@
-"""Inventories of some size: bounded memory, the same answer every time, and columns that agree with the core cell by cell."""
+"""Large inventories: bounded memory, deterministic results, and column-wise translation that matches per-cell translation."""
 
 from __future__ import annotations
 
@@ -42,7 +42,7 @@ def table_of(where: str, kind: str):
 
 @pytest.fixture(scope="module", params=["nodes", "deployments"])
 def written(request, tmp_path_factory):
-    """Twenty thousand rows of the generator, as CSV and as Parquet."""
+    """Twenty thousand generated rows, as CSV and as Parquet."""
     folder, kind = tmp_path_factory.mktemp("inventory"), request.param
     for name in ("a.csv", "a.parquet"):
         inventory.write(folder / name, ROWS[kind](20_000))
@@ -61,15 +61,15 @@ def test_the_same_inventory_gives_the_same_rows_in_every_format_and_every_time(w
     assert report.columns_not_mapped == ("notes",)
 
 
-def test_the_generator_gives_the_same_rows_for_the_same_seed_and_others_for_another():
-    """A seed is all that the rows depend on."""
+def test_the_generator_is_deterministic_for_a_seed():
+    """The same seed gives the same rows, and another seed gives different ones."""
     for rows in ROWS.values():
         first, again, other = (pyarrow.Table.from_batches(rows(1000, seed)) for seed in (1, 1, 2))
         assert first.equals(again) and not first.equals(other)
 
 
-def test_the_order_of_rows_of_nodes_does_not_matter(tmp_path):
-    """Rows of nodes in another order are the same deployments with the same nodes."""
+def test_the_order_of_node_rows_does_not_matter(tmp_path):
+    """Reversing the rows gives the same deployments with the same nodes."""
     made = pyarrow.Table.from_batches(inventory.rows_of_nodes(5000))
     found = []
     for name, table in (("a", made), ("b", made.take(pyarrow.array(range(made.num_rows - 1, -1, -1))))):
@@ -93,8 +93,8 @@ WORDS = st.one_of(
 
 
 @given(st.sampled_from(list(FIELDS)), st.lists(st.one_of(st.none(), WORDS), min_size=1, max_size=20), st.booleans())
-def test_a_column_is_translated_as_the_core_translates_each_cell(name, texts, worded):
-    """Whatever is done by columns is what `Column.meaning` says of each cell, and what it does not know is counted."""
+def test_column_translation_matches_per_cell_translation(name, texts, worded):
+    """Each value equals the result of `Column.meaning` for that cell, and unrecognised cells are counted."""
     column = Column("c", (name,), {}, frozenset({"?"}), frozenset({"-"})) if worded else Column("c", (name,))
     tally, codes = Tally(), {name: FieldCoder(name)} if not stored_as_text(name) else {}
     cells = Translator(column, codes, tally).cells(pyarrow.array(texts, pyarrow.string()), Place("a"))[name]
@@ -137,7 +137,7 @@ print(report.rows, report.deployments, int(peak.split()[1]) // 1024)
 @pytest.mark.skipif(sys.platform != "linux", reason="the peak of a process's memory is read from Linux's /proc")
 @pytest.mark.parametrize("kind", ["nodes", "deployments"])
 def test_a_million_rows_need_bounded_memory(tmp_path, kind):
-    """A million rows are read, grouped and translated in less than 768 MB, libraries included; the rows alone are more when loaded."""
+    """Reading, grouping and translating them takes less than 768 MB including libraries, which is less than loading them all."""
     table = pyarrow.Table.from_batches(ROWS[kind](100_000))
     where = tmp_path / "a.parquet"
     with pyarrow.parquet.ParquetWriter(where, table.schema, compression="zstd") as writer:
@@ -154,7 +154,7 @@ def test_a_million_rows_need_bounded_memory(tmp_path, kind):
     assert megabytes < 768
 
 
-def test_lack_of_disk_space_gives_one_sentence(tmp_path):
+def test_lack_of_disk_space_gives_a_clear_error(tmp_path):
     """If neither memory nor disk suffices for sorting, no batch is returned and no file is left."""
     inventory.write(tmp_path / "a.parquet", inventory.rows_of_nodes(200_000))
     room = tmp_path / "room"
@@ -169,8 +169,8 @@ def test_lack_of_disk_space_gives_one_sentence(tmp_path):
     assert taken == [] and list(room.iterdir()) == []
 
 
-def test_a_proposed_mapping_can_be_used_at_once(written):
-    """`fleet init` writes a mapping without problems that reads the inventory, and names what it leaves out and what to fill in."""
+def test_a_proposed_mapping_works_unedited(written):
+    """`fleet init` writes a valid mapping that reads the inventory, and lists the unmapped columns and the values to fill in."""
     folder, kind = written
     with open_inventory(str(folder / "a.csv")) as opened:
         text = propose_mapping(opened)
@@ -189,8 +189,8 @@ def test_a_proposed_mapping_can_be_used_at_once(written):
 @given(
     st.lists(st.tuples(st.text(max_size=20), st.lists(st.text(max_size=30), max_size=4)), max_size=6, unique_by=lambda column: column[0])
 )
-def test_any_columns_give_a_mapping_that_is_read(columns):
-    """Whatever columns are called and hold, the proposal is YAML whose only problem may be that nothing was recognised."""
+def test_any_columns_give_a_parsable_mapping(columns):
+    """For any column names and values, the proposal is valid YAML; the only possible error is that nothing was recognised."""
     from supportable.errors import MappingError
 
     looks = [ColumnProfile(name, "text", tuple((value, 1) for value in values), len(values), len(values), 9) for name, values in columns]

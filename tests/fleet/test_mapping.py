@@ -1,4 +1,4 @@
-"""Mappings: what they mean, and everything that can be wrong with one, at once."""
+"""How mappings interpret cells, and how their errors are reported."""
 
 from __future__ import annotations
 
@@ -64,19 +64,21 @@ WRONG = {
 
 @pytest.mark.parametrize("text", WRONG)
 def test_mapping_errors_are_reported_with_their_location(text):
-    """Each mistake is one sentence with file, line and column, and a hint."""
+    """Each error has its file, line and column where known, and a hint."""
     with pytest.raises(MappingError) as caught:
         read_mapping(text, "m.yaml")
 
-    said, hint = WRONG[text]
+    expected_message, hint = WRONG[text]
     assert re.search(
-        r"(?m)^m\.yaml(:\d+:\d+)?: .*" + re.escape(said.partition(": ")[2] if re.match(r"\d", said) else said), str(caught.value)
+        r"(?m)^m\.yaml(:\d+:\d+)?: .*"
+        + re.escape(expected_message.partition(": ")[2] if re.match(r"\d", expected_message) else expected_message),
+        str(caught.value),
     )
-    assert said in str(caught.value) and hint in str(caught.value)
+    assert expected_message in str(caught.value) and hint in str(caught.value)
 
 
 def test_all_problems_of_a_mapping_are_reported_at_once():
-    """Three mistakes in three places are three problems."""
+    """Three separate errors are reported as three problems."""
     with pytest.raises(MappingError) as caught:
         read_mapping(HEAD + "  a: cluster.nam\n  b: {names: product}\ncomplete: {node: true}\n", "m.yaml")
 
@@ -84,8 +86,8 @@ def test_all_problems_of_a_mapping_are_reported_at_once():
 
 
 @given(st.sampled_from([(name, value) for name, field in FIELDS.items() if field.kind == "name" for value in field.values]), st.text(" \t"))
-def test_case_and_white_space_do_not_count_and_nothing_else_is_guessed(named, space):
-    """A value in any case and with any space around it is known; with letters more it is not."""
+def test_case_and_white_space_are_ignored_and_nothing_else_is_guessed(named, space):
+    """A value is recognised in any letter case and with surrounding spaces, but not with extra letters."""
     name, value = named
     column = Column("c", (name,))
 
@@ -95,7 +97,7 @@ def test_case_and_white_space_do_not_count_and_nothing_else_is_guessed(named, sp
 
 @given(st.sampled_from(list(FIELDS)), st.sampled_from(["", "  ", "none", "NULL", "n/a", "-", "?"]))
 def test_no_word_means_absent_unless_the_mapping_says_so(name, word):
-    """Words that tools write for "no value" never make a fact absent, nor a number zero."""
+    """Placeholders that tools write for "no value" never make a fact absent or a number zero."""
     meaning = Column("c", (name,)).meaning(word)
 
     if FIELDS[name].kind == "text" and word.strip():
@@ -119,13 +121,13 @@ def test_the_value_keys_of_a_mapping_are_applied():
 
 
 @pytest.mark.parametrize(("text", "value"), [("1", 1), ("1.0", 1), ("1.5", None), ("-1", None), ("SP1", None), ("1e3", None), ("١", None)])
-def test_whole_numbers_are_read_as_tools_export_them(text, value):
-    """A column of whole numbers with gaps is exported as `1.0`; nothing else with a point is a whole number."""
+def test_integers_are_read_as_tools_export_them(text, value):
+    """An integer column with empty cells is exported as `1.0`; no other decimal counts as an integer."""
     assert own_value(FIELDS["workload.service_pack"], text) == value
 
 
-def test_the_names_of_the_table_of_kb_810986_are_known(shared):
-    """Every product and every system that the document's table names is a name that inventories may write."""
+def test_the_names_in_the_kb_810986_table_are_recognised(shared):
+    """Inventories can use every product and operating system name from that table."""
     text = (shared / "reference" / "KB810986.txt").read_text(errors="replace")
     table = text[text.index("Exchange versionOperating system version") :].splitlines()[1:15]
     products, systems = load_names()["products"], load_names()["operating-systems"]
@@ -153,15 +155,15 @@ def test_the_names_of_the_table_of_kb_810986_are_known(shared):
         ("exchange-editions", "StandardEvaluation", "standard-evaluation"),
     ],
 )
-def test_names_of_exports_are_read_as_people_read_them(table, text, meaning):
+def test_names_in_exports_are_interpreted_without_guessing(table, text, meaning):
     """A name gives only what it states; a range, two releases, a typo and `none` are counted as unrecognised."""
     found = load_names()[table].meaning(text) or {}
 
     assert {str(value) for value in found.values()} == set(meaning.split())
 
 
-def test_the_names_agree_with_what_readers_know():
-    """A service that shows a cluster product on a machine is a name of that product."""
+def test_the_name_tables_agree_with_the_readers():
+    """Service names and domain role numbers never map to a different value in an inventory than in evidence."""
     from supportable.evidence.readers.signatures import SIGNATURES
     from supportable.evidence.readers.windows_releases import DOMAIN_ROLES
 

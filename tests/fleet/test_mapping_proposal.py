@@ -1,4 +1,4 @@
-"""`fleet init`: exports of the usual programs give a mapping that is right, or asks."""
+"""For exports from common tools, `fleet init` proposes a correct mapping or leaves an explicit question."""
 
 from __future__ import annotations
 
@@ -121,7 +121,7 @@ def proposed(path: Path) -> str:
 
 
 @pytest.mark.parametrize("program", EXPORTS)
-def test_an_export_gives_its_clusters_without_an_edited_line(program, tmp_path):
+def test_an_export_gives_its_clusters_with_the_unedited_mapping(program, tmp_path):
     """The key, machines and systems are found from headers and rows; open questions appear in the mapping."""
     content, clusters, lines = EXPORTS[program]
     (tmp_path / "a.csv").write_text(content, encoding="windows-1252")
@@ -135,8 +135,8 @@ def test_an_export_gives_its_clusters_without_an_edited_line(program, tmp_path):
     assert "domain-roles" not in text
 
 
-def test_a_name_is_filled_in_as_people_say_it(tmp_path):
-    """An unrecognised value can be mapped to an everyday product name; an empty entry stays unknown and is reported."""
+def test_an_unrecognised_value_can_be_mapped_to_a_product_name(tmp_path):
+    """The everyday name is accepted; an entry that is left empty stays unknown and is reported."""
     (tmp_path / "a.csv").write_text("cluster,server,os,application\nA,a1,RHEL 9.4,Intranet\nB,b1,RHEL 9.4,Kasse\n", encoding="utf-8")
     text = proposed(tmp_path / "a.csv").replace('"Intranet":', '"Intranet": PostgreSQL 16')
     made = read_mapping(text, "m.yaml")
@@ -148,8 +148,8 @@ def test_a_name_is_filled_in_as_people_say_it(tmp_path):
     assert [(name.text, name.rows) for name in fleet.report().unknown_names] == [("Kasse", 1)]
 
 
-def test_a_fact_of_the_whole_fleet_is_stated_once(tmp_path):
-    """`everywhere` gives a fact where no column does, in people's words, and yields to a column."""
+def test_a_fleet_wide_fact_is_stated_once(tmp_path):
+    """`everywhere` accepts everyday names and supplies a default; a value in a column takes precedence."""
     (tmp_path / "a.csv").write_text("cluster,server,software\nA,a1,\nB,b1,Pacemaker\n", encoding="utf-8")
     mapping = "mapping: m\nrows: node\nkey: cluster\neverywhere: {cluster.service: Windows Failover Cluster}\n"
     made = read_mapping(mapping + "columns: {server: nodes.name, software: cluster.service}\n", "m.yaml")
@@ -183,8 +183,8 @@ def test_a_fleet_wide_fact_does_not_hide_uncertain_values(tmp_path):
     assert all(node["nodes.os.extended_support|absent"] for node in nodes)
 
 
-def test_a_fact_of_the_whole_fleet_is_put_only_where_it_can_be_true(tmp_path):
-    """Linux gets no Windows cluster and a cloud no VMware; cloud and topology are kept, and a total is no lost node."""
+def test_a_fleet_wide_fact_applies_only_where_it_can_be_true(tmp_path):
+    """Linux gets no Windows cluster, and a cloud no VMware. Cloud and topology are preserved, and a totals row is not a lost node."""
     mapping = "rows: node\ncomplete: {nodes: true}\neverywhere: {cluster.service: WSFC, nodes.hypervisor: VMware}\n"
     mapping += "columns: {os: {names: operating-systems}, on: {names: hypervisors}, app: {names: products}}"
     windows, linux = rows_by(mapping, "app,c,os,on\nSQL 2022 FCI,A,Windows Server 2022,Azure\n,B,RHEL 9,\nTotal,,2,\n", tmp_path)
@@ -195,7 +195,7 @@ def test_a_fact_of_the_whole_fleet_is_put_only_where_it_can_be_true(tmp_path):
 
 
 @pytest.mark.parametrize(("complete", "nodes"), [("{count: n}", [(3, True), (1, False)]), ("true", [(1, False), (1, False)])])
-def test_a_column_about_all_nodes_gives_as_many_as_are_stated(complete, nodes, tmp_path):
+def test_a_column_for_all_nodes_creates_the_stated_number_of_nodes(complete, nodes, tmp_path):
     """Without a count, one node represents them, and the list is never treated as complete."""
     mapping = f"rows: deployment\ncomplete: {{nodes: {complete}}}\ncolumns: {{os: {{names: operating-systems, item: all}}}}"
     rows = rows_by(mapping, "c,n,os\nA,3,RHEL 9\nB,,RHEL 8\n", tmp_path)

@@ -1,4 +1,4 @@
-"""Several rows of one deployment."""
+"""Merging several rows of one deployment."""
 
 from __future__ import annotations
 
@@ -24,15 +24,15 @@ def test_merging_a_row_with_itself_changes_nothing(deployment):
 
 
 @given(st.lists(deployments(), min_size=2, max_size=3))
-def test_a_merged_row_knows_only_what_no_row_denies(parts):
-    """A fact of the merged row is a fact of one row, and no row says otherwise; so is completeness."""
+def test_a_merged_row_has_only_uncontradicted_facts(parts):
+    """Each merged fact comes from some row and conflicts with none; a list is complete only if it is complete in some row."""
     rows = [row_of(deployment) for deployment in parts]
     merged = deployment_of_row(merge_rows(rows)[0])
 
     for name, value in merged.values.items():
-        told = [deployment.values[name] for deployment in map(deployment_of_row, rows) if name in deployment.values]
-        assert value in told
-        assert name.endswith("build") or set(map(repr, told)) == {repr(value)}
+        row_values = [deployment.values[name] for deployment in map(deployment_of_row, rows) if name in deployment.values]
+        assert value in row_values
+        assert name.endswith("build") or set(map(repr, row_values)) == {repr(value)}
     for name, listing in merged.listings.items():
-        said = [deployment.listings[name] for deployment in map(deployment_of_row, rows) if name in deployment.listings]
-        assert not listing.complete or any(source.complete for source in said)
+        row_listings = [deployment.listings[name] for deployment in map(deployment_of_row, rows) if name in deployment.listings]
+        assert not listing.complete or any(source.complete for source in row_listings)

@@ -62,19 +62,19 @@ def observed(facts: tuple[str, ...], nodes: int) -> Deployment:
 
 @pytest.fixture(scope="module")
 def fleet(tmp_path_factory):
-    """An inventory in which some clusters are alike, and what `check` answers for each."""
+    """An inventory with some identical clusters, and the answer of `check` for each."""
     folder, drawn = tmp_path_factory.mktemp("fleet"), random.Random(1)
     clusters = {f"c{number:02}": (facts, 2 + (number % 5 == 4)) for number, facts in enumerate([*CLUSTERS, *drawn.sample(CLUSTERS, 4)])}
     rows = [[key, drawn.choice("AB"), f"{key}-{node}", *facts] for key, (facts, nodes) in clusters.items() for node in range(nodes)]
     with (folder / "a.csv").open("w", newline="") as file:
         csv.writer(file).writerows([["cluster", "customer", "host", *COLUMNS], *rows])
     (folder / "m.yaml").write_text(MAPPING)
-    asked = judging.FleetQuestion(str(folder / "a.csv"), folder / "m.yaml", as_of=DAY, known=DAY, searches=0, alone=False)
-    packs, answers = compiled_packs(asked.question(None)), {}
+    fleet_question = judging.FleetQuestion(str(folder / "a.csv"), folder / "m.yaml", as_of=DAY, known=DAY, searches=0, alone=False)
+    packs, answers = compiled_packs(fleet_question.question(None)), {}
     for key, cluster in clusters.items():
         deployment = observed(*cluster)
         answers[key] = answer_of(Judgement(deployment, judge(deployment, packs), DAY, DAY))
-    return asked, answers
+    return fleet_question, answers
 
 
 def quietly(_) -> None:
@@ -85,8 +85,8 @@ def rows_of(path) -> dict[str, dict]:
     return {row["key"]: row for row in map(json.loads, path.read_text().splitlines())}
 
 
-def opens_with_the_answers(render, answers) -> None:
-    """Text, page and JSON count the statuses of `check`, and a conditional yes apart."""
+def assert_opens_with_the_answers(render, answers) -> None:
+    """Assert that text, HTML and JSON count the statuses of `check`, with conditional support counted separately."""
     conditional = sum(bool(answer.conditions) for answer in answers.values())
     counted = json.loads(render("json"))["answers"]
 
@@ -99,9 +99,9 @@ def opens_with_the_answers(render, answers) -> None:
 
 
 def test_check_gives_each_cluster_its_answer(fleet, tmp_path):
-    """Every column of the table of answers, and the list in JSON and on the page."""
-    asked, answers = fleet
-    found = judging.check_fleet(asked, None, quietly, None, answers=tmp_path / "rows.jsonl")
+    """This covers every column of the answer table, and the lists in JSON and HTML."""
+    fleet_question, answers = fleet
+    found = judging.check_fleet(fleet_question, None, quietly, None, answers=tmp_path / "rows.jsonl")
 
     for key, row in rows_of(tmp_path / "rows.jsonl").items():
         answer = answers[key]
@@ -109,30 +109,30 @@ def test_check_gives_each_cluster_its_answer(fleet, tmp_path):
         assert (row["conditions"], row["not_covered"]) == (list(answer.conditions), list(answer.not_covered))
         for column, parts in (("matters", answer.findings), ("questions", answer.questions), ("assumed", answer.assumed)):
             assert row[column] == list(dict.fromkeys(part.text for part in parts))
-    opens_with_the_answers(lambda form: judging.render(found, form, 80), answers)
+    assert_opens_with_the_answers(lambda form: judging.render(found, form, 80), answers)
     listed = json.loads(judging.render(found, "json", 80))["answers"]
     assert {row["key"]: tuple(row["conditions"]) for row in listed["each"]} == {key: answer.conditions for key, answer in answers.items()}
     assert f"Supported, with conditions ({listed['conditional']})" in judging.render(found, "html", 80)
 
 
 def test_a_plan_begins_with_the_answer(fleet, tmp_path):
-    """Also for a cluster that gets no plan."""
-    asked, answers = fleet
-    found = plan.plan_fleet(asked, Request(), tmp_path / "rows.jsonl", quietly, None)
+    """This includes clusters that get no plan."""
+    fleet_question, answers = fleet
+    found = plan.plan_fleet(fleet_question, Request(), tmp_path / "rows.jsonl", quietly, None)
 
     assert {key: (row["status"], row["headline"], tuple(row["conditions"])) for key, row in rows_of(tmp_path / "rows.jsonl").items()} == {
         key: (answer.status, answer.headline, answer.conditions) for key, answer in answers.items()
     }
-    opens_with_the_answers(lambda form: plan.render(found, form, 80), answers)
+    assert_opens_with_the_answers(lambda form: plan.render(found, form, 80), answers)
 
 
 def test_a_forecast_begins_with_the_answer_and_gives_findings(fleet):
     """Each date until which an answer is valid is in the forecast. A drop is explained by a finding, not by its rule."""
-    asked, answers = fleet
-    found = over_time.forecast_fleet(asked, "2032-12-31", quietly)
+    fleet_question, answers = fleet
+    found = over_time.forecast_fleet(fleet_question, "2032-12-31", quietly)
     falls = [reason for issuer in found.issuers for turn in issuer.turns for reason in turn.falls_because]
 
-    opens_with_the_answers(lambda form: over_time.render_forecast(found, form, 80), answers)
+    assert_opens_with_the_answers(lambda form: over_time.render_forecast(found, form, 80), answers)
     assert {answer.until for answer in answers.values() if answer.until} <= {loss.day for loss in found.losses}
     assert "All support for RHEL 7 ended on 31 May 2029." in [reason.finding for reason in falls]
     for form in ("text", "html", "ics"):
@@ -147,10 +147,10 @@ def test_cached_results_of_other_clusters_change_no_answer(tmp_path, monkeypatch
     inventory = pytest.importorskip("inventory")
     inventory.write(tmp_path / "a.csv", inventory.rows_of_nodes(300))
     (tmp_path / "m.yaml").write_text(inventory.MAPPING_OF_NODES)
-    asked = judging.FleetQuestion(str(tmp_path / "a.csv"), tmp_path / "m.yaml", as_of=DAY, known=DAY)
-    packs, rows = compiled_packs(asked.question(None)), []
-    answering = judging.answering_for(asked, packs, list_each=True)
-    with judging.opened_fleet(asked) as (opened, _):
+    fleet_question = judging.FleetQuestion(str(tmp_path / "a.csv"), tmp_path / "m.yaml", as_of=DAY, known=DAY)
+    packs, rows = compiled_packs(fleet_question.question(None)), []
+    answering = judging.answering_for(fleet_question, packs, list_each=True)
+    with judging.opened_fleet(fleet_question) as (opened, _):
         for batch in with_doubts(opened):
             answering.take(batch)
             rows += batch.to_pylist()

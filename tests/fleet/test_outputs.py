@@ -69,8 +69,8 @@ def tables(nul: bool) -> st.SearchStrategy[pyarrow.Table]:
     )
 
 
-def named(kind: str, folder: Path, database: str = "") -> str:
-    """A destination of this kind that does not exist yet."""
+def new_destination(kind: str, folder: Path, database: str = "") -> str:
+    """Return a destination of this kind that does not exist yet."""
     if kind == "postgresql":
         return f"{database}#out"
     return f"{kind}:{folder / 'out.db'}#out" if kind in DATABASES else str(folder / f"out.{kind}")
@@ -86,8 +86,8 @@ def as_joined(value):
     return None if value is None else ";".join(item or "" for item in value)
 
 
-def promised(kind: str, table: pyarrow.Table) -> list[dict]:
-    """The rows as a kind can hold them (docs/fleet-outputs.md)."""
+def expected_rows(kind: str, table: pyarrow.Table) -> list[dict]:
+    """Return the rows as this kind of destination can store them (docs/fleet-outputs.md)."""
     rows = table.to_pylist()
     for row in rows:
         if kind.startswith("csv") or kind == "sqlite":
@@ -98,7 +98,7 @@ def promised(kind: str, table: pyarrow.Table) -> list[dict]:
 
 
 def read(kind: str, where: str, server: Server | None = None) -> list[dict]:
-    """The rows as another program reads them."""
+    """Read the rows back as another program would."""
     if kind == "parquet":
         return pyarrow.parquet.read_table(where).to_pylist()
     if kind == "postgresql":
@@ -127,33 +127,33 @@ def read(kind: str, where: str, server: Server | None = None) -> list[dict]:
 
 @pytest.fixture
 def output(request, tmp_path):
-    """Name outputs of a kind: `output("csv")`."""
+    """Return a factory for output destinations, such as `output("csv")`."""
 
     def make(kind: str) -> str:
         folder = Path(tempfile.mkdtemp(dir=tmp_path))
-        return named(kind, folder, request.getfixturevalue("server").new_database() if kind == "postgresql" else "")
+        return new_destination(kind, folder, request.getfixturevalue("server").new_database() if kind == "postgresql" else "")
 
     return make
 
 
 @pytest.mark.parametrize("kind", ["parquet", "csv", "csv.gz", "jsonl", "ndjson.gz", *DATABASES])
-def test_what_is_written_is_what_is_read(kind, request):
+def test_rows_round_trip(kind, request):
     """Texts, NULLs and lists are read back as written, within each format's limits (`docs/fleet-outputs.md`)."""
     server = request.getfixturevalue("server") if kind == "postgresql" else None
     database = server.new_database() if server else ""
 
     for table, cut in drawn_tables(nul=kind != "postgresql"):
         with tempfile.TemporaryDirectory() as folder:
-            where = named(kind, Path(folder), database)
+            where = new_destination(kind, Path(folder), database)
             write(where, table.slice(0, cut), table.slice(cut))
-            assert read(kind, where, server) == promised(kind, table)
+            assert read(kind, where, server) == expected_rows(kind, table)
             if server:
                 server.execute("DROP TABLE out", database.rpartition("/")[2])
 
 
 @cache
 def drawn_tables(nul: bool) -> list[tuple[pyarrow.Table, int]]:
-    """Tables with where to cut them: the smallest by themselves, the others as one."""
+    """Return generated tables with a split position: the smallest individually, and the rest concatenated."""
     found = drawn(st.tuples(tables(nul), st.integers(0, 12)), 25)
     return [*found[:4], (pyarrow.concat_tables(table for table, _ in found[4:]), 7)]
 
@@ -169,7 +169,7 @@ def _small_groups(monkeypatch):
 
 @lru_cache(maxsize=2)
 def rows_of(count: int, first: int = 0) -> pyarrow.Table:
-    """So many rows, each different."""
+    """Return `count` distinct rows."""
     keys = [f"key {number}" for number in range(first, first + count)]
     columns = {name: pyarrow.nulls(count, SCHEMA.field(name).type) for name in SCHEMA.names}
     lists = pyarrow.array([[f"kb810986.clause-{number % 97}", "b;c"] for number in range(count)], SCHEMA.field("many").type)
@@ -178,18 +178,18 @@ def rows_of(count: int, first: int = 0) -> pyarrow.Table:
 
 @pytest.mark.parametrize("kind", FILES)
 def test_the_same_rows_give_the_same_bytes(kind, output):
-    """However rows are cut, across a group and within one, and whatever the file is called, a file has the same bytes."""
+    """The bytes depend neither on the file name nor on how the rows are batched, within or across row groups."""
     rows, place, other = rows_of(GROUP_ROWS + 1000), output(kind), output(kind)
     write(place, rows)
     write(other, rows.slice(0, 3), rows.slice(3, 0), rows.slice(3, 2500), rows.slice(2503))
 
     assert Path(place).read_bytes() == Path(other).read_bytes()
-    assert read(kind, place) == promised(kind, rows)
+    assert read(kind, place) == expected_rows(kind, rows)
 
 
 @pytest.mark.parametrize("kind", KINDS)
-def test_no_rows_give_the_columns(kind, output, server):
-    """An output without rows has its columns (but for JSON lines, which name them in each row), and replaces what was there."""
+def test_an_empty_output_has_its_columns(kind, output, server):
+    """The exception is JSON Lines, which has column names only in its rows."""
     place = output(kind)
     write(place)
 
@@ -206,7 +206,7 @@ def test_no_rows_give_the_columns(kind, output, server):
 
 
 def test_csv_quotes_only_what_needs_it(output):
-    """A cell is quoted where a reader would take it for something else, and nowhere else; NULL is empty, an empty text is not."""
+    """A cell is quoted only if it would otherwise be misread. NULL is an empty cell, and an empty string is quoted."""
     schema = pyarrow.schema([("a", pyarrow.string()), ("b", pyarrow.list_(pyarrow.string()))])
     rows = [("x y;z", ["c", "d;e"]), ('q"', ["f,g"]), ("", []), (None, None), ("l\r", ["\n"])]
     place = output("csv")
@@ -220,7 +220,7 @@ def test_csv_quotes_only_what_needs_it(output):
 
 @pytest.mark.parametrize("kind", KINDS)
 def test_a_failure_during_writing_leaves_no_file(kind, output, server):
-    """When the block raises after many rows, the error is the block's, and there is neither an output nor a file beside it."""
+    """An exception in the `with` block propagates, and leaves neither an output nor a temporary file."""
     place = output(kind)
     with pytest.raises(ZeroDivisionError), open_output(place, SCHEMA) as opened:
         opened.write(rows_of(GROUP_ROWS + 1))
@@ -305,7 +305,7 @@ def writing(tmp_path_factory):
 
 
 def count(kind: str, place: str, table: str = "out") -> int | None:
-    """How many rows a table of a database has, `None` where there is none; another program finds what a killed one left."""
+    """Return the number of rows in a table, or `None` if it does not exist, as another program would see it after a crash."""
     path = place.partition(":")[2].partition("#")[0]
     if not Path(path).exists():
         return None
@@ -317,7 +317,7 @@ def count(kind: str, place: str, table: str = "out") -> int | None:
 
 
 def state(kind: str, place: str, server: Server | None) -> int | bytes | None:
-    """What is there now: a number of rows, or the bytes of a file, or nothing."""
+    """Return the destination's current state: a row count, the bytes of a file, or `None`."""
     if kind == "postgresql":
         database = place.rpartition("/")[2].partition("#")[0]
         found = server.execute("SELECT to_regclass('out') IS NOT NULL", database) == [(True,)]
@@ -327,7 +327,7 @@ def state(kind: str, place: str, server: Server | None) -> int | bytes | None:
     return Path(place).read_bytes() if Path(place).exists() else None
 
 
-def holding(kind: str, place: str) -> None:
+def create_database_with_rows(kind: str, place: str) -> None:
     """Create a database that already contains other rows."""
     path = place.partition(":")[2].partition("#")[0]
     with closing(sqlite3.connect(path) if kind == "sqlite" else duckdb.connect(path)) as connection:
@@ -348,22 +348,22 @@ def test_a_killed_writer_leaves_a_complete_output_or_none(kind, there, output, w
     random, place = Random(kind), output(kind)
     before = None
     if there and kind in DATABASES:
-        holding(kind, place)
+        create_database_with_rows(kind, place)
     elif there:
         Path(place).write_bytes(before := b"what was there before")
     whole_place = output(kind)
-    _, said, seconds = writing(whole_place, large=False)
-    assert said == ""
+    _, error_output, seconds = writing(whole_place, large=False)
+    assert error_output == ""
     whole = state(kind, whole_place, server)
     kills = 0
     for _ in range(10):
-        killed, said, took = writing(place, random.uniform(0, seconds), large=False)
+        killed, error_output, took = writing(place, random.uniform(0, seconds), large=False)
         kills += killed
         # The first run may have been slowed by others; a kill must come before the end.
         seconds = seconds if killed else min(seconds, took)
-        assert said == ""
+        assert error_output == ""
         if kind == "postgresql":
-            settled(server, place)
+            wait_for_disconnect(server, place)
         found = state(kind, place, server)
         assert found in (before, whole)
         if there and kind in DATABASES:
@@ -375,7 +375,7 @@ def test_a_killed_writer_leaves_a_complete_output_or_none(kind, there, output, w
     assert kills > 0
 
 
-def settled(server: Server, place: str) -> None:
+def wait_for_disconnect(server: Server, place: str) -> None:
     """Wait until the server has noticed that its client is gone."""
     database = place.rpartition("/")[2].partition("#")[0]
     while server.execute(f"SELECT 1 FROM pg_stat_activity WHERE datname = '{database}' AND application_name = 'supportable'"):
@@ -398,17 +398,17 @@ def remove(kind: str, place: str, server: Server | None, there: bool) -> None:
 @pytest.mark.parametrize("there", [False, True], ids=["new", "there"])
 @pytest.mark.parametrize("kind", ["parquet", "csv", "csv.gz", "jsonl", "duckdb", "sqlite"])
 def test_the_file_size_limit_is_reported(kind, there, output, writing):
-    """There is one sentence and a hint, existing data is unchanged, and no temporary file remains."""
+    """There is one error message with a hint, existing data is unchanged, and no temporary file remains."""
     place = output(kind)
     before = None
     if there and kind in DATABASES:
-        holding(kind, place)
+        create_database_with_rows(kind, place)
     elif there:
         Path(place).write_bytes(before := b"before")
     names = sorted(folder_of(place).iterdir())
     for limit in (100, 20_000) if not there or kind not in DATABASES else (20_000, 300_000):
-        _, said, _ = writing(place, limit=limit)
-        assert "cannot" in said and "\nhint: " in said and len(said.splitlines()) == 2, said
+        _, error_output, _ = writing(place, limit=limit)
+        assert "cannot" in error_output and "\nhint: " in error_output and len(error_output.splitlines()) == 2, error_output
     assert state(kind, place, None) == before
     if there and kind in DATABASES:
         assert count(kind, place, "theirs") == 1
@@ -429,18 +429,18 @@ def small_disk(tmp_path) -> Iterator[Path]:
 
 @pytest.mark.parametrize("kind", ["parquet", "csv", "jsonl", "duckdb", "sqlite"])
 def test_a_full_disk_is_reported(kind, small_disk, writing):
-    """On a disk that is too small for the output: one sentence, and the disk is empty again."""
-    _, said, _ = writing(named(kind, small_disk))
-    assert "cannot be written: the disk is full\nhint: nothing was written; existing data is unchanged" in said
-    assert len(said.splitlines()) == 2
+    """If the output does not fit, there is one error message with a hint, and the disk is left empty."""
+    _, error_output, _ = writing(new_destination(kind, small_disk))
+    assert "cannot be written: the disk is full\nhint: nothing was written; existing data is unchanged" in error_output
+    assert len(error_output.splitlines()) == 2
     assert list(small_disk.iterdir()) == []
 
 
 def test_a_full_temporary_folder_is_reported(small_disk, writing, output):
     """Rows for a database are buffered there; the error names the folder, and no database is created."""
     place = output("sqlite")
-    _, said, _ = writing(place, room=str(small_disk))
-    assert f"{small_disk}: cannot write the rows to the temporary folder (TMPDIR): the disk is full\nhint: " in said
+    _, error_output, _ = writing(place, room=str(small_disk))
+    assert f"{small_disk}: cannot write the rows to the temporary folder (TMPDIR): the disk is full\nhint: " in error_output
     assert list(small_disk.iterdir()) == list(folder_of(place).iterdir()) == []
 
 
@@ -455,14 +455,14 @@ def test_an_unwritable_destination_is_reported_before_reading(kind, tmp_path):
     there.mkdir()
     (there / f"out.{'db' if kind in DATABASES else kind}").mkdir()
     for folder, part in ((tmp_path / "none", "does not exist"), (there, "directory"), (tmp_path / "file", "folder"), (loop, "links")):
-        with pytest.raises(OutputError, match=part) as told, open_output(named(kind, folder), SCHEMA):
+        with pytest.raises(OutputError, match=part) as caught, open_output(new_destination(kind, folder), SCHEMA):
             pytest.fail("was opened")
-        assert told.value.place is not None and told.value.hint
+        assert caught.value.place is not None and caught.value.hint
     assert list(there.iterdir()) == [there / f"out.{'db' if kind in DATABASES else kind}"]
 
 
 @contextmanager
-def as_somebody_without_rights() -> Iterator[None]:
+def as_unprivileged_user() -> Iterator[None]:
     """Temporarily switch from root, which may write everything, to the user `nobody`."""
     root = os.geteuid() == 0
     if root:
@@ -476,28 +476,28 @@ def as_somebody_without_rights() -> Iterator[None]:
 
 @pytest.mark.parametrize("kind", ["parquet", "csv", "duckdb", "sqlite"])
 def test_missing_write_permission_is_reported(kind):
-    """A read-only folder or file gives one sentence, and the file is unchanged."""
+    """A read-only folder or file gives "permission denied", and the file is unchanged."""
     with tempfile.TemporaryDirectory() as name:
         folder = Path(name)
         folder.chmod(0o555)
-        with as_somebody_without_rights(), pytest.raises(OutputError, match="permission denied"):
-            write(named(kind, folder))
+        with as_unprivileged_user(), pytest.raises(OutputError, match="permission denied"):
+            write(new_destination(kind, folder))
         assert list(folder.iterdir()) == []
         folder.chmod(0o777)
         path = folder / ("out.db" if kind in DATABASES else f"out.{kind}")
         path.write_bytes(b"")
         path.chmod(0o444)
-        with as_somebody_without_rights(), pytest.raises(OutputError, match="permission denied"):
-            write(named(kind, folder))
+        with as_unprivileged_user(), pytest.raises(OutputError, match="permission denied"):
+            write(new_destination(kind, folder))
         assert path.read_bytes() == b"" and list(folder.iterdir()) == [path]
 
 
 @pytest.mark.parametrize("kind", ["csv", "duckdb", "sqlite"])
-def test_a_link_stays_a_link(kind, tmp_path):
+def test_writing_through_a_symbolic_link_preserves_it(kind, tmp_path):
     """The link's target is written, whether or not it exists. The link and the permissions of a replaced file are preserved."""
     real = tmp_path / "real"
     real.mkdir()
-    where = named(kind, tmp_path)
+    where = new_destination(kind, tmp_path)
     link = Path(where.partition(":")[2].partition("#")[0] or where)
     link.symlink_to(real / link.name)
     write(where, rows_of(2))
@@ -512,15 +512,15 @@ def test_a_link_stays_a_link(kind, tmp_path):
 
 @pytest.mark.parametrize("kind", DATABASES)
 def test_an_existing_table_is_never_overwritten(kind, output, server):
-    """A table with rows or other columns, or a view, is refused at once and stays; an empty one with the same columns is used."""
+    """A non-empty table, a table with other columns and a view are rejected early; an empty table with the same columns is used."""
     place = output(kind)
     write(place, rows_of(5))
     with (
-        pytest.raises(OutputError, match="the table already exists and is not empty\nhint: specify another") as told,
+        pytest.raises(OutputError, match="the table already exists and is not empty\nhint: specify another") as caught,
         open_output(place, SCHEMA),
     ):
         pytest.fail("was opened")
-    assert told.value.place is not None and PASSWORD not in str(told.value)
+    assert caught.value.place is not None and PASSWORD not in str(caught.value)
     assert len(read(kind, place, server)) == 5
 
     run(kind, place, server, "DELETE FROM out")
@@ -528,7 +528,7 @@ def test_an_existing_table_is_never_overwritten(kind, output, server):
     with pytest.raises(OutputError, match="with different columns"):
         write(place, schema=other)
     write(place, rows_of(7))
-    assert read(kind, place, server) == promised(kind, rows_of(7))
+    assert read(kind, place, server) == expected_rows(kind, rows_of(7))
 
     run(kind, place, server, "CREATE VIEW seen AS SELECT * FROM out WHERE key IS NULL")
     with pytest.raises(OutputError, match="is not a table"):
@@ -578,7 +578,7 @@ def test_a_locked_database_is_reported(output, monkeypatch):
     """SQLite waits for the other writer and then reports the lock; nothing is lost."""
     monkeypatch.setattr("supportable.fleet.output.databases.BUSY_S", 0.2)
     place = output("sqlite")
-    holding("sqlite", place)
+    create_database_with_rows("sqlite", place)
     with closing(sqlite3.connect(folder_of(place) / "out.db", isolation_level=None)) as holder:
         holder.execute("BEGIN IMMEDIATE")
         with pytest.raises(OutputError, match="another program has locked the file"), open_output(place, SCHEMA):
@@ -588,7 +588,7 @@ def test_a_locked_database_is_reported(output, monkeypatch):
 
 
 def test_a_file_that_is_not_a_database_is_reported(output):
-    """The error is one sentence, and the file is unchanged."""
+    """An `OutputError` is raised, and the file is unchanged."""
     for kind in ("duckdb", "sqlite"):
         place = output(kind)
         path = folder_of(place) / "out.db"
@@ -619,17 +619,17 @@ def test_a_file_that_is_not_a_database_is_reported(output):
     ],
 )
 def test_an_invalid_destination_is_a_usage_error(where, part, tmp_path, monkeypatch, nobody):
-    """An unknown extension, a missing table name and an impossible schema each give one sentence with a hint, and no file."""
+    """An unknown extension, a missing table name and an impossible schema each give an error with a hint, and no file."""
     monkeypatch.chdir(tmp_path)
-    with pytest.raises(UsageError, match=part) as told, open_output(where.format(nobody), SCHEMA):
+    with pytest.raises(UsageError, match=part) as caught, open_output(where.format(nobody), SCHEMA):
         pytest.fail("was opened")
 
-    assert told.value.hint
+    assert caught.value.hint
     assert list(tmp_path.iterdir()) == []
 
 
 def test_postgresql_errors_are_reported(server):
-    """NUL in a value, a missing schema, a missing privilege and a wrong password each give one sentence, and no table."""
+    """NUL in a value, a missing schema, a missing privilege and a wrong password each give a clear error, and no table."""
     url = server.new_database()
     database = url.rpartition("/")[2]
     rows = pyarrow.Table.from_pylist([dict.fromkeys(SCHEMA.names) | {"key": "a\x00b"}], SCHEMA)
@@ -641,15 +641,15 @@ def test_postgresql_errors_are_reported(server):
     guest = url.replace(url.partition("//")[2].partition("@")[0], "guest:guest")
     with pytest.raises(OutputError, match="not allowed to create the table"):
         write(f"{guest}#out")
-    with pytest.raises(OutputError, match="cannot be reached") as told:
+    with pytest.raises(OutputError, match="cannot be reached") as caught:
         write(f"{guest.replace('guest:guest', 'guest:hush')}#out")
 
-    assert "hush" not in str(told.value)
+    assert "hush" not in str(caught.value)
     assert server.execute("SELECT to_regclass('out')", database) == [(None,)]
 
 
-def test_a_lost_server_is_reported(server):
-    """A session terminated during the copy, or a stopped server, gives one sentence and no table."""
+def test_a_lost_connection_is_reported(server):
+    """A session that is terminated during the copy gives a clear error, and no table."""
     import threading
 
     url = server.new_database()
@@ -657,9 +657,9 @@ def test_a_lost_server_is_reported(server):
     ended, stop = [], threading.Event()
 
     def end() -> None:
-        asked = f"SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = '{database}' AND query LIKE 'COPY%'"
+        terminate_query = f"SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = '{database}' AND query LIKE 'COPY%'"
         while not stop.is_set():
-            ended.extend(server.execute(asked))
+            ended.extend(server.execute(terminate_query))
 
     ender = threading.Thread(target=end)
     try:

@@ -36,20 +36,20 @@ def quiet(_: int) -> None:
     pass
 
 
-def asked(inventory, as_of: str, known: str = KNOWN) -> FleetQuestion:
+def fleet_question(inventory, as_of: str, known: str = KNOWN) -> FleetQuestion:
     return FleetQuestion(str(inventory[0]), inventory[1], (), (), as_of, known)
 
 
 @cache
 def checked(inventory, as_of: str, known: str = KNOWN) -> dict[str, dict[str, int]]:
-    """The levels that `check` counts on a day, by issuer."""
-    levels_only = asked(inventory, as_of, known)._replace(alone=False, different_max=0)
+    """Return the level counts of `fleet check` on a date, by issuer."""
+    levels_only = fleet_question(inventory, as_of, known)._replace(alone=False, different_max=0)
     return {issuer.issuer: dict(issuer.levels) for issuer in check_fleet(levels_only, None, quiet, None).issuers}
 
 
 @pytest.fixture(scope="module")
 def forecast(inventory):
-    return forecast_fleet(asked(inventory, "2009-01-01"), "2018-01-01", quiet)
+    return forecast_fleet(fleet_question(inventory, "2009-01-01"), "2018-01-01", quiet)
 
 
 def test_every_step_agrees_with_check_on_its_date(inventory, forecast):
@@ -78,7 +78,7 @@ def test_the_moves_of_a_change_explain_its_step(forecast):
 
 @pytest.fixture(scope="module")
 def changed(inventory, tmp_path_factory) -> tuple[Path, Path]:
-    """The sample a year later: some clusters gone, some new, some with another service pack."""
+    """The sample a year later, with some clusters removed, some added and some on another service pack."""
     folder = tmp_path_factory.mktemp("later")
     with inventory[0].open(newline="") as stream:
         rows = list(csv.reader(stream))
@@ -97,9 +97,9 @@ def changed(inventory, tmp_path_factory) -> tuple[Path, Path]:
 
 @pytest.mark.parametrize("two", [False, True], ids=["one-inventory", "two-inventories"])
 def test_a_comparison_adds_up(inventory, changed, two):
-    """Both sides are as `check` has them; moves lead from one to the other; shares add up to each move, and only what differs has one."""
+    """Both sides match `check`, the moves lead from one to the other, and each move is shared only among the factors that differ."""
     after = changed if two else inventory
-    found = diff_fleets(asked(inventory, "2009-01-01"), asked(after, "2013-01-01"), [], [], quiet)
+    found = diff_fleets(fleet_question(inventory, "2009-01-01"), fleet_question(after, "2013-01-01"), [], [], quiet)
     sides = checked(inventory, "2009-01-01"), checked(after, "2013-01-01")
     for issuer in found.issuers:
         assert (dict(issuer.before), dict(issuer.after)) == (sides[0][issuer.issuer], sides[1][issuer.issuer])
@@ -118,7 +118,9 @@ def test_a_comparison_adds_up(inventory, changed, two):
 
 def test_a_later_publication_is_attributed_to_the_policy(inventory):
     """Two values of `--known` are two policies, so the whole change is attributed to the policy."""
-    found = diff_fleets(asked(inventory, "2009-01-01", "2003-01-01"), asked(inventory, "2009-01-01", KNOWN), [], [], quiet)
+    found = diff_fleets(
+        fleet_question(inventory, "2009-01-01", "2003-01-01"), fleet_question(inventory, "2009-01-01", KNOWN), [], [], quiet
+    )
     changes = [change for issuer in found.issuers for change in issuer.changes]
     assert changes
     assert all(change.shares == (Fraction(0), Fraction(change.move.deployments), Fraction(0)) for change in changes)
@@ -126,7 +128,7 @@ def test_a_later_publication_is_attributed_to_the_policy(inventory):
 
 @pytest.fixture
 def repository(tmp_path) -> Path:
-    """A git repository with a shipped pack, in which a second commit makes one cap lower."""
+    """A git repository with a built-in pack, in which a second commit lowers one cap."""
     folder = tmp_path / "packs" / "microsoft-exchange-clusters"
     shutil.copytree(SHIPPED / folder.name, folder)
     git = ["git", "-c", "user.name=a", "-c", "user.email=a@example.org", "-C", str(tmp_path)]
@@ -149,8 +151,8 @@ def test_two_revisions_of_a_pack_are_compared(inventory, repository, command):
         "--before", f"{repository}@first", "--after", repository,
     )  # fmt: skip
     assert done.returncode == 0, done.stderr
-    said = json.loads(done.stdout)
-    microsoft = next(issuer for issuer in said["issuers"] if issuer["issuer"] == "microsoft")
+    json_output = json.loads(done.stdout)
+    microsoft = next(issuer for issuer in json_output["issuers"] if issuer["issuer"] == "microsoft")
     assert {change["kind"] for change in microsoft["changes"]} & {"falls", "moves within undecided", "becomes decided"}
     assert all(change["owed_to"]["calendar"]["numerator"] == 0 for change in microsoft["changes"])
     assert "kb810986." in json.dumps(microsoft)
@@ -172,8 +174,8 @@ def test_two_revisions_of_a_pack_are_compared(inventory, repository, command):
         (["forecast", "--until", "2031-01-01", "--document", "KB810986", "-o", "no/such/folder/x.html"], "cannot be written"),
     ],
 )
-def test_usage_errors_give_one_sentence(inventory, command, tmp_path, arguments, part):
-    """Each mistake is one sentence with a hint, and nothing is written."""
+def test_usage_errors_give_a_message_and_a_hint(inventory, command, tmp_path, arguments, part):
+    """No traceback is printed, and nothing is written."""
     done = command("fleet", arguments[0], inventory[0], "--mapping", inventory[1], *arguments[1:], cwd=tmp_path)
     assert done.returncode in (1, 2), done.stdout
     assert part in done.stderr and "hint: " in done.stderr and "Traceback" not in done.stderr, done.stderr
@@ -181,17 +183,19 @@ def test_usage_errors_give_one_sentence(inventory, command, tmp_path, arguments,
 
 
 def test_a_forecast_is_written_in_every_format(inventory, forecast, command, tmp_path):
-    """Text, JSON, HTML and iCalendar of one forecast name the same days; the calendar names the end of a release by its last day."""
-    said = json.loads(render_forecast(forecast, "json", 80))
-    days = sorted({turn["day"] for issuer in said["issuers"] for turn in issuer["turns"]})
+    """Text, JSON, HTML and iCalendar have the same dates; the calendar lists an end of support on the last supported day."""
+    json_output = json.loads(render_forecast(forecast, "json", 80))
+    days = sorted({turn["day"] for issuer in json_output["issuers"] for turn in issuer["turns"]})
     assert days
-    lasts = {add_days(loss["day"], 1): loss["day"] for loss in said["losses"]}
+    lasts = {add_days(loss["day"], 1): loss["day"] for loss in json_output["losses"]}
     for form in ("text", "html"):
         text = render_forecast(forecast, form, 80, full=True)
         assert all(day_in_words(day) in text for day in days)
     dates = ["--as-of", forecast.first, "--known", KNOWN, "--until", forecast.until]
-    told = command("fleet", "forecast", inventory[0], "--mapping", inventory[1], *dates, "--format", "ics", "-o", tmp_path / "days.ics")
-    assert told.returncode == 0, told.stderr
+    completed = command(
+        "fleet", "forecast", inventory[0], "--mapping", inventory[1], *dates, "--format", "ics", "-o", tmp_path / "days.ics"
+    )
+    assert completed.returncode == 0, completed.stderr
     text = (tmp_path / "days.ics").read_text().replace("\n ", "")
     assert all(lasts.get(day, day).replace("-", "") in text for day in days)
 

@@ -21,14 +21,14 @@ FIRST = date(2026, 11, 25)
 
 
 def place(text: str) -> int:
-    """A place of a picture in thousandths of one per cent."""
+    """Convert a chart position from a percentage to thousandths of one per cent."""
     assert text.endswith("%")
     return round(Fraction(text[:-1]) * 1000)
 
 
 @given(some_levels, st.integers(0, 10**9))
-def test_the_parts_of_a_bar_meet_and_add_up(found, missing):
-    """Each part begins where the one before ends, and together they are as wide as the share of the whole."""
+def test_bar_segments_are_contiguous_and_add_up(found, missing):
+    """Each segment begins where the previous one ends, and their total width is their share of the whole."""
     whole = sum(found.values()) + missing
     parts = bar(by_level(found), whole)
 
@@ -41,8 +41,8 @@ def test_the_parts_of_a_bar_meet_and_add_up(found, missing):
 
 
 @given(forecasts())
-def test_the_columns_of_a_curve_fill_it(found):
-    """From step to step the bands reach from the foot to the share of the largest sum, and the columns reach from edge to edge."""
+def test_the_columns_of_a_curve_fill_the_chart(found):
+    """In each step the bands stack from the baseline to their share of the largest total, and the columns span the full width."""
     for issuer in found.issuers:
         whole = max(sum(step.values()) for _, step in issuer.steps)
         drawn = curve(issuer, found.first, found.until)
@@ -60,8 +60,8 @@ def test_the_columns_of_a_curve_fill_it(found):
 
 
 @given(days_ahead, st.integers(0, 40))
-def test_every_turn_has_a_mark_where_its_day_is(ahead, more):
-    """Marks are numbered as the turns are, stand at the day's part of the span, and two numbers never stand on each other."""
+def test_every_change_has_a_marker_at_its_date(ahead, more):
+    """Markers are numbered in the order of the changes and positioned by date, and their numbers never overlap."""
     until = max([1, *ahead]) + more
     days = [(FIRST + timedelta(days=offset)).isoformat() for offset in ahead]
     move = LevelChange("falls", "full", "limited", 1, "a")
@@ -77,8 +77,8 @@ def test_every_turn_has_a_mark_where_its_day_is(ahead, more):
 
 
 @given(st.dates(min_value=date(1, 1, 1)), st.dates(min_value=date(1, 1, 1)))
-def test_the_axis_is_right_for_days_and_for_centuries(start, other):
-    """Every label of the axis names a day within it, stands where that day is, and there are few enough to read."""
+def test_the_axis_is_correct_for_days_and_for_centuries(start, other):
+    """Every label is a date within the range and is at that date's position, and there are few enough labels to read."""
     first, until = sorted((start, other))
     span = max(1, (until - first).days)
     drawn = curve(IssuerForecast("one", ((first.isoformat(), levels(1, 0, 0, 0, 0)),), ()), first.isoformat(), until.isoformat())
@@ -92,8 +92,8 @@ def test_the_axis_is_right_for_days_and_for_centuries(start, other):
 
 
 @given(some_levels)
-def test_labels_beside_a_curve_stand_apart(found):
-    """Every level at the end of a curve has its label inside the picture, and no two labels stand on each other."""
+def test_curve_labels_do_not_overlap(found):
+    """Every level present at the end of a curve has a label inside the chart, with a minimum distance between labels."""
     drawn = curve(IssuerForecast("one", (("2026-11-25", found),), ()), "2026-11-25", "2030-01-01")
     places = [place(label.at) for label in drawn.beside]
 
@@ -103,8 +103,8 @@ def test_labels_beside_a_curve_stand_apart(found):
 
 
 @given(counts)
-def test_round_numbers_stand_beside_a_curve(count):
-    """The numbers beside a curve are few, begin with nought, and each stands at its share of the whole."""
+def test_the_count_axis_has_a_few_correctly_placed_labels(count):
+    """There are at most six, they begin with zero, and each is positioned at its share of the total."""
     drawn = curve(IssuerForecast("one", (("2026-11-25", levels(count, 0, 0, 0, 0)),), ()), "2026-11-25", "2030-01-01")
 
     assert drawn.counts[0].text == "0" and len(drawn.counts) <= 6
@@ -117,7 +117,7 @@ parts_of = st.lists(st.fractions(min_value=-1000, max_value=10**6, max_denominat
 
 @given(parts_of)
 def test_rounded_parts_add_up(parts):
-    """Parts that are shown with one decimal add up to the rounded sum, and each is less than a tenth away from what it is."""
+    """Parts shown with one decimal add up to the total, and each is within 0.1 of its exact value."""
     whole = math.ceil(sum(parts))
     parts = [*parts, whole - sum(parts, Fraction(0))]
     shown = [Fraction(text.replace(" ", "")) for text in tenths(parts)]
@@ -129,7 +129,7 @@ def test_rounded_parts_add_up(parts):
 
 @given(st.lists(st.builds(Group, st.none(), some_levels), max_size=30), st.integers(1, 25))
 def test_no_group_is_lost(groups, at_most):
-    """The groups that are shown and the sum of the others hold all deployments, level by level."""
+    """For each level, the displayed groups and the remainder add up to all deployments."""
     cut = largest(groups, at_most)
 
     assert len(cut.shown) + cut.others == len(groups) and len(cut.shown) <= at_most

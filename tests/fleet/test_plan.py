@@ -1,4 +1,4 @@
-"""`supportable fleet plan` through the command, in process: the counts add up in every form, and bad input is one sentence."""
+"""`supportable fleet plan`, run in process: the counts add up in every format, and bad input gives a clear error."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ def inventory(tmp_path_factory):
 
 @pytest.fixture(scope="module")
 def planned(inventory, tmp_path_factory):
-    """What is planned for it, and the rows."""
+    """The fleet plan for the sample inventory, and its output rows."""
     table, mapping = inventory
     out = tmp_path_factory.mktemp("out") / "rows.jsonl"
     found = plan_fleet(FleetQuestion(str(table), mapping, ("KB810986",), (), DAY, DAY), Request(), out, lambda _: None, None)
@@ -67,7 +67,7 @@ def test_the_page_opens_with_the_effect_of_the_changes(planned):
 
 
 def test_the_rows_name_their_own_nodes(planned):
-    """A change at nodes names nodes of the deployment itself, and a row without any says so."""
+    """A change to nodes lists only nodes of the row's own deployment."""
     _, rows = planned
     named = [(row["key"], text.split(" of ")[1]) for row in rows for text in row["changes"] or () if " of " in text]
 
@@ -75,8 +75,8 @@ def test_the_rows_name_their_own_nodes(planned):
     assert all(node.startswith(f"n{key[1:]}-") for key, text in named for node in text.partition(":")[0].split(", "))
 
 
-def test_each_form_has_the_numbers(planned):
-    """The text fits a terminal of 80 columns and has the numbers of the JSON; both are the same for the same answer."""
+def test_text_and_json_have_the_same_numbers(planned):
+    """The text fits in 80 columns, and both formats are deterministic."""
     found, _ = planned
     text, tree = render(found, "text", 80), json.loads(render(found, "json", 80))
 
@@ -95,8 +95,8 @@ def test_blockers_are_reported(inventory):
     """If no required change is allowed, deployments below the level have no plan, and the blocking clause is reported."""
     table, mapping = inventory
     fields = Requirements(prepare(shipped_packs(), ("KB810986",), DAY, DAY), Request().level, (), load_model(None).rules).fields
-    asked = FleetQuestion(str(table), mapping, ("KB810986",), (), DAY, DAY)
-    found = plan_fleet(asked, Request(keep=fields), None, lambda _: None, None)
+    fleet_question = FleetQuestion(str(table), mapping, ("KB810986",), (), DAY, DAY)
+    found = plan_fleet(fleet_question, Request(keep=fields), None, lambda _: None, None)
 
     assert found.deployments["no way"] > 0
     assert sum(blocker.deployments for blocker in found.blocked) == found.deployments["no way"]
@@ -125,7 +125,7 @@ def test_nothing_is_planned_for_unknown_software(inventory, tmp_path):
 
 
 def test_the_command_gives_rows_and_summaries(inventory, tmp_path, capsys):
-    """CSV on standard output has the rows that `-o` writes; a report goes where it is asked for."""
+    """CSV on standard output has the rows that `-o` writes, and a report is written to the requested destination."""
     table, mapping = inventory
     table = tmp_path / "few.csv"
     table.write_text("\n".join(inventory[0].read_text().splitlines()[:12]) + "\n")
@@ -158,8 +158,8 @@ def test_the_command_gives_rows_and_summaries(inventory, tmp_path, capsys):
         (["--mapping", "nowhere.yaml"], "nowhere.yaml"),
     ],
 )
-def test_bad_input_is_one_sentence(inventory, tmp_path, capsys, monkeypatch, given, said):
-    """What was given wrongly is named in one sentence with a hint; nothing is printed or written."""
+def test_bad_input_gives_a_message_and_a_hint(inventory, tmp_path, capsys, monkeypatch, given, said):
+    """The message names the invalid argument; nothing goes to standard output or to a file."""
     monkeypatch.chdir(tmp_path)
     table, mapping = inventory
     code = main(["fleet", "plan", str(table), "--mapping", str(mapping), *SMALL, *given])
@@ -170,20 +170,20 @@ def test_bad_input_is_one_sentence(inventory, tmp_path, capsys, monkeypatch, giv
     assert (out, list(tmp_path.iterdir())) == ("", [])
 
 
-def test_a_deployment_at_the_level_needs_no_change(inventory):
-    """What is counted as at the level is judged so by the reference, row for row."""
+def test_a_deployment_at_the_target_level_needs_no_change(inventory):
+    """The number of deployments counted as at the level matches evaluating each row separately."""
     table, mapping = inventory
     from supportable.fleet.judging import opened_fleet
 
-    asked = FleetQuestion(str(table), mapping, ("KB810986",), (), DAY, DAY)
+    fleet_question = FleetQuestion(str(table), mapping, ("KB810986",), (), DAY, DAY)
     compiled = prepare(shipped_packs(), ("KB810986",), DAY, DAY)
-    with opened_fleet(asked) as (fleet, _):
+    with opened_fleet(fleet_question) as (fleet, _):
         rows = [row for batch in fleet for row in batch.to_pylist()]
     at_level = sum(
         any(verdict.surely_applies for verdict in found) and all(not verdict.applies or verdict.worst.word == "full" for verdict in found)
         for found in (judge(deployment_of_row(row), compiled) for row in rows)
     )
-    found = plan_fleet(asked, Request(), None, lambda _: None, None)
+    found = plan_fleet(fleet_question, Request(), None, lambda _: None, None)
 
     assert found.standings["at the level"] == at_level
 
@@ -222,7 +222,7 @@ def test_each_row_has_the_plan_that_it_would_get_alone(tmp_path, capsys):
 
 
 def test_unplanned_configurations_are_counted(inventory, monkeypatch):
-    """Where more configurations differ than get a plan, the report says for how many clusters none was made."""
+    """If there are too many distinct configurations to plan, the report says how many clusters have no plan."""
     monkeypatch.setattr(fleet_plan, "CONFIGURATIONS_MAX", 1)
     found = plan_fleet(FleetQuestion(str(inventory[0]), inventory[1], ("KB810986",), (), DAY, DAY), Request(), None, lambda _: None, None)
 

@@ -55,13 +55,13 @@ def answer(request):
 
 
 def made(answer, form: int) -> str:
-    """An answer in one of the three forms: HTML, text, JSON."""
+    """Render an answer in one of three formats: HTML, text or JSON."""
     return RENDER[type(answer)][form](answer)
 
 
 @lru_cache
 def page_of(name: str) -> str:
-    """The page of one of the answers; each is made once."""
+    """Return the cached HTML page of an answer."""
     return made(ANSWERS[name], 0)
 
 
@@ -71,8 +71,8 @@ def page(request):
     return page_of(request.param)
 
 
-def test_the_same_answer_gives_the_same_bytes(answer):
-    """A report is a function of the answer: no clock, no random order, no path of this machine."""
+def test_reports_are_deterministic(answer):
+    """A report depends only on the answer, not on the clock, random ordering or local paths."""
     renders = [*RENDER[type(answer)], *([ics.render_forecast] if isinstance(answer, FleetForecast) else [])]
     forms = [render(answer) for render in renders]
 
@@ -90,8 +90,8 @@ def test_the_page_is_well_formed(page):
     assert all(after - before <= 1 for before, after in pairwise(levels))
 
 
-def test_the_page_fetches_nothing_and_styles_nothing_in_place(page):
-    """No script, link, image, frame, handler, style attribute or address; a fill refers to a pattern that the page itself has."""
+def test_the_page_has_no_external_resources_or_inline_styles(page):
+    """It has no script, link, image, frame, event handler, style attribute or URL; fills refer only to patterns in the page."""
     read = Page(page)
     patterns = {attributes["id"] for tag, attributes in read.elements if tag == "pattern"}
 
@@ -117,7 +117,7 @@ def test_the_page_fetches_nothing_and_styles_nothing_in_place(page):
                 assert "url(" not in (value or "") and "://" not in (value or "")
 
 
-def test_the_policy_allows_only_the_page_s_own_style(page):
+def test_the_content_security_policy_allows_only_the_embedded_style(page):
     """The Content-Security-Policy comes before the style, forbids everything else, and names the hash of that style."""
     style = re.search(r"<style>(.*?)</style>", page, re.DOTALL)
     policies = [attributes["content"] for _, attributes in Page(page).elements if attributes.get("http-equiv") == "Content-Security-Policy"]
@@ -144,8 +144,8 @@ def test_charts_and_tables_are_accessible(page):
     assert all(reference in ids for _, attributes in elements for reference in (attributes.get("aria-labelledby") or "").split())
 
 
-def test_the_parts_of_every_bar_meet(page):
-    """In every bar of a page each part begins where the one before ends, and none goes beyond the end."""
+def test_the_segments_of_every_bar_are_contiguous(page):
+    """Each segment begins where the previous one ends, and none extends beyond 100%."""
     for picture in re.findall(r'<svg class="bar.*?</svg>', page, re.DOTALL):
         edge = Fraction(0)
         for start, width in re.findall(r'<rect x="([\d.]+)%" width="([\d.]+)%"', picture):
@@ -155,8 +155,8 @@ def test_the_parts_of_every_bar_meet(page):
 
 
 @pytest.mark.parametrize("text", HOSTILE_TEXTS)
-def test_hostile_text_is_text(text):
-    """What an inventory or a pack says becomes neither element nor attribute nor control character, in any form."""
+def test_hostile_text_is_escaped(text):
+    """Text from an inventory or a pack never becomes an element, an attribute or a control character, in any format."""
     shown = " ".join(printable(text).split())
     for answer in hostile(text):
         page, words, document = (made(answer, form) for form in range(3))
@@ -170,7 +170,7 @@ def test_hostile_text_is_text(text):
 
 
 def strings(written: object) -> set[str]:
-    """Every text in a document."""
+    """Return every string in a JSON document."""
     if isinstance(written, dict):
         return {string for value in written.values() for string in strings(value)}
     if isinstance(written, list):
@@ -179,7 +179,7 @@ def strings(written: object) -> set[str]:
 
 
 def numbers_of_check(found: FleetCheck, listed: int, groups_shown: int) -> set[str]:
-    """Every number of an answer that a form which lists so many has to hold."""
+    """Return the numbers that a report must contain if it lists this many entries and groups."""
     counts = [count for issuer in found.issuers for count in issuer.levels.values()]
     for issuer in found.issuers:
         counts += [count for _, count in issuer.failed[:listed]]
@@ -214,8 +214,8 @@ def numbers_of_diff(found: FleetDiff) -> set[str]:
     return {number(count) for count in counts if count} | shares
 
 
-def test_a_real_answer_has_all_its_numbers_in_every_form():
-    """Nothing of a whole real answer is lost in HTML, text or JSON, the report of the inventory included."""
+def test_a_realistic_answer_has_all_its_numbers_in_every_format():
+    """No number is missing from the HTML or the text, and the HTML includes the inventory report."""
     for name, wanted in (("forecast", numbers_of_forecast(REAL[1])), ("diff", numbers_of_diff(REAL[2]))):
         page, words = Page(page_of(name)).text.replace("−", "-"), " ".join(made(ANSWERS[name], 1).split())
         assert [text for text in wanted if text not in page or text not in words] == []
@@ -230,7 +230,7 @@ def test_a_real_answer_has_all_its_numbers_in_every_form():
 @settings(max_examples=15)
 @given(checks())
 def test_every_number_of_a_check_is_shown(found):
-    """HTML has all numbers of what it lists, text of the first ten and the largest groups, and JSON gives back the whole."""
+    """HTML has the numbers of all entries that it lists, text those of the first ten and the largest groups, and JSON has all."""
     page, words = Page(made(found, 0)).text, " ".join(made(found, 1).split())
 
     assert all(text in page for text in numbers_of_check(found, 10**6, 20))
@@ -246,7 +246,7 @@ def test_every_number_of_a_check_is_shown(found):
 @settings(max_examples=15)
 @given(forecasts())
 def test_every_number_of_a_forecast_is_shown(found):
-    """Every level of every day, every move and every clause with its number stands in HTML and in text, and JSON gives back the whole."""
+    """The count of every level, move and clause appears in HTML and in text, and JSON has the complete data."""
     page, words = Page(made(found, 0)).text, " ".join(made(found, 1).split())
 
     assert all(text in page and text in words for text in numbers_of_forecast(found))
@@ -259,7 +259,7 @@ def test_every_number_of_a_forecast_is_shown(found):
 @settings(max_examples=15)
 @given(diffs())
 def test_every_number_of_a_comparison_is_shown(found):
-    """Levels, moves, shares and clauses stand in HTML and in text; the shares in JSON are exact and add up to what moved."""
+    """Levels, moves, shares and clauses appear in HTML and in text; the shares in JSON are exact and add up to each move."""
     page, words = Page(made(found, 0)).text.replace("−", "-"), " ".join(made(found, 1).split())
 
     assert all(text in page and text in words for text in numbers_of_diff(found))
@@ -273,7 +273,7 @@ def test_every_number_of_a_comparison_is_shown(found):
 
 @pytest.mark.parametrize("name", ["check", "forecast", "diff"])
 def test_text_fits_a_terminal(name):
-    """No line of a real answer is wider than eighty columns, and no number is cut in two at the end of a line."""
+    """No line of a realistic report is wider than 80 columns, and no number is split across lines."""
     lines = made(ANSWERS[name], 1).split("\n")
 
     assert all(len(line) <= 80 for line in lines)
@@ -321,8 +321,8 @@ def events(text: str) -> list[icalendar.Event]:
 
 @settings(max_examples=25)
 @given(forecasts())
-def test_a_calendar_reads_back_to_the_same_days(found):
-    """One all-day event for each day on which deployments move, each with a UID of its own, stamped with the forecast's own date."""
+def test_a_calendar_parses_back_to_the_same_dates(found):
+    """Each date on which levels change has one all-day event with a unique UID, stamped with the date of the forecast."""
     text = ics.render_forecast(found)
     read = events(text)
 
@@ -351,8 +351,8 @@ def test_a_calendar_conforms_to_the_standard(found):
 
 
 @pytest.mark.parametrize("text", HOSTILE_TEXTS)
-def test_hostile_text_makes_no_property_of_a_calendar(text):
-    """A key or clause that holds line ends, separators or a whole component stays inside the description."""
+def test_hostile_text_cannot_inject_calendar_properties(text):
+    """A key or clause that contains line breaks, separators or a whole component stays inside the description."""
     calendar = icalendar.Calendar.from_ical(ics.render_forecast(hostile(text)[1]))
     (event,) = calendar.walk("VEVENT")
 
@@ -361,7 +361,7 @@ def test_hostile_text_makes_no_property_of_a_calendar(text):
     assert str(event["description"]).count(printable(text)) >= 4
 
 
-def test_tomorrow_s_forecast_replaces_the_events_of_today():
+def test_a_later_forecast_updates_the_same_events():
     """An event's UID depends only on the inventory and the date, so that a calendar program updates the existing event."""
     forecast = REAL[1]
     issuers = tuple(issuer._replace(turns=tuple(turn._replace(falls_because=()) for turn in issuer.turns)) for issuer in forecast.issuers)
@@ -372,8 +372,8 @@ def test_tomorrow_s_forecast_replaces_the_events_of_today():
     assert uids[0] != [str(event["uid"]) for event in events(ics.render_forecast(forecast._replace(where="other.csv")))]
 
 
-def test_a_calendar_without_its_library_says_what_to_install(monkeypatch):
-    """Where `icalendar` is not installed, the error is a sentence with the extra that brings it."""
+def test_a_missing_calendar_library_gives_installation_advice(monkeypatch):
+    """Without `icalendar`, the hint names the extra that provides it."""
     monkeypatch.setitem(sys.modules, "icalendar", None)
 
     with pytest.raises(SupportableError, match="a calendar needs `icalendar`") as raised:

@@ -12,8 +12,8 @@ from supportable.policy.compile import compile_pack, listings_of
 
 @settings(max_examples=150)
 @given(deployments(), packs())
-def test_a_row_stands_for_its_deployment(deployment, pack):
-    """A deployment written as a row and read again is judged alike, and what is unknown stays unknown."""
+def test_a_deployment_round_trips_through_a_row(deployment, pack):
+    """It has the same values and outcomes afterwards, and unknown facts stay unknown."""
     again = deployment_of_row(row_of(deployment))
     run = compile_pack(pack).run
 

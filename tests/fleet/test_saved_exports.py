@@ -85,7 +85,7 @@ SAVED = {
 
 
 @pytest.mark.parametrize("saved", SAVED)
-def test_a_file_says_the_same_however_it_was_saved(saved, clean, tmp_path):
+def test_a_file_gives_the_same_rows_however_it_was_saved(saved, clean, tmp_path):
     """Encoding, line endings, delimiter, titles and unnamed columns change nothing, and no row is skipped."""
     (tmp_path / "a.csv").write_bytes(SAVED[saved])
     rows, report = read(tmp_path / "a.csv")
@@ -105,14 +105,14 @@ def test_non_data_rows_are_counted_and_ignored(clean, tmp_path):
 
 
 def test_a_cluster_may_be_called_total(tmp_path):
-    """A row whose key reads like a total is a cluster where it names a node."""
+    """A row whose key looks like a totals label is a cluster if it names a node."""
     (tmp_path / "a.csv").write_text(text([HEADER, ["Contoso", "Total", "t1", "RHEL 9.4", "", "", ""]]), encoding="utf-8")
 
     assert [row["key"] for row in read(tmp_path / "a.csv")[0]] == ["Total"]
 
 
 def test_an_unclosed_quote_loses_only_its_own_line(tmp_path):
-    """A quote that never closes loses one row, which is named, and none of those behind it."""
+    """That row is reported, and all later rows are read."""
     lines = text([HEADER, *([f"K{n}", f"C{n}", f"n{n}", "RHEL 9.4", "", "", ""] for n in range(40))]).split("\r\n")
     lines[12] = lines[12].replace("K11", '"K11')
     (tmp_path / "a.csv").write_text("\r\n".join(lines), encoding="utf-8", newline="")
@@ -150,7 +150,7 @@ def workbook(path: Path, merged: bool = False) -> None:
 
 @pytest.mark.parametrize("merged", [False, True])
 def test_a_workbook_is_read_like_its_csv(merged, clean, tmp_path):
-    """The sheet with most columns is read; cells merged over rows belong to each row, dates and numbers are what they show."""
+    """The sheet with the most columns is read; merged cells apply to each of their rows, and dates and numbers are read as displayed."""
     workbook(tmp_path / "a.xlsx", merged)
     rows, report = read(tmp_path / "a.xlsx")
 
@@ -166,8 +166,8 @@ def test_a_sheet_can_be_named(clean, tmp_path):
         read(tmp_path / "a.xlsx#Clusters")
 
 
-def test_rows_are_left_out_where_the_mapping_says_so(tmp_path):
-    """Retired machines are no nodes, and the report says how many they are."""
+def test_the_mapping_can_exclude_rows(tmp_path):
+    """Retired machines are not nodes, and the report counts them."""
     rows = [[*row, state] for row, state in zip(ROWS, ("In use", "RETIRED", "In use", ""), strict=True)]
     (tmp_path / "a.csv").write_text(text([[*HEADER, "Status"], *rows]), encoding="utf-8")
     found, report = read(tmp_path / "a.csv", MAPPING + "leave_out: {Status: [retired, disposed]}\n")
@@ -195,8 +195,8 @@ def test_a_file_name_is_not_a_glob(name, clean, tmp_path):
 
 @pytest.mark.parametrize("ending", ["csv", "jsonl"])
 @pytest.mark.parametrize("rows", ["node", "deployment"])
-def test_names_of_columns_and_cells_are_never_sql(rows, ending, tmp_path):
-    """Quotes and statements in a header, a label, a key and a cell come out as they went in."""
+def test_column_names_and_cells_cannot_inject_sql(rows, ending, tmp_path):
+    """Quotes and SQL statements in a header, label, key or cell are preserved as text."""
     odd = "x\"'); SELECT error('ran'); --"
     row = {odd: odd, "sw": "SQL Server"}
     content = text([row, row.values(), row.values()]) if ending == "csv" else f"{json.dumps(row)}\n" * 2
@@ -207,7 +207,7 @@ def test_names_of_columns_and_cells_are_never_sql(rows, ending, tmp_path):
 
 
 def test_an_interrupted_read_prints_no_traceback(tmp_path):
-    """After Ctrl-C the inventory is closed before the batches are; that raises nothing, which Python would print with its stack."""
+    """After Ctrl-C the inventory is closed before the batch generator. That must not raise, or Python would print a traceback."""
     (tmp_path / "a.csv").write_text(text([HEADER, *ROWS]), encoding="utf-8")
     (tmp_path / "m.yaml").write_text(MAPPING, encoding="utf-8")
     mapping = load_mapping(tmp_path / "m.yaml")
@@ -228,8 +228,8 @@ def test_only_the_machine_list_of_rvtools_is_read(clean, tmp_path):
 
 
 @pytest.mark.parametrize("file", ["../nodes.csv", "{}/nodes.csv"])
-def test_the_list_of_clusters_may_lie_in_another_folder(file, tmp_path):
-    """Its path counts from the mapping, or is whole."""
+def test_the_cluster_list_may_be_in_another_folder(file, tmp_path):
+    """Its path is absolute, or relative to the mapping."""
     (tmp_path / "nodes.csv").write_text("Node,Owner\nfs1a,Joined\n", encoding="utf-8")
     (tmp_path / "own").mkdir()
     (tmp_path / "own/a.csv").write_text(text([HEADER, *ROWS]), encoding="utf-8")
@@ -239,7 +239,7 @@ def test_the_list_of_clusters_may_lie_in_another_folder(file, tmp_path):
 
 
 def test_a_second_file_names_the_clusters_of_machines(tmp_path):
-    """Machines are joined by host name, without case and domain; one that no cluster has is judged alone."""
+    """Machines are joined by host name, ignoring case and domain; a machine in no cluster is checked on its own."""
     (tmp_path / "nodes.csv").write_text("Node,Owner\nFS1A.corp.example,FS1\nfs1b,FS1\nDB2A,DB2\n", encoding="utf-8")
     (tmp_path / "a.csv").write_text(text([HEADER, *ROWS]), encoding="utf-8")
     mapping = MAPPING.replace("key: Cluster\n", "key: Knoten\nclusters: {file: nodes.csv, node: Node, cluster: Owner}\n")

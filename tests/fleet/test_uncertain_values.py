@@ -37,30 +37,30 @@ STATUSES = {key: status for key, (_, status) in CLUSTERS.items()}
 
 
 @pytest.fixture
-def asked(tmp_path) -> judging.FleetQuestion:
+def fleet_question(tmp_path) -> judging.FleetQuestion:
     rows = "".join(f"{key},{cells}\n" * 2 for key, (cells, _) in CLUSTERS.items())
     (tmp_path / "a.csv").write_text(f"cluster,os,software,app,valid,again,fences\n{rows}")
     (tmp_path / "m.yaml").write_text(MAPPING)
     return judging.FleetQuestion(str(tmp_path / "a.csv"), tmp_path / "m.yaml", as_of=DAY, known=DAY, searches=0, alone=False)
 
 
-def statuses(asked: judging.FleetQuestion) -> dict[str, str]:
-    return {answered.key: answered.status for answered in judging.check_fleet(asked, None, lambda _: None, None).answers.each}
+def statuses(fleet_question: judging.FleetQuestion) -> dict[str, str]:
+    return {answered.key: answered.status for answered in judging.check_fleet(fleet_question, None, lambda _: None, None).answers.each}
 
 
-def test_stated_absences_and_doubts_are_not_replaced_by_assumptions(asked, tmp_path):
+def test_stated_absences_and_doubts_are_not_replaced_by_assumptions(fleet_question, tmp_path):
     """This holds for the check, the check of the normal form and the plan."""
-    judging.normalise(asked, tmp_path / "normal.parquet")
-    plan_fleet(asked, Request(), tmp_path / "plan.jsonl", lambda _: None, None)
+    judging.normalise(fleet_question, tmp_path / "normal.parquet")
+    plan_fleet(fleet_question, Request(), tmp_path / "plan.jsonl", lambda _: None, None)
     planned = map(json.loads, (tmp_path / "plan.jsonl").read_text().splitlines())
 
-    assert statuses(asked) == STATUSES
-    assert statuses(asked._replace(inventory=str(tmp_path / "normal.parquet"), mapping=judging.NORMAL)) == STATUSES
+    assert statuses(fleet_question) == STATUSES
+    assert statuses(fleet_question._replace(inventory=str(tmp_path / "normal.parquet"), mapping=judging.NORMAL)) == STATUSES
     assert {row["key"]: row["status"] for row in planned} == STATUSES
 
 
-def test_the_mapping_can_say_that_other_applications_have_no_rules(asked):
-    """With `others: ignored` an unknown application is as good as none."""
-    asked.mapping.write_text(MAPPING.replace("names: products", "names: products, others: ignored"))
+def test_the_mapping_can_say_that_other_applications_have_no_rules(fleet_question):
+    """With `others: ignored`, an unrecognised application does not affect the status."""
+    fleet_question.mapping.write_text(MAPPING.replace("names: products", "names: products, others: ignored"))
 
-    assert statuses(asked) == STATUSES | {"app on Windows": "supported", "app on Linux": "supported"}
+    assert statuses(fleet_question) == STATUSES | {"app on Windows": "supported", "app on Linux": "supported"}

@@ -1,4 +1,4 @@
-"""Exports of inventory tools are answered with the mapping that `fleet init` proposes, and nothing is read into them."""
+"""Exports from inventory tools get answers with the mapping that `fleet init` proposes, and no fact is invented."""
 
 from __future__ import annotations
 
@@ -73,7 +73,7 @@ def answers(batches, packs):
 
 
 def test_four_of_five_systems_get_a_useful_answer_and_no_fact_is_invented(shared, packs):
-    """Useful is any status but `open`, an end of support, or the day until which a machine is in support."""
+    """An answer is useful unless its status is `open`; an end of support or a supported-until date counts as useful."""
     standings = []
     for name, (systems, stated) in STATED.items():
         batches, rows, _ = read(shared / "faults" / "inputs" / "fleets" / f"{name}.csv")
@@ -92,7 +92,7 @@ def test_other_layouts_give_the_release_of_each_system():
 
 
 def test_a_single_machine_gets_its_life_cycle_and_a_cluster_gets_a_question(tmp_path, packs):
-    """The sentence names what is not known, and is the same for one deployment as in a fleet."""
+    """The headline says what is unknown, and is the same for a single deployment as in a fleet."""
     content = (
         "Server,Cluster,OS,Application\nweb,-,Windows Server 2022,\nnode,A,Windows Server 2022,\nsap,,SLES 15,\nold,,RHEL 7.9,\n"
         "db,,Windows Server 2022,SQL Server\nkasse,,RHEL 8.6,Kasse\npc,,Windows 11 Pro,\n"
@@ -148,7 +148,7 @@ def test_the_rows_of_a_json_document_are_read(tmp_path):
 
 
 def test_machines_get_the_release_of_their_host_and_placeholders_are_left_out(tmp_path):
-    """RVTools' sheet of hosts is joined to that of machines."""
+    """The RVTools host sheet is joined to the machine sheet."""
     machines = "VM,SRM Placeholder,Host,OS according to the VMware Tools\na,False,ESX1,RHEL 9\nb,False,esx9,RHEL 9\nc,True,esx1,RHEL 9\n"
     written(tmp_path, machines, "RVTools_tabvInfo.csv")
     written(tmp_path, "Host,ESX Version\nesx1,VMware ESXi 6.7.0 build-17700523\n", "RVTools_tabvHost.csv")
@@ -160,7 +160,7 @@ def test_machines_get_the_release_of_their_host_and_placeholders_are_left_out(tm
     }
 
 
-def test_a_number_in_a_workbook_gives_no_minor_release_that_may_have_lost_a_zero(tmp_path):
+def test_a_numeric_cell_gives_no_minor_release_if_it_may_have_lost_a_zero(tmp_path):
     """The number 8.1 may be RHEL 8.10."""
     book = pytest.importorskip("openpyxl").Workbook()
     for row in (("name", "os", "os version"), ("a", "RHEL", 8.10), ("b", "RHEL", 9.4)):

@@ -1,4 +1,4 @@
-"""Random templates and questions, from fixed seeds: none ends in an exception."""
+"""Fuzz tests with fixed seeds: random templates and questions never raise an unexpected exception."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ def test_any_text_is_a_template_or_is_refused():
 
 @pytest.mark.parametrize(("length", "texts"), [(6, 20), (20, 8), (100, 2), (TEXT_MAX, 1)])
 def test_any_text_gets_a_reply(length, texts):
-    """Words of questions and stray signs in any order, up to the greatest length that is read."""
+    """Random sequences of question words and stray characters get a headline, up to the maximum length."""
     random = Random(length)
     for _ in range(texts):
         words = " ".join(random.choices(WORDS * 3 + SIGNS, k=length))[:TEXT_MAX]

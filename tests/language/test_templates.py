@@ -38,7 +38,7 @@ def matches(template, words):
     ],
 )
 def test_a_template_matches_what_it_says_and_no_more(template, matching, other):
-    """One case for each piece of syntax."""
+    """Each syntax element matches its positive example and rejects its negative one."""
     assert matches(template, matching) and not matches(template, other)
 
 
@@ -62,14 +62,14 @@ def test_a_slot_has_its_value(template, words, slots):
     assert [match.slots for match in matches(template, words)] == [slots]
 
 
-def test_gaps_and_neighbours_are_left_to_other_phrases():
-    """A match takes only its own words and slots."""
+def test_a_match_does_not_consume_gaps_or_context():
+    """A match consumes only its own words and slots, so that other phrases can use the rest."""
     assert matches("{=add} {number} ... disk", "add two big disks")[0].taken == (1, 3)
 
 
 @pytest.mark.parametrize("template", ["", "the", "(a|b", "b)", "[b)", "{number", "<other>", r"disks?", r"\d+", "(" * 500 + "b" + ")" * 500])
 def test_a_malformed_template_is_refused(template):
-    """Empty, unbalanced or endless templates, unknown terms and regular expressions."""
+    """Empty, unbalanced and too deeply nested templates, unknown terms and regular expressions raise `TemplateError`."""
     with pytest.raises(TemplateError):
         parse_template(template, TERMS)
 
@@ -96,7 +96,7 @@ def test_a_malformed_template_is_refused(template):
         ("pairs", "other: {workload.release: uses.nothing}", "unknown field `uses.nothing`"),
     ],
 )
-def test_a_mistake_in_a_vocabulary_is_named_with_file_and_line(key, mistake, message):
+def test_a_mistake_in_a_vocabulary_is_reported_with_file_and_line(key, mistake, message):
     """The line is that of the mistake, not that of its entry."""
     tree, _ = read_marked(f"{key}:\n  - also: [disk]\n    {mistake}\n".encode(), "words.yaml")
     problems = Problems()

@@ -46,8 +46,8 @@ CLUSTERS = {
 }
 
 
-def drawn(seed: int) -> str:
-    """A deployment file with a system of the catalogue, old or new, with a fault or without."""
+def random_deployment(seed: int) -> str:
+    """Return a deployment file for a random system from the catalogue, old or new, with or without a fault."""
     random = Random(seed)
     family = random.choice(["windows", "linux"])
     system = random.choice(WINDOWS if family == "windows" else LINUX)
@@ -71,19 +71,19 @@ def planning(until: str, day: str) -> make.Planning:
 
 @pytest.fixture(scope="module")
 def planned(tmp_path_factory):
-    """Plans for drawn systems by their seed; with a day, for a state that lasts until then."""
+    """Return a function that plans for the random system of a seed, optionally for a result that lasts until a date."""
     folder = tmp_path_factory.mktemp("systems")
 
     @cache
     def plan(seed: int, until: str = ""):
         path = folder / f"{seed}.yaml"
-        path.write_text(drawn(seed))
+        path.write_text(random_deployment(seed))
         return planning(until, DAY).plan(read_evidence([path]).deployment)
 
     return plan
 
 
-def test_a_plan_lasts_as_long_as_was_asked_or_nothing_lasts_longer(planned):
+def test_a_plan_lasts_as_long_as_requested_or_as_long_as_possible(planned):
     """The result keeps its status for three years, or a plan for one more quarter finds nothing that lasts that long."""
     short = 0
     for seed in range(SYSTEMS):
@@ -93,7 +93,7 @@ def test_a_plan_lasts_as_long_as_was_asked_or_nothing_lasts_longer(planned):
             continue
         short += 1
         more = planned(seed, add_days(last.until, GAIN_DAYS)).advice.last
-        assert more.until is not None and more.until < add_days(last.until, GAIN_DAYS), drawn(seed)
+        assert more.until is not None and more.until < add_days(last.until, GAIN_DAYS), random_deployment(seed)
     assert short < SYSTEMS // 2
 
 
@@ -103,9 +103,9 @@ def test_a_plan_makes_only_required_changes_and_guesses_nothing(planned):
     for seed in range(SYSTEMS):
         for way in planned(seed).plan.ways:
             for step in way.steps:
-                assert step.kind != "look", (drawn(seed), step.field)
-                assert step.kind != "change" or step.needed, (drawn(seed), step.field)
-                assert step.kind != "change" or ABSENT not in step.values, (drawn(seed), step.field)
+                assert step.kind != "look", (random_deployment(seed), step.field)
+                assert step.kind != "change" or step.needed, (random_deployment(seed), step.field)
+                assert step.kind != "change" or ABSENT not in step.values, (random_deployment(seed), step.field)
                 changes += step.kind == "change"
     assert changes > SYSTEMS // 2
 
@@ -119,45 +119,45 @@ def test_missing_facts_have_usual_values_after_a_plan(planned):
             for slot in way.choice.keys() - worked:
                 entries = [entry for entry in defaults() if slot[0] in entry.values]
                 as_required = any(entry.values[slot[0]] is AS_REQUIRED for entry in entries)
-                assert as_required or any(way.choice[slot] in entry.usual(slot[0]) for entry in entries), (drawn(seed), slot)
+                assert as_required or any(way.choice[slot] in entry.usual(slot[0]) for entry in entries), (random_deployment(seed), slot)
                 counted += 1
     assert counted
 
 
-def test_the_text_of_a_plan_is_one_screen(planned):
+def test_the_text_of_a_plan_fits_on_one_screen(planned):
     """Whatever the system, a report of up to three steps has at most 40 lines of 100 columns; the answer and the steps come first."""
     for seed in range(SYSTEMS):
         lines = text.render(planned(seed), 100).splitlines()
         further = max(0, sum(len(phase.steps) + len(phase.instead) for phase in planned(seed).advice.phases) - 3)
-        assert len(lines) <= 40 + 7 * further and max(map(len, lines)) <= 100, drawn(seed)
+        assert len(lines) <= 40 + 7 * further and max(map(len, lines)) <= 100, random_deployment(seed)
         steps = [number for number, line in enumerate(lines) if line.startswith("  1. ")]
-        assert bool(steps) is bool(planned(seed).plan.ways) and all(number < 8 for number in steps), drawn(seed)
+        assert bool(steps) is bool(planned(seed).plan.ways) and all(number < 8 for number in steps), random_deployment(seed)
 
 
-def test_a_fixed_system_is_at_the_level(planned):
+def test_a_system_has_no_known_failure_after_its_plan(planned):
     """After all steps, no known fact fails: the answer is supported, or depends on a question."""
     for seed in range(SYSTEMS):
         made = planned(seed)
         if made.plan.ways:
-            assert made.advice.last.status not in ("limited", "not-supported"), drawn(seed)
+            assert made.advice.last.status not in ("limited", "not-supported"), random_deployment(seed)
         else:
-            assert made.plan.met or made.plan.first or made.plan.core, drawn(seed)
+            assert made.plan.met or made.plan.first or made.plan.core, random_deployment(seed)
 
 
 @pytest.fixture
 def advised(tmp_path):
-    """The plan summary for two identical nodes."""
+    """Return a function that gives the plan summary for two identical nodes."""
 
-    def said(workload: str, system: str, *, cluster: str = "WSFC", node: str = "virtual: false", day: str = DAY):
+    def plan_summary(workload: str, system: str, *, cluster: str = "WSFC", node: str = "virtual: false", day: str = DAY):
         nodes = ", ".join(f"{{name: {name}, os: {system}, {node}}}" for name in "ab")
         (tmp_path / "one.yaml").write_text(f"workload: {workload}\ncluster: {{service: {cluster}}}\nnodes: [{nodes}]\n")
         return summary_of(planning("", day).plan(read_evidence([tmp_path / "one.yaml"]).deployment))
 
-    return said
+    return plan_summary
 
 
-def titles(said) -> list[list[str]]:
-    return [[step.title for step in phase.steps] for phase in said.phases]
+def titles(plan_summary) -> list[list[str]]:
+    return [[step.title for step in phase.steps] for phase in plan_summary.phases]
 
 
 @pytest.mark.parametrize(
@@ -173,8 +173,8 @@ def titles(said) -> list[list[str]]:
         ("other", "SLES 12 SP5", "pacemaker", "The whole cluster is stopped"),
     ],
 )
-def test_a_release_is_changed_as_its_vendor_wants_it_done(advised, workload, system, cluster, words):
-    """A step goes in place, node by node, over another release or to a new cluster as the documents say, and names its source."""
+def test_a_release_is_upgraded_by_the_vendors_method(advised, workload, system, cluster, words):
+    """A step upgrades in place, node by node, via another release or to a new cluster as documented, and cites its source."""
     steps = [step for phase in advised(workload, system, cluster=cluster).phases for step in phase.steps]
     assert any(words in f"{step.title}. {step.how}" and step.source for step in steps)
     assert steps[-1].after.startswith("supported by")
@@ -182,14 +182,14 @@ def test_a_release_is_changed_as_its_vendor_wants_it_done(advised, workload, sys
 
 @pytest.mark.parametrize("workload", ["Exchange SE", "{product: SQL Server 2022, topology: FCI}"])
 def test_no_domain_controller_is_demoted_under_a_product_that_forbids_it(advised, workload):
-    """The node is replaced."""
-    said = advised(workload, "Windows Server 2022", node="domain_role: domain-controller")
-    assert titles(said) == [["Replace a and b with a member server each"]]
+    """The nodes are replaced with member servers instead."""
+    plan_summary = advised(workload, "Windows Server 2022", node="domain_role: domain-controller")
+    assert titles(plan_summary) == [["Replace a and b with a member server each"]]
 
 
 @pytest.mark.parametrize("fault", ["virtual_machine_snapshots", "dynamic_memory", "saved_state"])
 def test_a_derived_fact_is_not_assumed_away(advised, fault):
-    """A machine on a hypervisor stays virtual, so that what is wrong with it has a step."""
+    """A machine on a hypervisor stays virtual, so the plan has a step that fixes its fault."""
     (phase,) = advised("Exchange SE", "Windows Server 2022", node=f"hypervisor: hyper-v, {fault}: true").phases
     assert [step.after.startswith("supported by") for step in phase.steps] == [True]
 
@@ -202,10 +202,10 @@ def test_a_current_failure_is_not_deferred_to_a_later_migration(advised):
 
 
 def test_no_plan_migrates_to_a_system_that_ends_within_a_year(advised):
-    """Product and system are replaced in one move, and each has its offer with what it covers."""
-    said = advised("{product: SQL Server 2016 SP3, topology: FCI}", "Windows Server 2016")
-    assert titles(said) == [["Build a new cluster on Windows Server 2025 to replace a and b", "Migrate to SQL Server 2022"]]
-    for offer, product in zip(said.offers, ("SQL Server 2016", "Windows Server 2016"), strict=True):
+    """The product and the system are replaced in one migration, and each has an extended support offer that states its scope."""
+    plan_summary = advised("{product: SQL Server 2016 SP3, topology: FCI}", "Windows Server 2016")
+    assert titles(plan_summary) == [["Build a new cluster on Windows Server 2025 to replace a and b", "Migrate to SQL Server 2022"]]
+    for offer, product in zip(plan_summary.offers, ("SQL Server 2016", "Windows Server 2016"), strict=True):
         assert f"for {product}" in offer and "security updates" in offer and " until " in offer
 
 
@@ -224,7 +224,7 @@ def test_a_setting_for_the_new_release_is_not_made_on_the_old_cluster(advised):
 
 
 def test_extended_support_expires_and_does_not_extend_to_another_release(advised):
-    """The move is due on the last day of the extended support, and leads to a release that lasts by itself."""
+    """The migration is due on the last day of extended support, and leads to a release that is supported without it."""
     (phase,) = advised("other", "{release: RHEL 7.9, extended_support: els}", cluster="pacemaker").phases
     assert phase.title.startswith("By 31 May 2029")
     bought = "{product: SQL Server 2016 SP3, topology: FCI, extended_support: extended-security-updates}"
@@ -233,8 +233,8 @@ def test_extended_support_expires_and_does_not_extend_to_another_release(advised
 
 def test_an_interim_update_is_offered_with_the_migration(advised):
     """A user who cannot migrate at once sees the smaller change that restores support, and for how long."""
-    said = advised("{product: SQL Server 2016 SP2, topology: FCI}", "Windows Server 2019", day="2025-01-15")
-    assert any("update to SQL Server 2016 SP3" in note and "14 July 2026" in note for note in said.notes)
+    plan_summary = advised("{product: SQL Server 2016 SP2, topology: FCI}", "Windows Server 2019", day="2025-01-15")
+    assert any("update to SQL Server 2016 SP3" in note and "14 July 2026" in note for note in plan_summary.notes)
 
 
 def test_fencing_is_switched_on_only_when_each_node_has_its_device(advised):
@@ -243,15 +243,15 @@ def test_fencing_is_switched_on_only_when_each_node_has_its_device(advised):
     assert len(steps) == 2 and steps[-1] == "Enable fencing"
 
 
-def test_a_node_of_which_nothing_is_known_is_replaced_with_the_others(tmp_path):
+def test_a_node_without_known_facts_is_replaced_with_the_others(tmp_path):
     """No plan assumes that it already has the new release."""
     (tmp_path / "one.yaml").write_text("workload: other\ncluster: {service: pacemaker}\nnodes: [{name: a, os: RHEL 8.10}, {name: b}]\n")
     (phase,) = summary_of(planning("", DAY).plan(read_evidence([tmp_path / "one.yaml"]).deployment)).phases
     assert phase.title.startswith("By 31 May 2029") and "to replace a and b" in phase.steps[0].title
 
 
-def said_for(folder, facts: str):
-    """The plan for facts which, as a row of an export, do not say that their nodes are all."""
+def summary_for(folder, facts: str):
+    """Return the plan summary for facts whose node list is incomplete, as in a row of an export."""
     (folder / "one.yaml").write_text(facts)
     known = read_evidence([folder / "one.yaml"]).deployment
     return summary_of(planning("", DAY).plan(known._replace(listings={"nodes": known.listing("nodes")._replace(complete=False)})))
@@ -259,15 +259,15 @@ def said_for(folder, facts: str):
 
 def test_a_single_machine_is_not_replaced_by_a_cluster(tmp_path):
     """No step mentions a cluster or nodes."""
-    said = said_for(tmp_path, "workload: SQL Server 2014\nnodes: [{name: a, os: Windows Server 2012 R2}]\n")
-    steps = [step for phase in said.phases for step in phase.steps]
+    plan_summary = summary_for(tmp_path, "workload: SQL Server 2014\nnodes: [{name: a, os: Windows Server 2012 R2}]\n")
+    steps = [step for phase in plan_summary.phases for step in phase.steps]
     assert steps[0].title == "Build a new machine on Windows Server 2025 to replace a"
     assert not any(word in step.title + step.how + step.takes for step in steps for word in ("cluster", "node"))
 
 
 def test_extended_support_is_offered_only_for_releases_for_which_it_is_on_sale(tmp_path):
-    """That for RHEL 6 ended in 2024; neither a node of RHEL 7 beside it nor one that is not known brings it back."""
+    """Extended support for RHEL 6 ended in 2024; neither a RHEL 7 node nor an unknown one causes it to be offered again."""
     old = "{name: a, os: RHEL 6.10}"
-    assert said_for(tmp_path, f"nodes: [{old}]\n").offers == ()
-    (offer,) = said_for(tmp_path, f"nodes: [{old}, {{name: b, os: RHEL 7.9}}]\n").offers
+    assert summary_for(tmp_path, f"nodes: [{old}]\n").offers == ()
+    (offer,) = summary_for(tmp_path, f"nodes: [{old}, {{name: b, os: RHEL 7.9}}]\n").offers
     assert "for RHEL 7 until 31 May 2029" in offer

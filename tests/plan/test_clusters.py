@@ -94,8 +94,8 @@ def steps_of(command, name: str, *arguments: str) -> list[tuple[str | None, dict
 
 
 @pytest.mark.parametrize("name", sorted(path.stem for path in CLUSTERS.glob("*.yaml")))
-def test_the_steps_are_those_that_were_checked(command, name):
-    """Days, titles and instructions are as checked, and exactly the steps that lack a vendor's document say so."""
+def test_the_steps_match_the_reviewed_ones(command, name):
+    """Dates, titles and instructions are as reviewed, and exactly the steps without a vendor document say so."""
     steps = steps_of(command, name)
     assert [(by, step["title"]) for by, step in steps] == [checked[:2] for checked in CHECKED[name]]
     for (_, step), (_, _, *words) in zip(steps, CHECKED[name], strict=True):
@@ -113,7 +113,7 @@ def test_the_steps_are_those_that_were_checked(command, name):
     ],
 )
 def test_wanted_values_are_parsed_for_the_installed_product(command, name, want, title):
-    """A bare number is a release of that product, also where it is one of another product, too."""
+    """A bare number is parsed as a release of the installed product, even if another product has the same release."""
     assert steps_of(command, name, "--want", want)[-1][1]["title"] == title
 
 
@@ -121,13 +121,13 @@ def test_wanted_values_are_parsed_for_the_installed_product(command, name, want,
     ("want", "listed", "other"),
     [("nodes.hypervisor_version=2025", "vSphere 9.1", "Hyper-V"), ("workload.release=2031", "SQL Server 2025", "Exchange")],
 )
-def test_a_release_that_does_not_exist_is_refused_with_those_of_the_product(command, want, listed, other):
+def test_an_unknown_release_is_refused_with_the_products_releases(command, want, listed, other):
     """The hint names the releases of the product, and of no other."""
     result = command("plan", CLUSTERS / "sql-2019-on-vsphere-7.yaml", *DATES, "--want", want)
     assert result.returncode == 2 and listed in result.stderr and other not in result.stderr
 
 
-def test_no_rolling_upgrade_is_offered_that_does_not_fit_the_time_left(command):
-    """Four nodes take four working days."""
+def test_no_rolling_upgrade_is_offered_without_enough_time(command):
+    """Four nodes take four working days, which is more than remains until the end of support."""
     result = command("plan", CLUSTERS / "hyper-v-2016-s2d.yaml", "--as-of", "2027-01-10", "--known", "2026-12-26")
     assert "Build a new cluster" in result.stdout and "postpone the migration" not in result.stdout

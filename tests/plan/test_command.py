@@ -32,7 +32,7 @@ DATES = ["--as-of", "2026-11-25", "--known", "2026-11-25"]
 
 
 @pytest.mark.parametrize("story", STORIES, ids=lambda path: path.name)
-def test_the_story_is_planned_as_it_was_reviewed(story, monkeypatch, capsys):
+def test_the_plan_matches_its_golden_file(story, monkeypatch, capsys):
     """The plan of the scenario matches the reviewed output byte for byte, in lines of at most 80 columns."""
     monkeypatch.setenv("COLUMNS", "80")
     monkeypatch.chdir(story)
@@ -46,17 +46,17 @@ def test_the_story_is_planned_as_it_was_reviewed(story, monkeypatch, capsys):
     assert max(map(len, text.splitlines())) <= 80
 
 
-def asked(capsys, *arguments: object) -> tuple[int, str, str]:
-    """Return exit code, output and complaints of the command."""
+def run_plan(capsys, *arguments: object) -> tuple[int, str, str]:
+    """Run `plan` and return its exit code, standard output and standard error."""
     code = main(["plan", *map(str, arguments)])
     return code, *capsys.readouterr()
 
 
 def test_a_met_goal_gives_one_sentence_and_no_step(capsys):
-    """Where the level is reached already and lasts, nothing is planned, and the exit code is that of success."""
+    """If the level is already reached and lasts until the given date, nothing is planned and the exit code is 0."""
     evidence = SCENARIOS / "sles-cluster-fully-supported" / "evidence"
     days = shlex.split((evidence.parent / "arguments.txt").read_text())
-    code, out, _ = asked(capsys, evidence, "--issuer", "suse", *days, "--until", "2025-12-31")
+    code, out, _ = run_plan(capsys, evidence, "--issuer", "suse", *days, "--until", "2025-12-31")
 
     assert code == 0
     assert "No change is needed until 31 December 2025, when SLES 15 SP6 reaches end of support." in " ".join(out.split())
@@ -76,13 +76,13 @@ def test_a_met_goal_gives_one_sentence_and_no_step(capsys):
     ],
 )
 def test_an_invalid_option_is_one_sentence_with_a_hint(capsys, arguments, message):
-    """What the user asks for is refused in one sentence that names it, and a hint."""
-    code, out, complaint = asked(capsys, FENCING, *DATES, *arguments)
+    """An invalid option is refused with a one-line error that names it, followed by a hint."""
+    code, out, errors = run_plan(capsys, FENCING, *DATES, *arguments)
 
     assert code in (1, 2)
     assert out == ""
-    assert message in complaint.splitlines()[0]
-    assert complaint.splitlines()[1].startswith("hint: ")
+    assert message in errors.splitlines()[0]
+    assert errors.splitlines()[1].startswith("hint: ")
 
 
 def test_every_problem_of_a_cost_file_is_reported_with_its_location(capsys, tmp_path):
@@ -92,42 +92,42 @@ def test_every_problem_of_a_cost_file_is_reported_with_its_location(capsys, tmp_
         "model: ours\nwork: {upgrade: {says: x, effort: many}}\n"
         "fields:\n  nodes.os.relaese: {work: upgrade}\n  nodes.dotnet: {work: upgrad}\n"
     )
-    code, out, complaint = asked(capsys, FENCING, *DATES, "--cost", cost)
+    code, out, errors = run_plan(capsys, FENCING, *DATES, "--cost", cost)
 
     assert (code, out) == (1, "")
     for place in ("cost.yaml:2:35", "cost.yaml:4:3", "cost.yaml:5:24"):
-        assert place in complaint
+        assert place in errors
 
 
 def test_a_contradiction_in_the_evidence_stops_the_plan(capsys, tmp_path):
-    """Two files that disagree about a fact that clauses ask for are both named, after the answer of `check`, and nothing is planned."""
+    """If two files disagree on a fact that a clause needs, the answer of `check` is shown, both are named and nothing is planned."""
     for number, value in enumerate(("true", "false")):
         text = (
             f"deployment: one\ncluster: {{service: pacemaker, fencing_enabled: {value}}}\nnodes: [{{name: a, os: {{release: rhel-9}}}}]\n"
         )
         (tmp_path / f"{number}.yaml").write_text(text)
-    code, out, complaint = asked(capsys, tmp_path / "0.yaml", tmp_path / "1.yaml", *DATES)
+    code, out, errors = run_plan(capsys, tmp_path / "0.yaml", tmp_path / "1.yaml", *DATES)
     checked = Advisor().check(read_evidence(sorted(tmp_path.glob("?.yaml"))), as_of=DATES[1], known=DATES[3]).answer
 
     assert (code, out.split()) == (1, checked.headline.split())
-    assert "cannot plan because of a contradiction: `cluster.fencing_enabled`" in complaint
-    assert "0.yaml" in complaint and "1.yaml" in complaint
+    assert "cannot plan because of a contradiction: `cluster.fencing_enabled`" in errors
+    assert "0.yaml" in errors and "1.yaml" in errors
 
 
 def test_two_lists_of_nodes_that_differ_stop_the_plan(capsys, tmp_path):
-    """Sources that disagree on which nodes there are stop a plan as those do that disagree about a fact."""
+    """Conflicting node lists stop a plan, just as conflicting facts do."""
     for number, nodes in enumerate(("[{name: a}, {name: b}]", "[{name: a}]")):
         (tmp_path / f"{number}.yaml").write_text(f"deployment: one\ncluster: {{service: pacemaker}}\nnodes: {nodes}\n")
-    code, out, complaint = asked(capsys, tmp_path / "0.yaml", tmp_path / "1.yaml", *DATES, "--format", "json")
+    code, out, errors = run_plan(capsys, tmp_path / "0.yaml", tmp_path / "1.yaml", *DATES, "--format", "json")
 
     assert (code, out) == (1, "")
-    assert complaint.index("Which operating system") < complaint.index("cannot plan because of a contradiction: `nodes`")
+    assert errors.index("Which operating system") < errors.index("cannot plan because of a contradiction: `nodes`")
 
 
 def test_a_fact_that_dates_leave_unknown_is_a_question_not_a_contradiction(capsys):
     """If two sources together leave a fact unknown without contradicting each other, the plan asks for it."""
     story = SCENARIOS / "validation-that-changes-outlived"
-    code, out, _ = asked(capsys, story / "evidence", *shlex.split((story / "arguments.txt").read_text()))
+    code, out, _ = run_plan(capsys, story / "evidence", *shlex.split((story / "arguments.txt").read_text()))
 
     assert code == 11
     assert "What is the most complete validation run after the change?" in out
@@ -141,7 +141,7 @@ def test_nothing_is_planned_if_no_document_applies(capsys, tmp_path, wish):
         "deployment: small\nworkload: {product: other}\ncluster: {service: none, quorum_devices: 0}\n"
         "nodes: [{name: a, os: {release: azure-local}, virtual: false, hypervisor: none}]\n"
     )
-    code, out, _ = asked(capsys, bundle, *DATES, *wish)
+    code, out, _ = run_plan(capsys, bundle, *DATES, *wish)
 
     assert code == 3
     assert "No document applies to this deployment" in out
@@ -154,7 +154,7 @@ THIN = "deployment: thin\ncluster: {service: pacemaker, fencing_enabled: false}\
 def test_an_unknown_operating_system_is_asked_for_first(capsys, tmp_path):
     """Without an operating system there is only a question; with one, there is a plan for any application."""
     (tmp_path / "thin.yaml").write_text(THIN)
-    code, out, _ = asked(capsys, tmp_path, *DATES)
+    code, out, _ = run_plan(capsys, tmp_path, *DATES)
 
     assert code == 11
     assert "Answer them and plan again" in out and "Which operating system do the nodes run?" in out
@@ -162,12 +162,12 @@ def test_an_unknown_operating_system_is_asked_for_first(capsys, tmp_path):
 
     told = "nodes: [{name: a, os: {release: rhel-9}}, {name: b, os: {release: rhel-9}}]\n"
     (tmp_path / "thin.yaml").write_text(THIN.partition("nodes:")[0] + told)
-    code, out, _ = asked(capsys, tmp_path / "thin.yaml", *DATES)
+    code, out, _ = run_plan(capsys, tmp_path / "thin.yaml", *DATES)
     assert code == 0 and "Result: supported by Red Hat until 31 May 2032" in out
 
 
-def test_no_plan_counts_on_a_node_of_another_family_than_the_others(tmp_path):
-    """Where the operating system of one node is known, no plan brings another family onto the others."""
+def test_no_plan_assumes_a_node_has_another_os_family(tmp_path):
+    """If one node's operating system is known, no plan puts another family on the other nodes."""
     (tmp_path / "thin.yaml").write_text(THIN.replace("name: a", "name: a, os: {release: rhel-8}") + "workload: {product: other}\n")
     made = planned([tmp_path / "thin.yaml"], Request(Level.FULL), Question(as_of=DATES[1], known=DATES[3], cache=CACHE)).plan
 
@@ -179,8 +179,8 @@ def test_no_plan_leads_to_a_future_release(capsys):
     """Before the release date no plan leads to it, and the report gives that date; from that date on, a plan does."""
     story = SCENARIOS / "exchange-2003-on-listed-hardware" / "evidence"
     wish = ("--want", "workload.release=2010", "--known", "2026-11-25")
-    before = asked(capsys, story, *wish, "--as-of", "2009-11-08")
-    after = asked(capsys, story, *wish, "--as-of", "2009-11-09")
+    before = run_plan(capsys, story, *wish, "--as-of", "2009-11-08")
+    after = run_plan(capsys, story, *wish, "--as-of", "2009-11-09")
 
     assert before[0] == 10 and "Exchange Server 2010 is not released until 9 November 2009." in before[1]
     assert after[0] == 0 and "Migrate to Exchange Server 2010" in after[1]
@@ -190,14 +190,14 @@ def test_a_user_constraint_that_leaves_no_other_value_is_given_as_the_reason(cap
     """A field restricted to its current value is reported as the user's constraint, not as an unreleased value."""
     story = SCENARIOS / "exchange-2003-on-listed-hardware" / "evidence"
     wish = ("--want", "workload.release=2007", "--allow", "workload.release=2003", "--as-of", "2009-11-08", "--known", "2026-11-25")
-    code, out, _ = asked(capsys, story, *wish)
+    code, out, _ = run_plan(capsys, story, *wish)
 
     assert code == 10 and "You specified `--allow` for `workload.release`." in " ".join(out.split())
     assert "is not released until" not in " ".join(out.split())
 
 
 @pytest.mark.parametrize(("day", "pack"), [("2009-04-28", 1), ("2009-04-29", 2)])
-def test_no_plan_leads_to_a_service_pack_that_comes_later(day, pack):
+def test_no_plan_leads_to_a_future_service_pack(day, pack):
     """On each machine, a reset service pack gets a value that exists on the date of the plan."""
     story = SCENARIOS / "plans" / "exchange-2003-two-nodes-to-2007"
     want = {"workload.release": ("2007",), "nodes.os.release": ("windows-server-2008",)}
@@ -221,7 +221,7 @@ def test_wanted_values_do_not_count_as_an_applicable_policy():
 
 def test_a_blocked_plan_names_the_clause_and_the_constraint(capsys):
     """The kept field is given as the reason, with the clause that needs another value; the exit code is "not met"."""
-    code, out, _ = asked(capsys, FENCING, *DATES, "--issuer", "red-hat", "--keep", "cluster.fencing_enabled", "--full")
+    code, out, _ = run_plan(capsys, FENCING, *DATES, "--issuer", "red-hat", "--keep", "cluster.fencing_enabled", "--full")
 
     assert code == 10
     assert "None of the changes that can be planned leads to full support by Red Hat" in " ".join(out.split())
@@ -230,20 +230,20 @@ def test_a_blocked_plan_names_the_clause_and_the_constraint(capsys):
     assert "cluster.fencing_enabled is false: excluded by --keep" in out
 
 
-def test_a_price_of_the_users_own_changes_the_plan(capsys, tmp_path):
-    """Where fencing devices cost more than anything, the cheapest plan fences by the watchdog."""
+def test_a_custom_cost_changes_the_plan(capsys, tmp_path):
+    """If fencing devices are very expensive, the cheapest plan uses watchdog fencing instead."""
     cost = tmp_path / "cost.yaml"
     cost.write_text("model: ours\nwork: {dear: {says: too dear, licence: 1000}}\nfields: {cluster.fencing_devices: {work: dear}}\n")
-    _, ours, _ = asked(capsys, FENCING, *DATES, "--issuer", "red-hat")
-    _, theirs, _ = asked(capsys, FENCING, *DATES, "--issuer", "red-hat", "--cost", cost)
+    _, ours, _ = run_plan(capsys, FENCING, *DATES, "--issuer", "red-hat")
+    _, theirs, _ = run_plan(capsys, FENCING, *DATES, "--issuer", "red-hat", "--cost", cost)
 
     assert "Set up fencing devices" in ours and "watchdog" not in ours
     assert "watchdog" in theirs and "Set up fencing devices" not in theirs
 
 
 def test_the_same_question_gives_the_same_bytes_in_json(capsys):
-    """JSON says what the text says, and twice the same."""
-    first, second = (asked(capsys, FENCING, *DATES, "--issuer", "red-hat", "--format", "json")[1] for _ in range(2))
+    """The JSON is identical in two runs, and shows a proven plan whose step costs add up and which reaches full support."""
+    first, second = (run_plan(capsys, FENCING, *DATES, "--issuer", "red-hat", "--format", "json")[1] for _ in range(2))
     tree = json.loads(first)
 
     assert first == second
@@ -253,7 +253,7 @@ def test_the_same_question_gives_the_same_bytes_in_json(capsys):
 
 
 def test_a_plan_applied_to_the_file_leads_to_the_level(capsys, tmp_path):
-    """What `--apply-to --yes` writes keeps the comments, and planned again nothing is to be done."""
+    """`--apply-to` writes only with `--yes` and preserves comments; planning again then finds nothing to change."""
     bundle = tmp_path / "deployment.yaml"
     bundle.write_text(
         "# Ours.\ndeployment: books\nworkload: {product: other}\ncluster:\n  {service: pacemaker, fencing_enabled: false, "
@@ -261,10 +261,10 @@ def test_a_plan_applied_to_the_file_leads_to_the_level(capsys, tmp_path):
         "  - {name: a, os: {release: rhel-9}, fencing_device: true}\n  - {name: b, os: {release: rhel-9}, fencing_device: true}\n"
     )
     asking = [bundle, *DATES, "--document", "article-2881341"]
-    first, told, _ = asked(capsys, *asking, "--apply-to", bundle)
+    first, told, _ = run_plan(capsys, *asking, "--apply-to", bundle)
     unchanged = bundle.read_text()
-    asked(capsys, *asking, "--apply-to", bundle, "--yes")
-    _, again, _ = asked(capsys, *asking)
+    run_plan(capsys, *asking, "--apply-to", bundle, "--yes")
+    _, again, _ = run_plan(capsys, *asking)
 
     assert first == 0 and "+  {service: pacemaker, fencing_enabled: true" in told
     assert "nothing was written" in told and "fencing_enabled: false" in unchanged
@@ -280,21 +280,21 @@ def test_a_free_text_file_is_changed_only_where_the_plan_applies(capsys, tmp_pat
         "  - {name: a, os: Windows Server 2012 R2 Standard, hypervisor: Hyper-V}\n"
         "  - name: b\n    os: Windows Server 2012 R2 Standard   # the older one\n    hypervisor: Hyper-V\n"
     )
-    code, out, _ = asked(capsys, bundle, *DATES, "--apply-to", bundle, "--yes")
+    code, out, _ = run_plan(capsys, bundle, *DATES, "--apply-to", bundle, "--yes")
     new = bundle.read_text()
 
     assert code == 0 and "was written" in out
     assert "workload: File server   # since 2019\ncluster: {service: WSFC}\n" in new
     assert "{name: a, os: {release: windows-server-2025, edition: standard}, hypervisor: Hyper-V}" in new
     assert "os: {release: windows-server-2025, edition: standard}   # the older one" in new
-    assert "No change is needed until 14 November 2034" in asked(capsys, bundle, *DATES)[1]
+    assert "No change is needed until 14 November 2034" in run_plan(capsys, bundle, *DATES)[1]
 
 
-def test_a_plan_for_more_nodes_than_were_named_is_written_where_it_can_be(capsys, tmp_path):
+def test_a_plan_for_a_partial_node_list_is_applied_where_possible(capsys, tmp_path):
     """Changes to unnamed nodes are not written to the file; changes to the cluster are."""
     bundle = tmp_path / "deployment.yaml"
     bundle.write_text("cluster: {service: pacemaker, fencing: off}\nnodes: {partial: true, items: [{name: a, os: RHEL 9}]}\n")
-    code, out, _ = asked(capsys, bundle, *DATES, "--apply-to", bundle, "--yes")
+    code, out, _ = run_plan(capsys, bundle, *DATES, "--apply-to", bundle, "--yes")
 
     assert code == 0 and "another node" not in " ".join(out.split()).replace("its services to another node", "")
     assert "fencing: true" in bundle.read_text() and bundle.read_text().count("name:") == 1

@@ -43,8 +43,8 @@ def test_an_invalid_model_is_refused_with_its_location(capsys, tmp_path, text, c
     assert complaint in capsys.readouterr().err
 
 
-def test_names_that_people_use_are_values_of_a_model(tmp_path):
-    """A model with names reads as the same model with identifiers."""
+def test_a_cost_model_accepts_display_names(tmp_path):
+    """A model written with display names equals the same model written with identifiers."""
     text = (
         "model: ours\nfields:\n  cluster.service: {{work: exchange-cluster, to: [{service}]}}\n"
         "rules:\n  a: {{if: {{nodes.os.release: [{system}]}}, then: {{nodes.os.edition: {edition}}}, why: y}}\n"

@@ -17,7 +17,7 @@ QUESTION = Question(as_of=DAY, known=DAY)
 
 
 def test_the_pack_of_a_later_date_has_the_clauses_and_rows_of_that_date():
-    """This is checked for every date on which a built-in pack changes."""
+    """On every date on which a built-in pack changes, the cached pack has the same clauses and tables as a fresh selection."""
     compared = 0
     for dated, written in zip(PacksByDay(QUESTION).dated(), map(PackSelector, shipped_packs()), strict=True):
         for day in (day for day in written.calendar.as_of if DAY < day < "2040"):
@@ -30,7 +30,7 @@ def test_the_pack_of_a_later_date_has_the_clauses_and_rows_of_that_date():
 
 
 def test_the_end_of_support_of_an_assumed_release_is_not_a_deadline():
-    """vSphere 8.0 ends before Windows Server 2022. That counts where it was named, and not where it was assumed."""
+    """vSphere 8.0 reaches end of support before Windows Server 2022, which sets the deadline only if that release was stated."""
     packs, issuers = PacksByDay(QUESTION), ("microsoft", "broadcom")
     days = ExpiryFinder(Requirements(packs.on(DAY, issuers), Level.FULL), packs.dated(issuers), DAY, DAY, certain=True)
 

@@ -44,8 +44,8 @@ def with_pair(release_field: str, release: str, **own: int) -> Deployment:
     return deployment_of("pair", {**facts, "workload.product": Known("sql-server" if "sql" in release else "exchange-server")})
 
 
-def last_of(release_field: str, field: str, release: str) -> int | None:
-    """The last service pack of a release by life cycles, 0 where it has none by definition, `None` where no document names one."""
+def last_service_pack(release_field: str, field: str, release: str) -> int | None:
+    """Return a release's last service pack from the life cycles: 0 if it has none by definition, `None` if no document names one."""
     followed = derive(with_pair(release_field, release))
     items = (followed, *followed.listing("nodes").items)
     if any(item.values.get(field) == 0 for item in items):
@@ -56,11 +56,11 @@ def last_of(release_field: str, field: str, release: str) -> int | None:
 
 @pytest.mark.parametrize(("release_field", "field"), PAIRS, ids=["systems", "products"])
 def test_no_plan_leads_to_a_nonexistent_service_pack(release_field, field):
-    """Over all pairs of a release and a service pack: the model has each up to the last that a life cycle names, and none after it."""
+    """For every release, the model allows each service pack up to the last one in its life cycle, and none after it."""
     model, checked = load_model(None), 0
     requirement_set = Requirements([], Level.FULL, (), model.rules)
     for release in FIELDS[release_field].values:
-        last = last_of(release_field, field, release)
+        last = last_service_pack(release_field, field, release)
         for number in NUMBERS if last is not None else ():
             broken = SearchSpace(requirement_set, with_pair(release_field, release, service_pack=number), model).broken
             assert bool(broken) is (number > last), (release, number)
@@ -81,7 +81,7 @@ TOPOLOGIES = {
 
 
 def test_no_product_gets_the_topology_of_another():
-    """Over all pairs of a product and a topology: the model has those of the product's own documentation, and no other."""
+    """For every product, the model allows exactly the topologies in that product's documentation."""
     model = load_model(None)
     requirement_set = Requirements([], Level.FULL, (), model.rules)
     for name, topology in product(FIELDS["workload.product"].values, FIELDS["workload.topology"].values):

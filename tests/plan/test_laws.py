@@ -102,14 +102,14 @@ def case(name: str, deployment: Deployment, day: str = DAY) -> Case:
     )
 
 
-def written() -> Iterator[Case]:
+def handwritten_cases() -> Iterator[Case]:
     tree, _ = read_marked((files("supportable") / "packs" / "systems.yaml").read_bytes(), "systems.yaml")
     yield from (case(system.name, system.deployment, system.day or DAY) for system in parse_systems(tree, Problems()))
     yield from (case(path.name, read_evidence([path]).deployment) for path in CLUSTERS)
     yield from (case(str(facts), deployment_from({**facts, "nodes": ["a", "b", "c"]})) for facts in OLD)
 
 
-def real(evidence: Path) -> Iterator[Case]:
+def real_cases(evidence: Path) -> Iterator[Case]:
     """Yield a case for each different deployment; one whose sources contradict each other gets no plan."""
     bundles = [evidence / name for name in BUNDLES]
     single = (path for path in sorted(evidence.rglob("*")) if path.is_file() and set(path.parents).isdisjoint(bundles))
@@ -128,8 +128,8 @@ def real(evidence: Path) -> Iterator[Case]:
 
 @pytest.fixture(scope="module", params=["written", "real"])
 def cases(request) -> list[Case]:
-    """The plans of the operating systems that were written here, or of the real evidence."""
-    return list(written() if request.param == "written" else real(request.getfixturevalue("shared") / "evidence"))
+    """Return the planned cases for the handwritten deployments, or for the real evidence."""
+    return list(handwritten_cases() if request.param == "written" else real_cases(request.getfixturevalue("shared") / "evidence"))
 
 
 def with_steps(cases: list[Case]) -> list[Case]:
@@ -139,7 +139,7 @@ def with_steps(cases: list[Case]) -> list[Case]:
 
 
 def test_a_plan_begins_with_the_answer_of_check(cases):
-    """The answer is the same in every part, and its headline is the first thing that a report says."""
+    """The plan's initial answer equals that of `check`, and every report format starts with its headline."""
     for name, _, answer, planned, _ in cases:
         assert answer is None or planned.advice.before == answer, name
     different = {(case.answer.status, bool(case.answer.conditions)): case for case in cases if case.answer is not None}
@@ -154,7 +154,7 @@ def test_a_plan_begins_with_the_answer_of_check(cases):
 
 @cache
 def life_cycle_rows() -> list[dict]:
-    """Return the rows of the life cycles, each as its conditions by field, with those of the clauses that read its table."""
+    """Return each life-cycle row as conditions by field, merged with the conditions of the clauses that read its table."""
     found = []
     for pack in (pack for pack in shipped_packs() if is_life_cycle(pack) or "minor-releases" in pack.id):
         for clause in (clause for clause in pack.clauses if "unreleased-update" not in clause.answers):
@@ -187,8 +187,8 @@ def test_every_release_in_a_plan_exists(cases):
                     assert field != "nodes.hypervisor_version", (name, value)
 
 
-def test_a_plan_ends_in_support_and_no_step_is_due_after_that(cases):
-    """Nothing fails at the end; phases follow their days, and each is due while what came before it is supported."""
+def test_a_plan_ends_supported_and_each_phase_is_due_in_time(cases):
+    """Nothing fails at the end, phases are in date order, and each is due before support for the previous state ends."""
     for name, day, _, planned, _ in with_steps(cases):
         phases, last = planned.advice.phases, planned.advice.last
         assert (phases[0].by or day) <= (planned.advice.before.until or "9999"), name
@@ -200,7 +200,7 @@ def test_a_plan_ends_in_support_and_no_step_is_due_after_that(cases):
 
 
 def test_applying_a_plan_gives_the_status_that_it_promised(cases, tmp_path):
-    """The deployment is written as a file, the plan is applied to it, and `check` reads it again."""
+    """After the plan is applied to the deployment file, `check` gives the predicted status and conditions."""
     path = tmp_path / "cluster.yaml"
     for name, day, _, planned, known in with_steps(cases):
         path.write_text(start_file(known, (), path.name, partial=True))
@@ -212,20 +212,20 @@ def test_applying_a_plan_gives_the_status_that_it_promised(cases, tmp_path):
         assert (answer.status, answer.conditions) == (promised.status, promised.conditions), name
 
 
-def test_a_plan_asks_for_no_known_fact_and_says_where_a_document_is_lacking(cases):
+def test_a_plan_asks_for_no_known_fact_and_reports_missing_documents(cases):
     """No question is only about known facts; every step names a source, or says that the vendor has none."""
     for name, _, _, planned, known in cases:
-        said = summary_of(planned)
+        plan_summary = summary_of(planned)
         nodes = [node.values for node in known.listing("nodes").items]
-        assert said.questions or not planned.plan.first, name
-        for asked in said.questions:
-            stated = (field in known.values or (nodes and all(field in node for node in nodes)) for field in asked.fields)
-            assert not all(stated), (name, asked.text)
-        for step in (step for phase in said.phases for step in (*phase.steps, *phase.instead)):
+        assert plan_summary.questions or not planned.plan.first, name
+        for open_question in plan_summary.questions:
+            stated = (field in known.values or (nodes and all(field in node for node in nodes)) for field in open_question.fields)
+            assert not all(stated), (name, open_question.text)
+        for step in (step for phase in plan_summary.phases for step in (*phase.steps, *phase.instead)):
             assert step.source if step.documented else "No public vendor document" in step.how, (name, step.title)
 
 
-def test_a_release_that_ended_is_never_a_dead_end(cases):
+def test_an_expired_release_is_never_a_dead_end(cases):
     """If only life cycles are unmet, there is a plan, unless the installed software is unknown."""
     ends = {clause.id for pack in shipped_packs() if is_life_cycle(pack) for clause in pack.clauses}
     ended = [

@@ -1,4 +1,4 @@
-"""MaxSAT against the search over the built-in policies: what both prove costs the same."""
+"""Compares MaxSAT with the planner's search on the built-in policies: proven results have the same cost."""
 
 from __future__ import annotations
 
@@ -24,28 +24,28 @@ NODES_MAX = 25
 
 @pytest.fixture(scope="module")
 def model():
-    """The model of changes that ships."""
+    """Return the built-in cost model."""
     return load_model(None)
 
 
 @pytest.fixture(scope="module")
-def ground(model):
-    """The policies that ship, and the level `full`."""
+def full_support(model):
+    """Return the requirements of the built-in policies for the level `full`."""
     return Requirements(prepare(shipped_packs(), **DATES), Level.FULL, (), model.rules)
 
 
-def drawn(requirement_set, model, numbers, copies=4):
-    """Deployments of every kind: most with a few faults, several for each seed; some with facts drawn without regard to any policy."""
+def random_deployments(requirement_set, model, numbers, copies=4):
+    """Yield deployments by seed: mostly several copies with a few faults, and sometimes one with unconstrained random facts."""
     for seed in numbers:
         found = list(islice(spoilt_copies(seed, requirement_set, model), copies)) if seed % 4 else []
         yield from ((seed, deployment) for deployment in found or [with_placeholders(deployment_for(seed, requirement_set))])
 
 
-def test_search_and_solver_find_the_same_cost_and_the_level_is_reached(ground, model):
-    """Over 500 deployments the search and RC2 find plans of the same cost, or none; every plan is at the level when it is judged."""
+def test_search_and_solver_find_the_same_cost_and_the_level_is_reached(full_support, model):
+    """For 500 deployments, the search and RC2 find plans of equal cost or none, and every plan reaches the level."""
     compared = Counter()
-    for seed, deployment in drawn(ground, model, range(720)):
-        planner = Planner(SearchSpace(ground, deployment, model, certain=seed % 5 == 0))
+    for seed, deployment in random_deployments(full_support, model, range(720)):
+        planner = Planner(SearchSpace(full_support, deployment, model, certain=seed % 5 == 0))
         search, solver = planner.cheapest(nodes_max=NODES_MAX, quickly=False), maxsat.cheapest(planner)
         assert solver.proven
         if search.proven:
@@ -55,7 +55,7 @@ def test_search_and_solver_find_the_same_cost_and_the_level_is_reached(ground, m
             assert search.at_least <= solver.cost
         for found in (solver,) if search.choice == solver.choice else (search, solver):
             if found.choice is not None:
-                after = judge(planner.space.deployment_with(found.choice, planner.reset_slots(found.choice)), ground.packs)
+                after = judge(planner.space.deployment_with(found.choice, planner.reset_slots(found.choice)), full_support.packs)
                 assert planner.cost(found.choice) == found.cost, seed
                 assert any(verdict.surely_applies for verdict in after), seed
                 assert all(verdict.worst is Level.FULL for verdict in after if verdict.applies), seed
@@ -64,10 +64,10 @@ def test_search_and_solver_find_the_same_cost_and_the_level_is_reached(ground, m
     pytest.fail(f"too few were compared: {compared}")
 
 
-def test_a_planner_that_can_fall_back_proves_every_answer(ground, model):
-    """With a solver to fall back on, every cheapest plan is proven, and no core can be met for less or made smaller by one."""
-    for seed, deployment in drawn(ground, model, range(0, 40, 4)):
-        space = SearchSpace(ground, deployment, model)
+def test_a_planner_that_can_fall_back_proves_every_answer(full_support, model):
+    """With MaxSAT as a fallback, every cheapest plan is proven, and its core is minimal and cannot be met at a lower cost."""
+    for seed, deployment in random_deployments(full_support, model, range(0, 40, 4)):
+        space = SearchSpace(full_support, deployment, model)
         planner = Planner(space, maxsat)
         found = planner.cheapest()
         assert found.proven, seed

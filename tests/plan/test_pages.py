@@ -48,19 +48,19 @@ def planned(name: str) -> Planned:
         "no-way": STORIES / "rhel-two-nodes-without-fencing" / "evidence",
     }
     if name == "together":
-        return as_one(planned("roll"))
+        return as_single_stage(planned("roll"))
     wish = make.Request(path=True, issuers=() if name in (*evidence, "what-runs") else ("microsoft",))
     if name == "no-way":
         wish = wish._replace(keep=("cluster.fencing_enabled",))
     if name == "what-runs":
-        return make.plan([without_what_runs()], wish, Question(as_of=DAY, known=DAY, cache=CACHE))
+        return make.plan([file_without_os_or_application()], wish, Question(as_of=DAY, known=DAY, cache=CACHE))
     if name in evidence:
         return make.plan([evidence[name]], wish, Question(as_of=DAY, known=DAY, cache=CACHE))
     return make.plan([renamed(name)], wish, Question(as_of="2025-06-25", known=DAY, cache=CACHE))
 
 
-def as_one(planned: Planned) -> Planned:
-    """Return a plan on whose path all nodes are changed at one moment, and validated then."""
+def as_single_stage(planned: Planned) -> Planned:
+    """Return a variant of the plan whose rollout changes all nodes at once and then validates them."""
     assert planned.path is not None
     first, roll = planned.path.stages
     changes = tuple(change for step in roll.steps for change in step.changes)
@@ -72,8 +72,8 @@ def as_one(planned: Planned) -> Planned:
 
 
 @lru_cache
-def without_what_runs() -> Path:
-    """Write down a cluster of which nobody knows which workload and operating system run on it."""
+def file_without_os_or_application() -> Path:
+    """Write a deployment file that states neither the application nor the operating system, and return its path."""
     import tempfile
 
     path = Path(tempfile.mkdtemp()) / "deployment.yaml"
@@ -104,7 +104,7 @@ def rendered(name: str, form: str) -> str:
 
 
 def read_back(text: str, form: str) -> str:
-    """Return what a reader of a format sees, with single spaces."""
+    """Return the text that a reader of the format sees, without white space."""
     if form == "html":
         text = Page(text).text
     if form == "mermaid":
@@ -119,7 +119,7 @@ def read_back(text: str, form: str) -> str:
     return "".join(text.split())
 
 
-def bare(text: str) -> str:
+def normalised(text: str) -> str:
     return "".join(text.replace("`", "").split())
 
 
@@ -129,7 +129,7 @@ def test_every_step_and_clause_appears_in_every_format(name, form):
     """Every format shows each step of the plan and the rollout, and each clause that requires a step, is unmet or blocks the plan."""
     seen = read_back(rendered(name, form), form).replace("`", "").lower()
     page, path = page_of(planned(name)), planned(name).path
-    told = [
+    mentioned = [
         page.answer,
         page.core_reason,
         *(fact for blocker in page.core for fact in blocker.facts),
@@ -137,24 +137,30 @@ def test_every_step_and_clause_appears_in_every_format(name, form):
     ]
     assert bool(page.first) is (name == "what-runs")
     assert bool(page.duties) is (name not in ("no-way", "what-runs"))
-    told += [duty.clause for duty in page.duties]
-    told += [text for step in page.first for text in (step.title, step.must)]
+    mentioned += [duty.clause for duty in page.duties]
+    mentioned += [text for step in page.first for text in (step.title, step.must)]
     for step in page.ways[0].steps if page.ways else ():
         alone = path is None or form != "mermaid" or step.kind == "look"
-        told += [step.title, *(rule.clause for rule in step.required_by)] if alone else []
+        mentioned += [step.title, *(rule.clause for rule in step.required_by)] if alone else []
     for way in page.ways[1:]:
-        told += way.differs
+        mentioned += way.differs
     if path is not None:
         walked = path_page(path)
-        told += [walked.answer, *walked.notes, walked.unknown_facts_note, walked.until, *(deadline.text for deadline in walked.deadlines)]
-        told += [clause_name(unmet.requirement) for step in path.steps for unmet in step.after.blocking]
+        mentioned += [
+            walked.answer,
+            *walked.notes,
+            walked.unknown_facts_note,
+            walked.until,
+            *(deadline.text for deadline in walked.deadlines),
+        ]
+        mentioned += [clause_name(unmet.requirement) for step in path.steps for unmet in step.after.blocking]
         for stage in walked.stages:
-            told += [*stage.does, stage.title, stage.throughout]
-            told += [text for step in stage.steps for text in (step.title, *step.beside)]
+            mentioned += [*stage.does, stage.title, stage.throughout]
+            mentioned += [text for step in stage.steps for text in (step.title, *step.beside)]
     if form == "mermaid" and page.ways:
-        told.remove(page.answer)
-    for text in told:
-        assert bare(text).lower() in seen, text
+        mentioned.remove(page.answer)
+    for text in mentioned:
+        assert normalised(text).lower() in seen, text
 
 
 @pytest.mark.parametrize("name", NAMES)
@@ -187,7 +193,7 @@ def test_the_json_is_valid_and_has_every_step(name):
 
 @pytest.mark.parametrize("name", NAMES)
 def test_the_page_is_self_contained(name):
-    """The page is well formed, has a strict policy, no script, no address and no style in an attribute, and no heading skips a level."""
+    """The page is well formed, has a strict CSP, has no script, URL or style attribute, and skips no heading level."""
     made = rendered(name, "html")
     page = Page(made)
 
@@ -201,8 +207,8 @@ def test_the_page_is_self_contained(name):
     assert all({"role", "aria-hidden", "class"} & set(attributes) for tag, attributes in page.elements if tag == "svg")
 
 
-def test_nothing_of_evidence_is_markup():
-    """Hostile names of a deployment and its nodes are shown as they are written, as text, in every format, without a control character."""
+def test_evidence_never_becomes_markup():
+    """Hostile deployment and node names are escaped in every format, and no control character is output."""
     for form in make.FORMATS:
         made = rendered("hostile", form)
         assert not re.search(r"[\x00-\x08\x0b-\x1f\x7f]", made.replace("\r\n", "\n")), form
@@ -225,17 +231,25 @@ _GRAMMAR = re.compile(
 @pytest.mark.parametrize("name", NAMES)
 @pytest.mark.parametrize("full", [False, True])
 def test_every_line_of_the_diagram_is_valid_mermaid(name, full):
-    """Each line is a node, an arrow, the edge of a group or a style; labels hold nothing that Mermaid reads; arrows join nodes."""
+    """Every line matches the Mermaid grammar, labels contain no Mermaid syntax, and arrows connect declared nodes."""
     lines = make.render(planned(name), "mermaid", full=full).splitlines()
     for line in lines:
         assert _GRAMMAR.fullmatch(line), line
-    bones = [re.sub(_LABEL, "", line).strip() for line in lines[1:] if not line.strip().startswith("classDef")]
+    skeletons = [re.sub(_LABEL, "", line).strip() for line in lines[1:] if not line.strip().startswith("classDef")]
     named = {
-        match.group() for bone in bones if "[" in bone or "{{" in bone for match in [re.match(r"(?:subgraph )?([a-z]+\d*)", bone)] if match
+        match.group()
+        for skeleton in skeletons
+        if "[" in skeleton or "{{" in skeleton
+        for match in [re.match(r"(?:subgraph )?([a-z]+\d*)", skeleton)]
+        if match
     }
     nodes = {line.removeprefix("subgraph ") for line in named}
     ends = {
-        word for bone in bones for arrow in ("-->", "-.-") if arrow in bone for word in re.findall(_NAME, re.sub(r":::[a-z]+", "", bone))
+        word
+        for skeleton in skeletons
+        for arrow in ("-->", "-.-")
+        if arrow in skeleton
+        for word in re.findall(_NAME, re.sub(r":::[a-z]+", "", skeleton))
     }
     assert ends <= nodes
 
@@ -243,26 +257,26 @@ def test_every_line_of_the_diagram_is_valid_mermaid(name, full):
 @settings(max_examples=30)
 @given(st.text(max_size=30))
 def test_a_label_shows_its_text_and_nothing_else(text):
-    """Whatever a text is, its label is one of the grammar and reads back to the text without control characters."""
+    """Any text gives a valid label that decodes to the same text, with control characters escaped."""
     made = label([text])
     assert re.fullmatch(_LABEL, made)
     shown = html.unescape(re.sub(r"#(\d+);", r"&#\1;", made[1:-1])).removeprefix("\u200b")
     assert shown == "".join(char if char.isprintable() else char.encode("unicode_escape").decode() for char in text)
 
 
-def filled(row: Row) -> list[tuple[float, float]]:
+def spans_of(row: Row) -> list[tuple[float, float]]:
     return [(float(piece.x.rstrip("%")), float(piece.width.rstrip("%"))) for piece in row.pieces]
 
 
 @pytest.mark.parametrize("name", [name for name in NAMES if name not in ("no-way", "what-runs")])
-def test_the_picture_shows_the_deployments_that_were_judged(name):
-    """Every row fills the picture without a gap, a node is drawn as out exactly where it is, and each issuer has the level it has."""
+def test_the_chart_matches_the_evaluated_deployments(name):
+    """Every row spans the full width, a node is drawn as offline exactly when it is, and each issuer's level matches the rollout."""
     path = planned(name).path
     assert path is not None
     drawn = picture(path)
     assert drawn is not None
     for row in (*drawn.rows, *drawn.levels):
-        places = filled(row)
+        places = spans_of(row)
         assert places[0][0] == 0 and round(sum(wide for _, wide in places), 3) == 100
         assert all(round(at + wide, 3) == after for (at, wide), (after, _) in pairwise(places))
     for row in drawn.rows:
@@ -280,7 +294,7 @@ def shown_name(name: str) -> str:
 
 
 def dated(path: Way, days: list[str | None]) -> Way:
-    """Return a path on which each deployment, from the start on, is at the level until a day; `None`: nothing known ends it."""
+    """Return a rollout whose states, in order, stay at the level until the given dates (`None` for no known end)."""
     then = tuple(unmet.requirement for unmet in path.steps[0].after.blocking[:1])
     left = iter(days)
 
@@ -298,8 +312,8 @@ DAYS = st.none() | st.sampled_from([f"2027-0{month}-15" for month in range(1, 8)
 
 @settings(max_examples=60)
 @given(st.lists(DAYS, min_size=8, max_size=8))
-def test_who_keeps_the_deadlines_is_never_below_the_level(days):
-    """Every deployment that ends before the whole path does has a deadline in time, and no deadline is there without one, or twice."""
+def test_meeting_the_deadlines_never_drops_below_the_level(days):
+    """Every state that expires before the final one has a timely deadline, and no deadline is spurious or duplicated."""
     path = planned("roll").path
     assert path is not None and len(path.steps) == 7
     found = deadlines(dated(path, days))
@@ -312,8 +326,8 @@ def test_who_keeps_the_deadlines_is_never_below_the_level(days):
     assert all(deadline.day < other.day and deadline.step < other.step for deadline, other in pairwise(found))
 
 
-def test_the_calendar_reads_back_to_the_deadlines():
-    """What is due now, each deadline and the end have an all-day event with a name of its own; without any, an entry says so."""
+def test_the_calendar_has_an_event_for_each_deadline():
+    """Work due now, each deadline and the end of support get an all-day event with a unique id; without any, there is a journal entry."""
     from icalendar import Calendar
 
     before = planned("roll")
@@ -349,11 +363,11 @@ def test_the_same_plan_gives_the_same_bytes():
 @given(st.sets(st.integers(1, 40), min_size=1))
 def test_ranges_name_exactly_the_numbers(numbers):
     """Formatting numbers as ranges loses and adds none."""
-    told: set[int] = set()
+    mentioned: set[int] = set()
     for part in re.split(r", | and ", ranges(sorted(numbers))):
         first, _, last = part.partition(" to ")
-        told |= set(range(int(first), int(last or first) + 1))
-    assert told == numbers
+        mentioned |= set(range(int(first), int(last or first) + 1))
+    assert mentioned == numbers
 
 
 @pytest.mark.parametrize(
@@ -370,9 +384,9 @@ def test_a_usage_error_is_one_sentence_and_a_hint(arguments, message, capsys, mo
     """Invalid input is refused before anything is planned or written."""
     monkeypatch.chdir(tmp_path)
     assert main(["plan", str(STORIES / "rhel-two-nodes-without-fencing" / "evidence"), *arguments]) == 2
-    said = capsys.readouterr()
-    assert message in said.err.splitlines()[0] and said.err.splitlines()[1].startswith("hint: ")
-    assert said.out == "" and not list(tmp_path.iterdir())
+    captured = capsys.readouterr()
+    assert message in captured.err.splitlines()[0] and captured.err.splitlines()[1].startswith("hint: ")
+    assert captured.out == "" and not list(tmp_path.iterdir())
 
 
 def test_the_file_extension_selects_the_format(capsys, monkeypatch, tmp_path):

@@ -37,7 +37,7 @@ def packs_on(issuer: str, day: str) -> tuple[Compiled, ...]:
 
 
 def story(name: str, day: str, *, issuer: str = "microsoft", level: Level = Level.FULL, keep: tuple[str, ...] = (), **want: str) -> Planned:
-    """The plan of a story with its path, of which every deployment is judged again here; `want` has a field with `__` for each point."""
+    """Plan a scenario with its rollout and re-evaluate every state; `want` takes field names with `__` in place of dots."""
     wanted = {field.replace("__", "."): (value,) for field, value in want.items()}
     made = plan(
         [STORIES / name / "evidence"],
@@ -54,12 +54,12 @@ def story(name: str, day: str, *, issuer: str = "microsoft", level: Level = Leve
     return made
 
 
-def told(path: Path) -> list[tuple[str, list[tuple[str, object]]]]:
+def stage_summary(path: Path) -> list[tuple[str, list[tuple[str, object]]]]:
     return [(stage.kind, [(field, value) for field, _, value in stage.does]) for stage in path.stages]
 
 
 def test_exchange_2003_moves_to_2007_on_windows_server_2008_through_new_machines():
-    """No cluster has nodes of Windows Server 2003 and of 2008, so nothing is rolled; the new cluster is at the level when it takes over."""
+    """Windows Server 2003 and 2008 cannot be mixed, so there is no rolling upgrade; the new cluster takes over at the required level."""
     path = story("exchange-2003-two-nodes-to-2007", "2008-09-01", workload__release="2007", nodes__os__release="windows-server-2008").path
     assert path is not None
     (stage,) = path.stages
@@ -72,11 +72,11 @@ def test_exchange_2003_moves_to_2007_on_windows_server_2008_through_new_machines
     assert path.end.last.day == "2010-10-12"
 
 
-def test_exchange_2007_leaves_veritas_by_one_change_with_its_resets():
+def test_exchange_2007_leaves_veritas_in_one_step():
     """Moving to the platform's own cluster service is one step, and the deployment is at the level after it."""
     path = story("exchange-2007-off-veritas", "2008-09-01").path
     assert path is not None
-    assert told(path) == [("whole", [("cluster.service", "mscs")])]
+    assert stage_summary(path) == [("whole", [("cluster.service", "mscs")])]
     assert "kb810986.own-cluster-service" in {unmet.requirement.clause.id for unmet in path.start.blocking}
 
 
@@ -101,7 +101,7 @@ def test_a_cluster_of_rhel_gets_a_fencing_device_before_fencing_is_enabled():
     """Current problems are fixed first, and a device is added before fencing is enabled; the later upgrade is not part of the rollout."""
     made = story("rhel-two-nodes-without-fencing", "2026-11-24", issuer="red-hat")
     assert made.path is not None and made.advice is not None
-    assert told(made.path) == [
+    assert stage_summary(made.path) == [
         ("whole", [("cluster.fencing_devices", 1)]),
         ("whole", [("cluster.fencing_enabled", True)]),
         ("roll", [("nodes.live_migration", False)]),
@@ -111,8 +111,8 @@ def test_a_cluster_of_rhel_gets_a_fencing_device_before_fencing_is_enabled():
     assert [done.step.field for done in later.steps] == ["nodes.os.release"]
 
 
-def test_a_node_that_is_a_domain_controller_is_out_while_the_role_moves():
-    """Only that node is worked on; while it is out the cluster is at the level, and so it is afterwards."""
+def test_a_domain_controller_node_is_offline_while_its_role_is_removed():
+    """Only that node is changed, and the cluster is at the level both while it is offline and afterwards."""
     path = story("domain-controller-on-a-node", "2008-09-01").path
     assert path is not None
     assert [(step.kind, step.nodes, step.out, step.after.met) for step in path.steps] == [
@@ -122,7 +122,7 @@ def test_a_node_that_is_a_domain_controller_is_out_while_the_role_moves():
 
 
 def test_there_is_no_rollout_if_no_allowed_change_helps():
-    """Parts that are not certified stay so, and Exchange 2007 on Windows Server 2008 has nowhere to go while its release is kept."""
+    """Uncertified parts cannot be fixed, and Exchange 2007 on Windows Server 2008 has no alternative while its release is kept."""
     made = story("no-way-out", "2008-09-01", keep=("workload.release",))
     assert made.plan.ways == () and made.plan.proven and made.path is None
     assert "kb943984.components-certified" in {blocker.requirement.clause.id for blocker in made.plan.core}
@@ -141,7 +141,7 @@ def test_a_driver_change_is_followed_by_the_required_validation():
     )
     path = path_to(space, {("nodes.storage_drivers_signed", name): True for name in ("A", "B")})
 
-    asks = "validate-hardware.changes-validated"
-    after = [(step.kind, asks in {unmet.requirement.clause.id for unmet in step.after.blocking}) for step in path.steps]
+    validation_clause = "validate-hardware.changes-validated"
+    after = [(step.kind, validation_clause in {unmet.requirement.clause.id for unmet in step.after.blocking}) for step in path.steps]
     assert after[-1] == ("validate", False)
-    assert {asked for kind, asked in after if kind == "back"} == {True}
+    assert {is_unmet for kind, is_unmet in after if kind == "back"} == {True}

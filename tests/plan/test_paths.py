@@ -52,7 +52,7 @@ MODEL = Model(WORK, {move.field: move for move in MOVES}, {}, Price(1, 1, 1, 1))
 
 @st.composite
 def spaces(draw):
-    """A space over a generated pack, and any choice of values for some of its slots."""
+    """Generate a search space over a random pack, and a choice of values for some of its slots."""
     pack, deployment = draw(packs()), draw(deployments())
     rule = Rule("r", Always(Truth.TRUE), Any((Not(Is("workload.service_pack", (3,))), Is("workload.release", ("2007", "2019")))), "made up")
     model = MODEL._replace(rules=draw(st.sampled_from([(), (rule,)])))
@@ -64,15 +64,15 @@ def spaces(draw):
 
 def blocking(space: SearchSpace, deployment):
     """The unmet requirements according to the reference evaluator, and whether an issuer that must apply does not."""
-    found, harmless, speaks = set(), set(), False
+    found, harmless, any_applies = set(), set(), False
     for compiled in space.requirement_set.packs:
         outcomes, _ = judge_by_reference(compiled.pack, deployment)
-        speaks = speaks or outcomes.applies
+        any_applies = any_applies or outcomes.applies
         for written, code in zip(compiled.pack.clauses, outcomes.outcomes, strict=True):
             if written.kind == "requirement" and compiled.pack.tier(written.caps).level < space.requirement_set.level:
                 found |= {(written.id, code == FALSE)} if code in (FALSE, UNKNOWN) else set()
                 harmless |= {(written.id, False)} if code == UNKNOWN_BUT_HARMLESS else set()
-    return found if speaks else found | harmless, not speaks
+    return found if any_applies else found | harmless, not any_applies
 
 
 def check(space, path, choice, out_at_once=1):
@@ -84,8 +84,8 @@ def check(space, path, choice, out_at_once=1):
         assert [(levels.issuer, levels.worst, levels.best) for levels in at.levels_by_issuer] == [
             (verdict.issuer, verdict.worst, verdict.best) for verdict in found
         ]
-        told = {(unmet.requirement.clause.id, unmet.fails) for unmet in at.blocking}
-        assert (told, at.no_policy_applies) == blocking(space, at.deployment)
+        reported = {(unmet.requirement.clause.id, unmet.fails) for unmet in at.blocking}
+        assert (reported, at.no_policy_applies) == blocking(space, at.deployment)
         names = [item.name for item in space.deployment.listing("nodes").items if item.name not in out]
         assert [item.name for item in at.deployment.listing("nodes").items] == names
         assert len(out) <= out_at_once
@@ -101,7 +101,7 @@ def check(space, path, choice, out_at_once=1):
 @settings(max_examples=30, deadline=None)
 @given(spaces())
 def test_every_step_has_the_level_that_the_reference_evaluator_gives_it(drawn):
-    """Each deployment on the way is judged as it says, nodes that are out are not in it, and the last one has the values of the choice."""
+    """Every state matches the reference evaluator and excludes offline nodes, and the last one has the chosen values."""
     space, choice = drawn
     path = path_to(space, choice)
     check(space, path, choice)
@@ -114,8 +114,8 @@ def test_every_step_has_the_level_that_the_reference_evaluator_gives_it(drawn):
 
 @settings(max_examples=10, deadline=None)
 @given(spaces())
-def test_a_broken_rule_is_on_no_path(drawn):
-    """No deployment on a path breaks a rule that held before; where no path is left, the rule is named."""
+def test_no_rollout_breaks_a_rule(drawn):
+    """No state of a rollout breaks a rule that held before; if no rollout is possible, the blocking rule is named."""
     space, choice = drawn
     tasks, path = Tasks(space, choice), path_to(space, choice)
     for step in path.steps:
@@ -127,8 +127,8 @@ def test_a_broken_rule_is_on_no_path(drawn):
 
 
 @pytest.mark.parametrize(("nodes", "cases"), [(2, 40), (3, 15), (4, 12)])
-def test_a_path_is_as_short_as_the_proven_shortest(nodes, cases):
-    """A path of stages is below the level no more often than any path of single steps, and has at most two steps more; mostly it is one."""
+def test_a_rollout_is_nearly_as_short_as_the_proven_shortest(nodes, cases):
+    """A staged rollout is below the level no more often than the optimum, has at most two more steps, and equals it in 90% of cases."""
     equal = 0
     for seed in range(cases):
         space, choice = case(seed, nodes)
@@ -143,7 +143,7 @@ def test_a_path_is_as_short_as_the_proven_shortest(nodes, cases):
 
 @pytest.mark.parametrize("at_once", [None, 1, 4])
 def test_sixteen_nodes_are_rolled_an_eighth_at_a_time(at_once):
-    """With sixteen nodes two are out at a time, or as many as are allowed, and every state in between is judged."""
+    """With sixteen nodes, two are offline at a time unless another limit is given, and every intermediate state is evaluated."""
     space, choice = case(3, 16)
     path = path_to(space, choice, at_once)
     check(space, path, choice, at_once or 2)
@@ -162,7 +162,7 @@ def _dag(releases: list[str], **whole):
     return deployment_of("made up", facts, listings)
 
 
-def _ground(*conditions, rules=(), caps="worst"):
+def _requirements(*conditions, rules=(), caps="worst"):
     clauses = tuple(clause(number, "requirement", Always(Truth.TRUE), condition, caps) for number, condition in enumerate(conditions))
     return Requirements([compile_pack(Pack("p", "issuer", "", "1", TIERS, (DOCUMENT,), clauses))], Level.FULL, (), rules)
 
@@ -170,9 +170,9 @@ def _ground(*conditions, rules=(), caps="worst"):
 OLD, NEW, BETWEEN = "windows-server-2012-r2", "windows-server-2022", "windows-server-2019"
 
 
-def test_where_no_order_stays_at_the_level_the_path_says_where_it_is_below_and_by_which_clause():
+def test_unavoidable_steps_below_the_level_are_reported_with_their_clause():
     """A clause that requires one release on all nodes is unmet exactly while both are online; a second set of machines avoids that."""
-    space = SearchSpace(_ground(Same("nodes.os.release")), _dag([OLD] * 3), MODEL)
+    space = SearchSpace(_requirements(Same("nodes.os.release")), _dag([OLD] * 3), MODEL)
     path = path_to(space, {("nodes.os.release", f"n{number}"): NEW for number in range(3)})
 
     assert [(step.kind, step.after.met) for step in path.steps] == [
@@ -186,7 +186,7 @@ def test_an_intermediate_release_is_used_if_only_that_stays_at_the_level():
     """Old and new are incompatible, but each works with the release between them, so every node is upgraded twice."""
     apart = Any((Not(Some("nodes", Is("nodes.os.release", (OLD,)))), Not(Some("nodes", Is("nodes.os.release", (NEW,))))))
     known = Every("nodes", Is("nodes.os.release", (OLD, BETWEEN, NEW)), Truth.TRUE)
-    space = SearchSpace(_ground(apart, known), _dag([OLD] * 3), MODEL)
+    space = SearchSpace(_requirements(apart, known), _dag([OLD] * 3), MODEL)
     path = path_to(space, {("nodes.os.release", f"n{number}"): NEW for number in range(3)})
 
     assert path.detours == ("nodes.os.release",)
@@ -197,7 +197,7 @@ def test_an_intermediate_release_is_used_if_only_that_stays_at_the_level():
 def test_an_impossible_rollout_names_the_rule_and_the_work():
     """If the target breaks a rule in every order, there are no stages, and the rule is shown with the work that breaks it."""
     rule = Rule("never", Always(Truth.TRUE), Not(Is("workload.release", ("2019",))), "made up")
-    requirement_set = _ground(Order("workload.release", "at_least", "2003"), rules=(rule,))
+    requirement_set = _requirements(Order("workload.release", "at_least", "2003"), rules=(rule,))
     space = SearchSpace(requirement_set, _dag([OLD] * 2, workload_release="2007"), MODEL._replace(rules=(rule,)))
     path = path_to(space, {("workload.release", None): "2019"})
 
@@ -206,12 +206,12 @@ def test_an_impossible_rollout_names_the_rule_and_the_work():
 
 
 def test_changes_that_a_rule_keeps_together_are_one_step():
-    """Two values that only go together are set at one moment."""
+    """Two values that are only valid together are changed in the same step."""
     both = Any((Is("workload.release", ("2007",)), Is("cluster.name", ("b",))))
     back = Any((Is("workload.release", ("2019",)), Is("cluster.name", ("a",))))
     rules = (Rule("one", Always(Truth.TRUE), both, ""), Rule("other", Always(Truth.TRUE), back, ""))
     deployment = _dag([OLD] * 2, workload_release="2007", cluster_name="a")
-    space = SearchSpace(_ground(Order("workload.release", "at_least", "2003"), rules=rules), deployment, MODEL._replace(rules=rules))
+    space = SearchSpace(_requirements(Order("workload.release", "at_least", "2003"), rules=rules), deployment, MODEL._replace(rules=rules))
     path = path_to(space, {("workload.release", None): "2019", ("cluster.name", None): "b"})
 
     assert [{change.field for change in step.changes if change.own} for step in path.steps] == [{"workload.release", "cluster.name"}]
@@ -220,11 +220,11 @@ def test_changes_that_a_rule_keeps_together_are_one_step():
 VALIDATED = Every("changes", Any((Not(Is("changes.change", ("kernel-drivers-changed",))), Is(RUN, ("full-run",)))), Truth.TRUE)
 
 
-def test_a_change_that_must_be_validated_is_followed_by_a_run_before_the_deployment_is_at_the_level_again():
+def test_a_change_that_needs_validation_is_followed_by_a_validation_run():
     """After each node the deployment is below the level until the required validation run, and the change is recorded."""
     recorded = Move("nodes.os.release", "hard", records="kernel-drivers-changed")
     moves = {**MODEL.moves, RUN: Move(RUN, "run", to=("full-run",)), "nodes.os.release": recorded}
-    space = SearchSpace(_ground(VALIDATED), _dag([OLD] * 3), MODEL._replace(moves=moves))
+    space = SearchSpace(_requirements(VALIDATED), _dag([OLD] * 3), MODEL._replace(moves=moves))
     path = path_to(space, {("nodes.os.release", f"n{number}"): NEW for number in range(3)})
     check(space, path, {})
 
@@ -236,7 +236,7 @@ def test_a_change_that_must_be_validated_is_followed_by_a_run_before_the_deploym
 
 @st.composite
 def dated_tables(draw):
-    """A pack whose clauses and rows begin and end, and mostly let a deployment with release 2019 or 2007 be at the level."""
+    """Generate a pack with dated clauses and rows, under which a deployment with release 2007 or 2019 is usually at the level."""
     cells = st.sampled_from([("2019",), ("2007",), ("2007", "2019")]).map(lambda values: (Is("workload.release", values), None))
     row = st.builds(Row, st.uuids().map(str), cells, st.booleans(), dates())
     table = Matrix("top", ("workload.release", "workload.service_pack"), tuple(draw(st.lists(row, min_size=1, max_size=4))), Truth.TRUE)
@@ -258,7 +258,7 @@ def dated_tables(draw):
 @given(
     dated_tables(), st.sampled_from(["2007", "2019"]), st.sampled_from(["2019-01-01", *DAYS]), st.sampled_from(["2020-06-01", "2026-01-01"])
 )
-def test_the_last_day_at_the_level_is_the_one_before_the_first_that_judging_finds_below(pack, release, as_of, known):
+def test_the_last_day_at_the_level_matches_evaluating_each_date(pack, release, as_of, known):
     """A deployment stays at the level until the reported last day, and not on the next."""
     deployment = _dag([OLD], workload_release=release)
 

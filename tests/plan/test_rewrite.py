@@ -213,7 +213,7 @@ def observations(text: str) -> list[Observation | Listed]:
 
 @st.composite
 def changes_of(draw, text: str) -> list[Change]:
-    """Draw changes that fit a file."""
+    """Generate changes that are valid for a file."""
     names: dict[str, list[str]] = {listing: [] for listing in OF_ITEMS}
     for observation in observations(text):
         if isinstance(observation, Observation) and observation.item is not None and observation.field in names:
@@ -258,7 +258,7 @@ def changed(old: list[Observation | Listed], changes: list[Change]) -> list[Obse
 
 
 def plain(found: list[Observation | Listed]):
-    """Return the deployment without sources; the order of items counts, that of fields does not."""
+    """Return the deployment without its sources, for comparison; the order of items matters, but not that of fields."""
     made = assemble("d", found)
     bare = lambda facts: {name: fact.value if isinstance(fact, Known) else type(fact).__name__ for name, fact in facts.items()}  # noqa: E731
     return bare(made.facts), {
@@ -267,14 +267,14 @@ def plain(found: list[Observation | Listed]):
 
 
 def lines_lost(old: str, new: str) -> int:
-    """Return how many lines of the old text the new one has not."""
+    """Return how many lines of the old text are missing from the new one."""
     return (Counter(old.splitlines(keepends=True)) - Counter(new.splitlines(keepends=True))).total()
 
 
 @settings(max_examples=150, deadline=None)
 @given(st.data())
-def test_the_new_text_reads_as_the_old_deployment_with_the_changes(data):
-    """For every file and all changes that fit it: the new text reads as the old deployment changed, and nothing else of it is another."""
+def test_a_rewrite_makes_exactly_the_requested_changes(data):
+    """For any file and valid changes, the new text has the changed facts and preserves comments, line endings and other lines."""
     text = data.draw(files())
     try:
         before = observations(text)
@@ -317,11 +317,11 @@ contracts:
 
 
 def hunks(old: str, changes: list[Change]) -> list[str]:
-    """Return the lines that a rewriting takes out and puts in."""
+    """Return the lines that a rewrite removes and adds."""
     return [line for line in difference(old, rewritten(old, "d.yaml", changes), "d.yaml").splitlines()[2:] if line[0] in "+-"]
 
 
-def test_only_the_lines_that_must_change_do():
+def test_only_the_affected_lines_change():
     """A value keeps its quotes, spaces and comment; a new field is inserted next to similar ones."""
     assert hunks(
         BLOCK, [Change("cluster.service", None, "veritas-cluster-server"), Change("nodes.os.release", "exn2.contoso.local", "windows-2000")]
@@ -338,7 +338,7 @@ def test_only_the_lines_that_must_change_do():
     ]
 
 
-def test_an_item_leaves_its_comments_and_the_others_their_names():
+def test_removing_an_item_preserves_comments_and_implicit_names():
     """Comments on a removed item are kept; an unnamed item gets the name that its position had given it."""
     assert hunks(BLOCK, [Change("nodes", "EXN1", REMOVED), Change("contracts", "contract 1", REMOVED)]) == [
         "-  - name: EXN1   # oldest",
@@ -352,8 +352,8 @@ def test_an_item_leaves_its_comments_and_the_others_their_names():
     assert "nodes: none\n  # oldest\n" in rewritten(BLOCK, "d.yaml", [Change("nodes", name, REMOVED) for name in ("EXN1", "EXN2")])
 
 
-def test_an_item_that_is_added_to_no_list_makes_no_complete_list():
-    """A list that nobody wrote is partial after an item was added to it, one that was written stays as complete as it was."""
+def test_adding_an_item_to_a_missing_list_creates_a_partial_list():
+    """A list that did not exist is marked as partial; an existing list keeps its completeness."""
     assert (
         rewritten("deployment: a\n", "d.yaml", [Change("nodes", "A", ADDED)])
         == "deployment: a\nnodes:\n  partial: true\n  items:\n    - name: A\n"
@@ -361,8 +361,8 @@ def test_an_item_that_is_added_to_no_list_makes_no_complete_list():
     assert rewritten("nodes: none  # yet", "d.yaml", [Change("nodes", "A", ADDED)]) == "nodes:  # yet\n  - name: A"
 
 
-def test_a_group_that_was_none_is_written_out():
-    """`none` of a whole group becomes `none` of each other field, unless that would mean 0."""
+def test_a_group_set_to_none_is_expanded():
+    """Setting one field of a `none` group writes `none` for each other field, and fails if that would mean 0."""
     new = rewritten("cluster.witness: none  # c\n", "d.yaml", [Change("cluster.witness.os.release", None, "windows-server-2016")])
 
     old = observations("cluster.witness: none")
@@ -467,8 +467,8 @@ def file(tmp_path):
 CHANGE = [Change("cluster.service", None, "veritas-cluster-server")]
 
 
-def test_saving_keeps_the_mode_and_the_link(file):
-    """Saved through a link, the file it leads to has the new text, its line ends and its mode; the link stays one."""
+def test_saving_preserves_the_file_mode_and_symlink(file):
+    """Saving through a symlink updates its target, preserves line endings and mode, and leaves the link in place."""
     link = file.with_name("link.yaml")
     link.symlink_to(file.name)
     made = rewrite(link, CHANGE)
@@ -481,8 +481,8 @@ def test_saving_keeps_the_mode_and_the_link(file):
     assert sorted(path.name for path in file.parent.iterdir()) == ["d.yaml", "link.yaml"]
 
 
-def test_a_file_that_changed_meanwhile_is_not_written(file):
-    """What another wrote between reading and writing stays, and one sentence says so."""
+def test_a_file_modified_since_it_was_read_is_not_overwritten(file):
+    """A concurrent change is preserved, and saving fails with a clear error."""
     made = rewrite(file, CHANGE)
     file.write_text("deployment: other\n")
     with pytest.raises(SupportableError, match="has changed since it was read"):
@@ -492,7 +492,7 @@ def test_a_file_that_changed_meanwhile_is_not_written(file):
 
 
 def test_another_kind_of_file_is_refused_in_one_sentence(tmp_path):
-    """A file that is missing, a folder, other bytes, another format or a file with mistakes is refused before anything is written."""
+    """A missing file, a folder, invalid UTF-8, another format and an invalid deployment file each give a clear error."""
     (tmp_path / "bytes").write_bytes(b"cluster: \xff")
     (tmp_path / "other").write_text("Cluster name: a\n")
     (tmp_path / "wrong").write_text("cluster: {servise: mscs}\nworkload: {service_pack: x}\n")

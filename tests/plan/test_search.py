@@ -41,7 +41,7 @@ def resetters(space, slot):
 
 
 class Everything:
-    """Every choice of values of a space, with its cost, its work and what is in its way."""
+    """All choices of values in a search space, each with its cost and unmet requirements."""
 
     def __init__(self, space):
         self.space, self.planner = space, Planner(space)
@@ -60,14 +60,14 @@ class Everything:
         return {option.value: option for option in (*self.space.options(slot), *again)}.values()
 
     def own(self, choice, slot):
-        """Whether the slot's own work is done: it changes, and no other work sets it anew."""
+        """Return whether the slot is changed by its own work, not reset by other work."""
         return slot in choice and (self.space.current_value(slot) is not None or self.space.certain) and not self.anew(choice, slot)
 
     def anew(self, choice, slot):
         return any(self.own(choice, by) for by in self.resetters[slot])
 
     def cost(self, choice):
-        """What a choice costs, `None` where a slot cannot become that."""
+        """Return the cost of a choice, or `None` if a slot cannot take its value."""
         total = 0
         for slot, value in choice.items():
             options = {option.value: option.cost for option in self.space.options(slot, self.anew(choice, slot))}
@@ -113,11 +113,11 @@ def broken_rules(space, deployment):
 
 @pytest.fixture(scope="module")
 def everything():
-    """Every choice of every space that is tried."""
+    """Return the exhaustive enumeration of each test space."""
     return [Everything(space_of(seed)) for seed in SEEDS]
 
 
-def test_nothing_is_unmet_exactly_if_the_verdict_is_at_the_level(everything):
+def test_nothing_is_unmet_if_and_only_if_the_level_is_reached(everything):
     """After a choice, nothing is unmet exactly if the reference evaluator finds the level reached and no rule newly broken."""
     for seed, every in enumerate(everything):
         space, broken = every.space, broken_rules(every.space, every.space.deployment)
@@ -127,8 +127,8 @@ def test_nothing_is_unmet_exactly_if_the_verdict_is_at_the_level(everything):
 
 
 @pytest.mark.parametrize("way", [Planner.cheapest, maxsat.cheapest], ids=["search", "maxsat"])
-def test_the_cheapest_choice_costs_what_trying_everything_costs(everything, way):
-    """Search and MaxSAT find a choice just where there is one, at the least cost; the reference evaluator is content with it."""
+def test_the_cheapest_choice_matches_exhaustive_search(everything, way):
+    """Search and MaxSAT find a choice exactly when one exists, at the lowest cost, and the reference evaluator accepts it."""
     for seed, every in enumerate(everything):
         found = way(every.planner)
         assert found.proven, seed

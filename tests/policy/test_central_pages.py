@@ -18,7 +18,7 @@ CENTRAL = (
 
 
 def test_nine_in_ten_rules_of_each_central_page_are_evaluated():
-    """Counted by clause and by sentence; a page that was gone through whole has sentences without a rule too."""
+    """The share holds by clause and by sentence, and each page lists its sentences without a rule, which shows a complete review."""
     shares = {}
     for pack in shipped_packs():
         with_topics = {rule.part_of for rule in pack.topic_rules}

@@ -18,8 +18,8 @@ NEAR = st.sampled_from([add_days(day, days) for day in DAYS for days in (-1, 0, 
 
 
 @given(dated_packs(), NEAR, NEAR, NEAR, NEAR)
-def test_a_pack_is_another_only_on_the_days_of_its_calendar(pack, as_of, known, other_as_of, other_known):
-    """Two pairs of dates of one period of the calendar select the same clauses and the same tables."""
+def test_a_pack_changes_only_on_the_dates_of_its_calendar(pack, as_of, known, other_as_of, other_known):
+    """Two pairs of dates in the same calendar period select the same clauses and tables."""
     calendar = calendar_of(pack)
     if calendar.period(as_of, known) != calendar.period(other_as_of, other_known):
         return
@@ -29,7 +29,7 @@ def test_a_pack_is_another_only_on_the_days_of_its_calendar(pack, as_of, known, 
 
 @given(dated_packs(), NEAR, NEAR)
 def test_each_clause_is_in_force_or_set_aside_with_a_reason(pack, as_of, known):
-    """Nothing vanishes for its dates without being named."""
+    """A clause that its dates exclude is always listed in `set_aside`, itself or through its document."""
     chosen = select(pack, (), as_of, known)
     named = {name for name, _ in chosen.set_aside}
     left = {clause.id for clause in pack.clauses} - {clause.id for clause in chosen.clauses}
@@ -43,8 +43,8 @@ def listed(row: Row, as_of: str, known: str, unlisted: Truth = Truth.UNKNOWN) ->
     return evaluate(InMatrix("m"), deployment, {"m": matrix.on(as_of, known)}).truth
 
 
-def test_a_row_lists_until_its_last_day_and_rules_out_from_the_next():
-    """The day a support ends still counts; the day after, the table says no, whatever it says of what is not listed."""
+def test_a_row_holds_until_its_last_day_and_fails_from_the_next():
+    """The end-of-support date is inclusive; afterwards the table is false, regardless of how it treats unlisted values."""
     row = Row("r", (Is("workload.release", ("2016",)),), True, Dates(until="2025-10-14"))
     for unlisted in Truth:
         assert listed(row, "2025-10-14", "2025-10-14", unlisted) is Truth.TRUE
@@ -52,7 +52,7 @@ def test_a_row_lists_until_its_last_day_and_rules_out_from_the_next():
 
 
 def test_an_unpublished_row_has_no_effect():
-    """Before it was published, and from the day it was withdrawn, a row says nothing; before its first day neither."""
+    """A row has no effect before it is published, from the date it is withdrawn, or before its start date."""
     row = Row("r", (Is("workload.release", ("2016",)),), True, Dates("2020-01-01", None, "2019-05-01", "2023-01-01"))
     assert listed(row, "2021-01-01", "2019-04-30") is Truth.UNKNOWN
     assert listed(row, "2021-01-01", "2019-05-01") is Truth.TRUE
@@ -62,7 +62,7 @@ def test_an_unpublished_row_has_no_effect():
 
 
 def test_an_exclusion_no_longer_applies_after_its_end_date():
-    """An exclusion ends with its last day."""
+    """An excluding row applies on its last day, and not on the day after."""
     row = Row("r", (Is("workload.release", ("2016",)),), False, Dates(until="2025-10-14"))
     assert listed(row, "2025-10-14", "2025-10-14", Truth.TRUE) is Truth.FALSE
     assert listed(row, "2025-10-15", "2025-10-14", Truth.TRUE) is Truth.TRUE

@@ -79,17 +79,17 @@ QUESTIONS = {
 
 
 def test_deployments_get_the_status_that_their_documents_give():
-    """Among them those just outside an exception, a scope or a date."""
+    """The cases include deployments just outside an exception, a scope or a date range."""
     assert {name: answer(facts, day).status for name, (facts, day, _) in CASES.items()} == {name: case[2] for name, case in CASES.items()}
 
 
 def test_questions_get_the_status_that_their_documents_give():
-    """The same for what only a question in words can state."""
+    """Facts that only a typed question can state also give the documented status."""
     assert {text: ADVISOR.ask(text, as_of=TODAY, known=TODAY).answer.status for text in QUESTIONS} == QUESTIONS
 
 
-def test_security_updates_of_windows_server_2016_end_on_microsofts_day():
-    """endoflife.date adds three years to the end of support, which gives 12 January."""
+def test_windows_server_2016_security_updates_end_on_microsofts_date():
+    """Microsoft's date, 8 January 2030, applies; endoflife.date adds three years to the end of support, which gives 12 January."""
     node = {"os": {"release": "windows-server-2016", "extended_support": "extended-security-updates"}}
     facts = {"workload": {"product": "file-server"}, "cluster": {"service": "mscs"}, "nodes": [node, node]}
 

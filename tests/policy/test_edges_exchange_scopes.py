@@ -29,8 +29,8 @@ CASES = {
 }  # fmt: skip
 
 
-def test_deployments_get_the_status_that_the_documents_of_the_day_give():
-    """Each lies just outside a scope, an exception or a date."""
+def test_deployments_get_the_status_documented_on_that_date():
+    """Each deployment is just outside a scope, an exception or a date range."""
     advisor = Advisor()
     found = {name: advisor.check(facts, as_of=day, known=day).answer.status for name, (facts, day, _) in CASES.items()}
 

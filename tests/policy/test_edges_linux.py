@@ -23,7 +23,7 @@ def rhel(release, minor):
 
 
 def case(status, clause, nodes, day=DAY, **facts):
-    """`clause` is the end of the id of a finding; `None` where there is no finding."""
+    """Return a test case; `clause` is the last part of the expected finding's id, or `None` for no finding."""
     cluster = {"service": "pacemaker", **facts.pop("cluster", {})}
     return status, clause, day, {"cluster": cluster, "nodes": nodes, **facts}
 

@@ -56,14 +56,14 @@ CASES = {
 
 
 def test_deployments_get_the_status_that_their_documents_give():
-    """Each lies just outside a scope, an exception or a date."""
+    """Each deployment is just outside a scope, an exception or a date range."""
     found = {name: ADVISOR.check(facts, as_of=day, known=TODAY).answer.status for name, (facts, day, _) in CASES.items()}
 
     assert found == {name: case[2] for name, case in CASES.items()}
 
 
 def test_in_2008_an_unvalidated_hypervisor_is_limited_further_only_without_premier_support():
-    """The exception for Premier customers is theirs alone."""
+    """The answer is limited either way, but the additional finding applies only to customers without Premier support."""
     facts = on_windows("2008", {"product": "file-server"}, MSCS, hypervisor="kvm", hypervisor_validated=False)
     for premier in (True, False):
         contracts = [{"party": "support-provider", "premier": premier}]

@@ -1,4 +1,4 @@
-"""Deployments just outside the scope, exception or date of a sentence, for which a clause once differed from its document."""
+"""Regression tests for deployments just outside a rule's scope, exception or dates, where a clause once differed from its document."""
 
 import json
 
@@ -29,7 +29,7 @@ def windows(**facts):
 
 
 def case(status, clause, nodes, cluster=None, day=DAY, **facts):
-    """`clause` is the end of the id of a finding; `None` where there is no finding."""
+    """Return a test case; `clause` is the last part of the expected finding's id, or `None` for no finding."""
     return status, clause, day, {"cluster": {"service": "pacemaker", **(cluster or {})}, "nodes": nodes, **facts}
 
 

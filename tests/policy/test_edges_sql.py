@@ -56,7 +56,7 @@ QUESTIONS = (
 
 
 def test_deployments_get_the_status_that_the_document_gives() -> None:
-    """A rule reaches as far as its sentence, an exception no further than its own, and advice lowers nothing."""
+    """Rules and exceptions apply exactly as far as their source sentences, and recommendations do not lower the status."""
     wrong = []
     for workload, cluster, nodes, status, rule in DEPLOYMENTS:
         lines = [
@@ -73,5 +73,5 @@ def test_deployments_get_the_status_that_the_document_gives() -> None:
 
 
 def test_questions_get_the_status_that_the_document_gives() -> None:
-    """Rules about topics are found by their words."""
+    """Topic rules are triggered by the words of a question."""
     assert tuple((question, ADVISOR.ask(question, as_of=DAY, known=DAY).answer.status) for question, _ in QUESTIONS) == QUESTIONS

@@ -51,7 +51,7 @@ CASES = [
 
 
 def test_each_topic_has_the_status_that_its_wording_gives():
-    """Advice lowers nothing, "must" limits support, and "not supported" ends it."""
+    """A recommendation leaves the status unchanged, "must" limits support, and "not supported" ends it."""
     assert [ADVISOR.check(facts, as_of=DAY, known=DAY).answer.status for facts, _ in CASES] == [status for _, status in CASES]
 
 
@@ -64,7 +64,7 @@ def test_a_sentence_applies_from_the_date_on_which_it_was_added():
 
 
 def test_advice_is_a_note_where_no_application_is_named():
-    """It is shown, and does not leave the answer uncovered."""
+    """A recommendation that is not followed is shown, and the answer is still supported."""
     node = {"os": {"release": "windows-server-2022"}, "cluster_disks": "dynamic"}
     answer = ADVISOR.check(cluster("mscs", {}, node, witness={"is_member": True}), as_of=DAY, known=DAY).answer
 

@@ -49,7 +49,7 @@ def answer_for(facts: str, nodes: int, day: str = DAY):
 
 
 def test_deployments_get_the_status_that_the_document_gives() -> None:
-    """A table that was read in part never says no, and never says yes beyond its rows."""
+    """A partly transcribed table never gives a failure, and grants no support beyond its rows."""
     for facts, nodes, status, rule in DEPLOYMENTS:
         answer = answer_for(facts, nodes)
 
@@ -58,10 +58,10 @@ def test_deployments_get_the_status_that_the_document_gives() -> None:
 
 
 def test_questions_get_the_status_that_the_document_gives() -> None:
-    """Rules about topics are found by their words."""
+    """Topic rules are triggered by the words of a question."""
     assert tuple((question, ADVISOR.ask(question, as_of=DAY, known=DAY).answer.status) for question, _ in QUESTIONS) == QUESTIONS
 
 
-def test_the_vendors_own_last_day_counts() -> None:
+def test_the_vendors_own_end_of_support_date_takes_precedence() -> None:
     """Support for XCP-ng 8.2 was extended beyond the day that endoflife.date has."""
     assert [answer_for("os: XCP-ng 8.2", 2, day).status for day in ("2025-09-16", "2025-09-17")] == ["supported", "not-supported"]

@@ -83,7 +83,7 @@ CASES = [
 
 
 def test_each_deployment_has_the_status_that_its_document_gives():
-    """Among them those just outside an exception, a scope or a date."""
+    """The cases include deployments just outside an exception, a scope or a date range."""
     advisor, wrong = Advisor(), []
     for number, (facts, day, status, clause) in enumerate(CASES):
         answer = advisor.check(facts, as_of=day, known=DAY).answer

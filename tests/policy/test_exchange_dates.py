@@ -32,15 +32,15 @@ def test_an_unreleased_version_is_not_covered(workload, windows, before, first):
     assert [answer(workload, windows, day=day).status for day in (before, first)] == ["not-covered", "supported"]
 
 
-def test_a_disputed_pair_is_never_supported():
-    """Exchange 2007 SP3 on Windows Server 2008 R2, on which the pages disagree, is not covered, and what would settle it is named."""
+def test_a_disputed_combination_is_never_supported():
+    """The pages disagree on Exchange 2007 SP3 on Windows Server 2008 R2, so it is not covered, and the missing document is named."""
     found = answer({"release": "2007", "service_pack": 3}, "2008-r2", day="2012-06-30")
 
     assert found.status == "not-covered" and "announcement" in found.looked_for[0]
 
 
 def test_an_end_date_is_known_from_the_oldest_revision_that_has_it():
-    """The end of Exchange 2010 counts from the first files of the life-cycle data, not from the last."""
+    """The end of support for Exchange 2010 is known from the earliest life-cycle data that has it, not only from the latest."""
     assert answer({"release": "2010"}, "2012", day="2020-11-01", known="2020-11-01").status == "not-supported"
 
 
@@ -54,7 +54,7 @@ def test_an_end_date_is_known_from_the_oldest_revision_that_has_it():
     ],
 )
 def test_the_assumed_update_is_the_latest_on_the_date(release, windows, day, update):
-    """Where nobody names an update, the answer takes the latest that was out on the day judged, and says so."""
+    """If no update is stated, the latest one available on the evaluation date is assumed and listed as an assumption."""
     assumed = answer({"release": release}, windows, day=day).assumed
 
     assert [assumption.value for assumption in assumed if "workload.cumulative_update" in assumption.fields] == [update]
@@ -98,8 +98,8 @@ def test_a_past_exclusion_applies_on_its_dates(workload, node, day):
 
 
 @pytest.mark.parametrize("cluster", [{"shared_volumes": True}, {"storage_spaces_direct": True}])
-def test_storage_that_a_current_dag_does_not_use_is_not_supported(cluster):
-    """That Windows has a kind of cluster storage does not make it supported in a DAG."""
+def test_storage_that_a_current_dag_does_not_use_is_not_covered(cluster):
+    """A kind of cluster storage is not supported in a DAG merely because Windows offers it."""
     nodes = [{"name": name, "os": {"release": "windows-server-2022"}} for name in "AB"]
     workload = {"product": "exchange-server", "release": "subscription-edition"}
     facts = {"workload": workload, "cluster": {"service": "mscs", **cluster}, "nodes": nodes}

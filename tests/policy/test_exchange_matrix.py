@@ -1,4 +1,4 @@
-"""The supportability matrix of Exchange, transcribed once more as the grids that the pages print, against what the pack says."""
+"""Checks the pack against an independent transcription of the published Exchange supportability matrix."""
 
 from __future__ import annotations
 
@@ -147,7 +147,7 @@ CELLS = list(cells())
     ids=["-".join((a, b, d)) for a, b, _, d, _ in CELLS],
 )
 def test_every_cell_matches_the_published_tables(clause, column, rest, mark):
-    """What a page marks as supported holds and everything else fails, cell by cell; what was not read is neither."""
+    """Cells marked as supported hold, cells marked as unsupported fail, and cells that were not transcribed do neither."""
     tree, problems = read_marked(f"{{{workload(column)}, {rest}}}", "cell")
     assert problems == []
     written = next(candidate for candidate in PACK.clauses if candidate.id == clause)
@@ -158,7 +158,7 @@ def test_every_cell_matches_the_published_tables(clause, column, rest, mark):
 
 
 def test_the_later_revision_prevails_once_it_is_known():
-    """Exchange 2016 CU23 with domain controllers on Windows Server 2022 was refused by what was known in 2023 and is accepted since."""
+    """Exchange 2016 CU23 with Windows Server 2022 domain controllers fails with the data of 2023 and passes with later data."""
     tree, _ = read_marked(
         '{workload: {product: exchange-server, release: "2016", cumulative_update: 23},'
         " directory: {oldest_server_release: windows-server-2016, newest_server_release: windows-server-2022}}",
@@ -168,16 +168,16 @@ def test_the_later_revision_prevails_once_it_is_known():
 
     def outcomes(known: str) -> dict[str, int]:
         pack = select(PACK, known=known)
-        asked = (clause for clause in pack.clauses if clause.kind == "requirement" and clause.id.endswith(".directory-servers"))
-        return {clause.id: outcome_of(clause, deployment, pack.matrices) for clause in asked}
+        relevant = (clause for clause in pack.clauses if clause.kind == "requirement" and clause.id.endswith(".directory-servers"))
+        return {clause.id: outcome_of(clause, deployment, pack.matrices) for clause in relevant}
 
     assert outcomes("2023-06-01") == {"exchange-matrix-2022.directory-servers": FAILS}
     assert outcomes("2025-12-01") == {"exchange-matrix-2022.directory-servers": 3, "exchange-matrix.directory-servers": HOLDS}
 
 
 @pytest.mark.parametrize(("known", "outcome"), [("2011-05-15", FAILS), ("2011-05-16", 3)])
-def test_the_reversal_of_may_2011(known, outcome):
-    """Members of an Exchange 2010 SP1 group under clustered hosts were not supported until 16 May 2011, and are since."""
+def test_host_clustering_is_allowed_from_16_may_2011(known, outcome):
+    """The ban on Exchange 2010 SP1 DAG members on clustered hosts no longer applies from 16 May 2011."""
     tree, _ = read_marked(
         '{workload: {product: exchange-server, release: "2010", service_pack: 1, topology: database-availability-group},'
         " nodes: [{host_clustering: true}]}",

@@ -36,8 +36,8 @@ def cluster(release: str, service_pack: str, windows: str, edition: str) -> Depl
 
 
 @pytest.mark.parametrize("row", ENDS.rows, ids=lambda row: row.id)
-def test_each_version_in_support_has_a_cluster_that_nothing_rules_out(row):
-    """On the last day of a version some Windows is left on which no requirement fails its cluster."""
+def test_every_supported_version_has_a_cluster_that_passes(row):
+    """On each version's last day of support, there is a Windows release on which its cluster fails no requirement."""
     release, service_pack = re.match(r"exchange-(\d+)(?:-sp(\d))?", row.id).groups(default="0")
     compiled = prepare(PACKS, (), row.dates.until, row.dates.until)
 

@@ -1,4 +1,4 @@
-"""Windows failover clusters with any application: documents cover each, and none escapes the rules for all."""
+"""Windows failover clusters: every application is covered by documents and is subject to the general rules."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ OWN_DOCUMENTS = ("exchange-server", "sql-server")
 
 
 def cluster(product: str, releases: tuple[str, str], of_cluster: str = "", of_nodes: str = "") -> str:
-    """Return two nodes on the cluster service of Windows, in one line."""
+    """Return a one-line deployment of two nodes in a Windows failover cluster."""
     nodes = ", ".join(f"{{name: {name}, os: {{release: {release}}}{of_nodes}}}" for name, release in zip("AB", releases, strict=True))
     return f"{{workload: {{product: {product}}}, cluster: {{service: mscs{of_cluster}}}, nodes: [{nodes}]}}"
 
@@ -32,7 +32,7 @@ def cluster(product: str, releases: tuple[str, str], of_cluster: str = "", of_no
 @pytest.mark.parametrize("release", CLUSTERED)
 @pytest.mark.parametrize("product", [product for product in PRODUCTS if product not in OWN_DOCUMENTS])
 def test_every_application_is_covered_by_documents(product, release):
-    """Whatever runs on a Windows cluster, a clause asks about its hardware and one about the role of its nodes in the domain."""
+    """For any application on a Windows cluster, some clause checks the hardware and some clause checks the nodes' domain role."""
     asked = [READS[name] for name in requirements(PACK, cluster(product, (release, release)))]
 
     assert any({"cluster.validation", "hardware.catalog_listing"}.intersection(reads) for reads in asked)
@@ -40,25 +40,27 @@ def test_every_application_is_covered_by_documents(product, release):
 
 
 def test_the_newest_windows_has_the_rules_of_the_previous_one():
-    """No clause about clusters of one release of Windows is silent on the next one."""
+    """Every clause that applies to clusters on the previous Windows release also applies to the newest."""
     newest, before = (set(requirements(PACK, cluster("file-server", (release, release)))) for release in (WINDOWS[-1], WINDOWS[-2]))
 
     assert before <= newest
 
 
 @pytest.mark.parametrize("product", PRODUCTS)
-def test_no_cluster_has_its_witness_on_dfs(product):
-    """A witness share on DFS is refused under every workload, by the product's own documents or by those on failover clusters."""
+def test_a_witness_on_dfs_fails_for_every_application(product):
+    """A witness share on DFS fails, under either the product's own documents or those on failover clusters."""
     topology = ", topology: database-availability-group, release: subscription-edition" if product == "exchange-server" else ""
     written = cluster(f"{product}{topology}", (WINDOWS[-2],) * 2, ", witness: {on_dfs: true}")
     found = [requirements(pack, written) for pack in PACKS]
 
-    assert [name for told in found for name, outcome in told.items() if outcome == "fails" and "cluster.witness.on_dfs" in READS[name]]
+    assert [
+        name for results in found for name, outcome in results.items() if outcome == "fails" and "cluster.witness.on_dfs" in READS[name]
+    ]
 
 
 @pytest.mark.parametrize("releases", [*combinations(WINDOWS[WINDOWS.index("windows-server-2012-r2") :], 2)], ids="-and-".join)
-def test_two_releases_in_one_cluster_are_a_step_of_an_upgrade_or_refused(releases):
-    """Neighbours pass while the cluster is upgraded and fail otherwise; releases further apart always fail."""
+def test_mixed_releases_are_allowed_only_during_a_rolling_upgrade(releases):
+    """Adjacent releases pass only during a rolling upgrade; releases further apart always fail."""
     neighbours = WINDOWS.index(releases[1]) - WINDOWS.index(releases[0]) == 1
 
     def fails(upgrade: str) -> bool:
@@ -91,7 +93,7 @@ def test_only_listed_applications_are_supported_without_a_domain(product):
         ("RHEL 9 HA with multi-writer VMDKs on vSAN, vSphere 8", "kb433580.multi-writer", "narrower-subject"),
     ],
 )
-def test_pages_that_disagree_are_shown_with_the_rule_that_chose(asked, prevailing, rule):
+def test_conflicting_pages_are_shown_with_the_precedence_rule(asked, prevailing, rule):
     """Where two pages of a vendor disagree about a cluster, its verdict names the one that prevails, and by which rule."""
     verdicts = ADVISOR.ask(asked, as_of="2026-12-18").judgement.verdicts
 
@@ -102,7 +104,7 @@ def test_pages_that_disagree_are_shown_with_the_rule_that_chose(asked, prevailin
 
 @pytest.mark.parametrize("release", WINDOWS[WINDOWS.index("windows-server-2012") :])
 def test_no_release_since_2012_passes_with_a_clustered_print_server(release):
-    """A role that was taken out of clusters is refused on the releases that the page names, and never passes on a later one."""
+    """A role that was removed from failover clustering fails on the releases that the page names, and never passes on later ones."""
     outcome = requirements(PACK, cluster("print-server", (release, release)))["create-failover-cluster.roles-of-windows"]
 
     assert outcome == ("fails" if "2012" in release else "unknown")

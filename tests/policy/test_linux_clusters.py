@@ -71,7 +71,7 @@ def test_a_cluster_in_a_public_cloud_is_supported_without_a_hypervisor_version(r
     "change", [{"fencing_enabled": "false"}, {"fencing_devices": "0"}], ids=["fencing switched off", "no fencing device"]
 )
 def test_a_cluster_without_fencing_is_never_fully_supported(release, change):
-    """Each way to have no fencing counts on each release."""
+    """Disabled fencing and the lack of a fencing device each prevent full support on every release."""
     assert levels(verdict(release, **change))[1] != "full"
 
 
@@ -109,8 +109,8 @@ def test_resilient_storage_ends_with_rhel_9(release):
 
 @pytest.mark.parametrize("release", RHEL)
 @pytest.mark.parametrize("host", ["hypervisor: kvm", "hypervisor: proxmox-ve", "hypervisor: vmware, hypervisor_version: 8.0.3"])
-def test_a_hypervisor_that_no_list_names_is_answered_by_no_other_rule(tmp_path, release, host):
-    """Neither the list of the hypervisor's maker nor a rule about something else says that the system's vendor supports it."""
+def test_an_unlisted_hypervisor_is_not_covered(tmp_path, release, host):
+    """Neither the hypervisor vendor's list nor an unrelated rule implies support by the operating system vendor."""
     node = f"{{virtual: true, {host}, os: {{release: {release}}}}}"
     (tmp_path / "cluster.yaml").write_text(f"cluster: {{service: pacemaker}}\nnodes: [{node}, {node}]\n")
     answer = answer_of(check([tmp_path / "cluster.yaml"], as_of=DAY, known=DAY, cache=tmp_path.parent))
@@ -120,7 +120,7 @@ def test_a_hypervisor_that_no_list_names_is_answered_by_no_other_rule(tmp_path, 
 
 
 def test_nodes_with_different_minor_releases_are_not_ignored(tmp_path):
-    """No document was found on them, and the answer says so instead of judging the major release alone."""
+    """No document covers mixed minor releases, and the answer says so instead of evaluating only the major release."""
     nodes = "".join(f"- {{virtual: false, hypervisor: none, os: {{release: rhel-9, minor_release: {minor}}}}}\n" for minor in (0, 4))
     (tmp_path / "cluster.yaml").write_text(f"cluster: {{service: pacemaker}}\nnodes:\n{nodes}")
     answer = answer_of(check([tmp_path / "cluster.yaml"], as_of=DAY, known=DAY, cache=tmp_path.parent))
@@ -130,8 +130,8 @@ def test_nodes_with_different_minor_releases_are_not_ignored(tmp_path):
 
 
 @pytest.mark.parametrize("release", [*RHEL, *SLES])
-def test_the_limit_of_nodes_decides_on_both_sides(release):
-    """32 nodes are supported on every release; 33 surely are not."""
+def test_the_node_limit_is_exact(release):
+    """On every release, 32 nodes are fully supported and 33 are not."""
     assert levels(verdict(release, nodes=32)) == ("full", "full")
     assert "full" not in levels(verdict(release, nodes=33))
 

@@ -92,7 +92,7 @@ def test_a_mistake_is_reported_with_its_location(old, new, line, part):
     ("rows", "asked"), [("{id: a, cluster.service: mscs}", False), ("{id: a, cluster.service: mscs, listed: false}", True)]
 )
 def test_a_failing_example_is_required_if_a_table_can_fail(rows, asked):
-    """A table that leaves the rest open and rules nothing out cannot fail; with a row that rules something out it can."""
+    """A clause needs a failing example only if its table can fail, that is, if a row excludes something."""
     head = "matrix: d1.m\ndocument: D1\nsection: s\nwords: w\nunlisted: unknown\nunlisted_why: y\n"
     table = f"{head}columns: [cluster.service]\nrows:\n  - {rows}\n"
     text = CLAUSE.replace("requires: {cluster.service: mscs}", "requires: {in_matrix: d1.m}").replace(" fails: [{cluster: none}],", "")
@@ -115,8 +115,8 @@ def test_all_mistakes_of_all_files_are_reported_at_once():
 
 @settings(max_examples=120)
 @given(st.data())
-def test_no_damage_to_a_pack_gives_anything_but_a_pack_or_problems(data):
-    """Any damaged pack file is loaded, or refused with `PackError`; nothing else comes out."""
+def test_a_damaged_pack_loads_or_raises_pack_error(data):
+    """Random damage to a pack file never raises any other exception."""
     number = data.draw(st.integers(0, len(FILES) - 1))
     name, whole = FILES[number]
     text = bytearray(whole)

@@ -34,8 +34,8 @@ ONLY_BEFORE = {
 """Clauses that concern the release before alone, each with the reason."""
 
 
-def follower(deployment: Deployment) -> Deployment | None:
-    """Return the same deployment on the newest release, where it is on the one before."""
+def on_newest_release(deployment: Deployment) -> Deployment | None:
+    """Return the same deployment on the newest release, or `None` if it is not on the previous one."""
     release = deployment.values.get("workload.release")
     if release not in NEWEST:
         return None
@@ -43,15 +43,15 @@ def follower(deployment: Deployment) -> Deployment | None:
     return deployment_of(deployment.name, facts, deployment.listings)
 
 
-def is_silent(pack: Pack, clause: Clause) -> bool:
-    """Whether an example on the release before leaves the clause without a say once it is on the newest."""
+def stops_applying(pack: Pack, clause: Clause) -> bool:
+    """Return whether the clause stops applying when one of its examples moves from the previous release to the newest."""
     judged = [example for example in clause.examples if example.kind in ("holds", "fails")]
-    followers = [other for example in judged if (other := follower(example_deployment(example)))]
+    followers = [other for example in judged if (other := on_newest_release(example_deployment(example)))]
     return any(outcome_of(clause, other, pack.matrices) == NOT_APPLICABLE for other in followers)
 
 
 def test_the_newest_release_has_the_rules_of_the_previous_one():
-    """A clause that judges a deployment on the release before judges the same one on the newest, or is named here with its reason."""
-    silent = {clause.id for pack in shipped_packs() for clause in pack.clauses if is_silent(pack, clause)}
+    """A clause that applies on the previous release also applies on the newest, unless `ONLY_BEFORE` lists it with a reason."""
+    silent = {clause.id for pack in shipped_packs() for clause in pack.clauses if stops_applying(pack, clause)}
 
     assert sorted(silent) == sorted(ONLY_BEFORE)

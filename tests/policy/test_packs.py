@@ -20,7 +20,7 @@ CLAUSES = [(pack, clause) for pack in PACKS for clause in pack.clauses]
 
 @pytest.mark.parametrize("pack", PACKS, ids=lambda pack: pack.id)
 def test_every_example_has_its_stated_outcome_and_every_mutant_is_detected(pack):
-    """Each example holds, fails, is unknown or does not apply as written; a clause with one thing wrong fails an example."""
+    """Each example has its declared outcome, and every single mutation of a clause breaks an example."""
     run = run_examples(pack, mutate=True)
     print(f"{pack.id}: {run.caught} of {run.caught + len(run.survivors)} mutants detected")
 
@@ -30,7 +30,7 @@ def test_every_example_has_its_stated_outcome_and_every_mutant_is_detected(pack)
 
 
 def test_every_topic_rule_has_its_examples():
-    """For a user's pack that is only a note. With them, a rule that can never apply fails the test above."""
+    """Examples are mandatory in built-in packs (only a note in a user's), so that a rule that can never apply is detected."""
     assert [flaw.message for pack in PACKS for flaw in missing_examples(pack)] == []
 
 
@@ -43,18 +43,20 @@ def test_every_clause_is_cited():
 
 @pytest.mark.parametrize("name", sorted(name for name, field in FIELDS.items() if field.defaulted))
 def test_an_unset_option_fails_no_clause(name):
-    """`none` of an option says that its default is in force, which is not the value that any policy forbids."""
+    """`none` for an option means that its default applies, and no policy forbids the default."""
     unset = deployment_of("unset", {name: Absent((Source("cib.xml"),))})
     requirements = [(pack, clause) for pack, clause in CLAUSES if clause.kind == "requirement"]
     found = [
         (clause.id, evaluate_clause(clause, unset, {matrix.id: matrix for matrix in pack.matrices})[1]) for pack, clause in requirements
     ]
 
-    assert [told for told, requires in found if requires.truth is Truth.FALSE and name in {read.field for read in requires.reads}] == []
+    assert [
+        clause_id for clause_id, requires in found if requires.truth is Truth.FALSE and name in {read.field for read in requires.reads}
+    ] == []
 
 
 def test_every_sentence_of_kb_810986_is_encoded(shared):
-    """No sentence of the document is left over: each is encoded by a clause or a row, or carries no rule for a stated reason."""
+    """Each sentence is encoded by a clause or a row, or has a stated reason for containing no rule."""
     text, whole = policy_coverage("KB810986", shared / "reference" / "KB810986.txt", (), 80)
 
     assert whole, text
@@ -62,7 +64,7 @@ def test_every_sentence_of_kb_810986_is_encoded(shared):
 
 
 def test_a_quotation_is_in_the_document(shared):
-    """The words that clauses quote from KB 810986 are in it, in this order."""
+    """Every quotation from KB 810986 appears verbatim in the document."""
     text = " ".join((shared / "reference" / "KB810986.txt").read_text(encoding="utf-8", errors="replace").split())
     quoted = [clause.citation.words for _, clause in CLAUSES if clause.citation.document == "KB810986"]
 

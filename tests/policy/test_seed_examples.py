@@ -1,4 +1,4 @@
-"""The cases that KB 810986 describes get its own grades, with all other documents applied too."""
+"""The configurations described in KB 810986 get the levels that it gives them, with all other documents applied too."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ CASES = {
 
 @pytest.mark.parametrize(("service", "hardware", "node", "status"), CASES.values(), ids=CASES)
 def test_exchange_2003_in_2009(tmp_path, service, hardware, node, status):
-    """Exchange 2003 on 30 June 2009 is supported, helped with or refused as the document says."""
+    """On 30 June 2009, each Exchange 2003 configuration has the status that the document gives it."""
     path = tmp_path / "deployment.yaml"
     path.write_text(
         f'workload: {{product: exchange-server, release: "2003", edition: enterprise, service_pack: 2}}\n'

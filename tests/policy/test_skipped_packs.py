@@ -31,7 +31,12 @@ from two_packs import write_pack
 
 ROOT = Path(__file__).parents[2]
 STORIES = sorted((ROOT / "tests" / "scenarios").glob("*/evidence"))
-TOLD = ("rhel-two-nodes-without-fencing", "exchange-2000-on-veritas-two-documents-disagree", "sql-server-on-pacemaker", "waivers")
+REPORTED_STORIES = (
+    "rhel-two-nodes-without-fencing",
+    "exchange-2000-on-veritas-two-documents-disagree",
+    "sql-server-on-pacemaker",
+    "waivers",
+)
 DAYS = ("2026-11-25", "2026-11-25")
 SILENT = """\
 deployment: nobody-speaks-of-it
@@ -42,7 +47,7 @@ nodes: none
 
 
 def question(cache: Path | None, *packs: Path) -> Question:
-    """Ask about the day of these tests."""
+    """Return a `Question` for the date of these tests."""
     return Question(packs=packs, as_of=DAYS[0], known=DAYS[1], cache=cache)
 
 
@@ -56,7 +61,7 @@ def cache(tmp_path_factory) -> Path:
 
 @pytest.fixture
 def pack(tmp_path, cache) -> Iterator[Path]:
-    """A pack of one clause about Exchange, in a folder that may change."""
+    """Yield a modifiable pack with one clause about Exchange."""
     yield write_pack(tmp_path / "own", "vendor")
     for entry in (*cache.glob("vendor-pack-*"), *cache.glob("heads-*")):
         entry.unlink()
@@ -84,41 +89,41 @@ def test_a_built_in_pack_is_skipped_only_if_it_does_not_apply(cache):
                 assert truths == {Truth.FALSE}
 
 
-@pytest.mark.parametrize("story", TOLD)
-def test_every_format_has_the_same_bytes_however_packs_are_opened(cache, story, monkeypatch):
+@pytest.mark.parametrize("story", REPORTED_STORIES)
+def test_every_format_is_identical_whether_or_not_packs_are_skipped(cache, story, monkeypatch):
     """Skipping packs changes no report, and a text report loads none of them; with a waiver, no pack is skipped."""
     evidence = [ROOT / "tests" / "scenarios" / story / "evidence"]
     for _ in range(2):
-        late = checking.check(evidence, as_of=DAYS[0], known=DAYS[1], cache=cache)
+        lazy = checking.check(evidence, as_of=DAYS[0], known=DAYS[1], cache=cache)
     reading = read_evidence(evidence)
     packs = compiled_packs(question(cache))
     standings = status_of(reading.waivers, [pack.pack for pack in packs], reading.deployment.name, Question(as_of=DAYS[0], known=DAYS[1]))
     plain = Judgement(reading.deployment, judge(reading.deployment, packs, standings), *DAYS, reading.read, reading.unread, standings)
     plain = plain._replace(answer=answer_of(plain))
 
-    assert bool(reading.waivers) is not any(verdict.skipped_packs for verdict in late.verdicts)
+    assert bool(reading.waivers) is not any(verdict.skipped_packs for verdict in lazy.verdicts)
     with monkeypatch.context() as patched:
         patched.delattr(Cache, "compiled")
-        checking.render(late, "text")
+        checking.render(lazy, "text")
     for form in ("text", "json", "markdown", "html", "sarif", "junit"):
-        assert checking.render(late, form) == checking.render(plain, form), form
+        assert checking.render(lazy, form) == checking.render(plain, form), form
 
 
 def test_the_text_explains_why_no_pack_applies(cache, tmp_path):
     """An uncovered deployment gets the same report from packs that were not loaded."""
     file = tmp_path / "d.yaml"
     file.write_text(SILENT)
-    _, late = (checking.check([file], as_of=DAYS[0], known=DAYS[1], cache=cache) for _ in range(2))
+    _, lazy = (checking.check([file], as_of=DAYS[0], known=DAYS[1], cache=cache) for _ in range(2))
     plain = checking.judge_prepared(checking.prepared([file], question(cache)), question(cache))
-    assert not any(verdict.applies for verdict in late.verdicts) and any(verdict.skipped_packs for verdict in late.verdicts)
-    assert checking.render(late, "text") == checking.render(plain, "text")
-    by_issuer = [checking.render(judgement._replace(answer=None), "text") for judgement in (late, plain)]
+    assert not any(verdict.applies for verdict in lazy.verdicts) and any(verdict.skipped_packs for verdict in lazy.verdicts)
+    assert checking.render(lazy, "text") == checking.render(plain, "text")
+    by_issuer = [checking.render(judgement._replace(answer=None), "text") for judgement in (lazy, plain)]
     assert by_issuer[0] == by_issuer[1]
     assert "because of" in by_issuer[0]
 
 
 def own_pack(cache: Path, pack: Path, about=None):
-    """The pack of the test as a run of the command has it."""
+    """Return the test's pack as the command would load it."""
     return compiled_packs(question(cache, pack), about)[-1]
 
 
@@ -129,7 +134,7 @@ def silent(tmp_path):
     return read_evidence([tmp_path / "d.yaml"]).deployment
 
 
-def test_a_skipped_pack_applies_as_soon_as_its_files_do(cache, pack, silent):
+def test_a_skipped_pack_is_reconsidered_when_its_files_change(cache, pack, silent):
     """A skipped pack is evaluated again when one of its files is changed, added or removed."""
     assert [own_pack(cache, pack, silent).skipped is None for _ in range(2)] == [True, False]
 
@@ -205,19 +210,19 @@ def test_cached_heads_agree_with_the_packs_on_each_date(cache, pack, silent):
     assert found.skipped
 
 
-def test_a_compiled_pack_serves_every_date_with_the_same_clauses(cache):
-    """From one cache, on one day after the other, every pack is what `select` makes of its files, and its function has those tables."""
-    kept = Cache(cache)
+def test_a_cached_pack_matches_select_on_every_date(cache):
+    """With one cache and several dates, every pack equals the result of `select`, and its compiled code uses those tables."""
+    pack_cache = Cache(cache)
     for folder in pack_folders():
-        whole = kept.whole(folder)
+        whole = pack_cache.whole(folder)
         for day in (DAYS[0], "2026-12-18", "2031-01-01", NO_DATE) if any(table.dated for table in whole.matrices) else ():
-            found, wanted = kept.compiled(folder, (), day, DAYS[1]), select(whole, (), day, DAYS[1])
+            found, wanted = pack_cache.compiled(folder, (), day, DAYS[1]), select(whole, (), day, DAYS[1])
             assert found.pack == wanted
             assert all(table in wanted.matrices for table in found.constants.values() if isinstance(table, Matrix))
 
 
-def test_code_of_another_python_is_compiled_again(cache, pack, monkeypatch):
-    """Marshalled code is used only by the Python that made it; another compiles the stored text once, and parses no pack."""
+def test_code_from_another_python_version_is_recompiled(cache, pack, monkeypatch):
+    """Marshalled code is used only by the Python that wrote it; another recompiles the stored source once, without parsing the pack."""
     with monkeypatch.context() as other:
         other.setattr(cache_module, "_PYTHON", ("another",))
         other.setattr(cache_module, "marshal", SimpleNamespace(dumps=lambda _: b"not for this Python"))

@@ -1,4 +1,4 @@
-"""Every case in `spec/cases`, by every evaluator there is."""
+"""Runs every case in `spec/cases` with every evaluator."""
 
 from __future__ import annotations
 
@@ -23,8 +23,8 @@ CASES = [(file.stem, entry) for file in FILES for entry in read_marked(file.read
 
 
 @pytest.mark.parametrize(("file", "entry"), CASES, ids=[f"{file}: {entry.get('law').text}" for file, entry in CASES])
-def test_every_evaluator_gives_the_truth_of_the_case(file, entry):
-    """The reference evaluator and the compiled one give the truth that the case states."""
+def test_every_evaluator_gives_the_expected_truth_value(file, entry):
+    """The reference evaluator and the compiled one both give the value that the case specifies."""
     problems = Problems()
     condition = parse_condition(entry.get("condition"), problems)
     deployment = assemble("case", list(observe(entry.get("deployment"), problems)))

@@ -1,4 +1,4 @@
-"""SQL Server by its systems: Microsoft's tables transcribed once more as grids, against everything that the packs say of a pair."""
+"""Checks the packs against an independent transcription of Microsoft's tables of operating systems for SQL Server."""
 
 from __future__ import annotations
 
@@ -48,13 +48,13 @@ oracle-linux-9 -    -    -    -
 
 
 def pairs(grid: str) -> list[tuple[str, str, str]]:
-    """Return system, release and what the vendor says of the pair, for each cell."""
+    """Return the system, the release and the vendor's mark for each cell."""
     head, *rows = (line.split() for line in grid.strip().splitlines())
     return [(system, release, cell) for system, *cells in rows for release, cell in zip(head, cells, strict=True)]
 
 
 def outcomes(text: str) -> dict[str, tuple[int, Level]]:
-    """Return what each requirement of Microsoft says of a deployment in short: its outcome, and the level that it leaves when it fails."""
+    """Return the outcome of each Microsoft requirement for a one-line deployment, with the level that a failure caps at."""
     tree, problems = read_marked(text.encode(), "short.yaml")
     assert problems == []
     deployment = example_deployment(Example("holds", tree, Place("short.yaml")))
@@ -66,8 +66,8 @@ def outcomes(text: str) -> dict[str, tuple[int, Level]]:
 
 @pytest.mark.parametrize("topology", ["failover-cluster-instance", "availability-group"])
 @pytest.mark.parametrize(("system", "release", "cell"), pairs(WINDOWS))
-def test_a_windows_that_the_vendor_rules_out_is_unsupported_and_no_other_is(system, release, cell, topology):
-    """The releases alone decide, however the product is clustered; a list of systems for all releases together lets nothing pass."""
+def test_exactly_the_excluded_windows_releases_are_unsupported(system, release, cell, topology):
+    """The pair of releases decides for any topology, and no general list of systems lets an excluded pair pass."""
     release, _, service_pack = release.partition("/")
     found = outcomes(
         f"{{workload: {{product: sql-server, release: sql-server-{release}, service_pack: {service_pack or 0}, topology: {topology}}}, "
@@ -81,7 +81,7 @@ def test_a_windows_that_the_vendor_rules_out_is_unsupported_and_no_other_is(syst
 
 @pytest.mark.parametrize(("system", "release", "cell"), pairs(LINUX))
 def test_each_distribution_is_judged_by_the_table_of_its_release(system, release, cell):
-    """What the table has is met, what it rules out fails, and what came after it is left open, never passed."""
+    """Listed pairs hold, excluded pairs fail, and pairs newer than the table are unknown and never pass."""
     system, _, update = system.partition("/")
     updates = f", service_pack: {update or 0}, minor_release: {update or 0}"
     found = outcomes(
@@ -107,8 +107,8 @@ def test_each_distribution_is_judged_by_the_table_of_its_release(system, release
         ("availability-group", "stand-alone-server", False),
     ],
 )
-def test_a_role_in_the_domain_that_the_vendor_excludes_is_unsupported(release, topology, role, supported):
-    """One node with such a role is enough, in every release; a node in a workgroup stands beside no member of a domain."""
+def test_an_excluded_domain_role_is_unsupported(release, topology, role, supported):
+    """One node with such a role is enough on every release, and workgroup nodes cannot be mixed with domain members."""
     nodes = ", ".join(f"{{domain_role: {node_role}, os: {{release: windows-server-2019}}}}" for node_role in ("member-server", role))
     found = outcomes(
         f"{{workload: {{product: sql-server, release: {release}, topology: {topology}}}, cluster: {{service: mscs}}, nodes: [{nodes}]}}"
@@ -122,11 +122,11 @@ def test_a_role_in_the_domain_that_the_vendor_excludes_is_unsupported(release, t
 def test_the_newest_release_has_the_rules_of_the_previous_one(service, system, topology):
     """If a requirement omitted the next release, any configuration of it would pass."""
 
-    def asked(release: str) -> set[str]:
+    def applicable_clauses(release: str) -> set[str]:
         found = outcomes(
             f"{{workload: {{product: sql-server, release: {release}, edition: standard, cumulative_update: 1, topology: {topology}}}, "
             f"cluster: {{service: {service}}}, nodes: [{{virtual: true, hypervisor: hyper-v, os: {{release: {system}}}}}]}}"
         )
         return {name for name, (outcome, _) in found.items() if outcome != NOT_APPLICABLE}
 
-    assert asked("sql-server-2022") <= asked(NEWEST)
+    assert applicable_clauses("sql-server-2022") <= applicable_clauses(NEWEST)

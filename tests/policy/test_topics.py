@@ -1,4 +1,4 @@
-"""Topics: what a deployment `uses`, on every surface, by the example pack."""
+"""Topics (what a deployment `uses`) in every command and interface, tested with the example pack."""
 
 import json
 import shutil
@@ -60,19 +60,19 @@ def outcomes(report):
     return [(finding["clause"], finding["outcome"]) for finding in verdict["findings"]]
 
 
-def test_a_clause_about_a_topic_counts_only_where_it_is_stated(run, tmp_path):
+def test_a_topic_clause_applies_only_if_the_topic_is_stated(run, tmp_path):
     """Without `uses`, the findings are those of a pack that has no topics."""
-    bare = shutil.copytree(POWERHA, tmp_path / "bare" / "powerha", ignore=shutil.ignore_patterns("topics"))
+    without_topics = shutil.copytree(POWERHA, tmp_path / "bare" / "powerha", ignore=shutil.ignore_patterns("topics"))
     plain = checked(run, "plain.yaml")
 
-    assert plain == checked(run, "plain.yaml", pack=bare)
+    assert plain == checked(run, "plain.yaml", pack=without_topics)
     assert outcomes(checked(run, "condition-failed.yaml")) == [*outcomes(plain), (f"power-care.features.{LPM}", "false")]
     assert outcomes(checked(run, "denied.yaml")) == outcomes(plain)
-    assert checked(run, "allowed.yaml", pack=bare)["answer"]["status"] == "not-covered"
+    assert checked(run, "allowed.yaml", pack=without_topics)["answer"]["status"] == "not-covered"
 
 
 def test_check_library_timeline_and_plan_give_one_status(run):
-    """The files and the reports fit their schemas, and a plan has steps exactly where something fails."""
+    """Files and reports conform to their schemas, and a plan has steps exactly when something fails."""
     advisor = Advisor(packs=[POWERHA])
     valid = {name: validator(name) for name in ("deployment", "verdict", "plan")}
     for name, (_, _, status) in CLUSTERS.items():
@@ -102,7 +102,7 @@ def test_every_format_shows_the_topic(run):
 
 
 def test_a_changed_pack_changes_the_answer(run, changed):
-    """A limit, and a topic beside which a rule does not apply."""
+    """Raising a limit, or adding `unless_uses` to a rule, changes the status."""
     Path("both.yaml").write_text(yaml.safe_dump({**facts_of("forbidden"), "uses": [WPAR, LPM]}))
     higher = changed("topics/power-care.yaml", "at_most: 64", "at_most: 65")
     assert checked(run, "many.yaml", pack=higher)["answer"]["status"] == "supported"
@@ -115,14 +115,14 @@ def test_a_changed_pack_changes_the_answer(run, changed):
 
 
 def test_a_topic_on_which_sources_disagree_is_open(run):
-    """It is not assumed to be unused."""
+    """A disputed topic leaves the answer open, instead of being assumed to be unused."""
     Path("other.yaml").write_text(f"deployment: forbidden\nuses: {{{WPAR}: false}}\n")
 
     assert checked(run, "forbidden.yaml", "other.yaml")["answer"]["status"] == "open"
 
 
-def test_an_unknown_topic_is_named_with_file_line_and_suggestion(run, changed):
-    """In a deployment file, a rule and a mapping; and only a topic rule may read a topic."""
+def test_an_unknown_topic_is_reported_with_file_line_and_suggestion(run, changed):
+    """This holds in a deployment file, a rule and a mapping; an ordinary clause that reads a topic is also an error."""
     Path("typo.yaml").write_text("deployment: typo\nuses: [workload-partition]\n")
     Path("mapping.yaml").write_text("mapping: m\nrows: deployment\nkey: A\ncolumns: {B: uses.workload-partition}\n")
     Path("export.csv").write_text("A,B\nx,yes\n")
@@ -139,7 +139,7 @@ def test_an_unknown_topic_is_named_with_file_line_and_suggestion(run, changed):
 
 
 def test_facts_and_explain_show_topics(run):
-    """What is stated, the catalogue, and a clause with its parts."""
+    """`facts` shows stated topics and the catalogue of topics, and `explain` shows a clause with its topic rules."""
     listed = json.loads(run("facts", "--topics", "powerha", "resource", "--format", "json", dated=False))["topics"]
 
     assert f"uses.{GROUPS} = 65" in run("facts", "many.yaml", dated=False)
@@ -153,7 +153,7 @@ def test_facts_and_explain_show_topics(run):
 
 
 def test_a_clause_about_a_topic_can_be_waived(run):
-    """By the digest that `explain` shows and the letter names, on every surface that takes waivers."""
+    """A waiver with the digest from `explain` or the request letter applies in `check`, `plan` and `timeline`."""
     clause = f"power-care.features.{WPAR}"
     digest = run("explain", clause).partition("Digest")[2].split()[0].rstrip(":")
     waiver = {"clause": clause, "issuer": "contoso-power", "reference": "letter 7", "approver": "K. Example", "reason": "a trial"}
@@ -167,7 +167,7 @@ def test_a_clause_about_a_topic_can_be_waived(run):
 
 
 def test_a_plan_drops_a_topic_or_meets_its_condition(run):
-    """What it writes into the file is supported."""
+    """A plan stops using the topic or meets its condition, and the file is supported after the plan is applied."""
     assert "Stop using Live Partition Mobility" in run("plan", "condition-failed.yaml")
     assert "AIX 7.3" in run("plan", "condition-failed.yaml", "--keep", f"uses.{LPM}").partition("  1. ")[2].partition("\n")[0]
     assert f"You specified `--keep` for `uses.{WPAR}`" in run("plan", "forbidden.yaml", "--keep", f"uses.{WPAR}")
@@ -189,15 +189,15 @@ def test_a_plan_drops_a_topic_or_meets_its_condition(run):
         (f"uses: [{WPAR}]", f"uses: [{WPAR}]"),
     ],
 )
-def test_a_topic_is_taken_out_of_every_form_of_uses(before, after):
-    """Nothing else changes."""
+def test_a_topic_can_be_removed_from_every_form_of_uses(before, after):
+    """Only the topic is removed; the rest of the file is unchanged."""
     load_vocabularies([POWERHA])
 
     assert with_topic(f"deployment: d\n{before}\n", "d.yaml", f"uses.{LPM}", False) == f"deployment: d\n{after}\n"
 
 
-def test_a_case_keeps_topics(process, run):
-    """It is shown without the pack, its packet comes to the same verdict, and a new fact changes the answer."""
+def test_a_case_stores_topics(process, run):
+    """The case can be shown without the pack, its packet includes the topic, and new evidence changes the answer."""
     store = ("--store", Path("cases.sqlite").absolute())
     run("case", "open", "forbidden.yaml", "--name", "billing", "--issue", "slow", "--related", "yes", *store)
 
@@ -212,7 +212,7 @@ def test_a_case_keeps_topics(process, run):
 
 @pytest.mark.parametrize("engine", ["tables", "duckdb"])
 def test_a_fleet_agrees_with_check(run, engine):
-    """An empty cell is a topic that is not used, for the strict levels and for the answers."""
+    """An empty cell means that the topic is not used, for both the strict levels and the answers."""
     Path("aix.csv").write_text(export())
     Path("mapping.yaml").write_text(MAPPING)
     said = run("fleet", "check", "aix.csv", "--mapping", "mapping.yaml", "--engine", engine, "-o", "rows.csv", "--answers", "answers.csv")
@@ -222,8 +222,8 @@ def test_a_fleet_agrees_with_check(run, engine):
     assert column(["rows.csv"], "level", issuer="contoso-power") == {name: LEVELS[status] for name, status in STATUSES.items()}
 
 
-def test_the_other_commands_of_fleets_see_topics(run):
-    """The normal form, a plan, a forecast, one deployment, and the difference from an inventory without such columns."""
+def test_the_other_fleet_commands_support_topics(run):
+    """Topics are reflected in `fleet normalise`, `plan`, `forecast`, `explain` and `diff`."""
     Path("aix.csv").write_text(export())
     Path("mapping.yaml").write_text(MAPPING)
     Path("without.yaml").write_text(MAPPING.partition("  concurrent")[0])
@@ -241,8 +241,8 @@ def test_the_other_commands_of_fleets_see_topics(run):
     assert f"power-care.features.{WPAR}" in diff
 
 
-def test_the_console_and_its_api_know_topics(tmp_path):
-    """Answers, the facts of a stored deployment, a clause by its id, the page of a policy, and the form of a mapping."""
+def test_the_console_and_its_api_support_topics(tmp_path):
+    """Topics appear in answers, stored deployments, the clause endpoint, the policy page and the mapping form."""
     clause = f"power-care.features.{WPAR}"
     with Console(tmp_path / "data", "--pack", str(POWERHA)) as console:
         answers = {name: console.api.post("/judgements", json={"facts": facts_of(name)}).json()["answer"]["status"] for name in CLUSTERS}
@@ -259,7 +259,7 @@ def test_the_console_and_its_api_know_topics(tmp_path):
         assert "uses: Live Partition Mobility" in form and "selected>uses: workload partitions" in form
 
 
-def test_lint_and_mutate_see_topic_rules(run, changed):
+def test_lint_and_mutate_cover_topic_rules(run, changed):
     """A dead rule and a wrong example are errors; missing examples and an unread topic are notes."""
     rules = "topics/power-care.yaml"
     for file, old, new, said in (
@@ -275,7 +275,7 @@ def test_lint_and_mutate_see_topic_rules(run, changed):
 
 
 def test_a_scope_that_no_requirement_tests_is_mutated_once(run, changed):
-    """Against the examples of the groups."""
+    """The scope is mutated against the examples of the topic rule groups, and a surviving mutant is reported."""
     pack = changed("clauses/power-care.yaml", "    section: line 7\n", "    section: line 7\n    applies: {not: {workload.product: db2}}\n")
     rules = pack / "topics" / "power-care.yaml"
     head, _, tail = rules.read_text().rpartition("{cluster: {service: powerha}}")
@@ -284,7 +284,7 @@ def test_a_scope_that_no_requirement_tests_is_mutated_once(run, changed):
     assert "power-care.size: not detected: applies: part 2 dropped" in run("policy", "mutate", pack, pack=None)
 
 
-def test_diff_table_and_schema_see_topic_rules(run, changed):
+def test_diff_table_and_schema_cover_topic_rules(run, changed):
     """A changed limit is shown with a deployment whose level it changes."""
     diff = run("policy", "diff", POWERHA, changed("topics/power-care.yaml", "at_most: 64", "at_most: 32"), pack=None)
     for file in ("vocabulary.yaml", "topics/power-care.yaml"):

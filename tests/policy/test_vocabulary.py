@@ -1,4 +1,4 @@
-"""A pack brings its own products and fields. Each test has a process of its own, because the catalogue of a process only grows."""
+"""A pack can define its own products and fields. Each test runs in a separate process, because the catalogue only grows."""
 
 from __future__ import annotations
 
@@ -37,20 +37,20 @@ def old(tmp_path):
 )
 def test_ask_and_check_of_the_saved_file_know_the_new_product(command, tmp_path, words, status):
     """Both give the same status; a product that no clause mentions is not covered."""
-    asked = command("ask", words, *ON, "--keep", tmp_path / "kept.yaml", "--format", "json")
+    ask_result = command("ask", words, *ON, "--keep", tmp_path / "kept.yaml", "--format", "json")
     checked = command("check", tmp_path / "kept.yaml", *ON, "--format", "json")
 
-    assert [json.loads(done.stdout)["answer"]["status"] for done in (asked, checked)] == [status, status]
+    assert [json.loads(done.stdout)["answer"]["status"] for done in (ask_result, checked)] == [status, status]
 
 
 def test_without_the_pack_its_words_are_unknown_whatever_the_cache_holds(process, old):
-    """One run leaves nothing behind for the next."""
+    """The vocabulary of a pack used in one run does not leak into the next through the cache."""
     assert process("check", old, *ON).returncode == 10
     assert "unknown field `cluster.repository_disks`" in process("check", old).stderr
 
 
 def test_plan_search_facts_and_lint_know_the_new_product(command, old):
-    """By the names that the pack gives."""
+    """Each command recognises the product by the names that the pack defines."""
     assert "with AIX 7.3" in command("plan", old, *ON).stdout
     assert "power-care.nodes" in command("search", "how many LPARs in HACMP", *ON, "--limit", "1").stdout
     assert "cluster.repository_disks" in command("facts", old, "--pack", POWERHA).stdout
@@ -58,7 +58,7 @@ def test_plan_search_facts_and_lint_know_the_new_product(command, old):
 
 
 def test_a_fleet_knows_the_new_product(command, tmp_path):
-    """From the export to the answer of each cluster."""
+    """`fleet init` and `fleet check` take an export with the new product through to an answer for each cluster."""
     rows = "".join(
         f"{cluster},{cluster}{node},AIX {release},PowerHA\n" for cluster, release in (("new", 7.3), ("old", 7.1)) for node in "ab"
     )
@@ -72,8 +72,8 @@ def test_a_fleet_knows_the_new_product(command, tmp_path):
     assert "Supported by Contoso Power Care" in answers and "PowerHA on AIX 7.1 is not covered" in answers
 
 
-def test_a_case_keeps_the_vocabulary_of_its_pack(process, old, tmp_path):
-    """It is shown later without the pack."""
+def test_a_case_stores_the_vocabulary_of_its_pack(process, old, tmp_path):
+    """The case can be shown later without the pack."""
     store = ("--store", tmp_path / "cases.sqlite")
     opened = process("case", "open", old, "--name", "billing", "--issue", "slow", "--related", "yes", *ON, *store)
     shown = process("case", "show", "billing", *store)
@@ -83,19 +83,19 @@ def test_a_case_keeps_the_vocabulary_of_its_pack(process, old, tmp_path):
 
 
 def test_the_console_knows_the_new_product(tmp_path):
-    """In its own process, and in those that read uploads and make plans."""
+    """The product is recognised in the server process and in the workers that read uploads and make plans."""
     with Console(tmp_path / "data", "--pack", str(POWERHA)) as console:
-        asked = console.api.post("/judgements", json={"words": "PowerHA on AIX 7.3, 2 nodes"}).json()
+        ask_result = console.api.post("/judgements", json={"words": "PowerHA on AIX 7.3, 2 nodes"}).json()
         kept = console.keep("billing", [("old.yaml", OLD.encode())])
 
-        assert asked["answer"]["status"] == "supported"
+        assert ask_result["answer"]["status"] == "supported"
         assert console.api.get(f"/deployments/{kept}").json()["answer"]["status"] == "not-supported"
         assert "aix-7.3" in console.ready(f"/deployments/{kept}/plan").text
         assert "at most 16 nodes" in console.pages.get("/policies?words=HACMP+LPARs").text
 
 
-def test_a_later_advisor_adds_to_what_an_earlier_one_knows():
-    """Names that were looked up before are looked up again, and the earlier advisor answers as before."""
+def test_a_later_advisor_extends_the_shared_catalogue():
+    """Cached name lookups are refreshed, and the earlier advisor still answers from its own packs only."""
     program = f"""
 from supportable import Advisor
 status = lambda advisor, words: advisor.ask(words, as_of="2026-12-18").answer.status
@@ -109,7 +109,7 @@ print(status(first, "RHEL 9 cluster without fencing"), status(first, "PowerHA on
 
 
 def test_a_product_may_have_releases(command, tmp_path):
-    """A release names its product."""
+    """A pack can define releases for its product, and a question that names one is fully recognised."""
     pack = shutil.copytree(POWERHA, tmp_path / "powerha")
     words = yaml.safe_load((pack / "vocabulary.yaml").read_text())
     words["values"]["workload.release"] = [{"family": "db2", "name": "Db2 {release}", "releases": ["11.5", "12.1"]}]
@@ -138,8 +138,8 @@ def test_a_product_may_have_releases(command, tmp_path):
         ("topic: {}", "did you mean `topics`"),
     ],
 )
-def test_a_mistake_in_a_vocabulary_is_named_with_its_line(command, tmp_path, vocabulary, message):
-    """Never a traceback."""
+def test_a_mistake_in_a_vocabulary_is_reported_with_its_line(command, tmp_path, vocabulary, message):
+    """The error gives the file and line, exits with 1 and shows no traceback."""
     pack = shutil.copytree(POWERHA, tmp_path / "powerha")
     (pack / "vocabulary.yaml").write_text(vocabulary)
 

@@ -1,4 +1,4 @@
-"""The names, values, ways and synonyms of vocabularies. Parsing leaves the catalogue as it was, so these tests share a process."""
+"""Names, values, collection methods and synonyms in vocabularies. Parsing does not alter the catalogue, so these share a process."""
 
 from __future__ import annotations
 
@@ -62,7 +62,7 @@ def parsed(text: str) -> vocabulary.Vocabulary:
     ],
 )
 def test_a_mistake_is_reported_once_with_its_location(text, message):
-    """And the catalogue does not keep anything of the pack."""
+    """The error names the file, and the failed pack leaves the catalogue unchanged."""
     before = vocabulary.catalogue()
     with pytest.raises(PackError) as raised:
         parsed(text)
@@ -82,8 +82,8 @@ def test_the_examples_of_the_reference_are_valid():
     assert names["acme-*"].of_release("acme-7") == ("Acme OS 7", "Acme OS 7")
 
 
-def test_a_field_has_the_values_of_the_one_it_is_like():
-    """All of them, or one family from a release on, before its own."""
+def test_like_copies_the_values_of_another_field():
+    """A field inherits all values of the other field, or one family from a given release on, followed by its own values."""
     windows = FIELDS["nodes.os.release"].family("windows")
 
     assert FIELDS["nodes.workload_release"].families == FIELDS["workload.release"].families
@@ -93,21 +93,21 @@ def test_a_field_has_the_values_of_the_one_it_is_like():
 
 
 def test_the_order_lists_only_what_exists():
-    """A misspelt entry would be ignored."""
+    """A misspelt entry in `order.yaml` would otherwise be silently ignored."""
     for key, listed in yaml.safe_load((BASE / "vocabulary" / "order.yaml").read_text())["order"].items():
         known = FIELDS if key == "fields" else FIELDS[key].family_names or FIELDS[key].values
         assert [name for name in known if name in listed] == listed
 
 
-def test_the_shipped_fields_and_values_fit_the_schema():
-    """Editors check them against it."""
+def test_built_in_fields_and_values_conform_to_the_schema():
+    """Editors validate these files against the pack schema, so it must accept them."""
     valid = validator("pack")
     for path in (path for name in ("fields", "values", "order") for path in SHIPPED.glob(f"*/vocabulary/{name}.yaml")):
         valid.validate(yaml.safe_load(path.read_text()))
 
 
-def test_each_way_names_a_reader_that_exists():
-    """Packs are parsed without the readers, so nothing else would notice."""
+def test_each_collection_method_names_an_existing_reader():
+    """Packs are parsed without loading the readers, so nothing else would detect a wrong name."""
     readers = {import_module(f"supportable.evidence.readers.{module}").READER.name for module in READERS}
 
     assert {way.read_by for _, ways in vocabulary.table("collect") for way in ways} - {""} <= readers
@@ -123,8 +123,8 @@ def test_each_way_names_a_reader_that_exists():
         ({"nodes": [{"name": "a", "os": "Windows Server 2022"}, {"name": "b", "os": "RHEL 9"}]}, True, True),
     ],
 )
-def test_a_hint_has_the_commands_of_the_platforms_that_are_possible(facts, powershell, shell):
-    """The nodes' operating systems decide which, or else the cluster service."""
+def test_a_hint_has_commands_only_for_possible_platforms(facts, powershell, shell):
+    """The nodes' operating systems select the commands or, failing that, the cluster service does."""
     hint = how_to_find("nodes.virtual", deployment_from({"deployment": "a", **facts}))
 
     assert ("Get-CimInstance" in hint, "systemd-detect-virt" in hint) == (powershell, shell)

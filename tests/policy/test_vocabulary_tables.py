@@ -100,7 +100,7 @@ def test_a_mistake_is_one_problem_with_its_line(text, message):
     ],
 )
 def test_defaults_of_two_packs_clash_unless_rank_or_condition_separates_them(other, clashes):
-    """Otherwise the order of the packs would decide."""
+    """Two defaults for the same field clash if both can apply at equal rank, because the order of the packs would then decide."""
     own = tables(f"defaults: [{{{REASONS}, assume: {{cluster.sbd: true}}, when: {{cluster.links: {{at_least: 2}}}}}}]")["defaults"]
     others = tables(f"defaults: [{{{REASONS}, {other}}}]", "bolt")["defaults"]
 
@@ -108,7 +108,7 @@ def test_defaults_of_two_packs_clash_unless_rank_or_condition_separates_them(oth
 
 
 def test_shipped_defaults_do_not_clash():
-    """That includes the base pack, which `policy lint` cannot be asked about."""
+    """The check includes the base pack, which cannot be passed to `policy lint`."""
     assert [flaw for folder in SHIPPED.iterdir() for flaw in default_flaws(folder.name, defaults())] == []
 
 
@@ -134,7 +134,7 @@ derived:
 
 
 def test_a_default_of_a_users_pack_overrides_a_shipped_one(command, tmp_path):
-    """Without a rank it comes first."""
+    """A user's default without a rank takes precedence over the built-in defaults."""
     pack = shutil.copytree(SHIPPED / "hpe-serviceguard", tmp_path / "hpe-serviceguard")
     (pack / "vocabulary" / "ours.yaml").write_text("defaults: [{says: our own racks, assume: {nodes.virtual: false}, why: b, source: c}]")
     (tmp_path / "a.yaml").write_text("deployment: a\ncluster: {service: pacemaker}\nnodes: [{name: a, os: RHEL 9}, {name: b, os: RHEL 9}]")
@@ -154,8 +154,8 @@ def test_the_subject_marks_a_life_cycle_pack_only_without_the_key(tmp_path, line
     assert load_pack(pack).life_cycle is expected
 
 
-def test_shipped_tables_fit_the_schema():
-    """An editor that uses the schema finds no fault with them."""
+def test_built_in_tables_conform_to_the_schema():
+    """An editor that validates against the pack schema reports no errors for them."""
     valid = validator("pack")
     for path in sorted(SHIPPED.glob("*/vocabulary/*.yaml")):
         written = {key: value for key, value in yaml.load(path.read_text(), yaml.CSafeLoader).items() if key in TABLE_SCHEMAS}
@@ -163,7 +163,7 @@ def test_shipped_tables_fit_the_schema():
 
 
 def test_the_reference_names_every_table_and_its_examples_load():
-    """Each YAML block that begins with the key of a table is a vocabulary."""
+    """`docs/vocabulary.md` mentions every table, and each of its YAML examples of a table is a valid vocabulary."""
     text = (ROOT / "docs" / "vocabulary.md").read_text()
     blocks = [block for block in re.findall(r"```yaml\n(.*?)```", text, re.DOTALL) if block.partition(":")[0] in TABLE_SCHEMAS]
 
@@ -172,8 +172,8 @@ def test_the_reference_names_every_table_and_its_examples_load():
     assert all(map(tables, blocks))
 
 
-def test_every_past_end_of_support_sentence_has_one_for_plans():
-    """Or a plan would quote the rule in place of naming what ends."""
+def test_every_end_of_support_message_has_a_wording_for_plans():
+    """Without one, a plan would quote the rule instead of naming what reaches end of support."""
     rules = [rule for pack in shipped_packs() for rule in (*pack.clauses, *pack.topic_rules) if "end" in placeholders_of(rule.failed)]
 
     assert len(rules) > 40
@@ -181,7 +181,7 @@ def test_every_past_end_of_support_sentence_has_one_for_plans():
 
 
 def test_a_tier_that_depends_on_an_unknown_question_is_an_error(tmp_path):
-    """A typing mistake there would grant the tier always."""
+    """Otherwise a typo in `provided` would grant the tier unconditionally."""
     folder = shutil.copytree(SHIPPED / "postgresql-lifecycle", tmp_path / "postgresql-lifecycle", ignore=shutil.ignore_patterns("vocab*"))
     head = folder / "pack.yaml"
     head.write_text(head.read_text().replace("    level: unsupported\n", "    level: unsupported\n    provided: life-cycle-hypervizor\n"))

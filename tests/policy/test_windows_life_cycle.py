@@ -26,7 +26,7 @@ def last_day(release: str) -> str:
     return max((row.dates.until or "" for row in rows), default="")
 
 
-def of_the_system(product: str, release: str, day: str) -> set[str]:
+def os_outcomes(product: str, release: str, day: str) -> set[str]:
     """Return the operating system's life-cycle result for two nodes with an unknown service pack."""
     written = (
         f"{{workload: {{product: {product}}}, nodes: [{{name: A, os: {{release: {release}}}}}, {{name: B, os: {{release: {release}}}}}]}}"
@@ -37,19 +37,19 @@ def of_the_system(product: str, release: str, day: str) -> set[str]:
 @pytest.mark.parametrize("release", WINDOWS)
 @pytest.mark.parametrize("product", [*FIELDS["workload.product"].values, "none"])
 def test_any_application_on_an_expired_windows_is_reported(product, release):
-    """On the day after the last service pack of a release has ended, a clause fails for every workload, with the release alone known."""
+    """The day after a release's last service pack expires, a clause fails for every application, given only the release."""
     after = date.fromisoformat(last_day(release)) + timedelta(days=1)
 
-    assert of_the_system(product, release, after.isoformat()) == {"fails"}
+    assert os_outcomes(product, release, after.isoformat()) == {"fails"}
 
 
 @pytest.mark.parametrize("release", WINDOWS)
-def test_a_release_is_not_over_while_a_service_pack_of_it_is_in_support(release):
+def test_a_release_has_not_expired_while_one_of_its_service_packs_is_supported(release):
     """On the last day of a release nothing fails; where the service pack decides, it is asked for."""
-    assert of_the_system("other", release, last_day(release)) <= {"holds", "unknown"}
+    assert os_outcomes("other", release, last_day(release)) <= {"holds", "unknown"}
 
 
-def test_a_system_without_a_known_end_of_support_does_not_pass():
+def test_every_windows_release_has_an_end_of_support_date():
     """Every known release of Windows is in a life-cycle table."""
     assert [release for release in WINDOWS if not last_day(release)] == []
 

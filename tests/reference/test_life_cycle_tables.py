@@ -24,7 +24,7 @@ def installation(release):
 
 
 def test_a_requirement_begins_to_fail_on_the_day_after_each_end_date():
-    """For each named release with an end, by the reference evaluator; and every pack of life cycles has a table."""
+    """The reference evaluator confirms each release's end-of-support date, and every life-cycle pack has a table."""
     packs = {pack.id: pack for pack in shipped_packs() if pack.life_cycle}
     cycles, faults, checked = life_cycles_in(list(packs.values())), [], 0
     for cycle in cycles:

@@ -25,8 +25,8 @@ def case(tmp_path, monkeypatch, capsys):
     return run
 
 
-def check_whole(case, name: str, store: str) -> None:
-    """A case has every event and its file, has come to the same, takes another entry, and fits its old receipt."""
+def assert_case_intact(case, name: str, store: str) -> None:
+    """Assert that a case has all its events, its file and the same state, accepts another entry, and matches its old receipt."""
     then = json.loads((MADE / "answers" / f"{name}.json").read_text())
     now = json.loads(case(f"show {name} --store {store} --format json"))
     # The next step is advice, and no part of what was stored.
@@ -42,14 +42,14 @@ def check_whole(case, name: str, store: str) -> None:
 
 @pytest.mark.parametrize("name", ["mail", "files"])
 def test_the_store_is_read_completely_and_remains_usable(case, name):
-    """Each case is listed, and is what it was, with what was corrected and removed."""
+    """Each case is listed and unchanged, including its corrections and erasures."""
     assert f"{name}  " in case("list --open --store cases.sqlite")
-    check_whole(case, name, "cases.sqlite")
+    assert_case_intact(case, name, "cases.sqlite")
 
 
 def test_the_exported_case_is_imported_completely(case):
-    """It comes into an empty store with all that it held, and is exported with the same bytes."""
+    """It is imported into an empty store without loss, and exported again with the same bytes."""
     case("import files.jsonl --store new.sqlite")
 
     assert case("export files --store new.sqlite") == Path("files.jsonl").read_text(encoding="utf-8")
-    check_whole(case, "files", "new.sqlite")
+    assert_case_intact(case, "files", "new.sqlite")

@@ -1,4 +1,4 @@
-"""A case that commit 6a6ff35 exported (Oracle on vSphere, with its `case next --all --format json`) runs by the policy that it keeps."""
+"""A case exported by commit 6a6ff35 (Oracle on vSphere, with its `case next --all --format json`) still uses its stored policy."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ def duties(report: dict) -> set[tuple[str, ...]]:
 
 
 def test_a_case_from_before_components_keeps_its_state_and_duties(command, tmp_path):
-    """Its entries stay about the cluster service, and the acts of its policy can still be recorded."""
+    """Its entries still refer to the cluster service, and the actions of its policy can still be recorded."""
     (tmp_path / "orders.jsonl").write_bytes(gzip.decompress((MADE / "orders.jsonl.gz").read_bytes()))
     then = json.loads((MADE / "orders-next.json").read_text())
 

@@ -18,7 +18,7 @@ ARGUMENT = re.compile(
 
 
 class Argument(NamedTuple):
-    """One argument of a command, with a text for it to take."""
+    """One argument of a command, with a sample value."""
 
     names: tuple[str, ...]
     taken: tuple[str, ...]
@@ -27,7 +27,7 @@ class Argument(NamedTuple):
 
 
 class Parsed(BaseException):
-    """The command line was understood."""
+    """Raised when the command line was parsed successfully."""
 
 
 def arguments_of(synopsis: str) -> list[Argument]:
@@ -42,7 +42,7 @@ def arguments_of(synopsis: str) -> list[Argument]:
 
 @pytest.mark.parametrize("line", LINES, ids=lambda line: re.split(r" [\[A-Z-]", line)[0])
 def test_a_command_accepts_its_released_arguments(line, monkeypatch):
-    """Each flag by each of its names, again where it could be repeated, beside what the command must have and no more."""
+    """Each flag is parsed under each of its names, twice if it was repeatable, with only the required arguments added."""
     understand = argparse.ArgumentParser.parse_args
 
     def parse(*given: Any, **named: Any) -> None:

@@ -1,4 +1,4 @@
-"""The database and the backup that commit 6a6ff35 wrote are migrated whole, and their systems get answers that follow the calendar."""
+"""The database and the backup from commit 6a6ff35 are migrated completely, and their answers are updated as dates pass."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ def stored(path):
 
 
 def test_the_backup_is_migrated_with_every_row(tmp_path):
-    """It is restored with schema 1; the migration keeps each row, and a copy of what was."""
+    """It is restored with schema 1; the migration preserves every row, and saves a copy of the old database."""
     folder = Folder(tmp_path / "data")
     assert restore_backup(MADE / "console.zip", folder) == (1, 2, 1, 1)
     before = stored(folder.database)
@@ -38,7 +38,7 @@ def test_the_backup_is_migrated_with_every_row(tmp_path):
 
 
 def test_the_database_is_judged_at_the_start_and_again_when_a_date_passes(tmp_path):
-    """The API replies as it did, all systems are listed with nothing changed; a month later those that ended are recorded."""
+    """The API replies are unchanged and all systems are listed without changes; a month later, the ends of support are recorded."""
     folder, then = Folder(tmp_path / "data"), json.loads((MADE / "console-replies.json").read_text())
     folder.path.mkdir()
     folder.database.write_bytes(gzip.decompress((MADE / "console.sqlite.gz").read_bytes()))
@@ -64,8 +64,8 @@ def test_the_database_is_judged_at_the_start_and_again_when_a_date_passes(tmp_pa
     assert found["asked"] == found["sql-a"] == ("worse", "day") and "files" not in found
 
 
-def test_another_pack_is_another_policy(tmp_path):
-    """The digest by which answers are renewed changes with any file of a pack."""
+def test_changing_a_pack_changes_the_policy_digest(tmp_path):
+    """The digest decides when answers are re-evaluated, so it depends on the content of a pack's files."""
     digests = set()
     for text in ("a", "b"):
         (tmp_path / "pack.yaml").write_text(text)

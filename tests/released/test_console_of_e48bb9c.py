@@ -11,7 +11,7 @@ MADE = Path(__file__).parent / "e48bb9c"
 
 
 def test_the_backup_is_restored_completely_and_remains_usable(command, tmp_path):
-    """Readings, mapping and events are what they were; deployments and the fleet are judged, and the case takes another entry."""
+    """Readings, mapping and events are unchanged; deployments and the fleet are evaluated, and the case accepts another entry."""
     then = json.loads((MADE / "replies.json").read_text())
     events = then.pop("/cases/mail-1")["events"]
 

@@ -21,7 +21,7 @@ DAYS = ("--as-of", "2026-12-18", "--known", "2026-12-18")
 
 @pytest.fixture
 def run(command, tmp_path):
-    """Run a command among the stored files; it must come to a result."""
+    """Run a command in a folder with the stored files, and assert that it gives a result."""
     with zipfile.ZipFile(MADE / "stored.zip") as archive:
         archive.extractall(tmp_path)
 
@@ -46,7 +46,7 @@ def test_commands_keep_their_exit_codes_and_keys(tmp_path_factory):
     assert interface.missing(RECORDED["commands"], interface.of_commands(command_lines(), results, folder)) == []
 
 
-def test_a_deployment_takes_every_field_and_value():
+def test_a_deployment_accepts_every_released_field_and_value():
     """Each field of that commit, with each of its values, is read as that value."""
     samples = {"boolean": [True, False], "integer": [3], "version": ["1.2.3"], "text": ["a text"], "date": ["2026-01-31"]}
     wrong = []
@@ -82,14 +82,14 @@ def test_packs_load_and_waivers_keep_their_digests(run, tmp_path):
     assert {name: digests.get(name) for name in RECORDED["digests"]} == RECORDED["digests"]
 
 
-def test_its_cost_model_is_a_price_file(run):
-    """The cost model that it shipped, which users copy and edit, prices a plan."""
+def test_the_released_cost_model_is_still_valid(run):
+    """The cost model of that commit, which users copy and edit, can still price a plan."""
     plan = json.loads(run("plan", "examples/file-server/today.yaml", "--cost", "prices.yaml", *DAYS, "--format", "json"))
 
     assert plan["ways"][0]["cost"] > 0
 
 
-def test_its_mapping_reads_an_inventory_as_it_did(run, tmp_path):
+def test_the_released_mapping_gives_the_same_rows(run, tmp_path):
     """The mapping that `fleet init` proposed gives every value of the normal form that was stored with it."""
     from pyarrow.parquet import read_table
 
@@ -100,7 +100,7 @@ def test_its_mapping_reads_an_inventory_as_it_did(run, tmp_path):
 
 
 @pytest.mark.parametrize("name", ["mail-1", "mail-2"])
-def test_its_case_store_and_export_open_whole(run, tmp_path, name):
+def test_the_released_case_store_and_export_are_read_completely(run, tmp_path, name):
     """A case with trials, and one that was reopened, corrected and erased: same events and state, and the old receipt verifies."""
     then = json.loads((tmp_path / f"{name}.json").read_text())
     run("case", "import", "mail-2.jsonl", "--store", "imported.sqlite")

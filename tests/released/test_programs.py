@@ -18,7 +18,7 @@ runpy.run_path("program.py", run_name="__main__")
 
 
 def test_a_released_program_runs_unchanged():
-    """Every public name with its attributes, and each argument also by position."""
+    """It uses every public name with its attributes, and also passes each argument by position."""
     done = subprocess.run([sys.executable, "-c", PARSING_ONCE], cwd=MADE, capture_output=True, text=True, timeout=300)
 
     assert done.stderr == ""

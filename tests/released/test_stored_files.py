@@ -53,7 +53,7 @@ def recorded(name: str) -> Any:
 
 
 def check_case(ask, store: str, case: str, name: str = "") -> None:
-    """A case shows every event, comes to the same, and is verified by its receipt; then it goes on, if it was open."""
+    """Assert that a case has every event and the same state, matches its receipt, and can be continued if it was open."""
     then = recorded(f"{case}.{name or 'show'}")
     receipt = "{number}:{digest}".format(**then["case"]["receipt"])
 
@@ -77,7 +77,7 @@ def test_a_store_in_sqlite_is_read_completely_and_remains_usable(ask, case):
     check_case(ask, "cases.sqlite", case)
 
 
-def test_trials_of_a_case_decide_as_they_did(ask):
+def test_stored_trials_give_the_same_decision(ask):
     """The decision from the trials of a stored case is unchanged."""
     assert list(lost(recorded("counter.status"), ask("reproduce", "status", "counter", "--store", "cases.sqlite"))) == []
 
@@ -95,7 +95,7 @@ def test_a_store_in_postgresql_is_read_completely_and_remains_usable(ask, server
 
 
 def test_an_exported_case_is_imported_completely(ask, capsys):
-    """An exported case comes into an empty store with all that it held, and is exported with the same bytes."""
+    """It is imported into an empty store without loss, and exported again with the same bytes."""
     assert main(["case", "import", "counter.jsonl", "--store", "new.sqlite"]) == 0
     capsys.readouterr()
     assert main(["case", "export", "counter", "--store", "new.sqlite", "-o", "again.jsonl"]) == 0
@@ -130,11 +130,11 @@ def test_evidence_gives_the_same_facts(ask, evidence):
 
 
 def values_of(kind: str, named: list[str]) -> list[Any]:
-    """Return every value that a field could have, or one of its kind."""
+    """Return all listed values of a field, or sample values of its kind."""
     return named or {"boolean": [True, False], "integer": [3], "version": ["1.2.3"], "text": ["a text"], "date": ["2026-01-31"]}[kind]
 
 
-def test_a_deployment_file_takes_every_field_and_value():
+def test_a_deployment_file_accepts_every_released_field_and_value():
     """Each field that could be written, with each of its values, is read as that value."""
     wrong = []
     for line in Path("fields.txt").read_text().splitlines():
@@ -154,8 +154,8 @@ def test_a_deployment_file_takes_every_field_and_value():
     assert wrong == []
 
 
-def test_a_mapping_reads_an_inventory_as_it_did():
-    """A mapping with every key gives the same rows, and a fleet in the normal form is judged without one."""
+def test_a_released_mapping_gives_the_same_rows():
+    """A mapping that uses every key reproduces each value of the stored normal form."""
     parquet = pytest.importorskip("pyarrow.parquet")
     main(["fleet", "normalise", "inventory.csv", "--mapping", "mapping.yaml", "-o", "now.parquet"])
     then, now = (parquet.read_table(name) for name in ("normal.parquet", "now.parquet"))
@@ -164,7 +164,7 @@ def test_a_mapping_reads_an_inventory_as_it_did():
 
 
 def test_a_fleet_in_the_normal_form_is_judged(ask):
-    """An inventory that was normalised then is judged like the inventory itself."""
+    """An inventory that the released version normalised gives the same results as the inventory itself."""
     pytest.importorskip("pyarrow")
     asked = ("--document", "KB810986", "--as-of", "2009-06-30")
     stored, fresh = (
@@ -174,7 +174,7 @@ def test_a_fleet_in_the_normal_form_is_judged(ask):
     assert stored["issuers"] == fresh["issuers"]
 
 
-def test_waivers_and_a_pack_count_as_they_did(ask):
+def test_released_waivers_and_packs_still_apply(ask):
     """The pack is applied, and so is the waiver of its clause, because the clause's digest is unchanged."""
     assert list(lost(recorded("waivers"), ask("check", "array.yaml", "waivers.yaml", *OWN, "--exit-zero"))) == []
 

@@ -76,7 +76,7 @@ def test_the_alerts_are_those_of_the_answer(check, name, arguments, code, own_ru
 
 
 def test_full_keeps_every_rule_with_the_same_id_and_fingerprint(check):
-    """An alert that code scanning knows from `--full` stays the same alert."""
+    """Code scanning sees the same alert with and without `--full`."""
     _, _, run, _ = check("examples/file-server/today.yaml")
     _, _, whole, junit = check("examples/file-server/today.yaml", "--full")
     (alert,) = run["results"]

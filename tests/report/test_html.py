@@ -14,8 +14,8 @@ from supportable.pages.words import printable
 from supportable.report import html
 
 
-def test_the_same_judgement_gives_the_same_bytes(judgement):
-    """A report is a function of the judgement: no clock, no random order, no path of this machine."""
+def test_the_report_is_deterministic(judgement):
+    """It depends only on the judgement, not on the clock, random ordering or local paths."""
     first = html.render(judgement)
 
     assert first == html.render(judgement)
@@ -29,8 +29,8 @@ def test_every_element_is_closed(judgement):
     assert page.mismatched == [] and page.stack == []
 
 
-def test_the_page_fetches_nothing(judgement):
-    """No script, no frame, no link, no image, no handler, no address in an attribute: the page reads the same without a network."""
+def test_the_page_has_no_external_resources(judgement):
+    """It has no script, frame, link, image, event handler or URL attribute, so it looks the same offline."""
     page = Page(html.render(judgement))
 
     assert {tag for tag, _ in page.elements} & {"script", "link", "img", "iframe", "object", "embed", "base", "form", "a", "use"} == set()
@@ -39,7 +39,7 @@ def test_the_page_fetches_nothing(judgement):
         assert not any("://" in (value or "") or "url(" in (value or "") for value in attributes.values())
 
 
-def test_the_policy_allows_only_the_page_s_own_style(judgement):
+def test_the_content_security_policy_allows_only_the_embedded_style(judgement):
     """The Content-Security-Policy comes before the style, forbids everything, and names the hash of that style."""
     made = html.render(judgement)
     style = re.search(r"<style>(.*?)</style>", made, re.DOTALL)
@@ -54,8 +54,8 @@ def test_the_policy_allows_only_the_page_s_own_style(judgement):
     assert "url(" not in style.group(1) and "@import" not in style.group(1) and "<" not in style.group(1)
 
 
-def test_hostile_text_is_text():
-    """What evidence or a pack says is shown as it is written, and becomes neither element nor attribute."""
+def test_hostile_text_is_escaped():
+    """Text from evidence or a pack is shown literally, and never becomes an element or an attribute."""
     made = html.render(hostile())
 
     assert Page(made).count("script") == 0
@@ -71,8 +71,8 @@ def test_headings_do_not_skip_a_level(judgement):
     assert all(after - before <= 1 for before, after in pairwise(levels))
 
 
-def test_tables_have_headers_and_the_picture_has_words(judgement):
-    """Every table has a caption and scoped headers; every picture of the scale says in words what it shows."""
+def test_tables_and_charts_are_accessible(judgement):
+    """Every table has a caption and scoped headers, and every chart has a text alternative."""
     elements = Page(html.render(judgement)).elements
     tags = [tag for tag, _ in elements]
 
@@ -83,14 +83,14 @@ def test_tables_have_headers_and_the_picture_has_words(judgement):
 
 
 def test_the_answer_comes_first():
-    """One band an issuer, with its level and its own label, before any reason."""
+    """Each issuer has a banner with its level and its own label, before the reasons."""
     page = Page(html.render(several())).text
 
     assert page.index("Other Vendor Supported Other Vendor says: “fully supported”") < page.index("Reasons")
     assert page.index("Third Not known yet whether its rules apply") < page.index("Reasons")
 
 
-def test_the_picture_shows_the_range():
+def test_the_chart_shows_the_range_of_levels():
     """The scale runs from unsupported to full, and the marked part is the range from worst to best."""
     labels = {name: [dict(a)["aria-label"] for t, a in Page(html.render(judgement())).elements if t == "svg"] for name, judgement in
               {"undecided": undecided, "unsupported": unsupported, "silent": silent}.items()}  # fmt: skip
@@ -103,7 +103,7 @@ def test_the_picture_shows_the_range():
 
 
 def test_unknown_facts_are_listed_with_how_to_find_them():
-    """The deciding set comes before the clauses that are open, each fact with how to get it."""
+    """The deciding facts come before the undecided clauses, each with instructions for finding it."""
     page = Page(html.render(undecided())).text
 
     assert page.index("These 2 facts decide the result") < page.index("If it fails")
@@ -111,7 +111,7 @@ def test_unknown_facts_are_listed_with_how_to_find_them():
 
 
 def test_contradictions_errors_and_the_lack_of_packs_are_shown():
-    """A contradiction names the rule that chose, a clause that raised shows its error, and no pack is said to be no pack."""
+    """A contradiction names its precedence rule, a clause that raised shows its error, and an empty pack selection is reported."""
     assert "takes precedence (later document): DOC2 is five years younger." in Page(html.render(contradicting())).text
     assert "The rule could not be evaluated: KeyError: 'gone'" in Page(html.render(failing_clause())).text
     assert "No policy pack was selected." in Page(html.render(nothing_asked())).text

@@ -1,4 +1,4 @@
-"""Indented JSON has the bytes that the standard library writes."""
+"""Indented JSON is byte for byte what the standard library writes."""
 
 import json
 
@@ -12,5 +12,5 @@ SCALARS = st.none() | st.booleans() | st.integers() | st.floats() | st.text(max_
 
 @given(st.recursive(SCALARS, lambda part: st.lists(part) | st.tuples(part) | st.dictionaries(st.text(max_size=3), part), max_leaves=8))
 def test_any_plain_value_is_written_as_by_the_standard_library(value):
-    """Also empty containers, control characters and numbers that are not finite."""
+    """This includes empty containers, control characters and non-finite numbers."""
     assert indented(value) == json.dumps(value, indent=2, ensure_ascii=False) + "\n"

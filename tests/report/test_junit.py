@@ -31,7 +31,7 @@ def root_of(made) -> ElementTree.Element:
 
 
 def cases_of(made) -> dict[str, str]:
-    """Each case by name: the tag of what it holds and the type of it, or `passed`."""
+    """Map the name of each test case to the tag and type of its child element, or to `passed`."""
     found = {}
     for case in root_of(made).iter("testcase"):
         inner = list(case)
@@ -39,16 +39,16 @@ def cases_of(made) -> dict[str, str]:
     return found
 
 
-def test_the_same_judgement_gives_the_same_bytes(judgement):
-    """A report is a function of the judgement: no time stamp, no host name, no path of this machine."""
+def test_the_report_is_deterministic(judgement):
+    """It contains no timestamp, host name or local path."""
     first = junit.render(judgement)
 
     assert first == junit.render(judgement)
     assert str(Path(__file__).parents[2]) not in first and "timestamp" not in first and "hostname" not in first
 
 
-def test_the_counts_are_those_of_the_cases(judgement):
-    """Every suite and the whole count their cases, failures, errors and skipped cases as a CI system would."""
+def test_the_counts_match_the_test_cases(judgement):
+    """Each suite and the root element count their tests, failures, errors and skipped tests as a CI system would."""
     root = root_of(judgement)
 
     for element in (root, *root):
@@ -57,24 +57,24 @@ def test_the_counts_are_those_of_the_cases(judgement):
             assert int(element.get(key)) == len(list(element.iter(tag)))
 
 
-def test_suites_keep_the_order_that_schemas_demand(judgement):
-    """Inside a suite: properties, cases, system-out; a case holds at most one outcome."""
+def test_suites_have_the_element_order_that_schemas_require(judgement):
+    """The order is properties, test cases, system-out; a test case has at most one outcome."""
     for suite in root_of(judgement):
         tags = re.sub(r"(testcase )+", "testcase ", " ".join(element.tag for element in suite) + " ")
         assert re.fullmatch(r"(properties )?(testcase )?system-out ", tags)
         assert all(len(case) <= 1 for case in suite.iter("testcase"))
 
 
-def test_one_suite_an_issuer_and_one_case_a_judged_clause():
-    """Suites stand in the order of the issuers and hold the requirements and recommendations of each."""
+def test_there_is_one_suite_per_issuer_and_one_case_per_evaluated_clause():
+    """Suites are in issuer order, and contain each issuer's requirements and recommendations."""
     root = root_of(several())
 
     assert [suite.get("name") for suite in root] == ["vendor", "other-vendor", "third"]
     assert [len(list(suite.iter("testcase"))) for suite in root] == [4, 1, 1]
 
 
-def test_only_what_holds_passes():
-    """A case passes for outcome true only: what is false, or unknown and could fail, fails; the rest is skipped, as are recommendations."""
+def test_only_satisfied_clauses_pass():
+    """A requirement fails if it is false, or unknown and could fail. Other clauses that are not satisfied are skipped."""
     assert cases_of(full()) == dict.fromkeys(("doc1.own-service", "doc1.listed", "doc1.members", "doc1.advice"), "passed")
     assert cases_of(unsupported()) == {
         "doc1.own-service": "passed",
@@ -93,14 +93,14 @@ def test_only_what_holds_passes():
 
 
 def test_a_clause_that_raises_is_an_error():
-    """An error inside a clause is an error of its case, with the error."""
+    """Its test case has an `error` element with the exception."""
     case = next(element for element in root_of(failing_clause()).iter("testcase") if element.get("name") == "doc1.broken")
 
     assert case[0].tag == "error" and "KeyError" in case[0].get("message", "")
 
 
 def test_a_failure_is_self_explanatory():
-    """A failure says the clause, the quotation, the document, and each fact with file and line or how to get it."""
+    """It gives the clause, the quotation, the document, and each fact with its location or how to find it."""
     failure = next(element for element in root_of(undecided()).iter("failure") if "doc1.members" in element.get("message", ""))
 
     assert '"the words of doc1.members"' in failure.text and "DOC1, Section 1" in failure.text
@@ -116,8 +116,8 @@ def test_unread_files_are_listed_in_every_suite():
         assert [out.text for out in root_of(made).iter("system-out") if "not read: x.bin: no reader knows this format" in (out.text or "")]
 
 
-def test_hostile_text_is_text():
-    """What evidence says is shown as written: no element, no character that XML forbids, no broken attribute."""
+def test_hostile_text_is_escaped():
+    """Evidence text is shown literally: it adds no element or character that XML forbids, and breaks no attribute."""
     made = junit.render(hostile())
 
     assert re.search("[^\t\n\r\x20-\ud7ff\ue000-\ufffd\U00010000-\U0010ffff]", made) is None

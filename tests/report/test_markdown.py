@@ -26,8 +26,8 @@ def outside_code(line: str) -> str:
     return left + rest
 
 
-def test_the_same_judgement_gives_the_same_bytes(judgement):
-    """A report is a function of the judgement: no clock, no random order, no path of this machine."""
+def test_the_report_is_deterministic(judgement):
+    """It depends only on the judgement, not on the clock, random ordering or local paths."""
     first = markdown.render(judgement)
 
     assert first == markdown.render(judgement)
@@ -46,7 +46,7 @@ def test_the_sections_are_those_of_the_text_report(name):
 
 
 def test_the_answer_comes_first():
-    """The table of answers comes before any reason, one row an issuer."""
+    """The table of answers, with one row per issuer, comes before the reasons."""
     page = markdown.render(several())
 
     assert page.index("| Vendor | **undecided: 1 rule to check** |") < page.index("## Reasons")
@@ -71,14 +71,14 @@ def test_nodes_with_the_same_value_share_one_line():
 
 
 def test_contradictions_name_both_clauses_and_the_rule():
-    """A clause that yields is shown with the one that prevails, the rule and the reason."""
+    """An overridden clause is shown with the clause that takes precedence, the precedence rule and the reason."""
     page = markdown.render(contradicting())
 
     assert "two documents disagree; `doc1.listed` says otherwise" in page
     assert "`doc2.listed` takes precedence (later document): DOC2 is five years younger." in page
 
 
-def test_hostile_text_becomes_no_markup():
+def test_hostile_text_never_becomes_markup():
     """Outside code spans there is no raw HTML, link, mention or issue number, and no control character anywhere."""
     page = markdown.render(hostile())
 
@@ -91,7 +91,7 @@ def test_hostile_text_becomes_no_markup():
 
 
 @given(st.text(st.sampled_from("ab `|\\<>@#1[]()*_:/w.")))
-def test_a_code_span_holds_its_text(words):
+def test_a_code_span_preserves_its_text(words):
     """A code span shows exactly its text: the fence is longer than any run of backticks inside."""
     made = code(words)
     fence = re.match("`+", made)
@@ -102,16 +102,16 @@ def test_a_code_span_holds_its_text(words):
 
 
 @given(st.text(st.sampled_from("ab `|\\<>@#1[]()*_:/w.")))
-def test_prose_never_leaves_markup_open(words):
-    """Whatever the words, no unescaped angle bracket, square bracket, star or mention is left outside code spans."""
+def test_prose_is_fully_escaped(words):
+    """For any text, no unescaped angle bracket, square bracket, asterisk, underscore or mention remains outside code spans."""
     left = outside_code(prose(words))
 
     assert re.search(r"(?<!\\)(\\\\)*[<>\[\]*_]", left.replace("CODE", "")) is None
     assert "@" not in left
 
 
-def test_table_cells_keep_their_borders():
-    """A pipe in a name does not add a column: every row has as many borders as the head."""
+def test_pipes_in_table_cells_are_escaped():
+    """A pipe in a name does not add a column: every row has as many separators as the header."""
     rows = [line for line in markdown.render(hostile()).splitlines() if line.startswith("|")]
 
     assert HOSTILE.count("|") == 1

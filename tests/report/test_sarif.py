@@ -23,8 +23,8 @@ def results_of(made) -> dict[str, dict]:
     return {result["ruleId"]: result for result in run_of(made)["results"]}
 
 
-def test_the_same_judgement_gives_the_same_bytes(judgement):
-    """A report is a function of the judgement: no clock, no random identifier, no path of this machine."""
+def test_the_report_is_deterministic(judgement):
+    """It depends only on the judgement, not on the clock, random identifiers or local paths."""
     first = sarif.render(judgement)
 
     assert first == sarif.render(judgement)
@@ -43,7 +43,7 @@ def test_a_log_is_one_run_of_version_2_1_0(judgement):
 
 
 def test_a_result_points_to_its_rule(judgement):
-    """`ruleIndex` is the place of the rule whose id is `ruleId`, and every rule says what it is and where it stands."""
+    """`ruleIndex` is the index of the rule whose id is `ruleId`, and every rule has descriptions and a source document."""
     run = run_of(judgement)
     rules = run["tool"]["driver"]["rules"]
 
@@ -63,7 +63,7 @@ def test_only_a_failure_has_a_level(judgement):
 
 
 def test_every_judged_clause_has_one_result_and_no_unknown_passes(judgement):
-    """Each requirement and recommendation has one result; `pass` stands for outcome true and nothing else."""
+    """Each requirement and recommendation has one result, which is `pass` only if the outcome is true."""
     results = run_of(judgement)["results"]
     findings = [
         finding
@@ -76,8 +76,8 @@ def test_every_judged_clause_has_one_result_and_no_unknown_passes(judgement):
     assert [result["kind"] == "pass" for result in results] == [finding.outcome == "true" for finding in findings]
 
 
-def test_the_level_of_a_failure_is_that_of_its_cap():
-    """What leaves unsupported is an error, what leaves limited a warning, a recommendation a note."""
+def test_the_level_of_a_failure_follows_its_cap():
+    """A cap of unsupported gives an error, a cap of limited a warning, and a recommendation a note."""
     results = results_of(unsupported())
 
     assert {name: (result["kind"], result["level"]) for name, result in results.items()} == {
@@ -88,7 +88,7 @@ def test_the_level_of_a_failure_is_that_of_its_cap():
     }
 
 
-def test_unknown_is_open_and_what_does_not_apply_says_so():
+def test_unknown_and_inapplicable_clauses_have_their_own_kinds():
     """A clause without enough facts is `open`; one that cannot fail is `informational`, one that does not apply `notApplicable`."""
     assert results_of(undecided())["doc1.members"]["kind"] == "open"
     assert results_of(scope_unknown())["doc1.members"]["kind"] == "informational"
@@ -105,7 +105,7 @@ def test_the_location_is_that_of_the_failing_fact():
 
 
 def test_locations_are_relative_and_encoded(judgement):
-    """A file is a relative URI reference of allowed characters below a declared base; lines count from 1; there is one main location."""
+    """Files are encoded relative URIs under a declared base, lines start at 1, and each result has one primary location."""
     run = run_of(judgement)
     placed = [place for result in run["results"] for place in (*result.get("locations", []), *result.get("relatedLocations", []))]
     placed += [place for note in run["invocations"][0]["toolExecutionNotifications"] for place in note.get("locations", [])]
@@ -122,7 +122,7 @@ def test_locations_are_relative_and_encoded(judgement):
 
 
 def test_the_default_log_suits_code_scanning(judgement):
-    """By default a log has failed and open results only, each with a line of a file, and the rules of these (codeql-action issue 1738)."""
+    """It has only failed and open results, each with a file and line, and only their rules (codeql-action issue 1738)."""
     run = run_of(judgement, full=False)
 
     assert {result["kind"] for result in run["results"]} <= {"fail", "open"}
@@ -133,7 +133,7 @@ def test_the_default_log_suits_code_scanning(judgement):
 
 
 def test_a_waived_result_is_not_an_alert():
-    """Code scanning knows no suppressions, so that an exception leaves the result out; `full` has it, suppressed."""
+    """Code scanning ignores suppressions, so a waived result is omitted; `full` includes it as suppressed."""
     granted = Waiver(**dict.fromkeys(("issuer", "reference", "approver", "reason", "granted", "until", "leaves", "clause_digest"), "a"),
                      clause="doc1.members", ending=Ending("", ""), deployments=(), source=Source("w.yaml", 1))  # fmt: skip
     made = unsupported()._replace(waivers=(WaiverStatus(granted, True),))
@@ -143,7 +143,7 @@ def test_a_waived_result_is_not_an_alert():
 
 
 def test_file_uris_are_relative_to_the_repository():
-    """The address of a file is that of the repository; a file that it does not have keeps its name."""
+    """A file's URI is its path in the repository, not just its name."""
     log = json.loads(sarif.render(unsupported(), places={"mail.yaml": "clusters/mail.yaml"}))
     uris = {place["physicalLocation"]["artifactLocation"]["uri"] for result in log["runs"][0]["results"] for place in result["locations"]}
 
@@ -158,8 +158,8 @@ def test_a_file_name_survives_the_encoding():
     assert unquote(physical["artifactLocation"]["uri"]) == "a b/50% #1?ü:x.yaml"
 
 
-def test_messages_are_text():
-    """Braces are doubled, links are broken, control characters escaped: a message shows what it says and is no template."""
+def test_messages_are_escaped():
+    """Braces are doubled, and links and control characters are escaped, so that a message is never treated as a template."""
     texts = [result["message"]["text"] for result in run_of(hostile())["results"]]
     texts += [note["message"]["text"] for note in run_of(hostile())["invocations"][0]["toolExecutionNotifications"]]
 
@@ -192,7 +192,7 @@ def test_a_clause_that_raises_makes_the_run_unsuccessful():
     )
 
 
-def test_fingerprints_outlive_the_outcome_and_tell_issuers_apart():
+def test_fingerprints_are_stable_and_distinguish_issuers():
     """The same clause of the same deployment keeps its fingerprint when its outcome or line changes; another issuer's has its own."""
     before, after = results_of(undecided()), results_of(unsupported())
     marks = [next(iter(result["partialFingerprints"].values())) for result in run_of(several())["results"]]

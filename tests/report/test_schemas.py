@@ -1,4 +1,4 @@
-"""The published schemas accept what the command prints and what people write, and refuse what is wrong."""
+"""The published schemas accept the command's output and valid user files, and reject invalid ones."""
 
 from __future__ import annotations
 
@@ -29,25 +29,28 @@ PACKS = sorted(
 )
 
 
-def each_part_once(part, seen: set[str]):
-    """Return a schema without the repetitions of equal properties; their descriptions, if texts, do not count."""
+def without_duplicate_properties(part, seen: set[str]):
+    """Return a schema without repeated identical properties. Descriptions are ignored in the comparison if they are strings."""
     if isinstance(part, list):
-        return [each_part_once(entry, seen) for entry in part]
+        return [without_duplicate_properties(entry, seen) for entry in part]
     if not isinstance(part, dict):
         return part
-    kept = {key: "" if key == "description" and isinstance(entry, str) else each_part_once(entry, seen) for key, entry in part.items()}
-    if isinstance(kept.get("properties"), dict):
-        different = {json.dumps(entry): key for key, entry in kept["properties"].items()}
-        kept["properties"] = {key: kept["properties"][key] for text, key in different.items() if text not in seen}
+    reduced = {
+        key: "" if key == "description" and isinstance(entry, str) else without_duplicate_properties(entry, seen)
+        for key, entry in part.items()
+    }
+    if isinstance(reduced.get("properties"), dict):
+        different = {json.dumps(entry): key for key, entry in reduced["properties"].items()}
+        reduced["properties"] = {key: reduced["properties"][key] for text, key in different.items() if text not in seen}
         seen.update(different)
-    return kept
+    return reduced
 
 
 VERDICT, DEPLOYMENT, PACK = validator("verdict"), validator("deployment"), validator("pack")
 
 
 def as_json(value):
-    """What YAML read, as an editor hands it to a schema: dates are texts there."""
+    """Convert parsed YAML to the value that an editor validates, in which dates are strings."""
     if isinstance(value, dict):
         return {str(key): as_json(child) for key, child in value.items()}
     if isinstance(value, list):
@@ -61,17 +64,17 @@ def refused(made: jsonschema.Draft202012Validator, value: object) -> bool:
 
 @pytest.mark.parametrize("name", ["deployment", "pack", "verdict", "packet", "plan"])
 def test_each_schema_is_valid_and_self_contained(name):
-    """Each schema is valid by the 2020-12 meta schema, is named by a URN, and points nowhere but into itself."""
+    """Each schema conforms to the 2020-12 meta-schema, has a URN as its id, and has no external references."""
     made = json.loads(schema(name))
 
-    jsonschema.Draft202012Validator.check_schema(each_part_once(made, set()))
+    jsonschema.Draft202012Validator.check_schema(without_duplicate_properties(made, set()))
     assert made["$id"] == f"urn:supportable:{name}:1"
     assert schema(name).count("://") == schema(name).count("https://json-schema.org/draft/2020-12/schema")
     assert schema(name) == schema(name) and schema(name).endswith("\n")
 
 
-def test_every_judgement_is_a_verdict_document(judgement):
-    """The JSON report of any judgement is valid by the published schema."""
+def test_every_json_report_matches_the_verdict_schema(judgement):
+    """This holds for each of the sample judgements."""
     VERDICT.validate(json.loads(json_report.render(judgement)))
 
 
@@ -100,12 +103,12 @@ def edited(change) -> dict:
     ],
 )
 def test_the_verdict_schema_is_strict(change):
-    """A key too many or too few, a level beside its range, a field of another kind of clause: refused."""
+    """It rejects extra and missing keys, a level that conflicts with its range, and a field from another kind of clause."""
     assert refused(VERDICT, edited(change))
 
 
 def test_contract_deployments_are_deployment_files(shared):
-    """Every deployment of the contract is valid by the schema of deployment files."""
+    """Every deployment in the contract validates against the deployment file schema."""
     cases = shared / "contract" / "cases.yaml"
     if not cases.is_file():
         pytest.skip("the contract's cases are not beside this checkout")
@@ -155,7 +158,7 @@ REFUSED = (
 
 @pytest.mark.parametrize("text", ACCEPTED)
 def test_the_deployment_schema_accepts_what_the_reader_reads(text):
-    """What the reader of deployment files reads without a problem is valid by the schema."""
+    """A file that the deployment reader accepts also validates against the schema."""
     READER.read(Evidence("sample.yaml", text.encode()))
 
     DEPLOYMENT.validate(as_json(yaml.safe_load(text)))
@@ -163,7 +166,7 @@ def test_the_deployment_schema_accepts_what_the_reader_reads(text):
 
 @pytest.mark.parametrize("text", REFUSED)
 def test_the_deployment_schema_refuses_what_the_reader_refuses(text):
-    """What the reader of deployment files calls a mistake is a mistake by the schema."""
+    """A file that the deployment reader rejects also fails schema validation."""
     with pytest.raises(supportable.SupportableError):
         READER.read(Evidence("sample.yaml", text.encode()))
 
@@ -171,7 +174,7 @@ def test_the_deployment_schema_refuses_what_the_reader_refuses(text):
 
 
 def test_every_field_is_in_the_deployment_schema():
-    """A field of the catalogue has its place in the schema, with what it means and how to get it."""
+    """Each catalogue field has a property whose description gives its meaning and how to find it."""
     made = deployment_schema()
     for name, field in FIELDS.items():
         node = made["properties"]
@@ -183,7 +186,7 @@ def test_every_field_is_in_the_deployment_schema():
 
 
 def test_the_built_in_packs_are_valid():
-    """Every file of every built-in pack is valid by the schema for editors."""
+    """Every file of every built-in pack validates against the schema for editors."""
     assert len(PACKS) > 100
     assert [path for path in PACKS if refused(PACK, as_json(yaml.load(path.read_bytes(), yaml.CSafeLoader)))] == []
 
@@ -214,7 +217,7 @@ def test_the_pack_schema_refuses_what_the_parser_refuses():
 
 
 def test_the_pack_schema_names_every_field():
-    """Every field can be tested in a condition and stand as a column of a table."""
+    """Every field can be used in a condition and as a table column."""
     made = pack_schema()["$defs"]
 
     assert set(FIELDS) <= set(made["condition"]["anyOf"][1]["properties"])
@@ -222,7 +225,7 @@ def test_the_pack_schema_names_every_field():
 
 
 def test_decided_verdicts_are_valid_too():
-    """A decided verdict has an empty deciding set by the schema."""
+    """The schema requires a decided verdict to have no deciding facts."""
     document = json.loads(json_report.render(full()))
     VERDICT.validate(document)
 

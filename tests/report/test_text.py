@@ -24,8 +24,8 @@ def test_a_rule_that_would_fail_is_shown_with_its_facts():
 
 
 @pytest.mark.parametrize("form", [markdown, html])
-def test_other_formats_show_it_at_the_clause(form):
-    """Markdown and HTML say it of each such clause, with the place of the fact."""
+def test_other_formats_mark_each_rule_that_would_fail(form):
+    """Markdown and HTML mark each such clause, and give the location of the fact."""
     page = form.render(against())
 
     assert page.lower().count("would fail if it applies") == 2
@@ -34,7 +34,7 @@ def test_other_formats_show_it_at_the_clause(form):
 
 @pytest.mark.parametrize("form", [text, markdown, html])
 def test_evidence_without_facts_gets_a_short_answer(form):
-    """Without any fact there is nothing to check: no clause, duty or advice is shown, and what was not read is."""
+    """With nothing to check, no clause, duty or recommendation is shown, but the unread files are."""
     page = form.render(nothing_known())
 
     assert "nothing to check: no facts were found" in page.lower()
@@ -51,7 +51,7 @@ def test_only_evidence_without_facts_gets_the_short_answer(name):
 
 @pytest.mark.parametrize("documents", [("microsoft-lifecycle-data",), ()])
 def test_an_expired_row_is_shown_even_if_the_clause_may_not_apply(documents, tmp_path, capsys):
-    """The end of a life cycle is the first thing to know of an old machine, whatever runs on it: table, row and date are shown."""
+    """An end of support matters whatever runs on the machine, so the table, row and date are shown."""
     file = tmp_path / "old.yaml"
     file.write_text("nodes: {partial: true, items: [{name: a, os: {release: windows-server-2008-r2, service_pack: 1}}]}\n")
     main(
@@ -72,7 +72,7 @@ def test_an_expired_row_is_shown_even_if_the_clause_may_not_apply(documents, tmp
 
 
 def test_the_rule_that_needs_the_fewest_facts_comes_first():
-    """Of clauses that leave the same level, the one closer to applying comes first."""
+    """Among clauses with the same cap, the one that is closest to applying comes first."""
     names = ("cluster.name", "workload.product", "cluster.version")
     waiting = [clause(f"doc1.{count}", requires=LISTED, applies=All(tuple(map(Present, names[:count])))) for count in (3, 1, 2)]
     page = text.render(judgement(deployment(listing="components-only"), pack(clauses=tuple(waiting))), 200)

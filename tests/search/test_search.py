@@ -1,4 +1,4 @@
-"""Search over all rules: what it finds, what it says of each rule, and its index."""
+"""Searching the rules: results, their annotations, and the index."""
 
 from __future__ import annotations
 
@@ -96,12 +96,12 @@ def test_ask_replies_to_any_text_and_never_with_supported(text):
     ],
 )
 def test_aliases_and_synonyms_find_the_rule(words, clause):
-    """Among the first three."""
+    """The expected rule is among the first three results."""
     assert clause in clauses(words, limit=3)
 
 
 def test_a_release_finds_its_table_and_shows_its_row():
-    """The sentence of a life cycle names no release; its table does."""
+    """The text of a life-cycle rule names no release, so the match comes from its table."""
     best = ADVISOR.search("RHEL 7 end of life", **DAY)[0]
 
     assert (best.clause, best.rows) == ("endoflife-rhel.within-life-cycle", ("RHEL 7: until 30 June 2024",))
@@ -125,7 +125,7 @@ def test_search_respects_dates():
 
 
 def test_issuers_and_the_limit_narrow_the_result():
-    """An issuer is known by its name, too."""
+    """Results can be filtered by an issuer's display name and cut to a limit, which must be positive."""
     assert {rule.issuer for rule in ADVISOR.search("fencing", issuers=["SUSE"], **DAY)} == {"suse"}
     assert clauses("fencing", limit=3) == clauses("fencing")[:3]
     with pytest.raises(SupportableError):
@@ -133,21 +133,21 @@ def test_issuers_and_the_limit_narrow_the_result():
 
 
 def test_every_rule_that_somebody_would_ask_about_has_example_questions():
-    """All but the notes of imported life cycles that a release was not out yet."""
+    """Every clause has example questions, except the "not yet released" clauses of imported life cycles."""
     assert [
         clause.id for pack in shipped_packs() for clause in pack.clauses if not clause.asked and not clause.id.endswith(".not-out")
     ] == []
 
 
-def test_example_questions_change_no_meaning(ours):
-    """A pack that is loaded for judging has none, however the list is indented, and keeps the keys after them."""
+def test_example_questions_do_not_affect_evaluation(ours):
+    """A pack loaded for evaluation omits them, however the list is indented, and retains the keys that follow."""
     (whole,), (lean,) = load_pack(ours).clauses, load_pack(ours, examples=False).clauses
 
     assert (whole.asked, lean) == (("Is a frobnicator allowed?",), whole._replace(asked=()))
 
 
 def test_an_unknown_stance_is_refused_with_its_line(ours):
-    """Like any mistake in a pack."""
+    """An invalid stance raises `PackError` with the file and line, like any other mistake in a pack."""
     (ours / "clauses" / "terms.yaml").write_text(AGREEMENT.replace("stance: allowed", "stance: fine"))
 
     with pytest.raises(PackError, match=r"terms\.yaml:11"):
@@ -155,7 +155,7 @@ def test_an_unknown_stance_is_refused_with_its_line(ours):
 
 
 def test_the_index_is_cached_and_follows_its_packs(ours, tmp_path):
-    """One file, not written again while nothing changes."""
+    """The index is a single file, which is rebuilt only when a pack changes."""
     cache = tmp_path / "cache"
     assert found(index_of([ours], cache), "frobnicator") == ["terms.tape"]
     (file,) = cache.iterdir()
@@ -170,7 +170,7 @@ def test_the_index_is_cached_and_follows_its_packs(ours, tmp_path):
 
 @pytest.mark.parametrize("damage", [lambda data: b"", lambda data: b"no database" * 99, lambda data: data[:5000]])
 def test_a_damaged_index_is_built_again(ours, tmp_path, damage):
-    """The user sees the same result."""
+    """An empty, invalid or truncated index file does not affect the results."""
     found(index_of([ours], tmp_path / "cache"), "tape")
     (file,) = (tmp_path / "cache").iterdir()
     file.write_bytes(damage(file.read_bytes()))
@@ -179,12 +179,12 @@ def test_a_damaged_index_is_built_again(ours, tmp_path, damage):
 
 
 def test_search_works_without_a_cache_and_where_none_can_be_written(ours):
-    """The index then lives in memory."""
+    """Without a writable cache folder, the index is built in memory."""
     assert found(index_of([ours], None), "tape") == found(index_of([ours], ours / "pack.yaml" / "cache"), "tape") == ["terms.tape"]
 
 
 def test_the_command_searches_a_users_pack_too(command, ours):
-    """With stance and source; 3 where nothing matches; `explain WORD` still works."""
+    """Results include stance and source, no match exits with 3, and `explain WORD` still works."""
     best = json.loads(command("search", "frobnicator", "--pack", ours, "--format", "json").stdout)["rules"][0]
     nothing = command("search", "frobnicator")
 
@@ -206,8 +206,8 @@ def model():
         return require(None, f"the model {name} cannot be downloaded ({type(error).__name__}): run once with access to huggingface.co")
 
 
-def test_vectors_put_the_rule_of_the_same_meaning_first(ours, model, tmp_path):
-    """With a real model: the words alone cannot tell two rules apart."""
+def test_embeddings_rank_the_rule_with_the_same_meaning_first(ours, model, tmp_path):
+    """A real embedding model distinguishes two rules that keyword search cannot."""
     sites = "  - {id: terms.sites, kind: statement, says: Nodes may stand in distant cities and countries., section: '2', words: cities}\n"
     (ours / "clauses" / "terms.yaml").write_text(AGREEMENT.format("frobnicator") + sites)
     words = "nodes for archiving copies of our data on cartridges", "nodes in Tokyo and London"
@@ -216,7 +216,7 @@ def test_vectors_put_the_rule_of_the_same_meaning_first(ours, model, tmp_path):
     assert [found(index_of([ours], tmp_path / "cache", model), text)[0] for text in words] == ["terms.tape", "terms.sites"]
 
 
-def test_a_folder_without_a_model_is_named(ours, tmp_path):
-    """With what it needs."""
+def test_a_folder_without_a_model_is_reported(ours, tmp_path):
+    """Searching with such a folder raises an error that says that the model cannot be loaded."""
     with pytest.raises(SupportableError, match="cannot be loaded"):
         found(index_of([ours], None, tmp_path), "tape")

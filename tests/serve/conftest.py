@@ -1,4 +1,4 @@
-"""One running console for the tests of a file."""
+"""A running console that the tests of one module share."""
 
 import pytest
 

@@ -18,8 +18,8 @@ from team_server import bundle
 SQL = "SQL Server 2019 availability group on Windows Server 2016"
 
 
-def test_every_operation_answers_as_it_is_described_and_reading_writes_nothing(console):
-    """The description is valid OpenAPI 3.1, each of its operations succeeds, and no GET but an export changes a byte of the data."""
+def test_every_operation_matches_its_description_and_reads_write_nothing(console):
+    """The description is valid OpenAPI 3.1, every operation succeeds, and no GET except an export changes the stored data."""
     api, document = console.api, console.anybody.get("/api/v1/openapi.json").json()
     validate(document)
     ids = {"deployment": console.keep("tour"), "case": console.open_case("tour mail"), "digest": hashlib.sha256(b"dump").hexdigest()}
@@ -45,12 +45,14 @@ def test_every_operation_answers_as_it_is_described_and_reading_writes_nothing(c
     console.anybody.post("/api/v1/reports", content=bundle("n1", ("n1", "n2")), headers=node)
 
     before = [path.read_bytes() for path in sorted(console.folder.glob("*.sqlite"))]
-    asked = api.post("/judgements", json={"words": "RHEL 9 Pacemaker, fencing off", "full": True}).json()
+    judged_reply = api.post("/judgements", json={"words": "RHEL 9 Pacemaker, fencing off", "full": True}).json()
     console.anybody.get("/healthz").raise_for_status()
     api.get("/audit-log", headers=auditor)
     for path, operations in document["paths"].items():
         if "get" in operations and not path.endswith(("/export", "/healthz", "/audit-log")):
-            console.ready(path.partition("{tenant}")[2].format(clause=asked["answer"]["findings"][0]["clause"], **ids)).raise_for_status()
+            console.ready(
+                path.partition("{tenant}")[2].format(clause=judged_reply["answer"]["findings"][0]["clause"], **ids)
+            ).raise_for_status()
     for page in ("/", "/systems", "/changes", "/deployments", "/calendar", case, f"{case}/hand-over", f"{case}/letter", "/access"):
         console.pages.get(page).raise_for_status()
     assert [path.read_bytes() for path in sorted(console.folder.glob("*.sqlite"))] == before
@@ -64,8 +66,8 @@ def test_every_operation_answers_as_it_is_described_and_reading_writes_nothing(c
     ]
 
 
-def test_the_console_answers_as_the_library(console):
-    """Words and files get the library's answer, also after they were saved."""
+def test_the_console_gives_the_same_answers_as_the_library(console):
+    """This holds for a question in words, and for files that were saved as a deployment."""
     advisor, days = Advisor(), {"as_of": DAY, "known": DAY}
 
     assert console.api.post("/judgements", json={"words": SQL}).json()["answer"] == advisor.ask(SQL, **days).plain()
@@ -76,8 +78,8 @@ def test_the_console_answers_as_the_library(console):
         )
 
 
-def test_search_and_one_rule_are_those_of_the_library(console):
-    """The same rules in the same order, and the same verdict on one of them."""
+def test_search_and_single_rule_checks_match_the_library(console):
+    """The API returns the same rules in the same order, and the same verdict for a selected rule."""
     advisor, days, words = Advisor(), {"as_of": DAY, "known": DAY}, "Can the witness of our Exchange SE DAG be a Synology box?"
     one_rule = {"rule": "exchange-manage-dags.witness-windows", "answers": {"cluster.witness.os.release": "other"}}
 
@@ -89,7 +91,7 @@ def test_search_and_one_rule_are_those_of_the_library(console):
     assert console.api.post("/judgements", json={"words": words, "rule": "9"}).status_code == 422
 
 
-def test_all_mistakes_are_named_with_their_locations(console):
+def test_all_errors_are_reported_with_their_locations(console):
     """One reply has every problem: by JSON pointer for values, by file and line for files."""
     wrong = console.api.post("/judgements", json={"word": "x", "as_of": "soon", "full": 3}).json()
     facts = console.api.post("/deployments", json={"facts": {"cluster": {"stonith": "perhaps", "colour": "red"}}}).json()
@@ -102,8 +104,8 @@ def test_all_mistakes_are_named_with_their_locations(console):
     assert (unread["status"], unread["errors"][1]["file"]) == (422, "a.txt")
 
 
-def test_pages_lose_and_repeat_nothing_while_the_list_changes(console):
-    """Every deployment that stays is listed once, though the one at the cursor is deleted."""
+def test_pagination_is_stable_while_the_list_changes(console):
+    """Every remaining deployment is listed once, even if the one at the cursor is deleted."""
     made = [console.api.post("/deployments", json={"words": SQL, "name": f"0 page {number}"}).json()["id"] for number in range(5)]
     reply = console.api.get("/deployments", params={"limit": 2})
     console.api.delete(f"/deployments/{made[1]}")
@@ -116,18 +118,18 @@ def test_pages_lose_and_repeat_nothing_while_the_list_changes(console):
 
 
 def test_a_repeated_write_takes_effect_once(console):
-    """One key gives one deployment or case, also for requests at the same moment; a refusal does not use the key up."""
+    """One idempotency key creates one deployment or case, even for concurrent requests; a rejected request does not use it up."""
 
     def send(path, **body):
         return console.api.post(path, json=body, headers={"idempotency-key": path})
 
     assert send("/deployments", words="hello").status_code == 422
     with ThreadPoolExecutor(4) as threads:
-        kept = list(threads.map(lambda _: send("/deployments", words=SQL, name="once"), range(4)))
+        created = list(threads.map(lambda _: send("/deployments", words=SQL, name="once"), range(4)))
         assert all(send("/cases", deployment="once", issue="x", **wrong).is_error for wrong in ({"issuer": "SUSE"}, {"document": "no"}))
         opened = list(threads.map(lambda _: send("/cases", deployment="once", issue="x"), range(4)))
 
-    assert {(response.status_code, response.json()["id"]) for response in kept + opened} == {(201, "once"), (201, "once-1")}
+    assert {(response.status_code, response.json()["id"]) for response in created + opened} == {(201, "once"), (201, "once-1")}
     assert send("/deployments", words=SQL, name="twice").status_code == 422
     assert console.api.post("/deployments", json={"words": SQL, "name": "once"}).status_code == 409
 
@@ -148,7 +150,7 @@ def test_evidence_adds_to_what_is_known(console):
 
 
 def test_a_waiver_applies_after_it_was_saved(console):
-    """A waiver that was uploaded lifts its finding until its end."""
+    """An uploaded waiver suppresses its finding until it expires."""
     clause = console.api.get(f"/deployments/{console.keep('waived')}").json()["answer"]["findings"][0]["clause"]
     waiver = {"clause": clause, "issuer": "Red Hat", "reference": "letter 1", "approver": "K", "reason": "moving", "granted": "2026-01-01"}
     waiver |= {"until": "2027-06-30+00:00", "clause_digest": console.api.get(f"/clauses/{clause}").json()["digest"]}
@@ -180,7 +182,7 @@ def test_the_status_follows_the_calendar_and_keys_expire(tmp_path):
         assert later.anybody.get("/", headers={"cookie": f"{next(iter(later.pages.cookies))}={cookie}"}).status_code == 401
 
 
-def test_an_entry_is_based_on_the_case_as_it_was_seen(console):
+def test_case_entries_use_optimistic_locking(console):
     """A missing If-Match gives 428, the second of two writers 412, and a disallowed action is recorded with its objection."""
     case = console.open_case("two writers")
     seen, act = (
@@ -202,7 +204,7 @@ def test_an_entry_is_based_on_the_case_as_it_was_seen(console):
     assert console.api.post(f"/cases/{case}/events", json=act).status_code == 428
 
 
-def test_every_kind_of_entry_is_recorded_as_the_command_reads_it(console, command):
+def test_every_kind_of_entry_can_be_recorded_and_verified(console, command):
     """Each kind has a form and is stored with a valid hash chain; erased text is nowhere in the data."""
     case = console.open_case("all kinds")
     entries = {
@@ -237,8 +239,8 @@ def test_every_kind_of_entry_is_recorded_as_the_command_reads_it(console, comman
     assert not any(b"Quetzal" in path.read_bytes() for path in console.folder.glob("*.sqlite"))
 
 
-def test_a_case_of_the_command_is_found_whatever_its_name(console, command, tmp_path):
-    """A case that the command opened, with a slash and an umlaut in its id, has its page and its packet."""
+def test_a_case_opened_by_the_command_is_found_whatever_its_id(console, command, tmp_path):
+    """A case with a slash and an umlaut in its id has a page and a packet."""
     (tmp_path / "a.yaml").write_bytes(FIXED)
     command("case", "open", tmp_path / "a.yaml", "--issue", "x", "--name", "Köln/7 %", "--store", console.store)
     path = "/cases/K%C3%B6ln%2F7%20%25"
@@ -247,8 +249,8 @@ def test_a_case_of_the_command_is_found_whatever_its_name(console, command, tmp_
     assert zipfile.ZipFile(io.BytesIO(console.api.post(f"{path}/packets", json={"to": "customer"}).content)).testzip() is None
 
 
-def test_an_export_is_read_as_it_was_saved(console):
-    """An odd file name, UTF-16 and semicolons give the rows of the clean file."""
+def test_an_export_is_read_however_it_was_saved(console):
+    """An unusual file name, UTF-16 and semicolons give the same rows as the clean file."""
     saved = INVENTORY.decode().replace(",", ";").encode("utf-16")
     fleet = console.api.post("/fleets", files={"export": ("Übersicht [neu] #2.CSV", saved)}).json()["id"]
 

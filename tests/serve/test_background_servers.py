@@ -1,4 +1,4 @@
-"""Two servers on one PostgreSQL database judge and send once, and do not flip answers when their policies or dates differ."""
+"""Two servers on one PostgreSQL database evaluate and send only once, and answers do not flap if their policies or dates differ."""
 
 from datetime import datetime
 
@@ -41,7 +41,7 @@ def database(folder):
 
 @pytest.fixture
 def start(folder, database, monkeypatch):
-    """Start the renewal of a server that has the policies of a digest. The test runs its checks, in place of its thread."""
+    """Start the renewal of a server with a given policy digest. The test runs its checks instead of the background thread."""
     advisor, started = Advisor(), []
     monkeypatch.setattr(renewal.Renewal, "_run", lambda _: None)
 
@@ -69,8 +69,8 @@ def the_system(database):
     return system
 
 
-def test_the_policies_of_the_last_start_count_and_the_other_server_only_hands_work_over(database, start, monkeypatch):
-    """A reading that it receives changes the owner at once, and the answer later. If the newer server is gone, it takes over."""
+def test_the_most_recently_started_server_evaluates_and_the_other_delegates(database, start, monkeypatch):
+    """A reading sent to the older server changes the owner at once and the answer later. It takes over if the newer server stops."""
     broken, fixed = (read_evidence([EXAMPLES / "file-server" / name]) for name in ("today.yaml", "fixed.yaml"))
     add_reading(database, "files", broken)
     database.commit()
@@ -94,7 +94,7 @@ def test_the_policies_of_the_last_start_count_and_the_other_server_only_hands_wo
 
 
 def test_the_date_only_moves_forward_and_one_server_judges_at_a_time(folder, database, start):
-    """Support ends between the dates of two servers: the answer changes once. Nothing is judged while another holds the lock."""
+    """If support ends between the two servers' dates, the answer changes once. Nothing is evaluated while another holds the lock."""
     add_reading(database, "db", Reading(deployment_from(WINDOWS_2016), (), ()))
     database.commit()
     behind, other = start("same"), BackgroundLock(folder, "judging")
@@ -110,8 +110,8 @@ def test_the_date_only_moves_forward_and_one_server_judges_at_a_time(folder, dat
     assert [tuple(row) for row in database.rows("SELECT cause FROM changes")] == [("day",)]
 
 
-def test_a_server_that_may_not_judge_shows_the_progress_and_the_failure_of_a_fleet(database, start):
-    """So its pages neither show an empty fleet nor wait for ever."""
+def test_a_delegating_server_shows_the_progress_and_failure_of_a_fleet(database, start):
+    """Otherwise its pages would show an empty fleet or wait forever."""
     old, new = start("old"), start("new")
     database.write("INSERT INTO fleets VALUES ('local', 'f', 'f', '', '', 'not a mapping', '')")
     database.write("INSERT INTO fleet_files VALUES ('local', 'f', 'export', 'f.csv', 'digest', ?)", b"name\na\n")
@@ -127,7 +127,7 @@ def test_a_server_that_may_not_judge_shows_the_progress_and_the_failure_of_a_fle
     assert failure.problems and [problem.message for problem in failure.problems] == [problem.message for problem in own.problems]
 
 
-def test_of_two_servers_one_sends_and_the_other_continues_when_it_stops(folder, database, monkeypatch):
+def test_only_one_server_sends_and_the_other_takes_over_when_it_stops(folder, database, monkeypatch):
     """Every message arrives once, also after the database dropped the connection that held the lock."""
     monkeypatch.setattr(notifier, "POLL_S", 0.05)
 

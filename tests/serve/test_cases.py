@@ -1,4 +1,4 @@
-"""Cases about today's third parties, run through the forms of the pages."""
+"""Cases that involve current third-party products, run through the console's forms."""
 
 import io
 import re
@@ -35,7 +35,7 @@ ANSWERS = {
 
 
 def offered(page, name="entry") -> dict[str, str]:
-    """Return what a form of a page sends as it stands."""
+    """Return the data that a form on a page submits with its default values."""
     (form,) = (markup for markup in re.findall(r"(?s)<form.*?</form>", page.text) if f'name="form" value="{name}"' in markup)
     chosen = re.findall(r'<select id="[^"]*" name="(\w+)"(?:(?!</select>).)*?value="([^"]*)" selected', form, re.DOTALL)
     return {key: unescape(value) for key, value in (*re.findall(r'type="hidden" name="(\w+)" value="([^"]*)"', form), *chosen)}
@@ -55,7 +55,7 @@ def open_case(console, name: str, facts: str, suspect: dict[str, str]):
 
 @pytest.mark.parametrize("name", CASES)
 def test_following_the_offered_forms_completes_a_case(console, name):
-    """Each page offers the next entry. The case ends with the maker, who is named, and gets a packet."""
+    """Each page suggests the next entry. The closed case, its packet and its letter name the component's vendor."""
     facts, suspect, maker = CASES[name]
     page, kinds = open_case(console, name, facts, suspect), []
     path = page.url.path
@@ -77,7 +77,7 @@ def test_following_the_offered_forms_completes_a_case(console, name):
 
 
 def test_each_component_has_its_own_entries_and_letter(console):
-    """An entry counts for the component that the form names, and so does the letter."""
+    """An entry and a letter apply to the component that is selected in the form."""
     page = open_case(console, "two", EXCHANGE, {"component": "Nutanix"})
     path = page.url.path
     form = offered(console.pages.get(path, params={"kind": "component"}))
@@ -92,9 +92,9 @@ def test_each_component_has_its_own_entries_and_letter(console):
         console.pages.get(f"{path}?component=nutanix")
     )
     assert "you made the removal of <b>Shield a condition" in words(console.pages.get(f"{path}/letter"))
-    asked = {"kind": "reproduction", "component": "nutanix", "to": "ann@example.org"}
+    letter_query = {"kind": "reproduction", "component": "nutanix", "to": "ann@example.org"}
     for form, media in (("text", "text/plain"), ("markdown", "text/markdown"), ("eml", "message/rfc822")):
-        saved, by_api = (client.get(f"{path}/letter", params={**asked, "format": form}) for client in (console.pages, console.api))
+        saved, by_api = (client.get(f"{path}/letter", params={**letter_query, "format": form}) for client in (console.pages, console.api))
         assert saved.content == by_api.content and saved.headers["content-type"].startswith(media)
     assert message_from_bytes(saved.content, policy=policy.default)["Subject"].endswith("without Nutanix AHV")
     assert console.api.get(f"{path}/letter", params={"kind": "removal", "component": "nutanix", "format": "eml"}).status_code == 409
@@ -102,8 +102,8 @@ def test_each_component_has_its_own_entries_and_letter(console):
     assert console.api.get(f"{path}/next", params={"component": "nobody"}).status_code == 422
 
 
-def test_a_case_begins_with_words(console):
-    """The form takes the words that `ask` takes in place of a saved deployment."""
+def test_a_case_can_be_opened_from_a_description(console):
+    """The form accepts the same text as `ask` instead of a saved deployment."""
     page = console.pages.post("/new-case", data={"words": "Exchange SE DAG on Windows Server 2022 and Nutanix AHV"})
     assert "Nutanix AHV (hypervisor by Nutanix)" in page.text
     page = console.pages.post(page.url.path, data={**offered(page, "open"), "issue": "Failover hangs"})

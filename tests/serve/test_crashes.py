@@ -16,7 +16,7 @@ from supportable.serve.storage.folder import Folder
 
 
 def killed_at(statement: str, after: str = "") -> str:
-    """Return Python by which a process kills itself when SQLite begins a statement after another; what it wrote is in the file by then."""
+    """Return code that makes a process kill itself when SQLite starts `statement` after `after`, with its writes already on disk."""
     return f"""
 import os, sqlite3
 connect, seen = sqlite3.connect, []
@@ -38,7 +38,7 @@ def acknowledged(console):
 
 @pytest.fixture(scope="module")
 def filled(tmp_path_factory):
-    """A folder whose console was killed at once after its last reply, and what it had acknowledged."""
+    """The data folder of a console that was killed right after its last reply, and the data that it had acknowledged."""
     with Console(tmp_path_factory.mktemp("filled") / "data", database="") as console:
         console.api.post("/fleets", files={"export": ("a.csv", INVENTORY)}).raise_for_status()
         console.ready("/systems.csv")
@@ -53,7 +53,7 @@ def folder(filled, tmp_path):
     return shutil.copytree(filled[0], tmp_path / "data")
 
 
-def test_killed_in_an_upload(filled, folder):
+def test_killed_during_an_upload(filled, folder):
     """Killed during the transfer, and again before the commit: nothing is stored, and a retry with the key stores it once."""
     upload = {"files": {"files": ("a.yaml", FENCING_OFF)}, "headers": {"idempotency-key": "k"}}
     with Console(folder) as console, pytest.raises(httpx.TransportError):
@@ -73,8 +73,8 @@ def test_killed_in_an_upload(filled, folder):
 
 
 @pytest.mark.parametrize(("statement", "entries"), [("COMMIT", 2), ("INTO replies", 3)])
-def test_killed_in_an_entry(filled, folder, statement, entries):
-    """Killed before or after the case's commit, the entry is there whole or not at all, and its key never adds it twice."""
+def test_killed_while_recording_an_entry(filled, folder, statement, entries):
+    """Whether killed before or after the commit, the entry is stored completely or not at all, and a retry never duplicates it."""
 
     def send(console):
         headers = {"if-match": console.api.get("/cases/mail-1").headers["etag"], "idempotency-key": "k"}
@@ -89,8 +89,8 @@ def test_killed_in_an_entry(filled, folder, statement, entries):
     assert len(events) == entries and events[:2] == filled[1][2]["events"] and check_folder(Folder(folder)).cases == 1
 
 
-def test_killed_in_an_upgrade(filled, folder, process):
-    """A later version that is killed in its upgrade leaves the data as it was; started again it upgrades, and this version refuses."""
+def test_killed_during_an_upgrade(filled, folder, process):
+    """An interrupted upgrade leaves the data unchanged and succeeds on restart; the older version then rejects the database."""
     step = "CREATE TABLE moved AS SELECT * FROM readings; DELETE FROM readings; INSERT INTO readings SELECT * FROM moved;"
     later = f"from supportable.serve.storage.database import STEPS; STEPS.append({step!r})"
     with serve(folder, before=later + killed_at("INSERT INTO readings")) as killed:
@@ -105,8 +105,8 @@ def test_killed_in_an_upgrade(filled, folder, process):
     assert refusal in process("serve", "--port", "0", "--data", folder).stderr
 
 
-def test_a_full_disk_is_a_refusal(filled, folder):
-    """Where files cannot grow a write gets 503, and all that was there is read as before."""
+def test_a_full_disk_gives_503(filled, folder):
+    """Writes are rejected when files cannot grow, and the existing data can still be read."""
     with Console(folder) as console:
         psutil.Process(console.process.pid).rlimit(psutil.RLIMIT_FSIZE, (4096, 4096))
 

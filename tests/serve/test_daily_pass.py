@@ -1,4 +1,4 @@
-"""The daily pass stores what judging everything would store, although it judges only what is due and shares work between equal facts."""
+"""The daily pass matches a full evaluation, although it evaluates only what is due and shares work between identical facts."""
 
 import random
 from datetime import datetime
@@ -68,7 +68,7 @@ def judged(advisor, readings):
 
 
 def waived(advisor):
-    """A cluster with fencing off, and waivers for that which begin and end in the middle of a day."""
+    """Return a cluster with fencing disabled, and waivers for it that begin and end in the middle of a day."""
     reading = read_evidence([EXAMPLES / "file-server" / "today.yaml"])
     failed = [finding for verdict in advisor.check(reading).judgement.verdicts for finding in verdict.failed]
     ending, blank = Ending("2027-02-19", "2027-02-20T20:00:00Z"), dict.fromkeys(Waiver._fields, "")
@@ -83,8 +83,8 @@ def contracted():
     return Reading(deployment_from(facts), (), ())
 
 
-def test_judging_only_what_is_due_stores_the_same_as_judging_everything(tmp_path, advisor):
-    """On consecutive dates around ends of support and of waivers, and on dates drawn from three years; each kind of date is among them."""
+def test_evaluating_only_what_is_due_matches_a_full_evaluation(tmp_path, advisor):
+    """This is checked on consecutive dates around ends of support and waiver expiries, and on random dates over three years."""
     readings = {
         "windows": sql("windows", 2019, 2016),
         "sql": sql("sql", 2017, 2022, node={"virtual": True, "hypervisor": "vmware", "hypervisor_version": "8.0"}),
@@ -115,7 +115,7 @@ def test_judging_only_what_is_due_stores_the_same_as_judging_everything(tmp_path
     assert checks["2026-12-31"] == checks["2027-01-14"] == 0 and checks["2027-02-02"] == 1
 
 
-def test_equal_facts_are_judged_once_and_each_answer_is_still_its_own(tmp_path, advisor, monkeypatch):
+def test_identical_facts_are_evaluated_once_and_each_answer_has_its_own_names(tmp_path, advisor, monkeypatch):
     """Names and a shared domain make no difference, and an answer names the nodes and domains of its own cluster."""
     monkeypatch.setattr(deployment_answers, "SHARE_FROM", 0)
     monkeypatch.setattr(deployment_answers, "BATCH", 4)
@@ -135,7 +135,7 @@ def test_equal_facts_are_judged_once_and_each_answer_is_still_its_own(tmp_path, 
 
 
 def test_an_unchanged_answer_is_not_confirmed_for_evidence_that_arrived_meanwhile(tmp_path, advisor, monkeypatch):
-    """A reading that is stored while the pass judges the one before leaves its deployment due."""
+    """If a reading is stored while the pass evaluates the previous one, the deployment stays due."""
     folder, renewal = prepared(tmp_path, advisor, {"db": sql("db", 2022, 2022)})
     renewal.check()
     newer, confirm = sql("db", 2019, 2012), deployment_answers.confirm_answer
@@ -170,7 +170,7 @@ def test_one_nodes_end_of_support_counts_regardless_of_the_others(tmp_path, advi
     assert reminders == {"silent": "2032-05-31", "partial": "2032-05-31"}
 
 
-def test_a_pass_over_many_deployments_is_one_run_and_a_broken_one_stops_no_other(tmp_path, advisor, monkeypatch, caplog):
+def test_a_pass_is_one_run_and_a_broken_deployment_does_not_stop_it(tmp_path, advisor, monkeypatch, caplog):
     """The events of all batches are released together, and the broken deployment is reported."""
     monkeypatch.setattr(deployment_answers, "BATCH", 2)
     folder, renewal = prepared(tmp_path, advisor, {f"db{number}": sql(f"db{number}", 2019, 2016) for number in range(5)})

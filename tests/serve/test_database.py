@@ -72,7 +72,7 @@ def test_one_writer_at_a_time(address, monkeypatch):
 
 
 def test_a_pooled_connection_comes_back_clean(server, tmp_path, monkeypatch):
-    """Locks outlast commits but not their block; cursors allow other queries; the pool is bounded, and idle sessions use none of it."""
+    """Locks survive commits but not their block; cursors allow other queries; the pool is bounded, and idle sessions do not use it."""
     monkeypatch.setattr(serving, "POOL_SIZE", 2)
     monkeypatch.setattr(serving, "BUSY_S", 1)
     url = server.new_database()
@@ -93,7 +93,7 @@ def test_a_pooled_connection_comes_back_clean(server, tmp_path, monkeypatch):
 
 
 def test_servers_that_start_together_migrate_once(server, monkeypatch):
-    """Each step runs once, for a new database and for a later version; then this version refuses it. No text sorts by the locale."""
+    """Each step runs once, for a new database and for an upgrade; the older version then rejects it. All text uses the C collation."""
     url = server.new_database()
     with ThreadPoolExecutor(3) as threads:
         list(threads.map(upgrade, [url] * 3))
@@ -126,7 +126,7 @@ def all_rows(folder, tmp_path, without=()):
 
 
 def released_folder(path, schema):
-    """Return the folder of the released console with a token, migrated to a schema, and the token."""
+    """Create and return the data folder of the released console, with a token, migrated to a schema version."""
     path.mkdir()
     zipfile.ZipFile(RELEASED / "console.zip").extract("cases.sqlite", path)
     (path / "console.sqlite").write_bytes(gzip.decompress((RELEASED / "console.sqlite.gz").read_bytes()))
@@ -148,7 +148,7 @@ def released_folder(path, schema):
 
 @pytest.mark.parametrize("schema", range(1, len(STEPS) + 1))
 def test_move_backup_and_restore_lose_no_row(server, command, tmp_path, schema):
-    """From every schema: a move keeps tokens and leaves its source alone; backups of both databases restore into both, without keys."""
+    """For every schema, a move preserves tokens and its source; backups of either database restore into either, without keys."""
     source, moved = released_folder(tmp_path / "source", schema), Folder(tmp_path / "unused", url=server.new_database())
     files, expected = {path: path.read_bytes() for path in source.path.iterdir()}, all_rows(source, tmp_path)
 
@@ -166,7 +166,7 @@ def test_move_backup_and_restore_lose_no_row(server, command, tmp_path, schema):
 
 
 def test_a_move_is_all_or_nothing(server, command, tmp_path, monkeypatch):
-    """A row that arrives changed leaves the target empty; a target with data, and a start that would hide the data, are refused."""
+    """A row altered in transit leaves the target empty. A non-empty target is rejected, and so is a start that would hide the data."""
     source, url = released_folder(tmp_path / "source", 1), server.new_database()
     move = ("serve", "move", "--data", source.path, "--database", url)
     with pytest.raises(UsageError, match="serve move"), serving.serving(source._replace(url=url), print):
@@ -184,8 +184,8 @@ def test_a_move_is_all_or_nothing(server, command, tmp_path, monkeypatch):
         assert "already has the data of a console" in command(*again).stderr
 
 
-def test_a_backup_shows_one_moment(server, tmp_path, monkeypatch):
-    """What is committed while the tables are being copied is in none of them, and is not held up."""
+def test_a_backup_is_a_consistent_snapshot(server, tmp_path, monkeypatch):
+    """A transaction that commits while the tables are being copied is neither included nor blocked."""
     restore_backup(RELEASED / "console.zip", folder := Folder(tmp_path, url=server.new_database()))
     save = copying._save
 
@@ -203,7 +203,7 @@ def test_a_backup_shows_one_moment(server, tmp_path, monkeypatch):
 
 
 def test_no_password_is_printed(server, command, tmp_path):
-    """Not for a wrong password, a missing database, a malformed URL, another kind of address, or in a systemd unit."""
+    """This covers a wrong password, a missing database, a malformed URL, another URL scheme, and the systemd unit."""
     url = server.url("missing")
     messages = {
         url: 'database "missing" does not exist',

@@ -80,8 +80,8 @@ def running(folder, settings):
         started.stop()
 
 
-def test_mistakes_in_the_settings_are_reported_with_their_location(tmp_path):
-    """Each in its own words, and never with a secret or the path of a webhook."""
+def test_configuration_errors_are_reported_with_their_location(tmp_path):
+    """Each has a specific message, which never contains a secret or a webhook's path."""
     mail = "mail: {host: localhost, from: a@example.com"
     wrong = {
         "": "has no recipients",
@@ -105,8 +105,8 @@ def test_mistakes_in_the_settings_are_reported_with_their_location(tmp_path):
         assert expected in raised.value.message and raised.value.place.line == 1 and "sesame" not in str(raised.value)
 
 
-def test_users_text_stays_text_in_headers_and_bodies(tmp_path):
-    """No name adds a header, a recipient, a line or markup, and a reader of the mail sees the characters that were typed."""
+def test_user_text_is_escaped_in_headers_and_bodies(tmp_path):
+    """No name can add a header, a recipient, a line or markup, and the mail shows the characters as typed."""
     with MailServer() as server:
         settings = settings_in(tmp_path, f"mail: {server.settings}, recipients: [{{mail: team@example.com}}]")
         sent = [send(settings, name) for name in ("db", *HOSTILE)]
@@ -124,7 +124,7 @@ def test_users_text_stays_text_in_headers_and_bodies(tmp_path):
 
 @pytest.mark.filterwarnings("ignore:.*(login_data|Requiring AUTH while not requiring TLS)")
 def test_mail_and_webhooks_are_encrypted_and_certificates_verified(tmp_path):
-    """Nothing is sent to a certificate that is not trusted or is for another name, nor in the clear where STARTTLS is missing."""
+    """Nothing is sent to a server with an untrusted or mismatched certificate, or unencrypted if STARTTLS is missing."""
     context, logins = certificate(tmp_path / "ca.pem"), []
 
     def login(*arguments):
@@ -155,8 +155,8 @@ def test_mail_and_webhooks_are_encrypted_and_certificates_verified(tmp_path):
     assert logins == [(b"me", b"open sesame")] * 2
 
 
-def test_the_signature_is_that_of_standard_webhooks():
-    """The test vector of the specification's libraries."""
+def test_the_signature_follows_standard_webhooks():
+    """It matches the test vector of the specification's libraries."""
     key = base64.b64decode("MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw")
 
     signed = webhook.signature(key, "msg_p5jXN8AQM9LWM0D4loKWxJek", 1614265330, b'{"test": 2432232314}')
@@ -229,7 +229,7 @@ def test_an_unreachable_target_loses_nothing_and_delays_no_other(tmp_path, monke
     assert sorted(post.path for post in receiver.posts) == ["/gone", "/hangs", "/ok"]
 
 
-def test_attempts_become_rarer_and_end_visibly_after_days(tmp_path):
+def test_retries_back_off_and_stop_after_about_five_days(tmp_path):
     """The message then stays in the outbox with its last error."""
     upgrade(address := database_for(tmp_path) or tmp_path / "console.sqlite")
     with open_database(address) as database, time_machine.travel(1_800_000_000, tick=False) as traveller:

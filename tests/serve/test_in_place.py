@@ -28,12 +28,12 @@ def known_of(values):
     return Knowledge(Reading(deployment_from(values), (), ()))
 
 
-def told(changes):
+def change_rows(changes):
     return [(change["field"], change["before"], change["after"], *change["items"]) for change in changes]
 
 
-def test_every_field_can_be_stated_shown_taken_back_and_undone():
-    """For each field of the catalogue: the form's value becomes the listed fact, and both ways back lead to what was known."""
+def test_every_field_can_be_set_shown_cleared_and_undone():
+    """For each catalogue field, the form's value becomes the listed fact, and both clearing and undoing restore the earlier state."""
     items = {name: [{"name": "a"}, {"name": "b"}] for name in ("nodes", "contracts", "changes", "components")}
     items["third_party"] = [{"name": name, "kind": "antivirus"} for name in "ab"]
     before, faults = known_of(items), []
@@ -68,8 +68,8 @@ def test_every_fact_that_a_finding_reads_is_listed_and_every_assumption_has_a_fo
         assert [entry.text for entry in advice.answer.assumed if not forms_for(deployment, entry.fields)] == []
 
 
-def test_uploads_are_named_and_recognised_by_what_they_hold():
-    """Shared nodes make one cluster; a shared name does only while no complete list of nodes says otherwise."""
+def test_uploads_are_named_and_matched_by_their_content():
+    """Shared nodes identify the same cluster; a shared name does so only if no complete node list contradicts it."""
 
     def cluster(name, *nodes, partial=False):
         named = {"cluster": {"name": name}} if name else {}
@@ -90,8 +90,8 @@ def test_uploads_are_named_and_recognised_by_what_they_hold():
         assert duplicate_reason(cluster(*new), cluster(*old)) == ""
 
 
-def test_corrections_make_steps_that_say_what_changed_and_can_be_undone(console):
-    """One node's release takes its minor release along; an undone step brings back the file and line; no change, no step."""
+def test_corrections_record_what_changed_and_can_be_undone(console):
+    """Changing a node's release clears its minor release; undo restores the file and line; an unchanged value records no step."""
     at = f"/deployments/{console.keep('corrected')}"
     first = console.api.get(f"{at}/facts").json()
 
@@ -103,8 +103,8 @@ def test_corrections_make_steps_that_say_what_changed_and_can_be_undone(console)
     same = send(field="cluster.fencing_enabled", value="yes").json()
     text = html.unescape(re.search(r"(?s)<textarea[^>]*>\n(.*?)</textarea>", console.pages.get(f"{at}/edit").text)[1])
 
-    assert told(release["changes"])[0] == ("nodes.os.release", "RHEL 9", "RHEL 10", "fs2") and len(release["changes"]) == 2
-    assert told(fencing["changes"]) == [("cluster.fencing_enabled", "no", "yes")] and (same["reading"], same["changes"]) == (3, [])
+    assert change_rows(release["changes"])[0] == ("nodes.os.release", "RHEL 9", "RHEL 10", "fs2") and len(release["changes"]) == 2
+    assert change_rows(fencing["changes"]) == [("cluster.fencing_enabled", "no", "yes")] and (same["reading"], same["changes"]) == (3, [])
     assert "Nothing changed" in console.pages.post(f"{at}/edit", data={"written": text, "reading": 3}).text
     assert send("undo", step=2).json()["facts"]["cluster"]["fencing_enabled"] is True
     assert [send("undo", step=step).status_code for step in (2, 1, 9, 3)] == [409, 422, 422, 201]
@@ -116,8 +116,8 @@ def test_corrections_make_steps_that_say_what_changed_and_can_be_undone(console)
     assert [send(**body).status_code for body in wrong] == [422, 422, 422, 422, 413]
 
 
-def test_a_second_upload_is_offered_to_the_first_and_a_waiver_has_a_form(console):
-    """The offer leads to one deployment with the new fact; the form's waiver lifts the finding that links to it."""
+def test_a_duplicate_upload_can_be_merged_and_a_waiver_has_a_form(console):
+    """Merging leaves one deployment with the new fact; a waiver from the form suppresses the finding that links to it."""
     old = FENCING_OFF.replace(b"fs1", b"twin1").replace(b"fs2", b"twin2")
     first = console.keep("twins", [("old.yaml", old)])
     second = console.api.post(
@@ -138,8 +138,8 @@ def test_a_second_upload_is_offered_to_the_first_and_a_waiver_has_a_form(console
     assert clause not in [finding["clause"] for finding in console.api.get(f"/deployments/{first}").json()["answer"]["findings"]]
 
 
-def test_a_fact_of_a_question_is_changed_in_its_address_and_undone(console):
-    """The change counts in place of the words, and its link leads back to the first answer."""
+def test_a_fact_of_a_question_is_changed_in_its_url_and_undone(console):
+    """The change overrides the question's text, and the undo link restores the first answer."""
 
     def headline(reply):
         return re.search(r'class="answer">(.*?)<', reply.text)[1]
@@ -151,8 +151,8 @@ def test_a_fact_of_a_question_is_changed_in_its_address_and_undone(console):
     assert headline(console.pages.get(undo)) == headline(console.pages.get("/", params={"words": SQL})) != headline(changed)
 
 
-def test_the_forms_of_a_case_offer_what_fits_it(console):
-    """The actions of one party, the colleagues by name, and the current stage of the case."""
+def test_case_forms_offer_only_relevant_choices(console):
+    """They show the selected party's actions, the colleagues by name, and the current stage of the case."""
     case = console.open_case("forms")
     console.enter(case, kind="act", party="support-provider", act="refer-to-cluster-vendor")
     console.enter(case, kind="owner", owner="Kim")
@@ -170,8 +170,8 @@ def test_the_forms_of_a_case_offer_what_fits_it(console):
     assert "Current stage: <b>referred to the vendor</b>" in courses.text
 
 
-def test_the_examples_of_the_api_fit_their_schemas_and_are_accepted(console):
-    """Every operation that takes JSON has one. An empty body fits no schema that the server would refuse it for."""
+def test_the_api_examples_match_their_schemas_and_are_accepted(console):
+    """Every operation that takes JSON has an example. An empty body matches the schema exactly if the server accepts it."""
     document = description()
     console.api.post("/deployments", json={"name": "example-2", "pasted": "cluster: {fencing_devices: 2}"})
     mapping = console.api.post("/fleets", files={"export": ("example.csv", b"cluster,os\nc1,RHEL 9\n")}).json()["mapping"]

@@ -1,4 +1,4 @@
-"""The form of a mapping, filled in as a browser sends it."""
+"""The mapping form, submitted as a browser would submit it."""
 
 import html
 import io
@@ -12,7 +12,7 @@ ROWS = [line.split(",") for line in INVENTORY.decode().splitlines()]
 
 
 def fill(console, fleet, entered):
-    """Send the form with values by the beginning of their labels, and choices by their words; return the rows of the answers."""
+    """Submit the form and return the answer rows. Fields are identified by the start of their labels, and options by their text."""
     page = html.unescape(console.pages.get(f"/fleets/{fleet}/mapping").text)
     sent = dict(re.findall(r'name="(state|m\d+)"[^>]* value="([^"]*)"', page))
     for label, value in entered.items():
@@ -23,7 +23,7 @@ def fill(console, fleet, entered):
 
 
 def test_machines_on_a_sheet_are_joined_with_a_list_of_clusters(console):
-    """The named sheet is read though another is wider, and the columns that are chosen of a second file make the clusters."""
+    """The named sheet is read although another has more columns, and the selected columns of a second file define the clusters."""
     book, saved = openpyxl.Workbook(), io.BytesIO()
     book.active.append(list("abcdefghijklm"))
     sheet = book.create_sheet("Machines")
@@ -42,8 +42,8 @@ def test_machines_on_a_sheet_are_joined_with_a_list_of_clusters(console):
     assert sorted(row.split(",")[0].strip('"') for row in rows) == ["files", "old", "sql-a", "sql-b", "wiki"]
 
 
-def test_a_newer_export_brings_its_names_and_the_rest_of_the_mapping_stays(console):
-    """A name that only the newer export has is asked for, and so is what holds for the whole fleet."""
+def test_a_newer_export_adds_its_names_and_preserves_the_mapping(console):
+    """The form asks about a name that only the newer export has, and about fleet-wide facts."""
     console.api.post("/fleets", files={"export": ("ours.csv", INVENTORY)})
     console.api.patch("/fleets/ours", files={"export": ("ours.csv", INVENTORY.replace(b"SQL Server 2019 Enterprise", b"Ledger"))})
 
@@ -53,7 +53,7 @@ def test_a_newer_export_brings_its_names_and_the_rest_of_the_mapping_stays(conso
 
 
 def test_a_row_per_cluster_applies_to_all_its_nodes(console):
-    """A column that is chosen as the operating system counts where one row is a whole cluster."""
+    """The column selected as the operating system is also used if each row is a whole cluster."""
     mapping = "mapping: m\nrows: deployment\nkey: A\ncolumns: {C: {names: cluster-services}}\n"
     console.api.post("/fleets", data={"mapping": mapping}, files={"export": ("whole.csv", "A,B,C\nx,Windows Server 2008 R2,WSFC\n")})
 
@@ -61,7 +61,7 @@ def test_a_row_per_cluster_applies_to_all_its_nodes(console):
 
 
 def test_the_page_previews_the_clusters_and_lists_all_fields_once(console):
-    """Another key loses no machine, and a field that is not among the usual choices can still be given."""
+    """Changing the key loses no machine, and a field outside the usual choices can still be selected."""
     export = "Name,Pair,OS,Checked\na,P,RHEL 9,no\nb,P,RHEL 9,no\nc,,RHEL 9,\n"
     console.api.post("/fleets", files={"export": ("pairs.csv", export)})
     entered = {"The column that names the cluster": "Pair", "The column<": "Checked", "gives the field": "cluster: fencing"}

@@ -25,7 +25,7 @@ def systems(found):
     return {node["name"]: node.get("os", {}).get("release") for node in (nodes if isinstance(nodes, list) else nodes["items"])}
 
 
-def test_one_machine_takes_the_place_of_one_node_of_a_question(console):
+def test_one_machine_replaces_one_node_of_a_question(console):
     """The other nodes keep their stated facts, including the fault, until each has its own evidence."""
     path = keep(console, words="SQL Server 2022 availability group on Windows Server 2012 R2, 2 nodes")
 
@@ -35,8 +35,8 @@ def test_one_machine_takes_the_place_of_one_node_of_a_question(console):
     assert (first["answer"]["status"], second["answer"]["status"]) == ("not-supported", "supported")
 
 
-def test_no_node_is_made_up_overwritten_or_silently_dropped(console):
-    """Output without a name needs one, and a list without a known node needs a confirmation."""
+def test_no_node_is_invented_overwritten_or_silently_dropped(console):
+    """Output without a host name requires one, and a list that omits a known node requires confirmation."""
     path, shown = f"/deployments/{console.keep('two', [('a.yaml', FIXED)])}", 'ID="rhel"\nVERSION_ID="7.9"\n'
     alone = {"facts": {"nodes": [{"name": "fs2"}]}}
 
@@ -53,8 +53,8 @@ def test_no_node_is_made_up_overwritten_or_silently_dropped(console):
         [("info.txt", systeminfo("fs1", "Windows Server 2099", "99.0.1"))],
     ],
 )
-def test_a_system_that_no_policy_names_clears_the_old_release(console, files):
-    """What a node ran before is no longer known once its evidence shows something else."""
+def test_an_uncovered_os_clears_the_old_release(console, files):
+    """A node's previous release becomes unknown once its evidence shows a different operating system."""
     path = f"/deployments/{console.keep(files[0][0], [('a.yaml', FIXED)])}"
 
     found = console.api.post(f"{path}/readings", files=[("files", file) for file in files]).json()
@@ -63,7 +63,7 @@ def test_a_system_that_no_policy_names_clears_the_old_release(console, files):
 
 
 def test_one_node_does_not_determine_the_release_of_another(console):
-    """In either order two releases on two nodes leave the release open, as when they are sent together."""
+    """In either order, different releases on two nodes leave the release unknown, as when they are sent together."""
     told = [
         f"workload: {{product: Exchange {release}}}\nnodes: {{partial: true, items: [{{name: {name}, os: Windows Server 2022}}]}}\n"
         for name, release in (("a", "2019"), ("b", "SE"))
@@ -76,7 +76,7 @@ def test_one_node_does_not_determine_the_release_of_another(console):
     "told", [{"words": "SQL Server 2022 on Windows Server 2022 with Frobnicator cluster"}, {"pasted": "cluster: {service: Pacemaker}\n"}]
 )
 def test_an_edit_without_a_change_changes_nothing(console, told):
-    """Facts, status and unrecognised words stay; a second edit of the old state is refused and shows the new one."""
+    """Facts, status and unrecognised words are preserved; a stale edit is rejected, and the current version is shown."""
     path = keep(console, **told)
     before = console.api.get(path).json()
     written = html.unescape(re.search(r"(?s)<textarea.*?>(.*)</textarea>", console.pages.get(f"{path}/edit").text)[1])
@@ -95,10 +95,10 @@ def test_an_edit_without_a_change_changes_nothing(console, told):
 def test_features_that_use_only_facts_do_not_ignore_unrecognised_words(console, words):
     """A saved question keeps its status, and no plan, timeline or case calls it supported by leaving its words out."""
     path = keep(console, words=words)
-    asked, kept = console.api.post("/judgements", json={"words": words}).json(), console.api.get(path).json()
+    unsaved, stored = console.api.post("/judgements", json={"words": words}).json(), console.api.get(path).json()
 
     replies = [console.api.get(f"{path}/plan"), console.pages.get(f"{path}/timeline")]
-    replies.append(console.api.post("/cases", json={"deployment": kept["id"], "issue": "x"}))
+    replies.append(console.api.post("/cases", json={"deployment": stored["id"], "issue": "x"}))
 
-    assert asked["answer"]["status"] == kept["answer"]["status"] != "supported"
+    assert unsaved["answer"]["status"] == stored["answer"]["status"] != "supported"
     assert [reply.status_code for reply in replies] == [409] * 3

@@ -45,7 +45,7 @@ def history(team, deployment):
 
 
 def test_the_same_evidence_twice_is_one_reading(team):
-    """Only a changed fact makes a reading; an old bundle brings no old state back; nodes that have left are forgotten."""
+    """Only a changed fact creates a reading; an old bundle does not restore old state; removed nodes are dropped."""
     send = reporter(team, "web")
     first, off = bundle("n1", NODES), bundle("n1", NODES, fencing=False, minute=2)
     results = [
@@ -61,8 +61,8 @@ def test_the_same_evidence_twice_is_one_reading(team):
     assert [node["name"] for node in team.api.get(f"{API}/deployments/web/nodes").json()["nodes"]] == ["n1", "n3"]
 
 
-def test_nodes_that_report_at_once_make_one_deployment(team):
-    """Also with a token each, made before the deployment exists."""
+def test_nodes_that_report_concurrently_create_one_deployment(team):
+    """This holds even if each has its own token, created before the deployment exists."""
     senders = [reporter(team, "together") for _ in NODES]
     with ThreadPoolExecutor(3) as pool:
         receipts = list(pool.map(lambda send, node: send(bundle(node, NODES)).json(), senders, NODES))
@@ -71,7 +71,7 @@ def test_nodes_that_report_at_once_make_one_deployment(team):
 
 
 def test_a_nodes_token_can_only_send_evidence_for_its_deployment(team):
-    """It opens no other route, brings no waiver or other cluster, and ends with its deployment."""
+    """It gives access to no other route, cannot add a waiver or another cluster, and is revoked with its deployment."""
     node = team.program(team.pages, "send", deployment="narrow")
 
     def send(data):
@@ -90,7 +90,7 @@ def test_a_nodes_token_can_only_send_evidence_for_its_deployment(team):
 
 
 def test_the_command_sends_and_explains_a_refusal(team, command, tmp_path):
-    """It reads the token from a file as Windows saves it, or from the environment; it never sends one in the clear."""
+    """It reads the token from a UTF-16 file or from the environment, and never sends it unencrypted."""
     token, file = token_of(team.pages, "send", deployment="by command"), tmp_path / "bundle.zip"
     (tmp_path / "token").write_text(f"{token}\r\n", "utf-16")
     file.write_bytes(bundle("n1", NODES))
@@ -105,8 +105,8 @@ def test_the_command_sends_and_explains_a_refusal(team, command, tmp_path):
     assert "does not hold a token" in command(*send, team.address, "--token-file", file).stderr
 
 
-def test_sending_retries_what_may_pass_and_follows_no_redirect(command, tmp_path, monkeypatch):
-    """A busy server is asked again; a sign-in page or a redirect is reported at once, and the token goes nowhere else."""
+def test_sending_retries_transient_errors_and_follows_no_redirect(command, tmp_path, monkeypatch):
+    """A busy server is retried; a sign-in page or a redirect is reported at once, and the token is sent nowhere else."""
     monkeypatch.setattr(sending, "PAUSES_S", (0, 0))
     (tmp_path / "bundle.zip").write_bytes(b"x")
     with WebhookReceiver() as server:
@@ -180,7 +180,7 @@ def test_metrics_agree_with_the_api_whatever_the_owner_is_called(team):
 
 
 def test_an_assistant_gets_the_tools_of_its_token(team):
-    """The SDK's client connects over HTTP. Every token that may ask gets the policy tools; one that may read also the systems."""
+    """The SDK's client connects over HTTP. A token that may ask gets the policy tools; one that may read also gets the system tools."""
     reporter(team, "assisted")(bundle("a1", ("a1", "a2"), fencing=False)).raise_for_status()
 
     async def session(may, tool, **arguments):

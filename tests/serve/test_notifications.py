@@ -77,7 +77,7 @@ def subjects(database, *recipients, **more):
 
 
 def test_a_run_is_one_message_for_each_recipient_with_only_their_systems(database):
-    """It has their count, their first systems and a link to their list; nothing comes of a transaction that was rolled back."""
+    """Each message has the recipient's count, first systems and a link to the list; a rolled-back transaction sends nothing."""
     owners = {f"red{number:03}": "Red" for number in range(300)} | {"blue0": "Blue", "nobody0": ""}
     store(database, {name: (owner, GOOD) for name, owner in owners.items()})
     database.commit()
@@ -107,7 +107,7 @@ def test_a_run_is_one_message_for_each_recipient_with_only_their_systems(databas
 
 
 def test_a_change_without_a_problem_is_explained_by_the_headline(database):
-    """It names the condition."""
+    """The headline gives the condition on which support depends."""
     conditional = GOOD._replace(status="supported-if", headline="Supported if fencing is on", conditions=("fencing is on",))
     for summary in (GOOD._replace(status="open"), conditional):
         store(database, {"a": ("Red", summary)})
@@ -116,7 +116,7 @@ def test_a_change_without_a_problem_is_explained_by_the_headline(database):
 
 
 def test_there_are_no_events_without_notifications_or_for_other_tenants(database):
-    """Neither changes nor reminders."""
+    """Neither changes nor reminders create events."""
     for summary in (GOOD, BAD._replace(endings=(Ending("2027-02-01", "A ends"),))):
         store(database, {"a": ("Red", summary)}, notify=False)
         store(database, {"a": ("Red", summary)}, tenant="other")
@@ -143,7 +143,7 @@ def test_a_policy_update_that_only_rewords_a_problem_is_no_change(database, fact
 
 
 def test_the_changes_of_a_pass_wait_for_its_end_and_name_their_cause(database, time):
-    """But not for ever."""
+    """They are also released after a timeout, if the pass never finishes."""
     store(database, {"a": ("Red", GOOD)}, facts="same")
     store(database, {"a": ("Red", BAD)}, facts="same", policy="new")
     assert messages(database, RED) == {}
@@ -175,8 +175,8 @@ def test_no_recipient_is_notified_about_another_owners_system(database, time):
     assert counted > 30
 
 
-def test_a_new_owner_learns_the_answer_but_not_the_past_and_gets_the_reminder_again(database):
-    """Those who had the reminder already do not get it twice."""
+def test_a_new_owner_gets_the_answer_and_the_reminder_but_not_the_history(database):
+    """Recipients who already had the reminder do not get it again."""
     endings = (Ending("2027-03-01", "A ends"),)
     store(database, {"a": ("Red", BAD._replace(endings=endings))})
     assert set(messages(database, EVERYBODY, RED, BLUE)) == {"all", "red"}
@@ -192,7 +192,7 @@ def test_a_new_owner_learns_the_answer_but_not_the_past_and_gets_the_reminder_ag
 
 
 def test_each_reminder_is_sent_once_and_only_the_one_that_is_due(database, time):
-    """Also for a system that arrives 100 days before its end, and after the server was stopped across two reminders."""
+    """This includes a system added 100 days before its end of support, and a server that was down for two reminders."""
     ends = {"steady": 185, "arrives": 100, "missed": 400}
     store(
         database,
@@ -215,7 +215,7 @@ def test_each_reminder_is_sent_once_and_only_the_one_that_is_due(database, time)
 
 
 def test_the_digest_comes_once_a_week_and_not_when_nothing_happened(database, time):
-    """It has all that happened since the last one, also if the server was stopped on its day."""
+    """It covers everything since the last digest, even if the server was down on the scheduled day."""
     weekly, sent = Recipient(MAIL, "weekly", weekly=True), {}
     store(database, {"a": ("", GOOD)})
     for day in range(28):

@@ -43,13 +43,13 @@ def consoles(server, tmp_path_factory):
 
 
 def comparable(reply):
-    """Return a reply without its moments, ports, and the digests and run ids that depend on them."""
+    """Return a reply without timestamps and ports, or the digests and run ids that depend on them."""
     moments = r"\d{4}-?\d\d-?\d\dT[\d:]+Z|127\.0\.0\.1:\d+|[0-9a-f]{64}|\d{19}"
     return [reply.status_code, *re.sub(moments, "_", reply.text.replace("\r\n ", "")).split(",")]
 
 
 def test_the_same_requests_get_the_same_replies(consoles):
-    """Writes, refusals, lists, counts, filters and cursors, with the two servers taking turns."""
+    """PostgreSQL matches SQLite for writes, errors, lists, counts, filters and cursors, with the two servers taking turns."""
     alone, shared = consoles[0], cycle(consoles[1:])
 
     def both(method, path, **sent):
@@ -91,7 +91,7 @@ def test_the_same_requests_get_the_same_replies(consoles):
 
 
 def test_two_servers_act_as_one(consoles):
-    """One key sent to both at once has one effect; cases opened at once get two numbers; tokens, entries and notices are shared."""
+    """An idempotency key sent to both takes effect once; concurrent cases get distinct ids; tokens, entries and notices are shared."""
     _, first, second = consoles
 
     def at_once(path, **sent):
@@ -134,7 +134,7 @@ def test_the_commands_of_the_manual_run(consoles, server, command, tmp_path):
     assert len(examples) == 5
 
 
-def test_a_restarted_database_is_reconnected_to(consoles, server):
+def test_the_server_reconnects_after_a_database_restart(consoles, server):
     """While it is down, requests get 503 without the password; the first request after a clean or an unclean restart succeeds."""
     _, first, second = consoles
     before = [first.api.get(path).json() for path in ("/deployments", "/cases")]

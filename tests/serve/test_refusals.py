@@ -23,8 +23,8 @@ def path_of(route, **parts):
     return re.sub(r"{(\w+)}", lambda found: {"tenant": "local", **parts}.get(found[1], "x"), route.path)
 
 
-def test_nothing_is_shown_without_a_key(console):
-    """Every route but five needs a key; the cookie does not open the API, nor a token the pages."""
+def test_routes_require_authentication(console):
+    """Only five routes are public; the cookie is not valid for the API, nor a token for the pages."""
     free = {route.path for route in ROUTES if console.anybody.request(route.method, path_of(route)).status_code != 401}
 
     assert free | {"/sign-in"} == {"/sign-in", "/sign-in/callback", "/healthz", "/static/{name}", "/api/v1/openapi.json"}
@@ -55,7 +55,7 @@ def test_a_token_has_only_its_rights_until_it_is_revoked(console):
 
 
 def test_a_link_signs_in_once_and_signing_out_ends_it(console):
-    """HEAD does not use a link up, a second GET is refused, and the cookie is worth nothing after signing out."""
+    """HEAD does not use up a link, a second GET is rejected, and the cookie is invalid after signing out."""
     link = console.link()
     console.anybody.head(link)
     cookie = console.anybody.get(link).headers["set-cookie"]
@@ -69,7 +69,7 @@ def test_a_link_signs_in_once_and_signing_out_ends_it(console):
 
 
 def test_a_tenant_sees_nothing_of_another(console):
-    """Another tenant's deployment or case is as one that does not exist."""
+    """Another tenant's deployment or case is indistinguishable from one that does not exist."""
     case = console.open_case("private")
     with httpx.Client(base_url=console.origin, trust_env=False) as other:
         other.get(console.link("other"))
@@ -94,12 +94,12 @@ def test_a_tenant_sees_nothing_of_another(console):
     ],
 )
 def test_other_hosts_and_sites_are_refused(console, method, headers, status):
-    """By the headers of W3C's Fetch Metadata, or else Origin: only a link from elsewhere is followed."""
+    """The check uses the W3C Fetch Metadata headers, or else Origin. The only cross-site request allowed is following a link."""
     assert console.pages.request(method, "/", headers=headers).status_code == status
 
 
 def test_it_listens_on_this_machine_only(console, process, tmp_path):
-    """Its one socket is on 127.0.0.1, another address is refused before anything is made, and the data is its owner's alone."""
+    """The only socket is on 127.0.0.1, another address is rejected before anything is created, and only the owner can read the data."""
     refused = process("serve", "--host", "0.0.0.0", "--data", tmp_path / "new")
 
     assert [
@@ -109,8 +109,8 @@ def test_it_listens_on_this_machine_only(console, process, tmp_path):
     assert {path.stat().st_mode & 0o077 for path in (console.folder, *console.folder.iterdir())} == {0}
 
 
-def test_what_is_too_large_or_cut_off_is_refused_and_leaves_nothing(console):
-    """Bytes count whether a length is claimed or not; a form without its end, a zip bomb and too many nodes keep nothing."""
+def test_oversized_or_truncated_requests_are_refused_and_store_nothing(console):
+    """The size limit applies with or without a declared length; a truncated form, a zip bomb and too many nodes store nothing."""
     before, bomb, api = console.api.get("/deployments").json(), io.BytesIO(), console.api
     with zipfile.ZipFile(bomb, "w", zipfile.ZIP_DEFLATED) as archive:
         archive.writestr("a.txt", bytes(70_000_000))
@@ -130,8 +130,8 @@ def test_what_is_too_large_or_cut_off_is_refused_and_leaves_nothing(console):
     assert api.get("/deployments").json() == before and list((console.folder / "console-scratch").iterdir()) == []
 
 
-def test_no_request_names_a_file_that_the_server_opens(console, tmp_path):
-    """A path in place of a file, as the name of one or in a mapping opens and writes nothing."""
+def test_no_request_can_make_the_server_open_a_path(console, tmp_path):
+    """A path sent instead of a file, as a file name or in a mapping is neither opened nor written."""
     mine = tmp_path / "mine.csv"
     mine.write_text("hidden,other\n1,2\n")
     fleet = console.api.post("/fleets", files={"export": (str(mine), INVENTORY)}).json()
@@ -154,8 +154,8 @@ def test_secrets_of_evidence_are_not_stored(console):
     assert not any(b"Sesame123" in path.read_bytes() for path in console.folder.rglob("*") if path.is_file())
 
 
-def test_text_stays_text_and_what_was_typed_stays_in_a_refused_form(console):
-    """Markup in names, files, questions and entries is shown as text, also in a form that comes back with its problem."""
+def test_markup_is_escaped_and_a_refused_form_keeps_its_input(console):
+    """Markup in names, files, questions and entries is shown as text, including in a form that is redisplayed with an error."""
     odd = '"></main></textarea><i>{{7*7}}'
     kept, case = console.keep(odd, [(odd[1:], FENCING_OFF)]), console.open_case("text", issue=odd, ticket=odd)
     replies = [console.pages.get(f"/deployments/{kept}{tab}") for tab in ("", "/evidence", "/history", "/edit", "/new-case", "/report")]
@@ -214,15 +214,15 @@ def test_no_input_causes_a_server_error(console):
         (partial(exec, "open('a', 'w').truncate(10**9); import time; time.sleep(60)"), Limits(60, 100), "unpacks to more than 100 MB"),
     ],
 )
-def test_work_is_ended_at_its_limits(tmp_path, task, limits, said):
-    """A worker that takes too much time, memory or disk is stopped with the reason, and its folder is gone."""
+def test_a_worker_is_stopped_at_its_limits(tmp_path, task, limits, said):
+    """A worker that uses too much time, memory or disk space is stopped with the reason, and its folder is removed."""
     with pytest.raises(Refusal, match=said):
         Workers(tmp_path, limits).start(task).result()
     assert list(tmp_path.iterdir()) == []
 
 
-def test_long_plans_stop_no_question(tmp_path):
-    """While plans that never end fill their lane, more of them are refused, and questions and uploads are answered."""
+def test_long_plans_do_not_block_questions(tmp_path):
+    """While endless plans fill their queue, further plans are rejected, but questions and uploads are still answered."""
     endless = "import time, functools, supportable.serve.console as c; c.WAIT_S = 0; report = c.Console.report\n"
     endless += "c.Console.report = lambda self, about, task: report(self, about, functools.partial(time.sleep, 500))"
     with Console(tmp_path / "data", before=endless) as busy:

@@ -1,6 +1,6 @@
-"""Every route of the table, with every role, without a key, and with another owner's systems.
+"""Every route, with every role, without credentials, and with another owner's systems.
 
-What a route needs is derived here from its method and path, never from the right that it declares.
+The role that a route requires is derived here from its method and path, never from the permission that it declares.
 """
 
 import re
@@ -37,7 +37,7 @@ def path_of(route, parts=None):
 
 
 class Sender:
-    """A person with every strong token, all made while they were an administrator."""
+    """A user with every privileged kind of token, all created while the user was an administrator."""
 
     def __init__(self, server, name, *groups):
         before = server.person(name, "administrators")
@@ -107,16 +107,16 @@ def team(tmp_path_factory):
 
 def test_another_owners_data_changes_no_reply(team):
     """Pages, counts, search, downloads, calendar, metrics and the assistant show the same before and after another owner arrives."""
-    assert [asked for asked, reply in team.seen_before.items() if team.seen_after[asked] != reply] == []
-    for asked in ("/systems {}", "/cases {}", "/changes {}", "/calendar {}", "/metrics {}", "/api/v1/{tenant}/calendar.ics {}"):
-        status, text = team.seen_after[asked]
-        assert status == 200 and "contoso" in text.lower(), asked
+    assert [request_key for request_key, reply in team.seen_before.items() if team.seen_after[request_key] != reply] == []
+    for request_key in ("/systems {}", "/cases {}", "/changes {}", "/calendar {}", "/metrics {}", "/api/v1/{tenant}/calendar.ics {}"):
+        status, text = team.seen_after[request_key]
+        assert status == 200 and "contoso" in text.lower(), request_key
     assert team.seen_after["mcp"]["structuredContent"]["count"] == 4
     assert call_tool(team.senders["viewers"].api, "find_systems")["structuredContent"]["count"] == 10
 
 
-def test_every_route_needs_a_key(team):
-    """Without the proxy's secret or a token everything is refused; the secret does not open the API, nor a token the pages."""
+def test_every_route_requires_authentication(team):
+    """Requests need the proxy's secret or a token; the secret is not valid for the API, nor a token for the pages."""
     claimed = team.server.client(x_forwarded_user="administrators", x_forwarded_groups="administrators", x_supportable_secret="wrong")
     swapped = SimpleNamespace(pages=team.administrators.api, **dict.fromkeys(("api", "audit", "node"), team.administrators.pages))
 
@@ -135,7 +135,7 @@ def test_every_route_needs_its_role(team, group):
     assert refused == {route.at for route in GUARDED if RANKS[group] < rank_needed(route) or (limited and spans_owners(route))}
 
 
-def test_another_owners_things_do_not_exist(team):
+def test_another_owners_resources_appear_not_to_exist(team):
     """Every route that names another owner's deployment, case or system, or a fleet, answers as it does for an unknown name."""
     naming = [route for route in GUARDED if re.search("{(deployment|case|system|fleet)}", route.path)]
     pairs = {route.at: (team.limited.send(route, team.other), team.limited.send(route)) for route in naming}
@@ -145,8 +145,8 @@ def test_another_owners_things_do_not_exist(team):
     assert call_tool(team.limited.api, "get_system", system=team.own["system"])["structuredContent"]["owner"] == "Contoso"
 
 
-def test_no_body_reaches_another_owner(team):
-    """Ids in bodies are checked like those in addresses, and a limited engineer can assign only their own owners."""
+def test_request_bodies_cannot_refer_to_another_owners_resources(team):
+    """Ids in bodies are checked like those in URLs, and a restricted engineer can assign only their own owners."""
     api, own, other = team.limited.api, team.own, team.other["deployment"]
     evidence = {"kind": "evidence", "deployment": other}
 
@@ -164,7 +164,7 @@ def test_no_body_reaches_another_owner(team):
     assert reported["deployment"] == "zeta-web-contoso"
 
 
-def test_a_repeated_key_gets_nobody_elses_reply(team):
+def test_idempotency_keys_are_separate_for_each_person(team):
     """The same Idempotency-Key from two people makes two requests."""
     body, key = {"words": "SLES 15 cluster"}, {"idempotency-key": "1"}
     first, second = (sender.api.post(f"{API}/deployments", json=body, headers=key).json() for sender in (team.administrators, team.limited))
@@ -196,7 +196,7 @@ def test_a_case_follows_the_owner_of_its_deployment(team):
 
 
 def test_tokens_belong_to_their_person(team):
-    """Nobody makes a token above their role or revokes another's; an administrator ends all of a person's at once."""
+    """Nobody can create a token above their role or revoke another's; an administrator can revoke all of a person's tokens at once."""
     viewer, engineer = team.server.person("leaver", "viewers"), team.senders["engineers"].pages
     program = team.server.program(viewer, "read", owner="Contoso")
     (token,) = re.findall(r'name="token" value="(\w+)"', viewer.get("/access").text)
@@ -209,7 +209,7 @@ def test_tokens_belong_to_their_person(team):
 
 
 def test_the_audit_log_records_what_happened_and_no_secret(team):
-    """Sign-ins, tokens, changes, refusals and deletions are there, the newest first; a deleted deployment keeps its entries."""
+    """Sign-ins, tokens, changes, refusals and deletions are listed, newest first; entries outlive a deleted deployment."""
     person = team.server.person("<i>audited", "contoso-engineers")
     secret = token_of(person, "write")
     api = team.server.client(authorization=f"Bearer {secret}", x_forwarded_for="192.0.2.1, 192.0.2.7")
@@ -230,7 +230,7 @@ def test_the_audit_log_records_what_happened_and_no_secret(team):
 
 
 def test_refusals_cannot_fill_the_log(team):
-    """Of unidentified senders' refusals at most 60 are recorded in a minute."""
+    """At most 60 refusals of unauthenticated requests are recorded per minute."""
     anybody, log = team.server.client(), f"{API}/audit-log?kind=refusal&limit=200"
     for _ in range(200):
         anybody.get(f"{API}/cases/flood")

@@ -26,8 +26,8 @@ def start_options(words):
     return parser_of("", every_command()["serve", "start"]).parse_args(with_default_subcommand(words)[2:])
 
 
-def test_the_examples_of_the_docs_run_and_a_backup_brings_everything_back(tmp_path, command):
-    """The API by example succeeds line by line; a backup of the running console restores to the same answers, without its tokens."""
+def test_the_documented_examples_run_and_a_backup_restores_everything(tmp_path, command):
+    """Each line of the API example succeeds; a backup of the running console restores the same answers, but not its tokens."""
     program("curl")
     paths = ("/deployments/file-server", "/deployments/file-server/readings", "/cases/file-server-1", "/fleets/inventory")
     with Console(tmp_path / "supportable", day="", database="") as console:
@@ -46,8 +46,8 @@ def test_the_examples_of_the_docs_run_and_a_backup_brings_everything_back(tmp_pa
         assert restored.api.get("/cases", headers=console.api.headers).status_code == 401
 
 
-def test_damage_is_found_and_nothing_is_replaced(command, tmp_path):
-    """A changed reading or entry and a cut backup are each named, and neither backup nor restore writes anything then."""
+def test_damage_is_detected_and_nothing_is_overwritten(command, tmp_path):
+    """A modified reading or entry and a truncated backup are each reported, and neither backup nor restore then writes anything."""
     with Console(tmp_path / "data", database="") as console:
         console.open_case("mail")
     backup, changed = tmp_path / "a.zip", shutil.copytree(console.folder, tmp_path / "changed")
@@ -58,8 +58,8 @@ def test_damage_is_found_and_nothing_is_replaced(command, tmp_path):
         with closing(sqlite3.connect(changed / f"{name}.sqlite")) as connection:
             connection.executescript(script)
 
-    said = command("serve", "backup", backup, "--data", changed).stderr
-    assert "deployment `mail` is not as it was saved" in said and "case `mail-1`" in said and not backup.exists()
+    backup_errors = command("serve", "backup", backup, "--data", changed).stderr
+    assert "deployment `mail` is not as it was saved" in backup_errors and "case `mail-1`" in backup_errors and not backup.exists()
     command("serve", "backup", backup, "--data", console.folder)
     assert "already has console.sqlite and cases.sqlite" in command("serve", "restore", backup, "--data", changed).stderr
     backup.write_bytes(backup.read_bytes()[:-100])
@@ -79,7 +79,7 @@ def test_cases_in_postgresql_are_in_the_backup(server, command, tmp_path):
 
 
 def test_a_failed_start_explains_why(console, process, tmp_path):
-    """A folder or a port in use is one sentence with what to do."""
+    """The error says that the data folder or the port is already in use."""
     port = console.origin.rpartition(":")[2]
 
     assert "is running on" in process("serve", "--port", "0", "--data", console.folder).stderr
@@ -99,7 +99,7 @@ def test_systemd_accepts_the_unit(command, tmp_path):
 
 
 def test_the_container_file_parses_and_agrees_with_the_docs():
-    """It copies what is there, runs the console with its switch as a user that is not root, and its port is published on 127.0.0.1."""
+    """It copies only existing paths and runs the console in container mode as a non-root user; the docs publish the port on 127.0.0.1."""
     lines = DockerfileParser(fileobj=io.BytesIO((ROOT / "Containerfile").read_bytes())).structure
     last = {line["instruction"]: line["value"] for line in lines}
     options = start_options(json.loads(last["CMD"])[1:])
@@ -110,8 +110,8 @@ def test_the_container_file_parses_and_agrees_with_the_docs():
     assert f"-p 127.0.0.1:{options.port}:{options.port} -v supportable:{last['VOLUME']} " in PAGE.read_text()
 
 
-def test_the_site_is_the_same_bytes_in_two_processes(process, tmp_path):
-    """With two hash seeds the static site is the same."""
+def test_the_static_site_is_deterministic(process, tmp_path):
+    """Two processes with different hash seeds write identical files."""
     for seed in "12":
         assert process("serve", "site", tmp_path / seed, PYTHONHASHSEED=seed).stderr == ""
     first, other = ({path.name: path.read_bytes() for path in (tmp_path / seed).iterdir()} for seed in "12")

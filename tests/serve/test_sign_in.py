@@ -41,11 +41,13 @@ def cookies_of(reply):
 def sign_in(team, provider, start="/sign-in", **claims):
     """Return the provider's query, and the reply to the callback."""
     begun = team.client().get(start)
-    asked, now = httpx.URL(begun.headers["location"]).params, int(time.time())
-    usual = {"iss": provider.issuer, "aud": "console", "sub": "1", "iat": now, "exp": now + 60, "nonce": asked["nonce"]}
+    provider_query, now = httpx.URL(begun.headers["location"]).params, int(time.time())
+    usual = {"iss": provider.issuer, "aud": "console", "sub": "1", "iat": now, "exp": now + 60, "nonce": provider_query["nonce"]}
     person = {"preferred_username": "eva", "email": "eva@example.com", "groups": ["engineers"]}
     provider.claims = {name: value for name, value in {**usual, **person, **claims}.items() if value is not None}
-    return asked, team.client(cookie=cookies_of(begun)).get("/sign-in/callback", params={"code": "c", "state": asked["state"]})
+    return provider_query, team.client(cookie=cookies_of(begun)).get(
+        "/sign-in/callback", params={"code": "c", "state": provider_query["state"]}
+    )
 
 
 def browser(team, provider, **claims):
@@ -53,14 +55,14 @@ def browser(team, provider, **claims):
 
 
 def test_a_link_leads_through_the_provider_and_back(team, provider):
-    """The page that was asked for follows the sign-in, PKCE is used, and the cookie is for this host and HTTPS alone, until signing out."""
+    """Sign-in uses PKCE and returns to the requested page; the cookie is host-only and HTTPS-only, and valid until sign-out."""
     refused = team.client().get("/systems?owner=A%26B")
-    asked, done = sign_in(team, provider, refused.headers["refresh"].partition("url=")[2])
+    provider_query, done = sign_in(team, provider, refused.headers["refresh"].partition("url=")[2])
     challenge = urlsafe_b64encode(sha256(provider.redeemed[-1]["code_verifier"].encode()).digest()).decode().rstrip("=")
     cookie, signed = done.headers.get_list("set-cookie")[-1], team.client(cookie=cookies_of(done))
 
     assert (refused.status_code, done.headers["location"]) == (401, f"https://{HOST}/systems?owner=A%26B")
-    assert (asked["code_challenge"], asked["redirect_uri"]) == (challenge, f"https://{HOST}/sign-in/callback")
+    assert (provider_query["code_challenge"], provider_query["redirect_uri"]) == (challenge, f"https://{HOST}/sign-in/callback")
     assert cookie.startswith("__Host-supportable=") and "Secure" in cookie and "HttpOnly" in cookie
     assert "<bdi>eva</bdi></b> (engineer)" in signed.get("/access").text and "strict-transport-security" in done.headers
     origins = (f"http://{HOST}", team.address, f"https://{HOST}")
@@ -75,20 +77,20 @@ def test_a_sign_in_never_leads_to_another_site(team, provider):
 
 
 def test_a_token_that_is_not_for_this_sign_in_is_refused(team, provider, monkeypatch):
-    """Another issuer, audience, nonce, key or browser, or an expired token, signs nobody in."""
+    """Sign-in fails for a wrong issuer, audience, nonce, key or browser, and for an expired token."""
     faults = [{"iss": "https://other.example"}, {"aud": "other"}, {"nonce": "other"}, {"nonce": None}, {"exp": 1}, {"sub": None}]
     replies = [sign_in(team, provider, **fault)[1] for fault in faults]
-    asked, _ = sign_in(team, provider)
-    replies.append(team.client().get("/sign-in/callback", params={"code": "c", "state": asked["state"]}))
-    damaged = team.client(cookie=f"__Host-supportable-{asked['state']}=damaged")
-    replies.append(damaged.get("/sign-in/callback", params={"code": "c", "state": asked["state"]}))
+    provider_query, _ = sign_in(team, provider)
+    replies.append(team.client().get("/sign-in/callback", params={"code": "c", "state": provider_query["state"]}))
+    damaged = team.client(cookie=f"__Host-supportable-{provider_query['state']}=damaged")
+    replies.append(damaged.get("/sign-in/callback", params={"code": "c", "state": provider_query["state"]}))
     monkeypatch.setattr(provider, "signing_key", ECKey.generate_key("P-256"))
     replies.append(sign_in(team, provider)[1])
 
     assert [(reply.status_code, cookies_of(reply)) for reply in replies] == [(401, "")] * 9
 
 
-def test_a_provider_that_is_down_is_named(team, provider, monkeypatch):
+def test_an_unavailable_provider_is_reported(team, provider, monkeypatch):
     """The reply says what failed, and the log says why."""
     monkeypatch.setattr(provider, "is_down", True)
     _, done = sign_in(team, provider)
@@ -96,8 +98,8 @@ def test_a_provider_that_is_down_is_named(team, provider, monkeypatch):
     assert done.status_code == 503 and "provider cannot be used" in done.text and provider.issuer in team.log()
 
 
-def test_people_are_their_subjects_and_roles_follow_the_groups(team, provider, monkeypatch):
-    """Two people of one name stay apart, groups may come from UserInfo, and losing every group ends a person's tokens."""
+def test_people_are_identified_by_subject_and_roles_follow_groups(team, provider, monkeypatch):
+    """Namesakes stay separate, groups may come from UserInfo, and losing every group disables a person's tokens."""
     first = browser(team, provider, sub="2", preferred_username="sam")
     program = team.program(first, "read")
     monkeypatch.setattr(provider, "userinfo", {"sub": "3", "groups": "viewers"})
@@ -111,7 +113,7 @@ def test_people_are_their_subjects_and_roles_follow_the_groups(team, provider, m
 
 
 def test_only_the_provider_signs_in_under_the_public_name(team, command):
-    """Links and proxy headers count for nothing, other hosts get only the health check, and the operator's tokens work."""
+    """Sign-in links and proxy headers are not accepted, other hosts get only the health check, and the operator's tokens work."""
     forged = team.client(x_supportable_secret=SECRET, x_forwarded_user="eva", x_forwarded_groups="administrators")
     token = command("serve", "token", "operator", *team.data_options).stdout.strip()
 
@@ -122,7 +124,7 @@ def test_only_the_provider_signs_in_under_the_public_name(team, command):
 
 
 def test_a_header_that_a_proxy_appended_to_is_not_trusted():
-    """A user or secret that occurs twice names nobody; groups may come in several lines, and names in UTF-8."""
+    """A duplicated user or secret header is rejected; groups may span several headers, and names may be UTF-8."""
     proxy, sent = Proxy(SECRET, "s", "u", "n", "e", "g"), [(b"s", SECRET.encode()), (b"u", "Zoë".encode()), (b"g", b"a, b"), (b"g", b"c")]
 
     assert person_in(Headers(raw=[*sent, (b"e", b"a@b\tc")]), proxy)[1:4] == ("Zoë", "", ("a", "b", "c"))
@@ -149,8 +151,8 @@ def test_a_header_that_a_proxy_appended_to_is_not_trusted():
         (config_for("http://id.example.com"), URL, "`issuer` must begin with https://"),
     ],
 )
-def test_an_unsafe_or_wrong_configuration_starts_nothing(config, arguments, message, command, tmp_path):
-    """The mistake is named, and no data is created."""
+def test_an_unsafe_or_invalid_configuration_prevents_startup(config, arguments, message, command, tmp_path):
+    """The error is reported, and no data is created."""
     (tmp_path / "secret").write_text(SECRET)
     (tmp_path / "team.yaml").write_text(config)
     done = command("serve", "--data", tmp_path / "data", *arguments, *(["--config", tmp_path / "team.yaml"] if config else []))
@@ -159,8 +161,8 @@ def test_an_unsafe_or_wrong_configuration_starts_nothing(config, arguments, mess
 
 
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16"])
-def test_the_configurations_of_the_docs_are_valid(encoding, tmp_path):
-    """Also as Windows editors save them, and no secret is in their representation."""
+def test_the_documented_configurations_are_valid(encoding, tmp_path):
+    """They also parse as Windows editors save them, and their `repr` contains no secret."""
     for page in ("team.md", "team-access.md"):
         for text in (text for kind, text in blocks(ROOT / "docs" / page) if kind == "yaml" and "sign_in" in text):
             for name in re.findall(r"_file: ([\w-]+)", text):

@@ -1,4 +1,4 @@
-"""The stored answers and their queries, on made-up systems: every count and list matches a check of each system."""
+"""Stored answers and their queries, on synthetic systems: every count and list matches a check of each system."""
 
 import random
 from collections import Counter
@@ -64,14 +64,14 @@ def is_asked(chosen, end):
     return chosen.ending in ("", end.text) and (not chosen.days or chosen.days[0] <= end.day <= chosen.days[1])
 
 
-def test_counts_and_pages_are_those_of_the_systems(database):
-    """After sources were stored again and again, for any filter; another tenant's systems and other owners' never show.
+def test_counts_and_pages_match_the_systems(database):
+    """This holds for any filter after repeated updates, and the systems of other tenants and owners never appear.
 
-    A row that a deployment was made of shows only in its own fleet.
+    A fleet row that was saved as a deployment appears only in its own fleet.
     """
     draw, stored = random.Random(39), {}
-    kept = {("f", f"{name}{at}") for name in NAMES for at in range(25)}
-    for fleet, name in kept:
+    saved_rows = {("f", f"{name}{at}") for name in NAMES for at in range(25)}
+    for fleet, name in saved_rows:
         database.write(
             "INSERT INTO deployments (tenant, id, name, number, origin) VALUES ('local', ?, ?, 0, ?)",
             name,
@@ -95,7 +95,7 @@ def test_counts_and_pages_are_those_of_the_systems(database):
     for _ in range(150):
         chosen = Selection("local", **{name: draw.choice(values[name]) for name in draw.sample(list(values), draw.randrange(4))})
         wanted = [(fleet, *system) for fleet, own in stored.items() for system in own if fits(chosen, fleet, *system)]
-        wanted = [entry for entry in wanted if chosen.fleet or entry[:2] not in kept]
+        wanted = [entry for entry in wanted if chosen.fleet or entry[:2] not in saved_rows]
         chosen = selection.with_name_resolved(database, chosen, few=draw.choice((0, 300))) if draw.random() < 0.7 else chosen
         listed, paged = list(selection.systems(database, chosen)), []
         while page := list(selection.systems(database, chosen, after=paged[-1].place if paged else (), limit=17)):
@@ -118,7 +118,7 @@ def test_counts_and_pages_are_those_of_the_systems(database):
 
 
 def test_each_change_is_recorded_with_its_cause_in_the_same_transaction(database):
-    """The first answers are no change; a rollback leaves no record; a deleted fleet leaves no row."""
+    """Initial answers are not changes, a rollback leaves no record, and a deleted fleet leaves no row."""
     good, doubtful, bad = summary(), summary("supported-if"), summary("not-supported", ["It is old."])
     every = Selection("local")
     store(database, [("same", "Ann", good), ("breaks", "Ann", good), ("fixed", "Bö", bad), ("leaves", "", bad), ("doubt", "", good)])
@@ -148,7 +148,7 @@ def test_each_change_is_recorded_with_its_cause_in_the_same_transaction(database
     assert [name for name in tables if database.row(f"SELECT 1 FROM {name}")] == []
 
 
-def test_an_upgrade_to_a_release_with_an_extension_on_sale_is_better():
+def test_an_upgrade_to_a_release_with_extended_support_available_is_better():
     """One problem replaces another, but a purchase can remove the new one; the reverse is worse."""
     old = summary("not-supported", ["2012 has ended."])
     newer = summary("open")._replace(problems=(Finding("not-supported", "2016 has ended.", None, "you bought more"),))

@@ -1,4 +1,4 @@
-"""The overview, the table of systems and its files, in a real console with a fleet that got a newer export, and a saved deployment."""
+"""The overview, the systems table and its downloads, in a real console with an updated fleet and a saved deployment."""
 
 import csv
 import html
@@ -37,8 +37,8 @@ def page_of(console, path):
     return reply.raise_for_status().text
 
 
-def test_the_stored_answer_is_that_of_the_engine(console, systems):
-    """Each row has status and headline of a fresh answer for its facts, and of the deployment that is made of it."""
+def test_the_stored_answer_matches_a_fresh_evaluation(console, systems):
+    """Each row has the status and headline of a fresh answer for its facts, and of the deployment that is created from it."""
     for system in systems.values():
         fresh = console.api.get(f"/systems/{system['id']}").json()["answer"]
         # One answer serves many rows of a fleet, so it names no node.
@@ -48,7 +48,7 @@ def test_the_stored_answer_is_that_of_the_engine(console, systems):
 
     def counted():
         replies = [
-            console.api.get(path, params=asked).json() for path in ("/system-counts", "/changes") for asked in ({}, {"fleet": "all"})
+            console.api.get(path, params=filters).json() for path in ("/system-counts", "/changes") for filters in ({}, {"fleet": "all"})
         ]
         return [(reply["count"], reply["endings"], reply["owners"]) for reply in replies[:2]], [
             len(reply["items"]) for reply in replies[2:]
@@ -57,18 +57,18 @@ def test_the_stored_answer_is_that_of_the_engine(console, systems):
     row, before = systems["sql-a"], counted()
     case_form = console.pages.post(row["page"], data={"then": "case"})
     again = console.api.post(f"/systems/{row['id']}/deployment").json()["id"]
-    (kept,) = console.api.get("/systems", params={"kept": True, "owner": "Contoso"}).json()["items"]
+    (saved_system,) = console.api.get("/systems", params={"kept": True, "owner": "Contoso"}).json()["items"]
     by_status = [console.api.get("/deployments", params={"status": status}).json()["items"] for status in ("not-supported", "limited")]
     # The deployment is counted in place of the row, whose one change is left to its fleet.
     assert counted() == (before[0], [before[1][0] - 1, before[1][1]]) and 'href="/deployments/sql-a"' in page_of(console, row["page"])
     console.api.delete("/deployments/sql-a").raise_for_status()
 
-    assert (case_form.url.path, again, kept["headline"]) == ("/deployments/sql-a/new-case", "sql-a", row["headline"])
+    assert (case_form.url.path, again, saved_system["headline"]) == ("/deployments/sql-a/new-case", "sql-a", row["headline"])
     assert [[item["id"] for item in items] for items in by_status] == [["sql-a"], []]
     assert console.api.get("/system-counts").json()["count"] == len(systems) == 8 and counted() == before
 
 
-def test_every_count_leads_to_as_many_systems(console, systems):
+def test_every_count_links_to_that_many_systems(console, systems):
     """On the overview, the calendar and the pages of fleets, each link with a number opens the table with that many rows."""
     for path in ("/", "/calendar", "/fleets", "/fleets/all", "/fleets/all/forecast", "/fleets/all/plan", "/deployments"):
         links = re.findall(r'<a [^>]*href="(/(?:systems|changes)(?:\?[^"]*)?)">(.*?)</a>', page_of(console, path))
@@ -79,7 +79,7 @@ def test_every_count_leads_to_as_many_systems(console, systems):
 
 
 def test_a_newer_export_shows_what_got_better_and_worse(console, systems):
-    """The record has each system that changed and no other, also page by page."""
+    """The change list has exactly the systems that changed, across all its pages."""
     reply = console.api.get("/changes", params={"limit": 3}).json()
     found = reply["items"] + console.api.get(console.origin + reply["next"]).json()["items"]
 
@@ -92,8 +92,8 @@ def test_a_newer_export_shows_what_got_better_and_worse(console, systems):
     assert "SQL Server 2012 ended" in found[0]["why"] and {change["cause"] for change in found} == {"facts"}
 
 
-def test_the_files_of_one_owner_hold_nobody_else_and_only_text(console, systems):
-    """CSV, page and calendar have the owner's systems alone; no cell is a formula, and no name is markup."""
+def test_downloads_for_one_owner_have_only_their_systems_and_are_escaped(console, systems):
+    """This covers CSV, HTML and the calendar; no cell is a formula, and no name becomes markup."""
     own = {name for name, system in systems.items() if system["owner"] == "Contoso"}
     table, page = (console.pages.get("/systems", params={"owner": "Contoso", "save": form}) for form in ("csv", "html"))
     rows = {row["name"]: row for row in csv.DictReader(io.StringIO(table.content.decode("utf-8-sig")))}

@@ -1,4 +1,4 @@
-"""From a node to a person, with real programs on loopback: PostgreSQL, an OpenID provider, an SMTP server and Chromium."""
+"""End to end from a node's report to its owner, with real PostgreSQL, OpenID provider, SMTP server and Chromium on loopback."""
 
 import re
 from contextlib import contextmanager
@@ -42,7 +42,7 @@ def pacemaker_node(request, folder):
 
 @contextmanager
 def written_bundles(_request, folder):
-    """The same without the lab, which needs root and `shared`."""
+    """Like `pacemaker_node`, but with synthetic bundles, because the lab needs root and `shared`."""
 
     def collect(fencing):
         (folder / "bundle.zip").write_bytes(bundle("node1", ("node1", "node2", "node3"), fencing=fencing, minute=int(not fencing)))

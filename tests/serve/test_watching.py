@@ -52,7 +52,7 @@ def test_notify_test_reports_each_recipient(tmp_path, command):
 
 @pytest.mark.skipif(os.name != "posix", reason="the server restarts itself only on POSIX")
 def test_evidence_a_date_and_a_policy_update_each_send_a_mail(tmp_path, command, monkeypatch):
-    """The server is killed while it hands over the first, and repeats it. A broken pack does not stop it; a good one is used."""
+    """The server is killed while delivering the first mail, and resends it. A broken pack does not stop it; a valid one is used."""
     monkeypatch.setenv("SUPPORTABLE_PACKS", str(updates := tmp_path / "updates"))
     with MailServer() as smtp:
         options = (tmp_path / "data", "--config", config_for(tmp_path, smtp))

@@ -55,8 +55,8 @@ def zammad():
         server.shutdown()
 
 
-def test_the_ticket_shows_what_may_be_asked_now(console, zammad):
-    """The ticket gets one internal note each time that changes: removal may be requested only once both of its conditions are recorded."""
+def test_the_ticket_shows_the_currently_permitted_requests(console, zammad):
+    """Each change adds one internal note. Removal may be requested only after both of its conditions are recorded."""
     case, _ = console.open_case("mail", ticket="31001"), console.open_case("lost", ticket="999")
     settings = {
         "SUPPORTABLE_URL": console.origin,

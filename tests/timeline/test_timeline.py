@@ -38,7 +38,7 @@ VOICE = SCENARIOS / "timelines" / "exchange-2010-unified-messaging-in-a-virtual-
 
 
 @pytest.mark.parametrize("story", STORIES, ids=lambda path: path.name)
-def test_the_story_matches_its_transcript(story, monkeypatch, capsys):
+def test_a_scenario_matches_its_transcript(story, monkeypatch, capsys):
     """The timeline of the scenario matches the reviewed output byte for byte, in lines of at most 80 columns."""
     monkeypatch.setenv("COLUMNS", "80")
     monkeypatch.chdir(story)
@@ -70,8 +70,8 @@ def test_each_date_agrees_with_check(name, known):
     assert all(cause.events for course in found.strict.courses for turn in course.turns for cause in turn.causes)
 
 
-def test_every_document_counts_by_its_two_dates():
-    """Whatever two dates are asked about, the clauses of a document are judged exactly where it was published and is in force."""
+def test_documents_are_selected_by_publication_and_effective_dates():
+    """For any `as_of` and `known`, a document's clauses are evaluated exactly if it has been published and is in force."""
     chance = random.Random(5)
     for pack in whole_packs((), ()):
         for _ in range(8):
@@ -88,12 +88,12 @@ def test_every_document_counts_by_its_two_dates():
 
 
 @lru_cache
-def voice(**asked):
-    return make.timeline_of([VOICE], Question(as_of="2011-05-16", known=EACH_DAY, cache=CACHE), **asked)
+def voice(**options):
+    return make.timeline_of([VOICE], Question(as_of="2011-05-16", known=EACH_DAY, cache=CACHE), **options)
 
 
 def test_the_json_is_valid_and_has_every_span():
-    """The JSON is valid by the published schema, and its spans are those of the timeline."""
+    """The JSON validates against the published schema, and has the same spans as the timeline."""
     made = json.loads(schema("timeline"))
     jsonschema.Draft202012Validator.check_schema(made)
     waived = make.timeline_of([SCENARIOS / "waivers" / "evidence"], TODAY)
@@ -140,8 +140,8 @@ def test_the_calendar_has_an_event_for_each_change():
     assert "VJOURNAL" in make.render(voice(since="2012-01-01", until="2012-01-02"), "ics")
 
 
-def test_what_came_from_evidence_is_never_markup(tmp_path):
-    """A deployment and a node with hostile names are text in every form."""
+def test_evidence_text_never_becomes_markup(tmp_path):
+    """Hostile deployment and node names are escaped in every format."""
     file = tmp_path / "d.yaml"
     file.write_text(
         'deployment: "<b>\\e[31m"\nworkload: {product: exchange-server, release: subscription-edition}\n'
@@ -166,7 +166,7 @@ def test_what_came_from_evidence_is_never_markup(tmp_path):
         (["-o", "nowhere/out.html"], 1, ["cannot be written"]),
     ],
 )
-def test_a_usage_error_is_reported_in_a_sentence_and_a_hint(arguments, code, parts, monkeypatch, tmp_path, capsys):
+def test_a_usage_error_gives_a_message_and_a_hint(arguments, code, parts, monkeypatch, tmp_path, capsys):
     """A usage error exits with its code, says what is wrong and what to do, and writes nothing."""
     monkeypatch.chdir(tmp_path)
     assert main(["timeline", str(VOICE), *arguments]) == code
@@ -243,8 +243,8 @@ def test_text_and_page_begin_today_and_the_past_is_optional(tmp_path, capsys):
         assert headline in " ".join(head.split()) and period.startswith(first)
 
 
-def test_the_default_text_works_out_neither_the_past_nor_the_strict_levels():
-    """What is not shown costs no time."""
+def test_the_default_text_computes_neither_the_past_nor_the_strict_levels():
+    """No time is spent on results that are not shown."""
     found = make.timeline_of([SCENARIOS / "sql-server-on-vsphere-windows" / "evidence"], TODAY)
     make.render(found, "text")
 
@@ -252,7 +252,7 @@ def test_the_default_text_works_out_neither_the_past_nor_the_strict_levels():
 
 
 def test_a_period_names_the_product_that_causes_its_status(tmp_path):
-    """A reason holds throughout its period, and that of the vendor named in the status comes first."""
+    """A reason applies throughout its period, and the reason from the vendor named in the status comes first."""
     file = tmp_path / "d.yaml"
     node = "os: Windows Server 2016 Standard, hypervisor: vSphere 7.0"
     file.write_text(f"workload: SQL Server 2016 SP3\ncluster: WSFC\nnodes: [{{name: a, {node}}}, {{name: b, {node}}}]\n")

@@ -1,4 +1,4 @@
-"""The search for causes: against brute force over all configurations, its number of trials, its risks, and resuming."""
+"""The search for causes: agreement with brute force, the number of trials, error rates, and resuming."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ def subsets(names):
 
 
 def run(names, shows, impossible=(), goal=GOAL):
-    """Follow the search to its end with an oracle that never errs: every trial of a configuration comes out as it `shows`."""
+    """Run the search to completion with a perfect oracle: `shows` gives the outcome of every trial of a configuration."""
     trials = []
     for _ in range(4 ** len(names) + 8):
         step = attribute(stack(names), trials, goal, impossible)
@@ -37,14 +37,14 @@ def run(names, shows, impossible=(), goal=GOAL):
 
 
 def minimal(causes, shows, possible=lambda configuration: True):
-    """The issue appears with the causes, and with none of them taken away, as far as that can be built."""
+    """Return whether the issue appears with all the causes, but in no feasible configuration that lacks one of them."""
     left = [frozenset(causes) - {cause} for cause in causes]
     return shows(frozenset(causes)) and not any(shows(some) for some in left if possible(some))
 
 
 @st.composite
 def monotone(draw):
-    """Component names, and sets of which any one is enough."""
+    """Generate component names, and sets of components of which each is sufficient to cause the issue."""
     names = draw(st.permutations(NAMES).map(lambda order: tuple(order[: len(NAMES)])))
     names = names[: draw(st.integers(1, len(NAMES)))]
     enough = draw(st.lists(st.sets(st.sampled_from(names), min_size=1).map(frozenset), min_size=1, max_size=3))
@@ -53,8 +53,8 @@ def monotone(draw):
 
 @settings(max_examples=100)
 @given(monotone())
-def test_the_causes_are_a_smallest_set_that_is_enough(case):
-    """Where more of the subject never hides the issue, the causes are one of the minimal sets that brute force finds."""
+def test_the_causes_are_a_minimal_sufficient_set(case):
+    """If adding a component never hides the issue, the causes are one of the minimal sets that brute force finds."""
     names, enough = case
     smallest = [subset for subset in subsets(names) if any(some <= subset for some in enough) and not any(some < subset for some in enough)]
 
@@ -82,8 +82,8 @@ def test_no_single_cause_can_be_left_out_whatever_the_issue_depends_on(size, dat
 
 @settings(max_examples=100)
 @given(st.integers(2, 5), st.data())
-def test_what_cannot_be_built_is_stepped_around(size, data):
-    """Nothing impossible is ever asked for, and what can be built below the causes does not show the issue."""
+def test_infeasible_configurations_are_skipped(size, data):
+    """None is ever requested, and no feasible configuration with one cause fewer shows the issue."""
     names = NAMES[:size]
     between = subsets(names)[1:-1]
     impossible = set(data.draw(st.lists(st.sampled_from(between), unique=True)))
@@ -97,8 +97,8 @@ def test_what_cannot_be_built_is_stepped_around(size, data):
     assert step == run(names, shown.__contains__, lambda some: "it is listed as impossible" if some in impossible else None)
 
 
-def test_a_component_that_needs_another_is_named_with_it():
-    """Where the agent cannot be there without its cluster, and the agent alone is at fault, both are named and the reason is kept."""
+def test_a_component_is_reported_with_its_dependency():
+    """If the agent is at fault but cannot run without its cluster, both are reported, with the reason."""
 
     def needs(configuration):
         return "the agent runs only under its own cluster" if "agent" in configuration and "cluster" not in configuration else None
@@ -109,8 +109,8 @@ def test_a_component_that_needs_another_is_named_with_it():
     assert (frozenset({"agent"}), "the agent runs only under its own cluster") in step.skipped
 
 
-def test_components_that_go_only_together_are_taken_away_together():
-    """Agent and cluster cannot be separated; when a third is the cause, neither is named although no single removal can be built."""
+def test_inseparable_components_are_removed_together():
+    """If a third component is the cause, agent and cluster are both ruled out, although neither can be removed alone."""
 
     def needs(configuration):
         return "they are one product" if ("agent" in configuration) != ("cluster" in configuration) else None
@@ -137,15 +137,15 @@ def test_the_number_of_configurations_is_logarithmic_per_cause(number):
 @settings(max_examples=30)
 @given(monotone(), st.randoms(use_true_random=False), st.data())
 def test_the_search_resumes_from_any_trials(case, random, data):
-    """Stopped after any number of trials it asks for what it asked for then, and the order of trials between configurations is nothing."""
+    """After any number of trials it requests the same next step, and the order of trials across configurations does not matter."""
     names, enough = case
-    trials, asked = [], []
+    trials, requested_steps = [], []
     while (step := attribute(stack(names), trials, GOAL)).next is not None:
         shows = any(some <= step.next for some in enough)
-        asked.append((len(trials), step))
+        requested_steps.append((len(trials), step))
         true = 0.9 if shows else 0.02
         trials += [(step.next, "appeared" if random.random() < true else "not-appeared") for _ in range(random.randint(1, 8))]
-    cut = data.draw(st.sampled_from([*asked, (len(trials), step)]))
+    cut = data.draw(st.sampled_from([*requested_steps, (len(trials), step)]))
     blocks = {}
     for configuration, outcome in trials:
         blocks.setdefault(configuration, []).append((configuration, outcome))
@@ -179,7 +179,7 @@ def test_noisy_trials_lead_to_a_wrong_answer_no_more_often_than_stated(goal, cau
 
 
 def test_the_levels_of_all_configurations_add_up_to_the_goal():
-    """The risks of the first thousand configurations sum to less than alpha and beta, and nearly to them."""
+    """The error rates of the first thousand configurations sum to just under alpha and beta."""
     levels = [level(GOAL, number) for number in range(1, 1001)]
 
     assert 0.99 * GOAL.alpha < sum(level.alpha for level in levels) < GOAL.alpha
@@ -187,7 +187,7 @@ def test_the_levels_of_all_configurations_add_up_to_the_goal():
 
 
 def test_each_configuration_is_decided_at_its_own_level():
-    """The decisions in `tried` are those of `decide` at the level of their place."""
+    """Each decision in `tried` equals that of `decide` at the significance level for its position."""
     step = run(NAMES, lambda configuration: {"os", "agent"} <= configuration)
 
     for number, (_, decision) in enumerate(step.tried, start=1):
@@ -209,14 +209,14 @@ def test_each_configuration_is_decided_at_its_own_level():
     ],
 )
 def test_a_search_that_cannot_find_a_cause_explains_why(names, shows, impossible, sentence):
-    """A contradiction ends the search with its sentence and no causes."""
+    """A contradiction ends the search with a message and no causes."""
     step = run(names, shows, impossible)
 
     assert (step.contradiction, step.causes, step.next) == (sentence, None, None)
 
 
-def test_a_step_says_what_it_asks_and_how_many_trials_that_takes():
-    """`next` is undecided, the last of `tried`, and its fewest further trials are the step's."""
+def test_a_step_gives_the_next_configuration_and_its_minimum_number_of_trials():
+    """`next` is the last, undecided entry of `tried`, and the step has that entry's `more_at_least`."""
     step = attribute(stack(NAMES), [(frozenset(NAMES), "not-appeared")], GOAL)
 
     assert step.tried == ((frozenset(NAMES), decide(["not-appeared"], level(GOAL, 1))),)
@@ -235,8 +235,8 @@ def test_invalid_components_are_refused():
 
 
 @given(st.dictionaries(st.sampled_from(NAMES), st.sampled_from("ab")), st.dictionaries(st.sampled_from(NAMES), st.sampled_from("ab")))
-def test_differences_are_what_turns_one_environment_into_the_other(subject, reference):
-    """Each difference names both sides; taking all of them from the subject gives the subject, and nothing else is listed."""
+def test_differences_turn_the_reference_into_the_subject(subject, reference):
+    """Applying all of them to the reference gives the subject, and components that are equal are not listed."""
     found = differences(subject, reference)
     rebuilt = dict(reference) | {difference.component: difference.subject for difference in found}
 

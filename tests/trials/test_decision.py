@@ -1,4 +1,4 @@
-"""Decisions on trials: error rates by simulation, laws by generated trials, numbers against brute force and exact fractions."""
+"""Sequential decisions on trials: error rates by simulation, properties on generated trials, and numbers against exact results."""
 
 from __future__ import annotations
 
@@ -36,19 +36,19 @@ WORDS = ("not-appeared", "appeared")
 
 
 def simulated(goal: Goal, true: float, cases: int, trials: int, seed: int):
-    """Decisions of `cases` cases with `trials` trials each: final ones, so checking after every trial gives the same."""
+    """Simulate `cases` series of `trials` trials. Decisions are final, so this is equivalent to checking after every trial."""
     random = Random(f"{goal} {true} {seed}")
     return [decide([WORDS[random.random() < true] for _ in range(trials)], goal) for _ in range(cases)]
 
 
-def most(risk: float, cases: int) -> float:
-    """How many wrong answers a test that keeps its risk gives at most, except for one simulation in 10,000."""
+def max_wrong_answers(risk: float, cases: int) -> float:
+    """Return a bound on the wrong answers of a test with this error rate; one simulation in 10,000 exceeds it."""
     return risk * cases + 3.8 * (risk * (1 - risk) * cases) ** 0.5
 
 
 @pytest.mark.parametrize("goal", GOALS)
-def test_both_risks_hold_when_checked_after_every_trial(goal):
-    """At and below the background "reproduced" is said at most in beta of the cases, at and above the rate "not reproduced" in alpha."""
+def test_both_error_rates_hold_when_checked_after_every_trial(goal):
+    """At or below the background, P("reproduced") is at most beta; at or above the rate, P("not reproduced") is at most alpha."""
     trials = 5 * plan(goal).fixed_trials
     wrong_shown = {
         true: sum(decision.outcome == "reproduced" for decision in simulated(goal, true, CASES // 2, trials, 1))
@@ -59,14 +59,14 @@ def test_both_risks_hold_when_checked_after_every_trial(goal):
         for true in (goal.rate, (1 + 2 * goal.rate) / 3)
     }
 
-    assert all(number <= most(goal.beta, CASES // 2) for number in wrong_shown.values())
-    assert all(number <= most(goal.alpha, CASES // 2) for number in wrong_not.values())
+    assert all(number <= max_wrong_answers(goal.beta, CASES // 2) for number in wrong_shown.values())
+    assert all(number <= max_wrong_answers(goal.alpha, CASES // 2) for number in wrong_not.values())
     assert wrong_not[goal.rate] > 0, "a test that is never wrong here asks for more trials than its goal"
 
 
 @pytest.mark.parametrize("goal", GOALS)
 def test_the_sequential_test_needs_fewer_trials_than_the_fixed_size_test(goal):
-    """At the background and at the rate the mean number of trials is at most the fixed size, and it is the mean that the plan names."""
+    """At the background and at the rate, the mean number of trials matches the plan and does not exceed the fixed size."""
     planned = plan(goal)
 
     for true, expected in zip((goal.background, goal.rate), planned.expected, strict=True):
@@ -79,7 +79,7 @@ def test_the_sequential_test_needs_fewer_trials_than_the_fixed_size_test(goal):
 
 
 @pytest.mark.parametrize(("goal", "true"), [(goal, true) for goal in GOALS[:3] for true in (0.03, goal.rate, 0.6)])
-def test_the_bounds_enclose_the_true_rate_after_every_trial_at_once(goal, true):
+def test_the_confidence_bounds_hold_across_all_trials_simultaneously(goal, true):
     """`upper` falls below the true rate at any time in at most alpha of the cases, `lower` rises above it in at most beta."""
     cases, trials = 300, 60
     random = Random(f"bounds {goal} {true}")
@@ -90,13 +90,13 @@ def test_the_bounds_enclose_the_true_rate_after_every_trial_at_once(goal, true):
         low += any(upper < true for _, upper in bounds)
         high += any(lower > true for lower, _ in bounds)
 
-    assert low <= most(goal.alpha, cases)
-    assert high <= most(goal.beta, cases)
+    assert low <= max_wrong_answers(goal.alpha, cases)
+    assert high <= max_wrong_answers(goal.beta, cases)
 
 
 @given(SOME_TRIALS, SOME_TRIALS, SOME_GOALS)
 def test_a_decision_is_final(first, later, goal):
-    """Once a prefix decides, every longer list of trials has that outcome, made after the same trial."""
+    """Once a prefix of the trials decides, every extension has the same outcome and the same `decided_after`."""
     then, now = decide(first, goal), decide(first + later, goal)
 
     assert tuple(now.count) == tuple(a + b for a, b in zip(then.count, decide(later, goal).count, strict=True))
@@ -117,7 +117,7 @@ def test_outcomes_are_monotone_in_appearances(first, later, goal):
 
 @given(SOME_TRIALS, st.integers(0, 60), SOME_GOALS)
 def test_one_more_trial_without_an_appearance_never_makes_reproduced(trials, place, goal):
-    """Wherever a non-appearance is put in, what was not reproduced or undecided does not become reproduced."""
+    """Inserting a non-appearance anywhere never turns "not reproduced" or "undecided" into "reproduced"."""
     after = decide([*trials[:place], "not-appeared", *trials[place:]], goal)
 
     assert after.outcome != "reproduced" or decide(trials, goal).outcome == "reproduced"
@@ -126,17 +126,19 @@ def test_one_more_trial_without_an_appearance_never_makes_reproduced(trials, pla
 @given(SOME_TRIALS, SOME_GOALS)
 def test_trials_without_an_outcome_count_for_neither_side(trials, goal):
     """Leaving them out changes nothing but their count."""
-    kept = decide([trial for trial in trials if trial != "no-outcome"], goal)
+    without_missing = decide([trial for trial in trials if trial != "no-outcome"], goal)
     found = decide(trials, goal)
 
-    assert found._replace(count=kept.count, robust_to_missing=True, decided_after=kept.decided_after) == kept
+    assert (
+        found._replace(count=without_missing.count, robust_to_missing=True, decided_after=without_missing.decided_after) == without_missing
+    )
     assert found.count.no_outcome == trials.count("no-outcome")
 
 
 @settings(max_examples=100)
 @given(st.lists(st.sampled_from(OUTCOMES), max_size=14).filter(lambda made: made.count("no-outcome") <= 5), SOME_GOALS)
-def test_holds_whatever_is_what_every_way_to_fill_the_gaps_says(trials, goal):
-    """It is true exactly where all assignments of outcomes to the trials without one lead to the same outcome."""
+def test_robust_to_missing_matches_brute_force(trials, goal):
+    """It is true exactly if every assignment of outcomes to the trials without one gives the same decision."""
     gaps = [place for place, trial in enumerate(trials) if trial == "no-outcome"]
     outcome = decide(trials, goal).outcome
     filled = set()
@@ -151,8 +153,8 @@ def test_holds_whatever_is_what_every_way_to_fill_the_gaps_says(trials, goal):
 
 @settings(max_examples=40)
 @given(SOME_TRIALS, SOME_GOALS)
-def test_the_fewest_further_trials_are_exact(trials, goal):
-    """No shorter continuation decides, one of that length does, and the two numbers in a row are what they say."""
+def test_the_minimum_number_of_further_trials_is_exact(trials, goal):
+    """No shorter continuation decides, one of that length does, and `more_with` and `more_without` consecutive trials each decide."""
     found = decide(trials, goal)
     if found.outcome != "undecided":
         assert found.more_at_least == found.more_with == found.more_without == 0
@@ -172,7 +174,7 @@ def test_the_fewest_further_trials_are_exact(trials, goal):
 
 
 @given(SOME_GOALS)
-def test_the_plan_says_what_the_decision_does(goal):
+def test_the_plan_agrees_with_the_decision(goal):
     """One trial fewer than `when_none_appear` without an appearance leaves it undecided, that many decide; expected trials agree."""
     planned = plan(goal)
     nothing = decide([], goal)
@@ -194,8 +196,8 @@ def below(trials: int, critical: int, rate: float) -> Fraction:
 @pytest.mark.parametrize(
     "goal", [Goal(0.5, 0.05, 0.05, 0.1), Goal(0.3, 0.01, 0.01, 0.02), Goal(0.1, 0.05, 0.05, 0.001), Goal(0.4, 0.1, 0.02, 0.2), Goal(0.2)]
 )
-def test_the_fixed_size_is_the_smallest_that_keeps_both_risks(goal):
-    """By exact fractions the planned size keeps alpha and beta, and no smaller size does with any critical number."""
+def test_the_fixed_size_is_the_smallest_that_meets_both_error_rates(goal):
+    """In exact fractions, the planned size meets alpha and beta, and no smaller size does with any critical value."""
     planned = plan(goal)
 
     def keeps(trials, critical):
@@ -207,7 +209,7 @@ def test_the_fixed_size_is_the_smallest_that_keeps_both_risks(goal):
 
 @pytest.mark.parametrize("goal", [Goal(0.7, 0.2, 0.2, 0.1), Goal(0.5, 0.25, 0.1, 0.1), Goal(0.4, 0.3, 0.3)])
 def test_expected_trials_are_the_mean_over_all_sequences(goal):
-    """Following every course of trials while it is undecided, and adding up their probabilities, gives the planned mean."""
+    """Summing the probabilities of all undecided trial sequences gives the planned mean."""
     for true, expected in zip((goal.background, goal.rate), plan(goal).expected, strict=True):
         courses, mean = {(): 1.0}, 0.0
         while courses:
@@ -221,8 +223,8 @@ def test_expected_trials_are_the_mean_over_all_sequences(goal):
         assert mean == pytest.approx(expected, rel=2e-3)
 
 
-def test_expected_trials_far_beyond_exact_computing_are_close_by_walds_formula():
-    """Where the boundaries are far apart part of the mean comes from a formula, which is within 2 % of the full sum."""
+def test_walds_approximation_of_expected_trials_is_accurate():
+    """If the boundaries are far apart, part of the mean is approximated, and the result is within 2% of the full sum."""
     goal = Goal(rate=0.5, background=0.48)
     up, down, edge = log(0.5 / 0.48), log(0.52 / 0.5), log(20)
     states, mean, trials = {0: 1.0}, 0.0, 0
@@ -249,9 +251,9 @@ def test_bounds_and_decision_never_contradict_each_other(trials, goal):
 
 
 def reached(goal: Goal, true: float, risk: float, bottom: bool) -> float:
-    """The probability that the likelihood ratio ever reaches 1 / risk for the side that is not true, state by state.
+    """Compute, state by state, the probability that the likelihood ratio for the false hypothesis ever reaches 1 / risk.
 
-    Where it has gone far to the side that is true, it is not followed: from there it comes back once in 100,000 times.
+    States far on the side of the true hypothesis are dropped: they return only once in 100,000 times.
     """
     up, down = log(goal.rate / goal.background), log((1 - goal.background) / (1 - goal.rate))
     states, sure = {0: 1.0}, 0.0
@@ -270,7 +272,7 @@ def reached(goal: Goal, true: float, risk: float, bottom: bool) -> float:
 
 
 def mixture(appeared: int, not_appeared: int, rate: float) -> float:
-    """The mixed likelihood ratio against `rate`, as a product of what it predicted of each trial over what `rate` did."""
+    """Return the mixture likelihood ratio against `rate`: the product of its predictions for each trial over those of `rate`."""
     value = 1.0
     for k in range(appeared):
         value *= (k + 0.5) / (k + 1) / rate
@@ -281,7 +283,7 @@ def mixture(appeared: int, not_appeared: int, rate: float) -> float:
 
 @pytest.mark.parametrize(("appeared", "not_appeared"), [(0, 10), (1, 22), (3, 17), (3, 40), (9, 21), (1, 1), (20, 5)])
 def test_no_rate_is_excluded_at_more_than_its_risk(appeared, not_appeared):
-    """At each bound that the mixture set, its risk and that of the walk add up to what is stated at most."""
+    """At each bound set by the mixture, its error probability plus that of the random walk does not exceed the stated risk."""
     goal = Goal(rate=0.3, alpha=0.1, beta=0.1, background=0.05)
     # Early appearances keep the walk from its bottom, late ones from its top.
     for early in (True, False):
@@ -304,7 +306,7 @@ def test_no_rate_is_excluded_at_more_than_its_risk(appeared, not_appeared):
                 assert alone >= risk * (1 - 1e-6)
 
 
-def test_more_trials_of_the_same_share_bring_the_bounds_together():
+def test_more_trials_at_the_same_rate_narrow_the_bounds():
     """With 40 % appearances the bounds close in on 0.4 from both sides, whatever the decision."""
     goal = Goal(rate=0.1, background=0.01)
     found = [decide((["appeared"] * 2 + ["not-appeared"] * 3) * times, goal) for times in (4, 40, 400)]
@@ -355,8 +357,8 @@ def test_extreme_goals_and_long_series_are_numerically_stable(risk, rate, part):
         (Goal(rate=0.1, background=0.0999), "rate `0.1` against background `0.0999` needs about 53,"),
     ],
 )
-def test_a_goal_that_cannot_be_reached_is_refused_with_what_to_do(goal, sentence):
-    """One sentence says what is wrong with the goal, and a hint says what to choose."""
+def test_an_unreachable_goal_is_refused_with_a_hint(goal, sentence):
+    """The message says what is wrong with the goal, and the hint says what to choose."""
     with pytest.raises(UsageError) as caught:
         check_goal(goal)
 
@@ -365,13 +367,13 @@ def test_a_goal_that_cannot_be_reached_is_refused_with_what_to_do(goal, sentence
 
 
 def test_an_unknown_outcome_is_refused():
-    """A misspelt outcome is named, with the one that is meant."""
+    """The error quotes the misspelt outcome and suggests the correct one."""
     with pytest.raises(UsageError, match="unknown outcome of a trial `apeared`\nhint: did you mean `appeared`"):
         decide(["apeared"], Goal())
 
 
-def test_two_environments_are_compared_in_words_that_name_both():
-    """Each of the nine pairs has its own sentence, which says "undecided" exactly where one of the two is."""
+def test_each_pair_of_decisions_has_its_own_comparison_text():
+    """The nine texts are distinct, and contain "undecided" exactly if one of the two decisions is undecided."""
     found = {
         "reproduced": decide(["appeared"], Goal()),
         "not-reproduced": decide(["not-appeared"] * 29, Goal()),
@@ -384,12 +386,12 @@ def test_two_environments_are_compared_in_words_that_name_both():
 
 
 def test_a_higher_rate_is_rarely_claimed_for_equal_rates():
-    """With the same rate in both environments it is said, after any number of trials, in at most alpha + beta of the cases."""
+    """With the same rate in both environments, the claim is made at any point in at most alpha + beta of the cases."""
     goal, cases, said = Goal(rate=0.3, alpha=0.1, beta=0.1, background=0.05), 300, 0
     random = Random(11)
     for _ in range(cases):
         pair = [[WORDS[random.random() < 0.3] for _ in range(80)] for _ in range(2)]
         said += any(more_often(*(decide(made[:length], goal) for made in pair)) for length in range(0, 81, 4))
 
-    assert said <= most(goal.alpha + goal.beta, cases)
+    assert said <= max_wrong_answers(goal.alpha + goal.beta, cases)
     assert more_often(decide(["appeared"] * 20, goal), decide(["not-appeared"] * 20, goal))

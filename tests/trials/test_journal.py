@@ -16,20 +16,22 @@ from supportable.trials.journal import changed_evidence, read_trials
 PLAIN = {"a": {"trigger": NOTE.format("t"), "probe": "exit 1"}}
 
 
-def kept(lab, name: str) -> str:
+def saved_output(lab, name: str) -> str:
     return (lab.out / "trials" / "0001-a" / name).read_text()
 
 
 def test_every_output_is_saved_with_its_hash(lab):
-    """Both outputs of each step, and how each command ended; the hash in the journal is that of the file."""
+    """The stdout, stderr and exit status of each step are saved, and the journal has the hash of each file."""
     lab.write({"a": {"set_up": "echo one", "trigger": "echo two >&2", "probe": "printf '\\377 three'; exit 1", "tear_down": "true"}})
     (trial,) = performed(lab, enough=1)
 
     assert {file.file.rpartition("/")[2] for file in trial.evidence} == {
         "set_up.stdout.txt", "trigger.stderr.txt", "probe.stdout.txt", "commands.json",
     }  # fmt: skip
-    assert kept(lab, "probe.stdout.txt") == "\ufffd three"
-    assert [entry["ended"] for entry in json.loads(kept(lab, "commands.json"))] == [f"ended with exit code {code}" for code in (0, 0, 1, 0)]
+    assert saved_output(lab, "probe.stdout.txt") == "\ufffd three"
+    assert [entry["ended"] for entry in json.loads(saved_output(lab, "commands.json"))] == [
+        f"ended with exit code {code}" for code in (0, 0, 1, 0)
+    ]
     assert changed_evidence(lab.out, (trial,)) == ()
     (lab.out / trial.evidence[0].file).write_text("two")
     (lab.out / trial.evidence[1].file).unlink()
@@ -51,12 +53,12 @@ def test_no_secret_reaches_the_output_folder(lab):
     everything = b"".join(path.read_bytes() for path in lab.out.rglob("*") if path.is_file())
 
     assert [word for word in (b"s3cr3t", b"ann", b"hunter2") if word in everything] == []
-    assert kept(lab, "trigger.stderr.txt") == "use [secret] red\n"
+    assert saved_output(lab, "trigger.stderr.txt") == "use [secret] red\n"
 
 
 @pytest.mark.parametrize("size", [OUTPUT_MAX - 300, OUTPUT_MAX + 30, OUTPUT_MAX * 4])
-def test_a_long_output_keeps_its_beginning_and_its_end_and_no_half_secret(lab, size):
-    """At most about `OUTPUT_MAX` bytes are kept, the middle is said to be missing, and a cut never divides a secret from its word."""
+def test_a_long_output_is_truncated_in_the_middle_without_leaking_a_secret(lab, size):
+    """At most about `OUTPUT_MAX` bytes are saved, the omission is marked, and a secret is never separated from its label."""
     program = (
         "import sys\nline = 'password: abcdefgh-secret-value and so on ' * 3 + '\\n'\n"
         f"sys.stdout.write('first\\n'); n = {size} - 12\n"
@@ -65,7 +67,7 @@ def test_a_long_output_keeps_its_beginning_and_its_end_and_no_half_secret(lab, s
     (lab.folder / "long.py").write_text(program)
     lab.write({"a": {"trigger": "python3 long.py", "probe": "exit 1"}})
     performed(lab, enough=1)
-    text = kept(lab, "trigger.stdout.txt")
+    text = saved_output(lab, "trigger.stdout.txt")
 
     assert text.startswith("first\n") and text.endswith("\nlast\n")
     assert len(text.encode()) <= OUTPUT_MAX + 100
@@ -74,7 +76,7 @@ def test_a_long_output_keeps_its_beginning_and_its_end_and_no_half_secret(lab, s
 
 
 def test_a_torn_last_line_is_dropped_and_the_trial_performed_again(lab):
-    """Cut anywhere in its last line, the journal goes on with the lines before it."""
+    """If the journal is truncated anywhere in its last line, the run resumes from the lines before it."""
     lab.write(PLAIN)
     performed(lab, enough=3)
     path = lab.out / "journal.jsonl"
@@ -88,7 +90,7 @@ def test_a_torn_last_line_is_dropped_and_the_trial_performed_again(lab):
 
 
 def test_a_run_that_never_wrote_its_first_line_starts_again(lab):
-    """A journal without one whole line is a new journal."""
+    """A journal without a complete line is treated as new."""
     lab.write(PLAIN)
     lab.out.mkdir()
     (lab.out / "journal.jsonl").write_bytes(b'{"kind": "lab", "la')
@@ -97,7 +99,7 @@ def test_a_run_that_never_wrote_its_first_line_starts_again(lab):
 
 
 def test_a_finished_run_performs_nothing_again(lab):
-    """Run again, all trials are returned and no command is run."""
+    """A second run returns all trials without running any command."""
     lab.write(PLAIN)
     first = performed(lab)
     log, journal = lab.log, (lab.out / "journal.jsonl").read_bytes()
@@ -107,7 +109,7 @@ def test_a_finished_run_performs_nothing_again(lab):
 
 
 def test_a_changed_lab_file_is_refused(lab):
-    """Trials of two lab files are never mixed; the sentence says what to do, and nothing is run or written."""
+    """Trials from different lab files are never mixed; the error has a hint, and nothing is run or written."""
     lab.write(PLAIN)
     performed(lab)
     before = lab.log, (lab.out / "journal.jsonl").read_bytes()
@@ -135,7 +137,7 @@ def test_a_changed_lab_file_is_refused(lab):
     ],
 )
 def test_a_journal_that_is_invalid_is_reported_and_not_modified(lab, change, part):
-    """A whole line that is not what was written gives a sentence with its location; nothing is skipped, run or written."""
+    """A complete but modified line gives an error with its location; nothing is skipped, run or written."""
     lab.write(PLAIN)
     performed(lab)
     path = lab.out / "journal.jsonl"
@@ -147,7 +149,7 @@ def test_a_journal_that_is_invalid_is_reported_and_not_modified(lab, change, par
     assert path.read_bytes() == before
 
 
-def test_a_folder_with_other_things_in_it_is_refused(lab):
+def test_an_output_folder_with_unrelated_files_is_refused(lab):
     """The output folder must be new, empty or that of this lab. A file in its place is reported."""
     lab.write(PLAIN)
     lab.out.mkdir()
@@ -161,8 +163,8 @@ def test_a_folder_with_other_things_in_it_is_refused(lab):
         performed(lab)
 
 
-def test_a_full_disk_gives_one_sentence_and_loses_nothing(lab):
-    """Evidence or journal that cannot be written ends the run after tear-down; with room again it goes on to the end."""
+def test_a_full_disk_gives_a_clear_error_and_loses_nothing(lab):
+    """If evidence or the journal cannot be written, the run stops after tear-down; it completes once there is space again."""
     long = {"trigger": "yes words | head -c 50000", "probe": "exit 1", "tear_down": "touch torn"}
     lab.write({"a": {**long, "tear_down_once": "touch stopped"}})
 
@@ -170,8 +172,8 @@ def test_a_full_disk_gives_one_sentence_and_loses_nothing(lab):
         signal.signal(signal.SIGXFSZ, signal.SIG_IGN)
         resource.setrlimit(resource.RLIMIT_FSIZE, (20_000, 20_000))
 
-    told = lab.run(preexec_fn=little)
-    assert "trigger.stdout.txt: cannot be written: file too large\nhint: " in told and "Traceback" not in told
+    printed = lab.run(preexec_fn=little)
+    assert "trigger.stdout.txt: cannot be written: file too large\nhint: " in printed and "Traceback" not in printed
     assert (lab.folder / "torn").exists() and (lab.folder / "stopped").exists()
     assert read_trials(lab.out) == ()
     assert "all 3" in lab.run()

@@ -33,7 +33,7 @@ def problems(folder: Path, text: str | bytes) -> list[str]:
 
 
 def test_a_lab_file_is_read_completely(tmp_path):
-    """What is written is in the lab, what may be left out has the documented value, and the hash is of the bytes."""
+    """Stated values are read, omitted ones get the documented defaults, and the hash covers the file's bytes."""
     text = WHOLE + '    host: root@node1\n    folder: /srv\n    variables: {NODE: "1"}\n    components: {cluster.service: pacemaker}\n'
     lab = read(tmp_path, text)
     (environment,) = lab.environments
@@ -74,7 +74,7 @@ def test_a_lab_file_is_read_completely(tmp_path):
         ("", "lab.yaml", "a lab file must be a mapping"),
     ],
 )
-def test_a_mistake_is_reported_with_its_location_and_what_to_do(text, place, part, tmp_path):
+def test_an_error_is_reported_with_its_location_and_a_hint(text, place, part, tmp_path):
     """Each mistake gives a problem with file, line, column and a hint; a mistyped key may also be missing."""
     found = problems(tmp_path, text)
 
@@ -96,8 +96,8 @@ def test_all_mistakes_are_reported_at_once(tmp_path):
     assert {int(problem.split(":")[1]) for problem in found} == {2, 3, 4, 6, 7}
 
 
-def test_a_deployment_that_cannot_be_read_is_a_problem(tmp_path):
-    """A link to nowhere and a socket-like file are refused when the lab is read, not when the trials are over."""
+def test_an_unreadable_deployment_is_reported(tmp_path):
+    """A dangling link and a link loop are rejected when the lab is read, not after the trials."""
     (tmp_path / "link.yaml").symlink_to(tmp_path / "nowhere")
     (tmp_path / "loop.yaml").symlink_to(tmp_path / "loop.yaml")
 
@@ -106,8 +106,8 @@ def test_a_deployment_that_cannot_be_read_is_a_problem(tmp_path):
         assert f"`{name}`" in found
 
 
-def test_a_lab_file_that_does_not_exist_is_one_sentence(tmp_path):
-    """A missing file, and a folder, give a problem and no traceback."""
+def test_a_missing_lab_file_gives_a_clear_error(tmp_path):
+    """A missing file and a folder each raise `LabError`."""
     for path in (tmp_path / "no.yaml", tmp_path):
         with pytest.raises(LabError, match="the lab file cannot be read"):
             read_lab(path)
@@ -115,8 +115,8 @@ def test_a_lab_file_that_does_not_exist_is_one_sentence(tmp_path):
 
 @settings(max_examples=150)
 @given(data=st.data())
-def test_no_damage_gives_anything_but_a_lab_or_problems(data, tmp_path_factory):
-    """Any damaged lab file is read, or refused with problems that name a place."""
+def test_a_corrupted_lab_file_is_read_or_rejected_cleanly(data, tmp_path_factory):
+    """The only possible exception is a `LabError` whose problems all have a location."""
     text = bytearray((ROOT / "examples" / "lab-counter" / "lab.yaml").read_bytes())
     for _ in range(data.draw(st.integers(1, 4))):
         place = data.draw(st.integers(0, len(text) - 1))

@@ -19,7 +19,7 @@ from supportable.trials.trial import APPEARED
 
 @pytest.fixture
 def host(tmp_path, monkeypatch):
-    """A real sshd with keys of its own. `ssh` on the path is the real client, told where that server and its keys are."""
+    """A real sshd with its own keys. `ssh` on PATH is the real client, configured for that server and its keys."""
     server, client = program("sshd"), program("ssh")
     if os.geteuid() == 0:
         Path("/run/sshd").mkdir(exist_ok=True)
@@ -79,8 +79,8 @@ def test_a_trial_is_performed_on_the_host(host, lab):
     assert (lab.out / "trials/0001-a/probe.stderr.txt").read_text() == "no\n"
 
 
-def test_a_time_limit_reaches_the_host(host, lab):
-    """What the command started there is gone, not only the connection."""
+def test_a_time_limit_kills_the_remote_processes(host, lab):
+    """Processes that the command started on the host are killed, not just the connection."""
     marker = f"7{os.getpid()}.25"
     steps = over_ssh(host, lab, trigger=f"sleep {marker} & sleep {marker}; true", probe="exit 1", tear_down=NOTE.format("down"))
     lab.write(steps, "time_limits_s: {trigger: 2}\n")
@@ -92,7 +92,7 @@ def test_a_time_limit_reaches_the_host(host, lab):
 
 
 def test_a_killed_run_leaves_no_command_on_the_host(host, lab):
-    """`kill -9` of the run ends the command there; run again, the lab tears down and goes on."""
+    """`kill -9` of the run ends the remote command; a second run tears down and continues."""
     marker = f"8{os.getpid()}.25"
     slow = f"if [ ! -e once ]; then touch once; sleep {marker}; fi"
     lab.write(over_ssh(host, lab, trigger=slow, probe="exit 1", tear_down=NOTE.format("down")))
@@ -108,7 +108,7 @@ def test_a_killed_run_leaves_no_command_on_the_host(host, lab):
 
 
 def test_an_unreachable_host_and_a_missing_folder_give_no_outcome(host, lab):
-    """Neither says anything about the issue; the reason says which it was, and what `ssh` said is kept."""
+    """Neither is evidence about the issue. The reason distinguishes them, and the error output of `ssh` is saved."""
     lab.write({"a": {"host": f"nobody@{host}", "trigger": "true", "probe": "exit 0"}})
     (trial,) = performed(lab, enough=1)
     assert trial.reason == "`trigger` could not be reached: `ssh nobody@box` ended with exit code 255"

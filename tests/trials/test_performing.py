@@ -34,8 +34,8 @@ from supportable.trials.trial import APPEARED, NO_OUTCOME, NOT_APPEARED, Trial
         ("no-such-command", "exit 0", NO_OUTCOME, "`trigger` ended with exit code 127"),
     ],
 )
-def test_only_the_probe_s_0_and_1_are_outcomes(lab, trigger, probe, outcome, reason):
-    """0 is "not appeared", 1 is "appeared"; everything else, and any trigger that fails, is no outcome with its reason."""
+def test_only_probe_exit_codes_0_and_1_are_outcomes(lab, trigger, probe, outcome, reason):
+    """0 means "not appeared" and 1 "appeared"; any other code, or a failed trigger, gives a reason and no outcome."""
     lab.write({"subject": {"trigger": trigger, "probe": probe}}, "time_limits_s: {probe: 0.3}\n")
 
     (trial,) = performed(lab, enough=1)
@@ -44,7 +44,7 @@ def test_only_the_probe_s_0_and_1_are_outcomes(lab, trigger, probe, outcome, rea
 
 
 def test_each_step_runs_where_and_when_it_should(lab):
-    """Started once, then set up, trigger, probe, tear down for each trial, then stopped once; in the lab's folder, with its variables."""
+    """`set_up_once`, the four steps of each trial, and `tear_down_once` run in order, in the lab's folder and with its variables."""
     steps = {step: NOTE.format(step) for step in ("set_up_once", "set_up", "trigger", "probe", "tear_down", "tear_down_once")}
     lab.write({"subject": {**steps, "trigger": 'echo "$PWD $COLOUR" >>log', "variables": "{COLOUR: red}"}}, "trials_at_most: 2\n")
     performed(lab, enough=9)
@@ -54,7 +54,7 @@ def test_each_step_runs_where_and_when_it_should(lab):
 
 
 def test_an_environment_stops_when_it_is_decided_and_at_the_limit(lab):
-    """What `is_decided` says ends one environment only; the other goes on to `trials_at_most`."""
+    """`is_decided` stops only the environment that it applies to; the other continues to `trials_at_most`."""
     lab.write({"a": {"trigger": "true", "probe": "exit 1"}, "b": {"trigger": "true", "probe": "exit 0"}}, "trials_at_most: 6\n")
 
     trials = perform(read_lab(lab.file), lab.out, lambda name, seen: name == "a" and len(seen) == 2, lambda _: None, lambda: "x")
@@ -75,15 +75,15 @@ def test_the_order_is_a_function_of_the_seed_and_no_environment_runs_ahead(seed,
     assert set(seen.values()) == {at_most}
 
 
-def test_every_order_of_a_block_comes_up():
-    """Over seeds, each of the six orders of three environments begins about as often as the others."""
+def test_every_order_within_a_block_occurs():
+    """Across seeds, each of the six orders of three environments comes first about equally often."""
     first = Counter(tuple(name for _, name in order_of_trials(seed, ("a", "b", "c"), 1)) for seed in range(600))
 
     assert len(first) == 6 and min(first.values()) > 60
 
 
-def test_the_performed_order_is_the_order_of_the_seed(lab):
-    """The commands ran in the order that the seed in the journal gives; a seed handed in is recorded and stays."""
+def test_trials_run_in_the_order_given_by_the_seed(lab):
+    """The first seed is recorded in the journal, and is still used if a resumed run is given another."""
     lab.write({"a": {"trigger": NOTE.format("t"), "probe": "exit 0"}, "b": {"trigger": NOTE.format("t"), "probe": "exit 1"}})
     lab.file.write_text(lab.file.read_text().replace("seed: 7\n", ""))
     with pytest.raises(TrialsError, match="a new run needs a seed"):
@@ -96,7 +96,7 @@ def test_the_performed_order_is_the_order_of_the_seed(lab):
 
 
 def test_a_time_limit_ends_the_whole_process_group(lab):
-    """What the command started in its group is gone, and tear-down ran; the trial has no outcome."""
+    """All processes in the command's group are killed, tear-down runs, and the trial has no outcome."""
     marker = f"3{os.getpid()}.25"
     lab.write(
         {"subject": {"trigger": f"sleep {marker} & sleep {marker} | sleep {marker}", "probe": "exit 0", "tear_down": NOTE.format("down")}},
@@ -124,7 +124,7 @@ def test_a_background_process_survives_and_does_not_block_the_run(lab):
 
 
 def test_a_set_up_that_fails_three_times_skips_the_environment(lab):
-    """Each failure is a trial without outcome that says why; neither trigger nor probe runs; the other environment goes on."""
+    """Each failure is a trial with a reason and no outcome; neither trigger nor probe runs, and the other environment continues."""
     lab.write(
         {
             "a": {"set_up": "echo no room >&2; exit 4", "trigger": NOTE.format("t"), "probe": "exit 0", "tear_down": NOTE.format("down")},
@@ -141,8 +141,8 @@ def test_a_set_up_that_fails_three_times_skips_the_environment(lab):
     assert "`a` is skipped" in sentence and "`set_up` ended with exit code 4" in sentence
 
 
-def test_a_start_that_fails_is_undone_each_time(lab):
-    """`set_up_once` that fails gives a trial without outcome and `tear_down_once`; `tear_down` of a trial is not run."""
+def test_a_failed_set_up_once_is_torn_down_each_time(lab):
+    """It gives a trial without an outcome and runs `tear_down_once`, but not the trial's `tear_down`."""
     lab.write(
         {
             "a": {
@@ -161,7 +161,7 @@ def test_a_start_that_fails_is_undone_each_time(lab):
 
 
 def test_a_tear_down_that_fails_is_reported_and_keeps_the_outcome(lab):
-    """The outcome stands, the next trial may not begin clean, and three in a row end it."""
+    """The next trial may not start from a clean state, so three consecutive failures stop the environment."""
     lab.write({"a": {"trigger": "true", "probe": "exit 1", "tear_down": "exit 9"}})
     progress = []
     trials = performed(lab, enough=9, progress=progress)
@@ -172,7 +172,7 @@ def test_a_tear_down_that_fails_is_reported_and_keeps_the_outcome(lab):
 
 @pytest.mark.parametrize("ask", [signal.SIGINT, signal.SIGTERM, signal.SIGHUP])
 def test_an_interrupt_ends_the_command_tears_down_and_loses_nothing(lab, ask):
-    """The running command is gone, tear-down and stop ran, finished trials are there, and a second run goes on to the end."""
+    """The running command is killed, both tear-down steps run, finished trials are saved, and a second run completes the rest."""
     marker = f"5{os.getpid()}.25"
     slow = f"if [ $SUPPORTABLE_TRIAL = 3 ] && [ ! -e once ]; then touch once; sleep {marker}; fi; exit 1"
     steps = {"trigger": "true", "probe": slow, "tear_down": NOTE.format("down"), "tear_down_once": NOTE.format("stop")}
@@ -181,9 +181,9 @@ def test_an_interrupt_ends_the_command_tears_down_and_loses_nothing(lab, ask):
     while not (lab.folder / "once").exists():
         time.sleep(0.02)
     process.send_signal(ask)
-    told = process.communicate(timeout=60)[0]
+    printed = process.communicate(timeout=60)[0]
 
-    assert process.returncode == 130 and f"interrupted by {ask.name}" in told
+    assert process.returncode == 130 and f"interrupted by {ask.name}" in printed
     assert gone(marker)
     assert lab.log == ["down a 1", "down a 2", "down a 3", "stop a 0"]
     assert len(read_trials(lab.out)) == 2
@@ -269,8 +269,8 @@ def test_one_folder_has_one_run_at_a_time(lab):
 
 
 @given(st.sampled_from([APPEARED, NOT_APPEARED]), st.text(), st.dictionaries(st.text(), st.text()))
-def test_a_trial_survives_its_body(outcome, text, components):
-    """`from_body(to_body(trial))` through JSON is the trial."""
+def test_a_trial_round_trips_through_json(outcome, text, components):
+    """`from_body(to_body(trial))` equals the original trial."""
     trial = Trial("a", outcome, "2026-01-31T09:00:00Z", f"ann {text}", "", (), tuple(components.items()))
 
     assert Trial.from_body(json.loads(json.dumps(trial.to_body()))) == trial
@@ -289,7 +289,7 @@ def test_a_trial_survives_its_body(outcome, text, components):
     ],
 )
 def test_an_invalid_trial_body_is_refused(change):
-    """A changed body gives `ValueError`, never a trial that says something else."""
+    """An invalid body raises `ValueError` instead of giving a different trial."""
     body = Trial("a", APPEARED, "2026-01-31T09:00:00Z", "ann").to_body()
 
     with pytest.raises(ValueError, match="trial"):

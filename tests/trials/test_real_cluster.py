@@ -26,7 +26,7 @@ def utc_now() -> str:
 
 @pytest.fixture
 def one_at_a_time(monkeypatch):
-    """The example uses fixed addresses and folders: one run of it at a time on this machine, and nothing left behind."""
+    """Serialise runs of the example on this machine and clean up afterwards, because it uses fixed addresses and folders."""
     monkeypatch.setenv("PATH", f"{Path(sys.executable).parent}:{os.environ['PATH']}:{SYSTEM}")
     with alone():
         yield
@@ -37,13 +37,13 @@ def one_at_a_time(monkeypatch):
 
 @pytest.fixture
 def cluster(shared, monkeypatch, one_at_a_time):
-    """The real cluster script, with what it needs."""
+    """Point the example to the script that starts the real cluster."""
     monkeypatch.setenv("SUPPORTABLE_LAB_CLUSTER", str(cluster_script(shared)))
 
 
 @pytest.mark.parametrize(("file", "outcome"), [("lab.yaml", NOT_APPEARED), ("lab-own-fault.yaml", APPEARED)])
-def test_alone_only_the_fault_of_the_service_itself_appears(file, outcome, one_at_a_time, tmp_path):
-    """The reference of each lab file, which needs neither root nor a cluster."""
+def test_without_a_cluster_only_the_service_fault_appears(file, outcome, one_at_a_time, tmp_path):
+    """This runs the reference environment of each lab file, which needs neither root nor a cluster."""
     lab = read_lab(EXAMPLE / file)
     alone = lab._replace(environments=tuple(environment for environment in lab.environments if environment.role == "reference"))
     trials = perform(alone, tmp_path, lambda _, outcomes: len(outcomes) >= 2, lambda _: None, utc_now)
@@ -54,12 +54,12 @@ def test_alone_only_the_fault_of_the_service_itself_appears(file, outcome, one_a
 @pytest.mark.parametrize(
     ("file", "in_the_cluster", "alone"), [("lab.yaml", APPEARED, NOT_APPEARED), ("lab-own-fault.yaml", APPEARED, APPEARED)]
 )
-def test_a_fault_of_the_failover_appears_in_the_cluster_only_and_one_of_its_own_in_both(file, in_the_cluster, alone, cluster, tmp_path):
-    """Three trials in each environment, each with an outcome, the same every time, its outputs kept as they were."""
-    told = []
-    trials = perform(read_lab(EXAMPLE / file), tmp_path, lambda _, outcomes: len(outcomes) >= 3, told.append, utc_now)
+def test_a_failover_fault_appears_only_in_the_cluster_and_a_service_fault_in_both(file, in_the_cluster, alone, cluster, tmp_path):
+    """Three trials in each environment have the same outcome every time, and their saved output is unmodified."""
+    progress_reports = []
+    trials = perform(read_lab(EXAMPLE / file), tmp_path, lambda _, outcomes: len(outcomes) >= 3, progress_reports.append, utc_now)
 
-    reasons = [trial.reason for trial in trials if trial.reason] + [report.sentence for report in told if report.sentence]
+    reasons = [trial.reason for trial in trials if trial.reason] + [report.sentence for report in progress_reports if report.sentence]
     found = {name: [trial.outcome for trial in trials if trial.environment == name] for name in ("subject", "reference")}
     assert found == {"subject": [in_the_cluster] * 3, "reference": [alone] * 3}, reasons
     assert reasons == []

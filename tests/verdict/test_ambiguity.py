@@ -27,8 +27,8 @@ def _read(pack, deployment):
 
 @settings(max_examples=90)
 @given(packs(), deployments(unlisted=True))
-def test_a_clause_is_open_where_its_readings_are_and_where_they_differ(pack, deployment):
-    """What a clause surely is, it is in both readings; what is unknown in neither and differs between them is open for good."""
+def test_a_clause_is_unknown_if_its_readings_are_unknown_or_differ(pack, deployment):
+    """A decided clause has the same outcome in both readings; one that is decided differently in each is permanently unknown."""
     lenient, strict = _read(pack, deployment)
     by_id = [
         dict(
@@ -54,7 +54,7 @@ def test_a_clause_is_open_where_its_readings_are_and_where_they_differ(pack, dep
 @settings(max_examples=60)
 @given(st.data(), packs(), deployments(unlisted=True))
 def test_with_everything_known_both_readings_are_decided(data, pack, deployment):
-    """Once every missing fact is assigned the search takes the verdict for decided; the readings agree where the verdict has one level."""
+    """Once all missing facts are assigned, the search treats the verdict as decided; the readings agree if it has a single level."""
     compiled = compile_pack(pack)
     verdict = judge(deployment, [compiled])[0]
     if any(not deployment.listing(name).items and not deployment.listing(name).complete for name in ("nodes", "contracts")):

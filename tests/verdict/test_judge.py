@@ -1,4 +1,4 @@
-"""Verdicts: how findings merge, what happens to a clause that breaks, and how precedence shows."""
+"""Verdicts: how findings are combined, how a clause that raises is handled, and how precedence is reported."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ def test_a_truth_cannot_be_used_as_a_boolean():
 
 
 def test_a_verdict_is_the_minimum_of_the_caps_that_fail():
-    """Two failing requirements leave the lower of their tiers, with that tier's own label."""
+    """Two failing requirements give the lower of their tiers, with that tier's own label."""
     made = verdict(pack(clause(0, "requirement", MSCS, Always(FALSE), "middle"), clause(1, "requirement", MSCS, Always(FALSE), "worst")))
 
     assert made.level is Level.UNSUPPORTED
@@ -50,7 +50,7 @@ def test_a_recommendation_never_lowers_a_level():
 
 
 def test_a_verdict_without_an_applicable_requirement_has_no_level():
-    """Nothing applies: no level, not even the best, and `applies` is false."""
+    """If nothing applies, there is no level, not even the best one, and `applies` is false."""
     made = verdict(
         pack(
             clause(0, "requirement", Is("cluster.service", ("pacemaker",)), Always(FALSE), "worst"),
@@ -69,8 +69,8 @@ def test_unknown_applicability_alone_is_not_a_level():
     assert [slot[0] for slot in made.deciding.slots] == ["cluster.service"]
 
 
-def test_a_requirement_that_cannot_fail_does_not_pull_the_worst_end_down():
-    """Beside one that surely applies, a requirement that holds where it applies leaves the verdict decided."""
+def test_a_requirement_that_cannot_fail_does_not_lower_the_worst_level():
+    """If another requirement certainly applies, one that would hold if it applied leaves the verdict decided."""
     made = verdict(
         pack(
             clause(0, "requirement", MSCS, Always(TRUE), "worst"), clause(1, "requirement", Present("cluster.name"), Always(TRUE), "worst")
@@ -82,7 +82,7 @@ def test_a_requirement_that_cannot_fail_does_not_pull_the_worst_end_down():
 
 
 def test_a_clause_that_raises_is_unknown_with_its_error():
-    """The broken clause is undecided and says why; the other is judged as ever, and no set of facts is said to decide."""
+    """The broken clause is unknown and shows its error; the other is evaluated normally, and no facts are reported as deciding."""
     made = verdict(_broken())
 
     assert [finding.outcome for finding in made.findings] == ["unknown", "false"]
@@ -97,7 +97,7 @@ def _broken() -> Pack:
 
 @pytest.fixture(autouse=True)
 def _compile_anyway(monkeypatch):
-    """A pack that does not type-check cannot be compiled; stand in with a function that raises, as a defect would."""
+    """Simulate a defect with a function that raises, because a pack that fails type checking cannot be compiled."""
     from supportable.policy import compile as compiler
 
     original = compiler._RunWriter._emit_matrix
@@ -121,8 +121,8 @@ def test_each_issuer_has_its_own_verdict():
     assert [(made.issuer, made.level) for made in merged] == [("issuer", Level.UNSUPPORTED)]
 
 
-def test_a_contradiction_is_shown_and_the_stated_rule_chooses():
-    """The clause that yields no longer applies, both are named, and without the other it speaks for itself."""
+def test_a_contradiction_is_reported_and_resolved_by_the_precedence_rule():
+    """The overridden clause no longer applies and both are reported; without the other clause, it applies as usual."""
     prevailing = clause(0, "requirement", MSCS, Always(TRUE), "middle")
     yielding = clause(1, "requirement", MSCS, Always(FALSE), "worst")._replace(yields_to=(YieldsTo("d1.c0", "later-document", "newer"),))
     made = verdict(pack(prevailing, yielding))
@@ -145,15 +145,15 @@ def test_a_contradiction_is_shown_and_the_stated_rule_chooses():
     ],
 )
 def test_equivalent_requirements_are_not_a_contradiction(first, second, differ):
-    """A newer revision that repeats the older contradicts nothing; another tier, or an open answer, is shown."""
+    """A newer revision that repeats the older is no contradiction; a different tier or an unknown outcome is reported."""
     prevailing = clause(0, "requirement", MSCS, Always(first[0]), first[1])
     yielding = clause(1, "requirement", MSCS, Always(second[0]), second[1])._replace(yields_to=(YieldsTo("d1.c0", "supersedes", "newer"),))
 
     assert bool(verdict(pack(prevailing, yielding)).contradictions) is differ
 
 
-def test_where_no_node_is_named_their_facts_are_asked_for_with_the_list():
-    """Knowing which nodes there are decides nothing without a look at each: both are in the set."""
+def test_without_known_nodes_both_the_list_and_their_facts_are_asked_for():
+    """The list of nodes alone decides nothing, so the deciding set also has the fact for each node."""
     made = verdict(pack(clause(0, "requirement", MSCS, Every("nodes", Is("nodes.domain_role", ("member-server",))), "worst")))
 
     assert made.deciding.slots == (("nodes.domain_role", "each of the nodes"), ("nodes", None))
@@ -171,7 +171,7 @@ def test_the_clause_defines_the_result_for_an_empty_list(truth, level):
 
 
 def test_a_clause_that_may_fail_is_distinguished_from_one_that_cannot():
-    """Two ways to a verdict that leave the same clauses unknown differ when in one of them such a clause can still fail."""
+    """Two search states with the same unknown clauses are different if such a clause can still fail in only one of them."""
     surely = clause(0, "requirement", MSCS, Is("cluster.name", ("good",)), "worst")
     scoped = clause(1, "requirement", Present("hardware.vendor"), Is("hardware.model", ("good",)), "worst")
     made = verdict(pack(scoped, surely))

@@ -27,7 +27,7 @@ from supportable.verdict.undecided import search_for
 @settings(max_examples=400)
 @given(packs(), deployments(unlisted=True))
 def test_the_compiled_and_the_reference_evaluator_agree(pack, deployment):
-    """Every clause has one outcome, the same by both evaluators, and so have the verdict's ends."""
+    """Both give the same outcome for every clause, and the same worst and best levels."""
     expected, errors = judge_by_reference(pack, deployment)
 
     actual = compile_pack(pack).run(deployment.values, listings_of(deployment))
@@ -39,8 +39,8 @@ def test_the_compiled_and_the_reference_evaluator_agree(pack, deployment):
 
 @settings(max_examples=200)
 @given(conditions(), MATRICES, deployments())
-def test_a_truth_rests_on_facts_and_unknown_on_gaps(condition, matrices, deployment):
-    """TRUE and FALSE read no unknown fact; UNKNOWN names at least one gap, or the condition itself leaves it open."""
+def test_only_an_unknown_result_has_missing_facts(condition, matrices, deployment):
+    """TRUE and FALSE list no missing fact; UNKNOWN lists at least one, unless the condition or a table is itself undecided."""
     found = evaluate(condition, deployment, {matrix.id: matrix for matrix in matrices})
 
     if found.truth is Truth.UNKNOWN:
@@ -53,7 +53,7 @@ def test_a_truth_rests_on_facts_and_unknown_on_gaps(condition, matrices, deploym
 @settings(max_examples=250)
 @given(st.data(), packs(), deployments(unlisted=True))
 def test_more_facts_never_change_what_was_decided(data, pack, deployment):
-    """Making unknown facts known keeps every TRUE, FALSE and "not applicable", and keeps the verdict within its ends."""
+    """Adding facts preserves every TRUE, FALSE and "not applicable", and keeps the verdict between its worst and best levels."""
     fuller = data.draw(completions(deployment))
     compiled = compile_pack(pack)
     before, after = judge(deployment, [compiled])[0], judge(fuller, [compiled])[0]
@@ -71,8 +71,8 @@ def test_more_facts_never_change_what_was_decided(data, pack, deployment):
 
 @settings(max_examples=100)
 @given(packs(), deployments(unlisted=True))
-def test_every_finding_shows_what_it_rests_on(pack, deployment):
-    """A finding that is decided lists no missing fact and only known ones; one that is unknown agrees with the reference."""
+def test_findings_cite_only_known_facts(pack, deployment):
+    """No finding cites an unknown fact, and a decided finding lists no missing fact."""
     verdict = judge(deployment, [compile_pack(pack)])[0]
 
     for finding in verdict.findings:
@@ -83,10 +83,10 @@ def test_every_finding_shows_what_it_rests_on(pack, deployment):
 
 @settings(max_examples=150)
 @given(packs(), deployments(unlisted=True))
-def test_the_deciding_set_decides_and_is_smallest(pack, deployment):
-    """Whatever values its facts take, nothing that then becomes known moves an end of the verdict; and no smaller set does that.
+def test_the_deciding_set_is_sufficient_and_minimal(pack, deployment):
+    """For any values of its facts, no further fact changes the worst or best level, and no smaller set has that property.
 
-    It says that the verdict is decided by then exactly if it is, for all values.
+    It claims to decide the verdict exactly if the verdict is then decided for all values.
     """
     compiled = compile_pack(pack)
     verdict = judge(deployment, [compiled])[0]
@@ -123,8 +123,8 @@ def test_the_deciding_set_decides_and_is_smallest(pack, deployment):
 
 @settings(max_examples=300)
 @given(conditions(), MATRICES, deployments(unlisted=True))
-def test_the_explainer_gives_the_very_evaluation_of_the_reference(condition, matrices, deployment):
-    """Truth and facts are the same, in the same order, also when asked again."""
+def test_the_explainer_matches_the_reference_evaluator(condition, matrices, deployment):
+    """The truth value and the facts are the same, in the same order, including on a repeated call."""
     expected = evaluate(condition, deployment, {matrix.id: matrix for matrix in matrices})
     explainer = Explainer(deployment, matrices)
 
@@ -132,8 +132,8 @@ def test_the_explainer_gives_the_very_evaluation_of_the_reference(condition, mat
     assert explainer.evaluate(condition) == expected
 
 
-def _explained_otherwise(pack, deployment):
-    """The clauses for which the generated function names other facts than the reference reads, or in another order."""
+def _explanation_mismatches(pack, deployment):
+    """Return the clauses for which the generated function and the reference evaluator differ in their facts or their order."""
     matrices = {matrix.id: matrix for matrix in pack.matrices}
     found = generate(pack)(deployment.values, reads_of(deployment.facts), Explainer(deployment, pack.matrices).evaluate)
     different = []
@@ -148,9 +148,9 @@ def _explained_otherwise(pack, deployment):
 
 @settings(max_examples=400)
 @given(packs(), deployments(unlisted=True))
-def test_the_generated_explanation_gives_the_very_facts_of_the_reference(pack, deployment):
-    """Every finding of the generated function rests on and misses the facts that the reference reads, in its order."""
-    assert _explained_otherwise(pack, deployment) == []
+def test_the_generated_explanation_matches_the_reference_evaluator(pack, deployment):
+    """Every finding has the same cited and missing facts, in the same order."""
+    assert _explanation_mismatches(pack, deployment) == []
 
 
 @pytest.mark.parametrize("fact", [Known("made-up", (SOURCE,)), Known("", (SOURCE,)), Known("2003", (SOURCE,)), Absent((SOURCE,)), None])
@@ -171,12 +171,12 @@ def test_an_unlisted_name_has_no_order(fact):
     deployment = deployment_of("d", {} if fact is None else {release: fact})
 
     assert compile_pack(pack).run(deployment.values, listings_of(deployment)) == judge_by_reference(pack, deployment)[0]
-    assert _explained_otherwise(pack, deployment) == []
+    assert _explanation_mismatches(pack, deployment) == []
 
 
 @settings(max_examples=100)
 @given(packs(), deployments(unlisted=True))
-def test_a_finding_says_the_same_the_first_time_and_ever_after(pack, deployment):
+def test_findings_are_the_same_before_and_after_code_generation(pack, deployment):
     """The first deployments are explained one condition at a time, later ones by the generated function: the findings are equal."""
     compiled = compile_pack(pack)
     found = [judge(deployment, [compiled])[0].findings for _ in range(20)]

@@ -12,7 +12,7 @@ NODE = {"name": "A", "virtual": True, "hypervisor": "vmware", "third_party_stora
 
 
 def state(contracts, service="veritas-cluster-server"):
-    """What is said of the recommendation of KB 810986 for a cluster with products of all four vendors."""
+    """Return the reported status of the KB 810986 recommendation for a cluster with products from all four vendors."""
     facts = {"workload": {"product": "exchange-server"}, "cluster": {"service": service}, "nodes": [NODE], "contracts": contracts}
     verdicts = Advisor().check(facts, as_of="2009-06-30").judgement.verdicts
     return advice_state(
@@ -21,8 +21,8 @@ def state(contracts, service="veritas-cluster-server"):
 
 
 @pytest.mark.parametrize("party", PARTIES)
-def test_the_vendor_whose_contract_is_missing_or_has_ended_is_named_and_no_other(party):
-    """Of several that have ended the last one counts."""
+def test_only_the_vendor_with_a_missing_or_expired_contract_is_named(party):
+    """If several contracts have expired, the latest date is shown."""
     others = [{"party": other} for other in PARTIES if other != party]
     ended = [{"party": party, "until": day} for day in ("2009-06-29", "2005-01-01")]
     whom = party.replace("-", " ")
@@ -31,6 +31,6 @@ def test_the_vendor_whose_contract_is_missing_or_has_ended_is_named_and_no_other
     assert state(others + ended) == f"not followed; the contract with the {whom} ended on 2009-06-29"
 
 
-def test_a_vendor_who_has_no_part_in_the_solution_is_not_asked_for():
-    """Microsoft's own cluster service has no other vendor."""
+def test_no_contract_is_required_with_an_uninvolved_vendor():
+    """Microsoft's own cluster service has no separate cluster vendor."""
     assert "cluster vendor" not in state([{"party": "hardware-vendor"}], "mscs")

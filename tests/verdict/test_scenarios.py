@@ -20,7 +20,7 @@ SCENARIOS = sorted(path.parent for path in (ROOT / "tests" / "scenarios").glob("
 
 
 def evidence_of(scenario: Path) -> Path:
-    """Where the evidence of a scenario is; real evidence stays outside the project."""
+    """Return the path of a scenario's evidence. Real evidence is stored outside the project."""
     if not (scenario / "evidence.txt").is_file():
         return scenario / "evidence"
     path = ROOT / (scenario / "evidence.txt").read_text().strip()
@@ -30,7 +30,7 @@ def evidence_of(scenario: Path) -> Path:
 
 
 def known(facts: str) -> str:
-    """Return the known facts of a report, each with its locations, one a line."""
+    """Return the known facts of a report with their locations, one per line."""
     lines = []
     for fact in json.loads(facts)["facts"]:
         places = ", ".join(f"{source['file']}:{source['line'] or ''}" for source in fact["sources"])
@@ -40,7 +40,7 @@ def known(facts: str) -> str:
 
 
 def outcomes(verdict: str) -> str:
-    """Return the levels of each issuer, and its clauses by how they came out; those that do not apply are left out."""
+    """Return each issuer's levels and its clauses by outcome, omitting the clauses that do not apply."""
     kept = {}
     for entry in json.loads(verdict)["verdicts"]:
         clauses: dict[str, list[str]] = {}

@@ -28,7 +28,7 @@ BOUNDS = st.tuples(st.sampled_from([None, *NEAR]), st.sampled_from([None, *NEAR]
 
 @st.composite
 def waivers_of(draw, packs):
-    """Waivers of some clauses, for some days; one may be for what the clause said before it changed."""
+    """Generate waivers for some clauses and date ranges; one may be for an earlier version of its clause."""
     found = []
     for pack in packs:
         for clause in draw(st.lists(st.sampled_from(pack.clauses), max_size=2, unique=True)):
@@ -41,7 +41,7 @@ def waivers_of(draw, packs):
 
 
 @st.composite
-def asked_of(draw):
+def timeline_inputs(draw):
     packs = [pack._replace(id=f"p{at}") for at, pack in enumerate(draw(st.lists(dated_packs(), min_size=1, max_size=2)))]
     since, until = draw(BOUNDS)
     return packs, draw(deployments()), DaysAsked("2021-01-01", draw(KNOWN), since, until), draw(st.just(()) | waivers_of(packs))
@@ -54,10 +54,10 @@ def judged(packs, deployment, day: str, known: str, waivers):
 
 
 @settings(max_examples=40, deadline=None)
-@given(asked_of(), st.sampled_from(NEAR), st.dates(max_value=date(9998, 12, 31)).map(str))
-def test_every_day_has_the_answer_that_judging_it_gives(asked, near, anywhere):
-    """The span of a day has the level, the ends, the words and the waivers of the verdict for that day, by what is known on it."""
-    packs, deployment, days, waivers = asked
+@given(timeline_inputs(), st.sampled_from(NEAR), st.dates(max_value=date(9998, 12, 31)).map(str))
+def test_each_date_matches_a_separate_evaluation(inputs, near, anywhere):
+    """Its span has the level, worst and best levels, label and waivers of the verdict for that date, given the policy known then."""
+    packs, deployment, days, waivers = inputs
     course = timeline(deployment, packs, days, waivers).courses[0]
     own = [day for turn in course.turns for day in (turn.day, add_days(turn.day, -1))]
     for day in (near, anywhere, *own):
@@ -70,10 +70,10 @@ def test_every_day_has_the_answer_that_judging_it_gives(asked, near, anywhere):
 
 
 @settings(max_examples=40, deadline=None)
-@given(asked_of())
-def test_spans_follow_each_other_and_each_turn_has_a_cause_that_happened(asked):
-    """Spans leave no day out and have another answer than their neighbours; behind each turn is a clause, and behind that an event."""
-    packs, deployment, days, waivers = asked
+@given(timeline_inputs())
+def test_spans_are_contiguous_and_each_change_has_a_cause(inputs):
+    """Adjacent spans have no gap and different answers; each change is attributed to a clause, and each clause to an event."""
+    packs, deployment, days, waivers = inputs
     found = timeline(deployment, packs, days, waivers)
     course = found.courses[0]
 

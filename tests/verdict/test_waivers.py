@@ -1,4 +1,4 @@
-"""Waivers: what they change, what they never change, and when they count."""
+"""Waivers: what they change, what they never change, and when they apply."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ UNTIL = "2026-12-31+01:00"
 
 
 def waiver(clause, issuer="microsoft", **changes) -> Waiver:
-    """A waiver that counts on the first half of 2026, with what a test changes."""
+    """Return a waiver that is valid from 1 January 2026 until `UNTIL`, with the given fields replaced."""
     given_ = Waiver(
         clause, issuer, "R-1", "A. Person", "because", "2026-01-01", UNTIL, ending(UNTIL), "", (), "", Source("waivers.yaml", 1)
     )
@@ -33,7 +33,7 @@ def waiver(clause, issuer="microsoft", **changes) -> Waiver:
 @settings(max_examples=60)
 @given(st.data(), packs(), deployments())
 def test_a_waiver_changes_caps_and_nothing_else(data, pack, deployment):
-    """With waivers the verdict is that of the pack with other caps; every finding stays; no end is lower than without."""
+    """The verdict equals that of the pack with changed caps; all findings remain, and neither the worst nor the best level drops."""
     requirements = [clause for clause in pack.clauses if clause.kind == "requirement"]
     chosen = data.draw(st.lists(st.sampled_from(requirements), unique=True)) if requirements else []
     tier = data.draw(st.sampled_from(["", *(tier.id for tier in pack.tiers)]))
@@ -62,8 +62,8 @@ def test_a_waiver_changes_caps_and_nothing_else(data, pack, deployment):
 
 @settings(max_examples=25)
 @given(packs(), deployments())
-def test_what_decides_is_asked_with_the_waivers(pack, deployment):
-    """A verdict that waivers decided asks for no fact; one they left open names facts where without them it would."""
+def test_the_deciding_set_takes_waivers_into_account(pack, deployment):
+    """If every requirement is waived, the verdict has the best level and asks for no fact."""
     compiled = compile_pack(pack)
     everything = [WaiverStatus(waiver(clause.id), True) for clause in pack.clauses if clause.kind == "requirement"]
 
@@ -76,7 +76,7 @@ def test_what_decides_is_asked_with_the_waivers(pack, deployment):
 
 @pytest.fixture(scope="module")
 def pack():
-    """The pack that KB 810986 stands in."""
+    """The pack that contains KB 810986."""
     return next(pack for pack in shipped_packs() if pack.id == "microsoft-exchange-clusters")
 
 
@@ -124,8 +124,8 @@ def test_a_waiver_ends_in_its_own_time_zone(pack):
     st.datetimes(datetime(1990, 1, 1), datetime(2100, 1, 1)).map(lambda moment: moment.replace(microsecond=0)),
     st.integers(-14 * 60, 14 * 60),
 )
-def test_an_end_covers_its_last_day_whole_and_no_other(moment, offset):
-    """What is over at a moment covers each day that ends at or before it (to the minute), in its own zone, and no later day."""
+def test_an_expiry_covers_only_complete_days(moment, offset):
+    """A waiver covers each day that ends at or before its expiry, to the minute and in its own time zone, and no later day."""
     sign, minutes = "-" if offset < 0 else "+", abs(offset)
     zone = f"{sign}{minutes // 60:02}:{minutes % 60:02}"
 
@@ -147,8 +147,8 @@ def test_an_end_time_without_a_zone_is_refused(text):
         ending(text)
 
 
-def test_every_small_change_of_a_clause_has_another_digest(pack):
-    """Whatever the mutation run can change in a requirement makes its waivers need review; its examples and our sentences do not."""
+def test_every_mutation_of_a_clause_changes_its_digest(pack):
+    """Any mutation of a requirement makes its waivers need review; changes to its examples or explanatory text do not."""
     seen = 0
     for clause in pack.clauses:
         if clause.kind != "requirement":

@@ -24,7 +24,7 @@ LEVELS = st.sampled_from([Level.FULL, Level.LIMITED])
 
 @st.composite
 def yielding_packs(draw):
-    """A generated pack, as `select` leaves it, of which some clauses yield to others."""
+    """Generate a pack, after `select`, in which some clauses are overridden by others."""
     pack = draw(packs())
     names = [clause.id for clause in pack.clauses]
     clauses = []
@@ -35,14 +35,14 @@ def yielding_packs(draw):
 
 
 def waived(pack: Pack, names: set[str]) -> Pack:
-    """The pack in which these clauses leave the best tier."""
+    """Return the pack with these clauses capped at the best tier."""
     return pack._replace(clauses=tuple(clause._replace(caps="best") if clause.id in names else clause for clause in pack.clauses))
 
 
 @settings(max_examples=60)
 @given(yielding_packs(), deployments(), LEVELS)
-def test_the_deployment_judged_again_by_the_edited_pack_reaches_the_level(pack, deployment, level):
-    """Each reading with the other clauses waived, and the cheapest choice alone, reach the level; without any, the level is not reached."""
+def test_the_edited_pack_gives_the_deployment_the_target_level(pack, deployment, level):
+    """Each reading reaches it if the other clauses are waived, and so does the cheapest combination alone; the unedited pack does not."""
     for point in other_readings(deployment, [compile_pack(pack)], level):
         names = {blocker.finding.clause.id for blocker in point.blocking}
         assert bool(names) is any(finding.clause.id in names for finding in point.verdict.failed)
@@ -63,7 +63,7 @@ def test_the_deployment_judged_again_by_the_edited_pack_reaches_the_level(pack, 
 @settings(max_examples=30)
 @given(yielding_packs(), deployments(), LEVELS)
 def test_readings_are_listed_cheapest_first_and_the_waiver_last(pack, deployment, level):
-    """Fewer edits come first, then what is asked before whom it is asked of; the last reading, and only it, waives the whole clause."""
+    """Readings are sorted by number of edits, then by clause part and cost; only the last one waives the whole clause."""
     for point in other_readings(deployment, [compile_pack(pack)], level):
         for blocker in point.blocking:
             *milder, last = blocker.readings
@@ -73,7 +73,7 @@ def test_readings_are_listed_cheapest_first_and_the_waiver_last(pack, deployment
 
 
 def variants(condition: Condition) -> Iterator[Condition]:
-    """Every condition that differs in one value of one test, or in one bound with its operator."""
+    """Yield every condition that differs in one value of one test, or in one bound and its operator."""
     match condition:
         case Is(field, values) if FIELDS[field].kind != "boolean":
             yield from (Is(field, (*values, value)) for value in (*VALUES[field], ABSENT) if value not in values)
@@ -92,8 +92,8 @@ def variants(condition: Condition) -> Iterator[Condition]:
 
 @settings(max_examples=60)
 @given(packs(), deployments())
-def test_no_reading_is_larger_than_it_need_be(pack, deployment):
-    """Where one other value or bound in what a clause requires would do, the cheapest reading is one edit."""
+def test_readings_are_minimal(pack, deployment):
+    """If changing one value or bound in a requirement is enough, the cheapest reading has one edit."""
     for point in other_readings(deployment, [compile_pack(pack)], Level.FULL):
         names = {blocker.finding.clause.id for blocker in point.blocking}
         for blocker in point.blocking:
@@ -107,7 +107,7 @@ def test_no_reading_is_larger_than_it_need_be(pack, deployment):
 
 
 def judged(*clauses, facts, matrices=()):
-    """The one standpoint of a pack of these clauses on a deployment of these facts."""
+    """Return the single `other_readings` result for a pack with these clauses and a deployment with these facts."""
     pack = select(Pack("p", "issuer", "s", "1", TIERS, (DOCUMENT,), clauses, matrices))
     (point,) = other_readings(deployment_of("d", facts, {}), [compile_pack(pack)], Level.FULL)
     return point
@@ -118,7 +118,7 @@ FACTS = {"cluster.service": Known("veritas-cluster-server"), "workload.release":
 
 
 def test_a_scope_change_that_activates_a_stricter_clause_is_not_proposed():
-    """Narrowing a clause to which another yields would only make that one apply."""
+    """Narrowing a clause that overrides another would only make the other one apply."""
     names_both = Is("cluster.service", ("mscs", "veritas-cluster-server"))
     later = clause(0, "requirement", names_both, Is("workload.service_pack", (2,)), "worst")
     earlier = clause(1, "requirement", SERVICE, Is("workload.service_pack", (3,)), "worst")
@@ -182,8 +182,8 @@ def test_a_bound_is_moved_just_past_the_fact_and_once_for_all_machines():
     assert none.clause.requires == Any((asks.requires, Is("workload.service_pack", (ABSENT,))))
 
 
-def test_a_cap_that_is_high_enough_is_a_reading_and_the_best_one_is_the_waiver():
-    """For `limited` a clause may leave its issuer's next tier that will do; for `full` only the whole clause can go."""
+def test_raising_the_cap_is_a_reading_unless_it_equals_a_waiver():
+    """For `limited`, the cap can be raised to the next sufficient tier; for `full`, that is the same as waiving the clause."""
     asks = clause(0, "requirement", SERVICE, Is("workload.service_pack", (2,)), "worst")
     pack = select(Pack("p", "issuer", "s", "1", TIERS, (DOCUMENT,), (asks,)))
     deployment = deployment_of("d", FACTS, {})

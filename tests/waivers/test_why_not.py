@@ -23,37 +23,37 @@ FENCING = SCENARIOS / "rhel-two-nodes-without-fencing"
 
 
 def days(story: Path) -> list[str]:
-    """The dates that the story is judged for and by."""
+    """Return the scenario's date arguments."""
     return shlex.split((story / "arguments.txt").read_text())
 
 
-def asked(capsys, *arguments: object) -> tuple[int, str, str]:
-    """Return exit code, output and complaints of the command."""
+def run_command(capsys, *arguments: object) -> tuple[int, str, str]:
+    """Run the command, and return its exit code, stdout and stderr."""
     code = main([*map(str, arguments)])
     return code, *capsys.readouterr()
 
 
 @pytest.mark.parametrize("name", STORIES)
-def test_the_story_matches_its_transcript(name, monkeypatch, capsys):
+def test_a_scenario_matches_its_transcript(name, monkeypatch, capsys):
     """The other readings, in lines of at most 80 columns, and the letter match the reviewed output byte for byte."""
     story = SCENARIOS / name
     monkeypatch.setenv("COLUMNS", "80")
     monkeypatch.chdir(story)
-    told = asked(capsys, "explain", "--why-not", "full", "evidence", *days(story))
-    letter = asked(capsys, "waiver", "request", STORIES[name], "evidence", *days(story))
+    why_not = run_command(capsys, "explain", "--why-not", "full", "evidence", *days(story))
+    letter = run_command(capsys, "waiver", "request", STORIES[name], "evidence", *days(story))
 
-    assert (told[0], letter[0]) == (0, 0)
-    for kept, text in ((story / "why-not.txt", told[1]), (story / "waiver-request.md", letter[1])):
+    assert (why_not[0], letter[0]) == (0, 0)
+    for kept, text in ((story / "why-not.txt", why_not[1]), (story / "waiver-request.md", letter[1])):
         if os.environ.get("UPDATE_GOLDEN"):
             kept.write_text(text)
         assert text == kept.read_text(), f"{kept.relative_to(ROOT)} differs; UPDATE_GOLDEN=1 rewrites it for review"
-    assert max(map(len, told[1].splitlines())) <= 80
+    assert max(map(len, why_not[1].splitlines())) <= 80
 
 
-def test_json_says_what_the_text_says(capsys):
+def test_json_matches_the_text(capsys):
     """Every clause, reading and fact of the text is in the JSON, and the choice names an existing reading."""
-    _, text, _ = asked(capsys, "explain", "--why-not", "full", FENCING / "evidence", *days(FENCING))
-    _, out, _ = asked(capsys, "explain", "--why-not", "full", FENCING / "evidence", *days(FENCING), "--format", "json")
+    _, text, _ = run_command(capsys, "explain", "--why-not", "full", FENCING / "evidence", *days(FENCING))
+    _, out, _ = run_command(capsys, "explain", "--why-not", "full", FENCING / "evidence", *days(FENCING), "--format", "json")
     tree = json.loads(out)
     flowing = " ".join(text.split())
 
@@ -68,8 +68,8 @@ def test_json_says_what_the_text_says(capsys):
         assert all(readings[choice["clause"]][choice["reading"] - 1] for choice in point["together"])
 
 
-def filled(letter: str) -> str:
-    """The file of waivers in a letter, with its blanks filled in."""
+def completed_template(letter: str) -> str:
+    """Return the waiver file from a letter, with its placeholders filled in."""
     (skeleton,) = re.findall(r"```yaml\n(.*?)```", letter, re.S)
     answers = {
         "reference": "letter R-1", "approver": "A. Person", "reason": "migration under way", "granted": "2025-01-10",
@@ -93,36 +93,36 @@ def test_the_completed_waiver_template_is_read_and_applies(level, reached, headl
     story = SCENARIOS / "exchange-2019-dag-with-old-dotnet"
     clause = STORIES[story.name]
     options = [*days(story), "--to", level]
-    _, letter, _ = asked(capsys, "waiver", "request", clause, story / "evidence", *options)
+    _, letter, _ = run_command(capsys, "waiver", "request", clause, story / "evidence", *options)
     tiers = re.findall(r"leaves: \"(.*)\"", letter)
-    (tmp_path / "waivers.yaml").write_text(filled(letter))
-    _, answer, _ = asked(capsys, "check", story / "evidence", tmp_path / "waivers.yaml", *days(story), "--exit-zero")
-    _, judged, _ = asked(capsys, "check", "--full", story / "evidence", tmp_path / "waivers.yaml", *days(story), "--exit-zero")
-    code, out, complaint = asked(capsys, "waiver", "request", clause, story / "evidence", tmp_path / "waivers.yaml", *options)
+    (tmp_path / "waivers.yaml").write_text(completed_template(letter))
+    _, answer, _ = run_command(capsys, "check", story / "evidence", tmp_path / "waivers.yaml", *days(story), "--exit-zero")
+    _, judged, _ = run_command(capsys, "check", "--full", story / "evidence", tmp_path / "waivers.yaml", *days(story), "--exit-zero")
+    code, out, stderr = run_command(capsys, "waiver", "request", clause, story / "evidence", tmp_path / "waivers.yaml", *options)
 
     assert headline in " ".join(answer.split())
     assert reached in judged
     assert f"{clause}: counts" in judged
     assert bool(tiers) is (level == "limited")
     assert (code, out) == (2, "")
-    assert f"`{clause}` is already waived for `contoso-2019` until 2027-12-31+01:00: letter R-1" in complaint
+    assert f"`{clause}` is already waived for `contoso-2019` until 2027-12-31+01:00: letter R-1" in stderr
 
 
 def test_a_waiver_template_with_placeholders_is_refused(capsys, tmp_path):
     """The unedited waiver file from the letter gives an error for each placeholder."""
-    _, letter, _ = asked(capsys, "waiver", "request", STORIES[FENCING.name], FENCING / "evidence", *days(FENCING))
+    _, letter, _ = run_command(capsys, "waiver", "request", STORIES[FENCING.name], FENCING / "evidence", *days(FENCING))
     (skeleton,) = re.findall(r"```yaml\n(.*?)```", letter, re.S)
     (tmp_path / "waivers.yaml").write_text(skeleton)
-    code, out, complaint = asked(capsys, "check", FENCING / "evidence", tmp_path / "waivers.yaml", *days(FENCING))
+    code, out, stderr = run_command(capsys, "check", FENCING / "evidence", tmp_path / "waivers.yaml", *days(FENCING))
 
     assert (code, out) == (1, "")
-    assert all(f"`{key}` is missing or empty" in complaint for key in ("reference", "approver", "reason", "granted", "until"))
+    assert all(f"`{key}` is missing or empty" in stderr for key in ("reference", "approver", "reason", "granted", "until"))
 
 
 def test_the_letter_has_the_facts_of_its_clause_and_no_others(capsys, tmp_path):
     """The letter omits facts that the rule does not use. Other blocking rules are reported to the user only."""
     to = tmp_path / "letter.md"
-    code, out, complaint = asked(
+    code, out, stderr = run_command(
         capsys, "waiver", "request", "article-2881341.fencing-enabled", FENCING / "evidence", *days(FENCING), "-o", to
     )
     letter = to.read_text()
@@ -130,7 +130,7 @@ def test_the_letter_has_the_facts_of_its_clause_and_no_others(capsys, tmp_path):
     assert (code, out) == (0, "")
     assert "cluster.fencing_enabled = false" in letter and "cib.xml:9" in letter
     assert "fencing_devices" not in letter and "shared_storage" not in letter
-    assert "other blocking rules, not covered by this letter: article-2881341.every-node-has-a-fence-device" in complaint
+    assert "other blocking rules, not covered by this letter: article-2881341.every-node-has-a-fence-device" in stderr
     assert "every-node-has-a-fence-device" not in letter
 
 
@@ -147,7 +147,7 @@ def test_evidence_never_becomes_markup_in_the_letter(capsys, tmp_path):
             }
         )
     )
-    code, letter, _ = asked(
+    code, letter, _ = run_command(
         capsys, "waiver", "request", "kb810986.own-cluster-service", file, "--as-of", "2009-06-30", "--known", "2026-11-25"
     )
 
@@ -156,10 +156,10 @@ def test_evidence_never_becomes_markup_in_the_letter(capsys, tmp_path):
     assert f"deployments: [{json.dumps(name)}]" in letter
 
 
-def test_a_level_that_is_met_is_one_sentence(capsys):
+def test_a_level_that_is_already_met_has_no_blocking_rules(capsys):
     """If every applicable vendor already gives the level, no rule blocks it and the exit code is 0."""
     story = SCENARIOS / "exchange-2003-on-listed-hardware"
-    code, out, _ = asked(capsys, "explain", "--why-not", "full", story / "evidence", *days(story))
+    code, out, _ = run_command(capsys, "explain", "--why-not", "full", story / "evidence", *days(story))
 
     assert code == 0
     assert "every applicable vendor already gives full support: no rule blocks it" in out
@@ -169,7 +169,7 @@ def test_a_deployment_that_is_not_covered_has_no_blocking_rules(capsys, tmp_path
     """If no document applies there is nothing to negotiate, and the exit code says that nothing was evaluated."""
     file = tmp_path / "d.yaml"
     file.write_text("deployment: one\nworkload: {product: other}\ncluster: {service: none}\nnodes: none\ncontracts: none\n")
-    code, out, _ = asked(capsys, "explain", "--why-not", "full", file, "--document", "KB810986")
+    code, out, _ = run_command(capsys, "explain", "--why-not", "full", file, "--document", "KB810986")
 
     assert code == 3
     assert "no document covers this deployment" in out
@@ -186,13 +186,13 @@ def test_a_deployment_that_is_not_covered_has_no_blocking_rules(capsys, tmp_path
         ("kb326919.shared-storage", ["--document", "KB32691"], "no pack contains a document `KB32691`"),
     ],
 )
-def test_a_clause_that_no_exception_helps_with_is_one_sentence_with_a_hint(clause, options, message, capsys):
-    """What cannot be asked for is refused in one sentence that says why, and a hint."""
-    code, out, complaint = asked(capsys, "waiver", "request", clause, FENCING / "evidence", *days(FENCING), *options)
+def test_a_clause_that_cannot_be_waived_is_refused_with_a_hint(clause, options, message, capsys):
+    """The command exits with 2; the first line gives the reason, and the second a hint."""
+    code, out, stderr = run_command(capsys, "waiver", "request", clause, FENCING / "evidence", *days(FENCING), *options)
 
     assert (code, out) == (2, "")
-    assert message in complaint.splitlines()[0]
-    assert complaint.splitlines()[1].startswith("hint: ")
+    assert message in stderr.splitlines()[0]
+    assert stderr.splitlines()[1].startswith("hint: ")
 
 
 @pytest.mark.parametrize(
@@ -202,16 +202,16 @@ def test_a_clause_that_no_exception_helps_with_is_one_sentence_with_a_hint(claus
 def test_only_failed_requirements_can_be_requested(outcome, message, capsys):
     """A clause that holds, an unknown one and a duty are each refused in one sentence."""
     evidence, dates = ROOT / "examples" / "contoso-mail", ["--as-of", "2009-06-30", "--known", "2026-11-24"]
-    _, out, _ = asked(capsys, "check", evidence, *dates, "--format", "json", "--exit-zero")
+    _, out, _ = run_command(capsys, "check", evidence, *dates, "--format", "json", "--exit-zero")
     findings = [finding for verdict in json.loads(out)["verdicts"] for finding in verdict["findings"]]
     kind = "duty" if outcome == "duty" else "requirement"
     clause = next(
         finding["clause"] for finding in findings if finding["kind"] == kind and (finding["outcome"] == outcome or kind == "duty")
     )
-    code, out, complaint = asked(capsys, "waiver", "request", clause, evidence, *dates)
+    code, out, stderr = run_command(capsys, "waiver", "request", clause, evidence, *dates)
 
     assert (code, out) == (2, "")
-    assert f"`{clause}` {message}" in complaint.splitlines()[0]
+    assert f"`{clause}` {message}" in stderr.splitlines()[0]
 
 
 @pytest.mark.parametrize(
@@ -224,10 +224,10 @@ def test_only_failed_requirements_can_be_requested(outcome, message, capsys):
         (["kb810986.own-cluster-service", "--format", "json"], "`--format` cannot be used when explaining a rule"),
     ],
 )
-def test_an_invalid_request_is_one_sentence_with_a_hint(arguments, message, capsys):
-    """What the user asks is refused in one sentence that names it, and a hint."""
-    code, out, complaint = asked(capsys, "explain", *arguments)
+def test_an_invalid_request_gives_a_message_and_a_hint(arguments, message, capsys):
+    """The command exits with 2; the first line names the problem, and the second gives a hint."""
+    code, out, stderr = run_command(capsys, "explain", *arguments)
 
     assert (code, out) == (2, "")
-    assert message in complaint.splitlines()[0]
-    assert complaint.splitlines()[1].startswith("hint: ")
+    assert message in stderr.splitlines()[0]
+    assert stderr.splitlines()[1].startswith("hint: ")

@@ -15,7 +15,7 @@ Opener = Callable[..., CaseStore]
 
 @pytest.fixture(params=["sqlite", "postgresql"])
 def place(request: pytest.FixtureRequest, tmp_path: Path) -> str:
-    """Where an empty store may be made: a path, or the URL of an empty database."""
+    """Return the location for an empty store: a file path or the URL of an empty database."""
     if request.param == "sqlite":
         return str(tmp_path / "kept" / "cases.sqlite")
     return request.getfixturevalue("server").new_database()
@@ -23,7 +23,7 @@ def place(request: pytest.FixtureRequest, tmp_path: Path) -> str:
 
 @pytest.fixture
 def opened() -> Iterator[Opener]:
-    """Open stores that are closed when the test ends."""
+    """Return a function that opens stores, and close them when the test ends."""
     stores = []
 
     def opening(where: str, busy_s: float = 10.0) -> CaseStore:

@@ -21,7 +21,7 @@ PLACE = Place("case.jsonl")
 DATA = {sha256(data).hexdigest(): data for data in (b"pack", bytes(range(256)), b"")}
 
 
-def filled(store, case="c"):
+def add_case(store, case="c"):
     opening = append([], case, AT, "opened", {"contents": sorted(DATA)})
     log = log_of(case, 4, (opening,))
     store.append(log, {"title": "moved"}, DATA)
@@ -31,7 +31,7 @@ def filled(store, case="c"):
 @pytest.fixture(scope="module")
 def lines(tmp_path_factory):
     store = open_store(str(tmp_path_factory.mktemp("exported") / "cases.sqlite"))
-    filled(store)
+    add_case(store)
     exported = list(export_case(store, "c"))
     store.close()
     return exported
@@ -39,7 +39,7 @@ def lines(tmp_path_factory):
 
 def test_a_case_is_transferred_completely(store, lines, server, tmp_path, opened):
     """From either store into either: events, contents and the lines of the export are identical."""
-    filled(store)
+    add_case(store)
     exported = list(export_case(store, "c"))
     assert exported == lines
     for place in (str(tmp_path / "other.sqlite"), server.new_database()):
@@ -53,7 +53,7 @@ def test_a_case_is_transferred_completely(store, lines, server, tmp_path, opened
 
 
 def test_an_export_is_json_lines(lines):
-    """Any reader of JSON lines can use it: what it is, its contents, its events."""
+    """An export is valid JSON Lines: a header, then the contents, then the events."""
     read = [json.loads(line) for line in lines]
 
     assert read[0] == {
@@ -68,7 +68,7 @@ def test_an_export_is_json_lines(lines):
     assert [line["number"] for line in read[4:]] == [1, 2, 3, 4, 5]
 
 
-def test_the_same_case_twice_changes_nothing(store, lines):
+def test_importing_the_same_case_twice_changes_nothing(store, lines):
     """An existing case with the same events is reported as such."""
     import_case(store, lines, PLACE)
     before = store.cases()
@@ -85,9 +85,9 @@ def test_the_same_case_twice_changes_nothing(store, lines):
         (lambda log: log_of("c", 1), "1 there, 5 here; no event is the same"),
     ],
 )
-def test_another_case_of_that_name_is_refused(store, lines, opened, tmp_path, kept, message):
+def test_a_different_case_with_the_same_id_is_refused(store, lines, opened, tmp_path, kept, message):
     """An existing case with other events is unchanged."""
-    log = filled(opened(str(tmp_path / "other.sqlite")))
+    log = add_case(opened(str(tmp_path / "other.sqlite")))
     store.append(kept(log))
     before = store.events("c")
 
@@ -99,7 +99,7 @@ def test_another_case_of_that_name_is_refused(store, lines, opened, tmp_path, ke
 
 def test_a_later_export_of_the_same_case_continues_it(store, lines, opened, tmp_path):
     """A file that begins with the stored events adds the others, with their contents."""
-    log = filled(opened(str(tmp_path / "other.sqlite")))
+    log = add_case(opened(str(tmp_path / "other.sqlite")))
     store.append(log[:2])
 
     assert import_case(store, lines, PLACE) == Imported("c", 5, was_there=False, before=2)
@@ -109,8 +109,8 @@ def test_a_later_export_of_the_same_case_continues_it(store, lines, opened, tmp_
 
 @settings(max_examples=150, deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
 @given(st.data())
-def test_a_touched_file_is_refused_or_the_same(tmp_path, lines, data):
-    """A line removed, doubled, moved, cut or changed in one character: refused with a line number, or nothing was changed by it."""
+def test_a_modified_export_is_refused_or_imports_identically(tmp_path, lines, data):
+    """Removing, duplicating, moving, truncating or editing a line gives an error with a line number, or has no effect on the case."""
     touched = list(lines)
     where = data.draw(st.integers(0, len(lines) - 1))
     way = data.draw(st.sampled_from(["remove", "double", "move", "cut", "change", "end"]))
@@ -138,7 +138,7 @@ def test_a_touched_file_is_refused_or_the_same(tmp_path, lines, data):
 
 
 def test_all_problems_are_reported_with_their_lines(store, lines):
-    """One reading shows everything that is wrong with the lines."""
+    """A single import reports every invalid line."""
     touched = [*lines[:2], "nonsense", lines[3].replace("base64", "base32"), "", '{"case":"c"}', *lines[6:]]
     with pytest.raises(CaseFileError) as caught:
         import_case(store, touched, PLACE)
@@ -152,8 +152,8 @@ def test_all_problems_are_reported_with_their_lines(store, lines):
     assert store.cases() == ()
 
 
-def test_problems_of_the_log_have_the_lines_of_its_events(store, lines):
-    """What the chain shows is reported at its line in the file."""
+def test_hash_chain_problems_are_reported_at_the_lines_of_their_events(store, lines):
+    """A missing or modified event is reported at its line in the file."""
     touched = [*lines[:5], lines[5].replace('"rate":0.05', '"rate":0.06'), *lines[7:]]
     with pytest.raises(CaseFileError) as caught:
         import_case(store, touched, PLACE)
@@ -179,8 +179,8 @@ def test_problems_of_the_log_have_the_lines_of_its_events(store, lines):
         (["\ud800"], "case.jsonl:1: not JSON"),
     ],
 )
-def test_another_file_is_reported(store, written, message):
-    """A file that is not an exported case, or one of a later version, gets one sentence."""
+def test_a_file_that_is_not_an_export_is_refused(store, written, message):
+    """A file that is not an exported case, or is from a later version, gives a single error."""
     with pytest.raises(CaseFileError) as caught:
         import_case(store, written, PLACE)
 
@@ -188,19 +188,19 @@ def test_another_file_is_reported(store, written, message):
     assert len(caught.value.problems) == 1
 
 
-def test_a_content_that_is_damaged_is_not_exported(store, place):
-    """An export that would not come back is refused where it is made."""
+def test_a_case_with_missing_content_is_not_exported(store, place):
+    """An export that could not be imported again fails at export time."""
     from case_logs import tamper
 
-    filled(store)
+    add_case(store)
     tamper(place, "DELETE FROM {schema}contents")
 
     with pytest.raises(StoreError, match="no content has the digest"):
         list(export_case(store, "c"))
 
 
-def test_a_large_case_moves(store, tmp_path, opened):
-    """Two thousand events and contents of random bytes come back the same."""
+def test_a_large_case_round_trips(store, tmp_path, opened):
+    """A case with 2,000 events and random binary content is unchanged after export and import."""
     data = Random(1).randbytes(300_000)
     digest = sha256(data).hexdigest()
     log = log_of("c", 2000, (append([], "c", AT, "opened", {"snapshot": digest}),))

@@ -23,7 +23,7 @@ from supportable.files.installation import install_command
 
 @pytest.fixture
 def own_server(server: Server) -> Iterator[Server]:
-    """A server that a test may kill; it keeps what it acknowledged on the disk."""
+    """Start a durable server that the test may kill."""
     found = programs()
     assert found is not None
     running = Server(found, durable=True)
@@ -31,14 +31,14 @@ def own_server(server: Server) -> Iterator[Server]:
     running.stop()
 
 
-def go_on(place: str, opened, seconds: float, in_danger: Callable[[], bool]) -> tuple[int, list[str]]:
-    """Append for a while, and until something failed as long as something can; after each failure look at the case and go on.
+def append_with_retries(place: str, opened, seconds: float, can_fail: Callable[[], bool]) -> tuple[int, list[str]]:
+    """Append events for `seconds`, and beyond that until an append fails or no failure can occur; reload the case after each failure.
 
-    Returns the last acknowledged number and what was message.
+    Return the last acknowledged event number and the error messages.
     """
     message, acknowledged, log, store = [], 0, (), None
     end = time.monotonic() + seconds
-    while time.monotonic() < end or (not message and in_danger()):
+    while time.monotonic() < end or (not message and can_fail()):
         try:
             store = store or opened(place, 5.0)
             log = log or (store.events("c") if store.cases() else ())
@@ -53,8 +53,8 @@ def go_on(place: str, opened, seconds: float, in_danger: Callable[[], bool]) -> 
     return acknowledged, message
 
 
-def test_a_connection_that_is_ended_in_the_middle_loses_nothing(server, opened):
-    """Sessions ended by the administrator, many times: each is one sentence, the store goes on, no acknowledged event is lost."""
+def test_a_terminated_connection_loses_nothing(server, opened):
+    """When sessions are terminated repeatedly, each error is clear, the store recovers and no acknowledged event is lost."""
     place = server.new_database()
     database = place.rpartition("/")[2]
     stop, random = threading.Event(), Random(5)
@@ -63,13 +63,13 @@ def test_a_connection_that_is_ended_in_the_middle_loses_nothing(server, opened):
         while not stop.wait(random.uniform(0.02, 0.15)):
             server.execute(f"SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = '{database}'")
 
-    enders = threading.Thread(target=end_sessions)
-    enders.start()
+    terminator = threading.Thread(target=end_sessions)
+    terminator.start()
     try:
-        acknowledged, message = go_on(place, opened, 4, enders.is_alive)
+        acknowledged, message = append_with_retries(place, opened, 4, terminator.is_alive)
     finally:
         stop.set()
-        enders.join()
+        terminator.join()
     store = opened(place)
 
     assert len(store.events("c")) >= acknowledged > 10
@@ -79,9 +79,9 @@ def test_a_connection_that_is_ended_in_the_middle_loses_nothing(server, opened):
 
 
 def test_a_server_that_is_killed_loses_nothing(own_server, opened):
-    """`kill -9` of the whole server, four times: one sentence each, and after its return every acknowledged event is there."""
+    """After the server is killed and restarted four times, the errors are clear and every acknowledged event is still stored."""
     place = own_server.new_database()
-    kept = 0
+    last_acknowledged = 0
 
     def kill_and_start() -> None:
         for _ in range(4):
@@ -94,19 +94,19 @@ def test_a_server_that_is_killed_loses_nothing(own_server, opened):
     killer.start()
     try:
         while killer.is_alive():
-            acknowledged, message = go_on(place, opened, 1, killer.is_alive)
-            kept = max(kept, acknowledged)
+            acknowledged, message = append_with_retries(place, opened, 1, killer.is_alive)
+            last_acknowledged = max(last_acknowledged, acknowledged)
             for sentence in message:
                 assert "connection to the server was lost\n" in sentence or "cannot be reached" in sentence
     finally:
         killer.join()
     store = opened(place)
 
-    assert len(store.events("c")) >= kept > 10
+    assert len(store.events("c")) >= last_acknowledged > 10
     assert verify_case(store, "c") == []
 
 
-def shown(url: str) -> str:
+def error_text(url: str) -> str:
     with pytest.raises(SupportableError) as caught:
         open_store(url, 2.0).close()
     assert "Traceback" not in str(caught.value)
@@ -140,28 +140,28 @@ def shown(url: str) -> str:
 )
 @pytest.mark.usefixtures("server")
 def test_no_password_reaches_a_message(url, refusing_port, monkeypatch):
-    """However a URL is wrong, neither its password nor a piece of it is reported."""
+    """For any invalid URL, no part of its password appears in the error."""
 
     def unknown_host(*_, **__):
         raise socket.gaierror(socket.EAI_NONAME, "Name or service not known")
 
     monkeypatch.setattr(socket, "getaddrinfo", unknown_host)
 
-    assert "hush" not in shown(url.replace(":1/", f":{refusing_port}/"))
+    assert "hush" not in error_text(url.replace(":1/", f":{refusing_port}/"))
 
 
 def test_a_refused_password_is_reported_without_it(server):
     """The server's reason is reported; the password that was tried, and the right one, are not."""
-    message = shown(f"postgresql://{USER}:wrong-one@127.0.0.1:{server.port}/postgres")
+    message = error_text(f"postgresql://{USER}:wrong-one@127.0.0.1:{server.port}/postgres")
 
     assert f"postgresql://127.0.0.1:{server.port}/postgres: cannot be reached: password authentication failed for user" in message
     assert "wrong-one" not in message
     assert PASSWORD not in message
-    assert 'database "none_such" does not exist' in shown(server.url("none_such"))
+    assert 'database "none_such" does not exist' in error_text(server.url("none_such"))
 
 
 def test_messages_of_an_open_store_hide_the_password(server, opened):
-    """What goes wrong later names host, port and database only."""
+    """Errors after opening show only the host, port and database."""
     place = server.new_database()
     store = opened(place)
     with pytest.raises(StoreError) as caught:
@@ -172,8 +172,8 @@ def test_messages_of_an_open_store_hide_the_password(server, opened):
     assert "s3cret" not in repr(store)
 
 
-def test_a_user_who_may_only_read_can_read(server, opened):
-    """Rights of the database hold: reading works, appending says who can help, and nothing is stored."""
+def test_a_read_only_user_can_read_but_not_append(server, opened):
+    """Database privileges apply: reading works, and appending fails with a hint and stores nothing."""
     place = server.new_database()
     opened(place).append(log_of("c", 2))
     execute(place, "DROP ROLE IF EXISTS reader")
@@ -206,11 +206,11 @@ def test_modified_tables_are_reported(server, opened):
 
 def test_a_database_that_cannot_hold_every_character_is_refused(server):
     """Cases need UTF-8; a database that would lose characters is refused before anything is stored."""
-    assert "has the encoding LATIN1, but UTF8 is needed" in shown(server.new_database("LATIN1"))
+    assert "has the encoding LATIN1, but UTF8 is needed" in error_text(server.new_database("LATIN1"))
 
 
-def test_a_server_that_acknowledges_too_early_is_overridden(server, opened):
-    """`synchronous_commit = off` in the settings of a database does not hold for cases."""
+def test_synchronous_commit_is_enforced(server, opened):
+    """The store overrides `synchronous_commit = off` in the database's settings."""
     place = server.new_database()
     server.execute(f"ALTER DATABASE {place.rpartition('/')[2]} SET synchronous_commit = off")
     store = opened(place)
@@ -218,8 +218,8 @@ def test_a_server_that_acknowledges_too_early_is_overridden(server, opened):
     assert store._connection().execute("SHOW synchronous_commit").fetchone() == ("on",)
 
 
-def test_without_the_client_one_sentence_says_what_to_install():
-    """Where psycopg is missing, the store names the command that installs it."""
+def test_a_missing_driver_is_reported_with_the_install_command():
+    """Without psycopg, the error names the package and the hint gives the command that installs it."""
     program = (
         "import sys; sys.modules['psycopg'] = None\n"
         "from supportable.case.stores.places import open_store\n"

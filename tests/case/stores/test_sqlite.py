@@ -28,8 +28,8 @@ NOBODY = 65534
 
 
 @contextmanager
-def as_somebody_without_rights() -> Iterator[None]:
-    """Root may write everything, so root's tests become `nobody` for a moment."""
+def as_unprivileged_user() -> Iterator[None]:
+    """Switch to the user `nobody` if the tests run as root, because root ignores file permissions."""
     root = os.geteuid() == 0
     if root:
         os.seteuid(NOBODY)
@@ -42,7 +42,7 @@ def as_somebody_without_rights() -> Iterator[None]:
 
 @pytest.fixture
 def open_folder() -> Iterator[Path]:
-    """A folder that `nobody` can reach, which those of pytest are not."""
+    """Return a folder that `nobody` can access, unlike pytest's temporary folders."""
     folder = Path(tempfile.mkdtemp(prefix="supportable-cases-"))
     folder.chmod(0o755)
     yield folder
@@ -50,7 +50,7 @@ def open_folder() -> Iterator[Path]:
     shutil.rmtree(folder)
 
 
-def filled(path: Path, count: int = 3) -> bytes:
+def create_store(path: Path, count: int = 3) -> bytes:
     store = open_store(str(path))
     store.append(log_of("c", count), {"title": "c"})
     store.close()
@@ -58,12 +58,12 @@ def filled(path: Path, count: int = 3) -> bytes:
 
 
 @pytest.mark.parametrize("umask", [0o022, 0o077, 0o000])
-def test_the_first_write_makes_file_and_folders_for_their_owner_alone(tmp_path, umask):
-    """Whatever the umask: nobody else reads cases, nor the names of cases."""
+def test_the_first_write_creates_a_private_file_and_folders(tmp_path, umask):
+    """With any umask, only the owner can access the store and its folders."""
     path = tmp_path / "a" / "b" / "cases.sqlite"
     before = os.umask(umask)
     try:
-        filled(path)
+        create_store(path)
     finally:
         os.umask(before)
 
@@ -72,7 +72,7 @@ def test_the_first_write_makes_file_and_folders_for_their_owner_alone(tmp_path, 
 
 
 def test_a_store_is_one_file(tmp_path, opened):
-    """Every acknowledged event is in the one file while the store is still open: a copy of it is whole."""
+    """Every acknowledged event is in the main file while the store is open, so a copy of that file is complete."""
     store = opened(str(tmp_path / "cases.sqlite"))
     for number in range(1, 6):
         store.append(log_of("c", number)[-1:])
@@ -110,7 +110,7 @@ def test_an_unknown_kind_of_location_is_refused(where):
 
 
 def test_an_empty_file_is_an_empty_store(tmp_path, opened):
-    """What `touch`, or a kill between making and filling the file, leaves behind is a store without cases."""
+    """A zero-length file, as left by `touch` or by a crash just after creation, is a usable store without cases."""
     path = tmp_path / "cases.sqlite"
     path.touch()
     store = opened(str(path))
@@ -121,9 +121,9 @@ def test_an_empty_file_is_an_empty_store(tmp_path, opened):
 
 
 def test_a_truncated_file_is_reported_at_every_length(tmp_path, opened):
-    """A file that lost its end is refused when it is opened, and is not made worse."""
+    """A truncated file is refused with a hint and is not modified."""
     path = tmp_path / "cases.sqlite"
-    whole = filled(path, 200)
+    whole = create_store(path, 200)
     page = 4096
     for length in [*range(2, 100, 7), *range(100, page, 499), *range(page, len(whole), page), len(whole) - 1]:
         path.write_bytes(whole[:length])
@@ -134,41 +134,41 @@ def test_a_truncated_file_is_reported_at_every_length(tmp_path, opened):
         assert path.read_bytes() == whole[:length]
 
 
-def test_overwritten_bytes_never_pass_for_a_case(tmp_path):
-    """Whatever is written over a page, the case comes out as it was, or an error is raised; never another exception."""
+def test_corruption_never_gives_a_wrong_case(tmp_path):
+    """After random bytes are overwritten, the case is intact, fails verification or raises `StoreError`, never another exception."""
     path = tmp_path / "cases.sqlite"
-    whole = filled(path, 100)
+    whole = create_store(path, 100)
     log = log_of("c", 100)
-    random, told = Random(7), 0
+    random, detected = Random(7), 0
     for _ in range(150):
         start = random.randrange(len(whole))
         length = random.choice([1, 8, 512, 4096])
-        torn = bytearray(whole)
-        torn[start : start + length] = random.choice([bytes(length), random.randbytes(length)])
-        path.write_bytes(torn[: len(whole)])
+        corrupted = bytearray(whole)
+        corrupted[start : start + length] = random.choice([bytes(length), random.randbytes(length)])
+        path.write_bytes(corrupted[: len(whole)])
         store = None
         try:
             store = open_store(str(path))
             problems = verify_case(store, "c")
             assert problems or store.events("c") == log
-            told += bool(problems)
+            detected += bool(problems)
         except StoreError as error:
-            told += 1
+            detected += 1
             assert str(path) in str(error)
         finally:
             if store is not None:
                 store.close()
 
-    assert told > 50
+    assert detected > 50
 
 
-def test_a_file_that_can_only_be_read_can_be_read(open_folder):
-    """Without the right to write, a case can be looked at, and an append says what is missing."""
+def test_a_read_only_file_can_be_read(open_folder):
+    """Without write permission, a case can be verified, and an append reports that the store is read-only."""
     path = open_folder / "cases.sqlite"
-    filled(path)
+    create_store(path)
     path.chmod(0o444)
     open_folder.chmod(0o555)
-    with as_somebody_without_rights():
+    with as_unprivileged_user():
         store = open_store(str(path))
         assert verify_case(store, "c") == []
         with pytest.raises(StoreError, match=r"is read-only\nhint: nothing was saved"):
@@ -178,17 +178,17 @@ def test_a_file_that_can_only_be_read_can_be_read(open_folder):
 
 
 def test_a_file_that_cannot_be_read_is_reported(open_folder):
-    """Without the right to read, or to enter or write the folder, one sentence says so."""
+    """Missing permission to read the file, or to enter or write to its folder, gives a clear error."""
     path = open_folder / "cases.sqlite"
-    filled(path)
+    create_store(path)
     path.chmod(0o000)
-    with as_somebody_without_rights(), pytest.raises(StoreError, match="cannot be opened\nhint: check the permissions"):
+    with as_unprivileged_user(), pytest.raises(StoreError, match="cannot be opened\nhint: check the permissions"):
         open_store(str(path))
     open_folder.chmod(0o555)
-    with as_somebody_without_rights(), pytest.raises(StoreError, match="cannot be opened: permission denied\nhint: "):
+    with as_unprivileged_user(), pytest.raises(StoreError, match="cannot be opened: permission denied\nhint: "):
         open_store(str(open_folder / "new.sqlite")).append(log_of("c", 1))
     open_folder.chmod(0o000)
-    with as_somebody_without_rights(), pytest.raises(StoreError, match="cannot be opened: permission denied\nhint: "):
+    with as_unprivileged_user(), pytest.raises(StoreError, match="cannot be opened: permission denied\nhint: "):
         open_store(str(path))
 
 
@@ -220,18 +220,18 @@ def fill(place: Path, limit: int) -> str:
     return done.stdout
 
 
-def test_a_file_that_may_not_grow_loses_nothing(tmp_path, opened):
-    """At the limit of the system, the append says so; every event before it is there, and the next ones find room again."""
+def test_a_file_size_limit_loses_nothing(tmp_path, opened):
+    """At the file size limit an append fails clearly; earlier events are intact, and appending works again without the limit."""
     path = tmp_path / "cases.sqlite"
     message = fill(path, 300_000)
 
     assert "cases.sqlite: cannot " in message
     assert "\nhint: " in message
-    kept = int(message.split()[-3])
-    assert kept > 20
+    stored = int(message.split()[-3])
+    assert stored > 20
     store = opened(str(path))
     store.append([append(store.events("c"), "c", AT, "tried", {})])
-    assert store.head("c")[0] == kept + 1
+    assert store.head("c")[0] == stored + 1
     assert verify_case(store, "c") == []
 
 
@@ -255,7 +255,7 @@ def test_a_full_disk_loses_nothing(tmp_path, opened):
 
 
 def test_a_file_that_was_replaced_is_noticed(tmp_path, opened):
-    """Events go into the file of that name, not into one that was moved away while the store was open."""
+    """If the file is replaced while the store is open, the store uses the new file at that path."""
     path = tmp_path / "cases.sqlite"
     store = opened(str(path))
     log = log_of("c", 3)
@@ -274,7 +274,7 @@ def test_a_file_that_was_replaced_is_noticed(tmp_path, opened):
 def test_a_waiting_writer_does_not_block_the_other(tmp_path):
     """A waiting writer holds no lock that the other needs, so both succeed."""
     path = tmp_path / "cases.sqlite"
-    filled(path)
+    create_store(path)
     holder = sqlite3.connect(path, isolation_level=None, timeout=2)
     holder.execute("BEGIN IMMEDIATE")
     holder.execute("INSERT INTO contents VALUES (?, x'00')", ("0" * 64,))
@@ -296,7 +296,7 @@ def test_a_waiting_writer_does_not_block_the_other(tmp_path):
 
 
 def test_special_characters_in_file_names_have_no_effect(tmp_path, opened, monkeypatch):
-    """A question mark, a percent sign, a colon or a memory database is nothing but a name."""
+    """URI syntax and `:memory:` in a path are treated as an ordinary file name."""
     monkeypatch.chdir(tmp_path)
     for name in ("a?mode=memory", "b%20c", "c#d", ":memory:", "file:e?mode=memory", "ä b"):
         opened(name).append(log_of("c", 1))
@@ -306,7 +306,7 @@ def test_special_characters_in_file_names_have_no_effect(tmp_path, opened, monke
 def test_a_hot_journal_is_rolled_back(tmp_path, opened):
     """A killed writer's partial write is rolled back when the store is next opened, even for reading."""
     path = tmp_path / "cases.sqlite"
-    filled(path)
+    create_store(path)
     program = """
 import os, sqlite3, sys
 connection = sqlite3.connect(sys.argv[1], isolation_level=None)
@@ -327,9 +327,9 @@ os.kill(os.getpid(), 9)
 
 
 def test_every_commit_reaches_the_disk(tmp_path, opened):
-    """The journal and its deletion are synchronised: EXTRA with a rollback journal, whatever the file says of itself."""
+    """The store uses `synchronous = EXTRA` with a rollback journal, so that the journal and its deletion are synced to disk."""
     path = tmp_path / "cases.sqlite"
-    filled(path)
+    create_store(path)
     store = opened(str(path))
 
     assert store._open.execute("PRAGMA synchronous").fetchone() == (3,)

@@ -35,7 +35,7 @@ def writer(place: str, case: str, name: str, appends: int, size: int) -> subproc
     )
 
 
-def test_what_was_appended_comes_back(place, store, opened):
+def test_appended_events_can_be_read_back(place, store, opened):
     """Events, summary and receipt are the same in the same store and after it was opened again."""
     log = log_of("c", 3)
     store.append(log[:2], {"title": "first"})
@@ -51,8 +51,8 @@ def test_what_was_appended_comes_back(place, store, opened):
 
 @settings(max_examples=30, deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
 @given(st.lists(BODIES, min_size=1, max_size=5), st.integers(1, 3), BODIES)
-def test_every_body_survives(store, bodies, piece, summary):
-    """Whatever a body or a summary holds (any character, any number), it comes back, in whatever pieces it was appended."""
+def test_any_body_round_trips(store, bodies, piece, summary):
+    """Bodies and summaries with any characters and numbers are read back unchanged, for any batch size."""
     case, log = next(FRESH), ()
     for body in bodies:
         log += (append(log, case, AT, "tried", body),)
@@ -78,15 +78,15 @@ def test_reading_creates_nothing(place, store):
         assert not Path(place).exists()
 
 
-def test_an_unknown_case_is_reported_with_the_nearest(store):
-    """Every way to ask for a case says which one was meant."""
+def test_an_unknown_case_is_reported_with_a_suggestion(store):
+    """Every method that takes a case id suggests the closest existing id."""
     store.append(log_of("mail-2026-11", 1))
     for ask in (store.events, store.head, store.contents_of):
         with pytest.raises(UnknownCase, match="unknown case `mail-2026-12`\nhint: did you mean `mail-2026-11`"):
             ask("mail-2026-12")
 
 
-def test_cases_are_listed_alike_everywhere(store):
+def test_cases_are_listed_in_the_same_order_on_every_store(store):
     """The list is sorted by the code points of the ids, regardless of the database's locale."""
     names = ["b", "Z", "a", "ä", "z", "10", "9", "é", "_", "𝄞"]
     for name in names:
@@ -106,7 +106,7 @@ def test_listing_reads_no_events(place, store):
 
 
 @pytest.mark.parametrize("known", [0, 2])
-def test_of_two_writers_the_second_is_reported(place, store, opened, known):
+def test_the_second_of_two_writers_gets_a_conflict(place, store, opened, known):
     """The second of two writers who read the same log gets `CaseConflict`; events, summary and contents of the second are not stored."""
     start = log_of("c", known)
     if start:
@@ -145,8 +145,8 @@ def test_only_valid_parts_of_a_log_are_stored(store):
         store.append(log[2:])
 
 
-def test_contents_come_with_the_events_that_name_them(place, store):
-    """A content is stored once, in the same step as its event, and belongs to every case that names it."""
+def test_contents_are_stored_with_the_events_that_reference_them(place, store):
+    """A content is stored once, compressed, in the same transaction as its event, and belongs to every case that references it."""
     data = b"policy: " * 10_000
     digest = sha256(data).hexdigest()
     event = append([], "c", AT, "opened", {"packs": {"kb810986": digest}, "evidence": "0" * 64})
@@ -162,8 +162,8 @@ def test_contents_come_with_the_events_that_name_them(place, store):
     assert length < len(data) / 10
 
 
-def test_a_content_under_a_false_digest_is_refused(store):
-    """What is stored under a digest has that digest."""
+def test_content_with_a_wrong_digest_is_refused(store):
+    """An append fails and stores nothing if the data does not match its digest."""
     with pytest.raises(StoreError, match="the data has a different digest"):
         store.append(log_of("c", 1), None, {"0" * 64: b"x"})
 
@@ -171,7 +171,7 @@ def test_a_content_under_a_false_digest_is_refused(store):
 
 
 def test_a_changed_or_lost_content_is_reported(place, store):
-    """Bytes that are no longer those of the digest never come out, and `verify_case` names them."""
+    """Content that is missing or no longer matches its digest is never returned, and `verify_case` reports it."""
     data = {sha256(text).hexdigest(): text for text in (b"one", b"two")}
     first, second = data
     store.append([append([], "c", AT, "opened", {"contents": list(data)})], None, data)
@@ -188,7 +188,7 @@ def test_a_changed_or_lost_content_is_reported(place, store):
 @pytest.mark.parametrize("table", TABLES)
 @pytest.mark.parametrize("way", ["change", "remove", "replace"])
 def test_the_database_itself_refuses_to_change_what_was_stored(place, store, table, way):
-    """Not even the database's own tools change or remove by mistake what was appended."""
+    """Triggers prevent direct SQL from accidentally updating, deleting or replacing stored rows."""
     digest = store.save_content(b"x")
     log = (append([], "c", AT, "opened", {"content": digest}),)
     store.append(log)
@@ -208,7 +208,7 @@ def test_the_database_itself_refuses_to_change_what_was_stored(place, store, tab
     ["DELETE FROM {schema}cases", "UPDATE {schema}cases SET number = 1", "UPDATE {schema}cases SET id = 'd', number = 9"],
 )
 def test_a_head_never_goes_back(place, store, statement):
-    """The receipt that the store keeps of a case only moves forward."""
+    """Direct SQL cannot delete, rewind or rename the stored head of a case."""
     store.append(log_of("c", 2))
 
     with pytest.raises((sqlite3.Error, psycopg.Error), match="only"):
@@ -246,8 +246,8 @@ def test_an_event_inserted_directly_is_detected(place, store):
     assert [problem.message for problem in verify_case(store, "c")] == ["event 2 of case `c` was never acknowledged: the store counts 1"]
 
 
-def test_nothing_is_added_to_a_log_whose_end_was_changed(place, store):
-    """A store does not write after an event that is no longer the one it acknowledged."""
+def test_appending_is_refused_if_the_last_event_was_changed(place, store):
+    """A store does not append unless its last event is still the one that it acknowledged."""
     log = log_of("c", 3)
     store.append(log[:2])
     tamper(place, "DELETE FROM {schema}events WHERE number = 2")
@@ -289,7 +289,7 @@ def test_a_locked_store_says_so(place, store, opened):
     """A writer that times out gets an error, and succeeds once the other has finished."""
     log = log_of("c", 2)
     store.append(log[:1])
-    hasty = opened(place, busy_s=0.2)
+    impatient = opened(place, busy_s=0.2)
     if place.startswith("postgresql"):
         holder: psycopg.Connection | sqlite3.Connection = psycopg.connect(place)
         holder.execute("SELECT * FROM supportable.cases FOR UPDATE")
@@ -297,11 +297,11 @@ def test_a_locked_store_says_so(place, store, opened):
         holder = sqlite3.connect(place, isolation_level=None)
         holder.execute("BEGIN EXCLUSIVE")
     with pytest.raises(StoreError, match=r"is locked by another program \(waited 0.2 s\)\nhint: "):
-        hasty.append(log[1:])
+        impatient.append(log[1:])
     holder.rollback()
     holder.close()
 
-    hasty.append(log[1:])
+    impatient.append(log[1:])
     assert store.events("c") == log
 
 
@@ -321,7 +321,7 @@ def test_concurrent_writers_lose_nothing(place, opened):
 
 
 def test_a_killed_writer_loses_no_acknowledged_event(place, opened):
-    """After `kill -9` at any of 40 moments, every acknowledged append is there, whole, and the log is clean."""
+    """After `kill -9` at each of 40 random moments, every acknowledged append is stored in full and the log verifies."""
     random, acknowledged = Random(3), 0
     for kill in range(40):
         process = writer(place, "c", f"writer {kill}", 0, 3)
@@ -352,7 +352,7 @@ def test_a_killed_writer_loses_no_acknowledged_event(place, opened):
 
 
 def test_the_default_store_is_in_the_data_folder_of_the_user():
-    """What the environment names comes first, then the XDG data folder (an absolute one), then the home folder."""
+    """`SUPPORTABLE_STORE` takes precedence, then `XDG_DATA_HOME` if it is absolute, then the home folder."""
     assert default_store({"SUPPORTABLE_STORE": "x.sqlite", "HOME": "/h"}) == "x.sqlite"
     assert default_store({"XDG_DATA_HOME": "/data", "HOME": "/h"}) == "/data/supportable/cases.sqlite"
     assert default_store({"XDG_DATA_HOME": "data", "HOME": "/h"}) == "/h/.local/share/supportable/cases.sqlite"

@@ -15,7 +15,7 @@ from supportable.errors import CaseConflict, UnknownCase
 
 
 def write(store: CaseStore, case: str, name: str, turn: int, size: int) -> int:
-    """Append `size` events at once, again and again until no other writer is first."""
+    """Append `size` events atomically, retrying after each conflict, and return the last event number."""
     while True:
         try:
             log = store.events(case)
@@ -32,7 +32,7 @@ def write(store: CaseStore, case: str, name: str, turn: int, size: int) -> int:
 
 
 def main() -> None:
-    """Write as the arguments say."""
+    """Append events as the command-line arguments specify."""
     place, case, name, appends, size = sys.argv[1:]
     print("ready", flush=True)
     store = open_store(place, 60)
