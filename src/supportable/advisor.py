@@ -19,7 +19,7 @@ from supportable.answer.make import answer_of
 from supportable.answer.parts import Answer, Rule
 from supportable.ask.next_question import NextQuestion, questions_left
 from supportable.ask.reply import reply
-from supportable.ask.start_file import asked_in_a_file, start_file
+from supportable.ask.start_file import questions_for_file, start_file
 from supportable.checking import judge_prepared, render, with_packs
 from supportable.errors import UsageError
 from supportable.evidence.plain_values import Answers, deployment_from, with_answers
@@ -83,7 +83,7 @@ class Advice(NamedTuple):
 
     def deployment_file(self, file: str = "cluster.yaml") -> str:
         """Return a deployment file (YAML) of what is known, with the questions that are left as comments; `file` is its name."""
-        return start_file(self.judgement.deployment, asked_in_a_file(self.judgement), file, partial=True)
+        return start_file(self.judgement.deployment, questions_for_file(self.judgement), file, partial=True)
 
 
 class Advisor:

@@ -188,14 +188,14 @@ def one_line(judgement: Judgement) -> str:
     return f"{printable(judgement.deployment.name)}: {'; '.join(levels) or 'nothing to check'}\n"
 
 
-def stands(judgement: Judgement, require: str, *, accept_assumptions: bool = False) -> str:
+def answer_meets(judgement: Judgement, require: str, *, accept_assumptions: bool = False) -> str:
     """Return `met`, `not met`, `undecided` or `nothing`, by the answer or, for selected documents, by the strict verdicts.
 
     An answer that depends on assumptions is `undecided` unless they are accepted.
     """
     answer = judgement.answer
-    if answer is None or standing(judgement, require) == "nothing":
-        return standing(judgement, require)
+    if answer is None or verdicts_meet(judgement, require) == "nothing":
+        return verdicts_meet(judgement, require)
     wanted = Level[require.upper()]
     if answer.status in (LIMITED, NOT_SUPPORTED):
         return "met" if (Level.LIMITED if answer.status == LIMITED else Level.UNSUPPORTED) >= wanted else "not met"
@@ -204,7 +204,7 @@ def stands(judgement: Judgement, require: str, *, accept_assumptions: bool = Fal
     return "undecided"
 
 
-def standing(judgement: Judgement, require: str) -> str:
+def verdicts_meet(judgement: Judgement, require: str) -> str:
     """Return `met`, `not met`, `undecided` or `nothing`: whether every applicable strict verdict reaches a level.
 
     Evidence without any facts also gives `nothing`.

@@ -27,7 +27,7 @@ def test_rows_with_the_same_facts_are_answered_once_and_counted_together():
     assert found.statuses["not-supported"] == 2
     assert any(
         problem.keys == ("B", "C") and "SQL Server 2025" in problem.text and "Windows Server 2016" in problem.text
-        for problem in found.matters
+        for problem in found.problems
     )
 
 

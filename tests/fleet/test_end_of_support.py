@@ -95,7 +95,7 @@ def test_the_report_opens_with_the_status_and_the_next_end_of_support(fleet_ques
     assert "Next: Windows Server 2016 reaches end of support on 12 January 2027" in text
     ended = {problem.text: problem.groups for problem in found.ended}
     assert ended["Support for Windows Server 2012 R2 ended on 10 October 2023."] == (("Fabrikam", 1),)
-    assert any(problem.text.startswith("Support for SQL Server 2014 ended") for problem in found.answers.matters)
+    assert any(problem.text.startswith("Support for SQL Server 2014 ended") for problem in found.answers.problems)
 
 
 def test_nothing_is_assumed_where_rows_disagree(fleet_question, tmp_path):

@@ -65,7 +65,7 @@ def test_every_count_of_the_page_adds_up(checked):
         assert sum(row.whole for row in rows) == len(ROWS)
     assert [problem.deployments for problem in found.answers.worst] == [16, 3, 1, 1]
     assert [action.deployments for action in found.actions.ranked] == [16, 4, 1]
-    assert [problem.text for problem in found.answers.matters if "RHEL 6" in problem.text] == [
+    assert [problem.text for problem in found.answers.problems if "RHEL 6" in problem.text] == [
         "All support for RHEL 6 ended on 30 June 2024."
     ]
     assert "also" not in json.loads(judging.render(found, "json", 80))["answers"]["matters"][0]

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from judgements import ALL, LISTED, against, clause, deployment, judgement, nothing_known, pack
-from supportable.checking import standing
+from supportable.checking import verdicts_meet
 from supportable.cli import main
 from supportable.facts.conditions import All, Present
 from supportable.report import html, markdown, text
@@ -40,13 +40,13 @@ def test_evidence_without_facts_gets_a_short_answer(form):
     assert "nothing to check: no facts were found" in page.lower()
     assert "notes.txt" in page
     assert "doc1" not in page
-    assert (standing(nothing_known(), "full"), standing(nothing_known(), "unsupported")) == ("nothing", "nothing")
+    assert (verdicts_meet(nothing_known(), "full"), verdicts_meet(nothing_known(), "unsupported")) == ("nothing", "nothing")
 
 
 @pytest.mark.parametrize("name", [name for name in ALL if name not in ("hostile", "nothing_known", "silent", "nothing_asked")])
 def test_only_evidence_without_facts_gets_the_short_answer(name):
     """If a fact is known and a document may apply, there is something to evaluate."""
-    assert standing(ALL[name](), "full") != "nothing"
+    assert verdicts_meet(ALL[name](), "full") != "nothing"
 
 
 @pytest.mark.parametrize("documents", [("microsoft-lifecycle-data",), ()])

@@ -16,7 +16,7 @@ from supportable.policy.clauses import select
 from supportable.policy.compile import compile_pack
 from supportable.policy.question import Question
 from supportable.verdict.judge import judge
-from supportable.verdict.spans import EACH_DAY, DaysAsked, state_of, timeline
+from supportable.verdict.spans import EACH_DAY, DateScope, state_of, timeline
 from supportable.verdict.waivers import status_of
 
 NEAR = [add_days(day, days) for day in DAYS for days in (-1, 0, 1)]
@@ -44,7 +44,7 @@ def waivers_of(draw, packs):
 def timeline_inputs(draw):
     packs = [pack._replace(id=f"p{at}") for at, pack in enumerate(draw(st.lists(dated_packs(), min_size=1, max_size=2)))]
     since, until = draw(BOUNDS)
-    return packs, draw(deployments()), DaysAsked("2021-01-01", draw(KNOWN), since, until), draw(st.just(()) | waivers_of(packs))
+    return packs, draw(deployments()), DateScope("2021-01-01", draw(KNOWN), since, until), draw(st.just(()) | waivers_of(packs))
 
 
 def judged(packs, deployment, day: str, known: str, waivers):

@@ -37,7 +37,7 @@ def application_in_doubt(context: Context) -> list[Identity]:
         return [Identity(PRODUCT, _WHICH)]
     usual = _assuming(context, PRODUCT, ANY_APPLICATION)
     judged = usual.run(usual.known)
-    certain = [failure.judged for failure in failures(usual.known, _failing(usual, judged), judged) if failure.stands]
+    certain = [failure.judged for failure in failures(usual.known, _failing(usual, judged), judged) if failure.is_certain]
     problems = (describe_failure(outcome.clause, outcome.pack, usual.known) for outcome in certain[:1])
     return [Identity(PRODUCT, f"{_WHICH} Unless it has its own support rules, this is a problem: {problem}") for problem in problems]
 
@@ -46,7 +46,7 @@ def surely_failing(context: Context, judged: Sequence[Judged]) -> list[Failure]:
     """Return the failures by known facts; unless one ends all support, add those that occur for every unstated value."""
     failing = _failing(context, judged)
     found = failures(context.known, failing, judged)
-    if any(failure.stands and failure.level is Level.UNSUPPORTED for failure in found):
+    if any(failure.is_certain and failure.level is Level.UNSUPPORTED for failure in found):
         return found
     more = [failure.judged for failure in _failing_for_all(context, {failure.clause.id for failure in failing})]
     return failures(context.known, [*failing, *more], judged) if more else found
@@ -109,7 +109,7 @@ def _for_every_value(known: Deployment, tried: Iterable[list[Failure]]) -> Seque
     per_value = []
     for failed in tried:
         # Skip releases that are out of support or incompatible with what was stated.
-        if any(failure.stands and (is_life_cycle(failure.judged.pack) or stated.isdisjoint(_reading(failure))) for failure in failed):
+        if any(failure.is_certain and (is_life_cycle(failure.judged.pack) or stated.isdisjoint(_reading(failure))) for failure in failed):
             continue
         blamed = blamed & {name for failure in failed for name in _reading(failure)}
         if not blamed:

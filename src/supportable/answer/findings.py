@@ -44,7 +44,7 @@ class Failure(NamedTuple):
         return self.offer.included if self.included else self.offer.name
 
     @property
-    def stands(self) -> bool:
+    def is_certain(self) -> bool:
         """Whether the failure is certain, because no offer can lift it."""
         return self.offer is None
 

@@ -130,8 +130,8 @@ def _typed(deployment: Deployment) -> dict[str, Any]:
 def _answer(context: Context, whole: Deployment, *, brief: bool) -> Answer:
     strict = context.run(context.known)
     failed = surely_failing(context, strict)
-    certain = [failure for failure in failed if failure.stands]
-    perhaps = [failure for failure in failed if not failure.stands and not failure.bought]
+    certain = [failure for failure in failed if failure.is_certain]
+    perhaps = [failure for failure in failed if not failure.is_certain and not failure.bought]
     bought = (*(_bought(failure) for failure in failed if failure.bought), *_waived(context, strict))
     evaluator = Evaluator(whole, context.memory)
     problems = (*_worst_first(certain, evaluator), *_distinct(problem_of(failure, evaluator) for failure in perhaps))

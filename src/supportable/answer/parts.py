@@ -244,7 +244,7 @@ class Answer(NamedTuple):
         return "".join(f", {word} {' and '.join(texts)}" for word, texts in lists if texts)
 
     @property
-    def matters(self) -> tuple[tuple[Problem, ...], ...]:
+    def problems(self) -> tuple[tuple[Problem, ...], ...]:
         """The distinct problems; findings with the same text are grouped."""
         found: dict[tuple[str, str, str | None], list[Problem]] = {}
         for finding in self.findings:

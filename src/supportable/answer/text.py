@@ -95,14 +95,14 @@ def _labelled(label: str, text: str, width: int, paint: Paint, code: str) -> Ite
 
 def _problems(answer: Answer, width: int, paint: Paint) -> Iterator[str]:
     several = len({finding.issuer for finding in answer.findings}) > 1
-    for number, alike in enumerate(answer.matters[:FAILURES_MAX]):
+    for number, alike in enumerate(answer.problems[:FAILURES_MAX]):
         if number:
             yield ""
         problem = alike[0]
         label, code = ("FAIL", "31" if problem.status == NOT_SUPPORTED else "33") if problem.unless is None else ("?", "36")
         yield from _labelled(label, problem.text, width, paint, code)
         yield from _details(alike, several, width)
-    more = len(answer.matters) - FAILURES_MAX
+    more = len(answer.problems) - FAILURES_MAX
     if more > 0:
         yield from wrap_lines(f"{more} more: `--full` lists them", width, _LABEL, _LABEL)
 

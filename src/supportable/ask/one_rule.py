@@ -143,7 +143,7 @@ def _answer(outcome: Judged | None, deployment: Deployment, judged: Sequence[Jud
     if failure.bought and failure.offer is not None:
         return Answer(SUPPORTED, f"Your system meets this rule through {failure.offer.name}; other rules were not checked")
     finding = problem_of(failure, Evaluator(deployment))
-    answer = Answer(finding.status if failure.stands else OPEN, "", findings=(finding,))
+    answer = Answer(finding.status if failure.is_certain else OPEN, "", findings=(finding,))
     return with_headline(answer, as_of)
 
 

@@ -113,7 +113,7 @@ def _without_what_follows(deployment: Deployment) -> Deployment:
     return deployment_of(deployment.name, facts, {**deployment.listings, "nodes": listing._replace(items=items)})
 
 
-def asked_in_a_file(judgement: Judgement) -> list[OpenQuestion]:
+def questions_for_file(judgement: Judgement) -> list[OpenQuestion]:
     """Return the questions for the file, one per field, starting with those that identify the system."""
     assert judgement.answer is not None, "the judgement must have an answer"
     deployment = judgement.deployment

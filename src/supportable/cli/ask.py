@@ -77,7 +77,7 @@ def run(options: argparse.Namespace) -> int:
             print_report(_how_to_answer(judgement, options))
     if file is not None and file.exists():
         print_note(f"\nSaved to {file}. To continue: supportable ask --keep {file}")
-    return MET if options.exit_zero else exit_code(checking.stands(judgement, "full", accept_assumptions=options.accept_assumptions))
+    return MET if options.exit_zero else exit_code(checking.answer_meets(judgement, "full", accept_assumptions=options.accept_assumptions))
 
 
 def _reply(words: str, options: argparse.Namespace) -> Judgement:
@@ -131,12 +131,12 @@ def _how_to_answer(judgement: Judgement, options: argparse.Namespace) -> str:
 
 def _keep(judgement: Judgement, file: Path) -> None:
     """Save the recognised facts to a new file."""
-    from supportable.ask.start_file import asked_in_a_file, start_file
+    from supportable.ask.start_file import questions_for_file, start_file
     from supportable.cli.interview import name_of_file
     from supportable.files.save import save_text
 
     known = judgement.deployment._replace(name=name_of_file(file))
-    save_text(file, start_file(known, asked_in_a_file(judgement), file.name, partial=True))
+    save_text(file, start_file(known, questions_for_file(judgement), file.name, partial=True))
 
 
 def _interview(options: argparse.Namespace) -> tuple[Judgement, Path]:

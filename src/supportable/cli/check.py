@@ -92,7 +92,7 @@ def _judge(paths: Sequence[str], options: argparse.Namespace, question: Question
     from supportable import checking
 
     judgement = checking.judge_evidence(paths, question, issuers=options.issuer)
-    return judgement, checking.stands(judgement, options.require, accept_assumptions=options.accept_assumptions)
+    return judgement, checking.answer_meets(judgement, options.require, accept_assumptions=options.accept_assumptions)
 
 
 def _check(paths: Sequence[str], options: argparse.Namespace, question: Question, outputs: Outputs) -> int:

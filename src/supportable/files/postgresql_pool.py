@@ -51,7 +51,7 @@ class Pool:
             self._pool.putconn(connection)
         raise errors.TooManyConnections(f"no connection became free within {self._wait_s:g} s")
 
-    def give_back(self, connection: Connection[Any]) -> None:
+    def release_connection(self, connection: Connection[Any]) -> None:
         """Return a connection to the pool; a closed one is replaced."""
         self._pool.putconn(connection)
 

@@ -94,7 +94,7 @@ class FleetAnswers(NamedTuple):
     """Deployment counts by status, problem, open question and assumption."""
 
     statuses: Mapping[str, int]
-    matters: tuple[ProblemCount, ...]
+    problems: tuple[ProblemCount, ...]
     questions: tuple[tuple[str, int], ...]
     groups: tuple[tuple[str, Mapping[str, int]], ...] = ()
     """Status counts for each value of the first label, most unsupported deployments first."""

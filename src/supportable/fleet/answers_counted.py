@@ -81,7 +81,7 @@ def count_answers(answers: Iterable[tuple[Answer, DeploymentGroup]], life_cycles
             conditional.update(group.labels if answer.conditions else {})
     return FleetAnswers(
         statuses={status: statuses[status] for status in STATUSES},
-        matters=_in_order(map(_problem_count, problems.values())),
+        problems=_in_order(map(_problem_count, problems.values())),
         questions=ranked(questions),
         groups=tuple(
             (name, {status: own[status] for status in STATUSES})

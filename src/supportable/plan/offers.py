@@ -14,7 +14,7 @@ from supportable.plan.after import ResultEvaluator
 from supportable.plan.procedures import RELEASE, SYSTEM
 from supportable.policy.clauses import fields_read
 from supportable.policy.compile import NOT_APPLICABLE, listings_of
-from supportable.verdict.level_changes import rows_asked
+from supportable.verdict.level_changes import rows_consulted
 
 _PACK = "nodes.os.service_pack"
 
@@ -49,7 +49,7 @@ def offers_of(answers: ResultEvaluator, *, ends: str | None = None) -> Iterator[
             having = [failure.offered for failure in failures if failure.bought and failure.offer == offer]
             if codes[at] == NOT_APPLICABLE or not (having or ended.intersection(offer.lifts)):
                 continue
-            rows = list(rows_asked(clause.applies, {matrix.id: matrix for matrix in compiled.pack.matrices}, known))
+            rows = list(rows_consulted(clause.applies, {matrix.id: matrix for matrix in compiled.pack.matrices}, known))
             # If nodes run different releases, an offer may be on sale for only some of them.
             served = {node for _, row, node in rows if row.dates.begun_by(answers.as_of) and not row.dates.over_by(answers.as_of)}
             rows = [(table, row, node) for table, row, node in rows if node in served]

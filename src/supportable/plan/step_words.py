@@ -120,7 +120,7 @@ class StepWords:
         if answer.status == NOT_COVERED:
             return f"no known problem{until}, but the documents do not cover everything; ask the vendor"
         if answer.status == OPEN and answer.findings:
-            return printable(f"one problem remains: {answer.headline}" if len(answer.matters) == 1 else answer.headline)
+            return printable(f"one problem remains: {answer.headline}" if len(answer.problems) == 1 else answer.headline)
         if answer.status == OPEN:
             return f"no known problem{until}, depending on the questions below"
         still = "still " if answer.status == self._before.status else ""

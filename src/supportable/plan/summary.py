@@ -198,7 +198,7 @@ def _constraint(obstacle: Obstacle, wanted: Collection[object]) -> str:
 
 
 def _offer(offer: Offer, before: Answer) -> str:
-    rest = " The other problems remain." if offer.ends is None and len(before.matters) > 1 else ""
+    rest = " The other problems remain." if offer.ends is None and len(before.problems) > 1 else ""
     return offer_words(offer) if offer.bought else f"To buy time: {offer_words(offer)}{rest}"
 
 

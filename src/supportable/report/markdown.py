@@ -127,7 +127,7 @@ def _summary(answer: Answer) -> Iterator[str]:
     yield ""
     yield from (line for detail in answer.details for line in (prose(printable(detail)), ""))
     yield from _found_rules(answer) if answer.kind != VERDICT or answer.only_rule else ()
-    for alike in answer.matters:
+    for alike in answer.problems:
         yield f"- {prose(printable(alike[0].text))}" + (f" Unless {prose(alike[0].unless)}." if alike[0].unless else "")
         fix = next((problem.fix for problem in alike if problem.fix), None)
         yield from ([f"  - Fix: {prose(printable(fix))}"] if fix else [])

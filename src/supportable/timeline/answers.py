@@ -18,7 +18,7 @@ from supportable.policy.question import Question
 from supportable.policy.required_questions import involved_issuers
 from supportable.verdict.judge import Judgement, judge
 from supportable.verdict.pack_history import PackDays
-from supportable.verdict.spans import DaysAsked, Timeline, timeline_by, waiver_days
+from supportable.verdict.spans import DateScope, Timeline, timeline_by, waiver_days
 from supportable.verdict.waivers import status_of
 
 
@@ -37,7 +37,7 @@ class Period(NamedTuple):
 class OverTime:
     """The data for a timeline report. `today` is the result of `check`; it has no answer if limited to certain documents."""
 
-    def __init__(self, reading: Reading, packs: Sequence[PackDays], scope: DaysAsked, today: Judgement) -> None:
+    def __init__(self, reading: Reading, packs: Sequence[PackDays], scope: DateScope, today: Judgement) -> None:
         self.reading, self.scope, self.today = reading, scope, today
         self._packs = packs
         self._answers = {scope.as_of: today.answer} if today.answer else {}

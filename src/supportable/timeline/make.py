@@ -14,7 +14,7 @@ from supportable.policy.question import Question
 from supportable.policy.topics import topics_of, with_topics
 from supportable.timeline.answers import OverTime
 from supportable.verdict.pack_history import EACH_DAY, PackDays
-from supportable.verdict.spans import DaysAsked
+from supportable.verdict.spans import DateScope
 
 FORMATS = ("text", "json", "html", "ics")
 
@@ -24,7 +24,7 @@ def timeline_of(
 ) -> OverTime:
     """Return the timeline for paths or for evidence that is already read, optionally limited to a date range."""
     whole = whole_packs(question.packs, question.documents, question.cache)
-    scope = DaysAsked(as_of=question.as_of, known=question.known, since=since, until=until)
+    scope = DateScope(as_of=question.as_of, known=question.known, since=since, until=until)
     reading = paths if isinstance(paths, Reading) else read_evidence(paths)
     deployment, today = reading.deployment, question._replace(known=scope.known_on(scope.as_of))
     # A waiver may refer to any clause, so all packs must be loaded if there is one.

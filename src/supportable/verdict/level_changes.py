@@ -213,7 +213,7 @@ def _of_rows(clause: Clause, pack: Pack, sides: tuple[Moment, Moment], deploymen
         return
     items: dict[tuple[str, str], list[str]] = {}
     for whole in (clause.applies, clause.requires):
-        for table, row, item in rows_asked(whole, matrices, deployment) if whole is not None else ():
+        for table, row, item in rows_consulted(whole, matrices, deployment) if whole is not None else ():
             items.setdefault((table, row.id), []).extend([] if item is None else [item])
     citations = dict(pack.matrix_citations)
     for matrix in matrices.values():
@@ -238,19 +238,19 @@ def _of_rows(clause: Clause, pack: Pack, sides: tuple[Moment, Moment], deploymen
                 )
 
 
-def rows_asked(
+def rows_consulted(
     condition: Condition, matrices: Mapping[str, Matrix], deployment: Deployment, item: Item | None = None
 ) -> Iterator[tuple[str, Row, str | None]]:
     """Yield the rows of tables that a condition reads and that may match this deployment, each with the item it is read for."""
     match condition:
         case All(parts) | Any(parts):
             for part in parts:
-                yield from rows_asked(part, matrices, deployment, item)
+                yield from rows_consulted(part, matrices, deployment, item)
         case Not(part):
-            yield from rows_asked(part, matrices, deployment, item)
+            yield from rows_consulted(part, matrices, deployment, item)
         case Every(listing, part) | Some(listing, part):
             for member in deployment.listing(listing).items:
-                yield from rows_asked(part, matrices, deployment, member)
+                yield from rows_consulted(part, matrices, deployment, member)
         case InMatrix(name) if name in matrices:
             for row in matrices[name].rows:
                 truths = (evaluate(cell, deployment, {}, item).truth for cell in row.cells if cell is not None)

@@ -19,7 +19,7 @@ from supportable.facts.truth import Truth
 from supportable.policy.clauses import Calendar, Clause, Document, Pack, calendar_of, matrices_read
 from supportable.policy.compile import FALSE, NOT_APPLICABLE, TRUE, Compiled, Listings, Outcomes, compile_pack, ends_of, with_matrices
 from supportable.policy.evaluate import evaluate
-from supportable.verdict.level_changes import rows_asked
+from supportable.verdict.level_changes import rows_consulted
 
 EACH_DAY = "each-day"
 """In place of a publication cut-off: check each date against the documents published by then."""
@@ -58,7 +58,7 @@ class PackDays:
         dated = [_dates_of(self._documents[clause.citation.document]), clause.dates]
         for condition in (clause.applies, clause.requires) if self._dated_tables else ():
             if condition and self._deployment is not None:
-                dated += [row.dates for _, row, _ in rows_asked(condition, self._dated_tables, self._deployment)]
+                dated += [row.dates for _, row, _ in rows_consulted(condition, self._dated_tables, self._deployment)]
         if self._deployment is None:
             dated += [row.dates for name in self._dated_tables.keys() & matrices_read(clause) for row in self._dated_tables[name].rows]
         for dates in dated:

@@ -25,7 +25,7 @@ from supportable.verdict.pack_history import PackDays
 from supportable.verdict.waivers import status_of, waive
 
 
-class DaysAsked(NamedTuple):
+class DateScope(NamedTuple):
     """The date range to report (`None` for no limit), the publication cut-off, and the date that counts as "now"."""
 
     as_of: str
@@ -86,7 +86,7 @@ class Timeline(NamedTuple):
     """The input of a timeline report. `first` and `last` are the dates that the chart shows, or `None` if none is known."""
 
     deployment: Deployment
-    scope: DaysAsked
+    scope: DateScope
     courses: tuple[Course, ...]
     first: str | None
     last: str | None
@@ -95,14 +95,14 @@ class Timeline(NamedTuple):
     waivers: tuple[Waiver, ...] = ()
 
 
-def timeline(deployment: Deployment, packs: Sequence[Pack], scope: DaysAsked, waivers: Sequence[Waiver] = ()) -> Timeline:
+def timeline(deployment: Deployment, packs: Sequence[Pack], scope: DateScope, waivers: Sequence[Waiver] = ()) -> Timeline:
     """Return the levels of a deployment over time, one course per issuer, in pack order."""
     bases = (compile_pack(select(pack, (), scope.as_of, scope.known_on(scope.as_of))) for pack in packs)
     dated = [PackDays(pack, base, deployment, scope.known) for pack, base in zip(packs, bases, strict=True)]
     return timeline_by(deployment, dated, scope, waivers)
 
 
-def timeline_by(deployment: Deployment, packs: Sequence[PackDays], scope: DaysAsked, waivers: Sequence[Waiver]) -> Timeline:
+def timeline_by(deployment: Deployment, packs: Sequence[PackDays], scope: DateScope, waivers: Sequence[Waiver]) -> Timeline:
     """Return the same timeline by packs that are compiled already."""
     by_issuer: dict[str, list[PackDays]] = {}
     for pack in packs:
@@ -114,7 +114,7 @@ def timeline_by(deployment: Deployment, packs: Sequence[PackDays], scope: DaysAs
     return Timeline(deployment=deployment, scope=scope, courses=courses, first=first, last=last, waivers=tuple(waivers))
 
 
-def _course(issuer: str, packs: Sequence[PackDays], deployment: Deployment, scope: DaysAsked, waivers: Sequence[Waiver]) -> Course:
+def _course(issuer: str, packs: Sequence[PackDays], deployment: Deployment, scope: DateScope, waivers: Sequence[Waiver]) -> Course:
     judged = _Judging(issuer, packs, deployment, scope, waivers)
     moments = [judged.on(day) for day in judged.days()]
     spans: list[Span] = []
@@ -150,7 +150,7 @@ def state_of(verdict: Verdict) -> tuple[object, ...]:
 class _Judging:
     """The packs of one issuer, judged on any day; each pack once for each of its periods."""
 
-    def __init__(self, issuer: str, packs: Sequence[PackDays], deployment: Deployment, scope: DaysAsked, waivers: Sequence[Waiver]) -> None:
+    def __init__(self, issuer: str, packs: Sequence[PackDays], deployment: Deployment, scope: DateScope, waivers: Sequence[Waiver]) -> None:
         self.issuer = issuer
         self.packs = packs
         self.deployment = deployment

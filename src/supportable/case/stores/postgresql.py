@@ -215,7 +215,7 @@ class PostgresqlStore:
 
     def _give_back(self) -> None:
         if self._pool is not None and self._open is not None:
-            self._pool.give_back(self._open)
+            self._pool.release_connection(self._open)
             self._open = None
 
     def _head(self, connection: Any, case: str) -> tuple[int, str]:

@@ -62,7 +62,7 @@ def without_release(report: Any) -> Iterator[str]:
 
 
 def _any_fails(answers: FleetAnswers | None) -> bool:
-    return answers is not None and bool(answers.matters)
+    return answers is not None and bool(answers.problems)
 
 
 def _worst(answers: FleetAnswers, whole: int) -> str:

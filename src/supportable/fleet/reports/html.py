@@ -106,7 +106,7 @@ def render_check(found: FleetCheck) -> str:
         all=summary.whole_row(answers) if answers is not None else None,
         owners=summary.owner_rows(answers) if answers is not None else [],
         each=_by_status(answers),
-        unread=unread is not None and not (answers and answers.matters),
+        unread=unread is not None and not (answers and answers.problems),
         describe_problem=describe_problem,
         open_points=open_points,
         headline=check_headline(found),

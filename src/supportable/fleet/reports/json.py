@@ -62,7 +62,7 @@ def _answers(answers: FleetAnswers) -> dict[str, Any]:
         **statuses(answers),
         "in_support": answers.in_support,
         "ended_unless_bought": answers.ended,
-        "matters": [_with_groups(problem) for problem in answers.matters],
+        "matters": [_with_groups(problem) for problem in answers.problems],
         "questions": [{"text": text, "deployments": count} for text, count in answers.questions],
         "groups": [
             {"value": name, "statuses": dict(counts), "conditional": answers.conditional_by_group.get(name, 0)}

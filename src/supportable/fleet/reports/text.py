@@ -69,7 +69,7 @@ def _answers(fleet: FleetCheck, width: int) -> Iterator[str]:
         for status, count in counts_by_displayed_status(answers).items():
             if count:
                 yield f"  {many(count):>{COUNT_WIDTH}}  {share(count, whole):>7}  {STATUS_WORDS[status]}"
-    problems = fleet.ended if answers is None else answers.matters
+    problems = fleet.ended if answers is None else answers.problems
     if problems:
         yield "Problems"
         for problem in problems[:SHOWN]:

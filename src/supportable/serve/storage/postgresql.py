@@ -117,8 +117,8 @@ def _lock_key(name: str) -> int:
 class PostgresqlSession:
     """One thread's use of the database. `Database` documents the methods that it passes on."""
 
-    def __init__(self, take: Callable[[], psycopg.Connection[Any]], give_back: Callable[[Any], None], shown: str) -> None:
-        self._take, self._give_back, self.shown = take, give_back, shown
+    def __init__(self, take: Callable[[], psycopg.Connection[Any]], release_connection: Callable[[Any], None], shown: str) -> None:
+        self._take, self._give_back, self.shown = take, release_connection, shown
         self._held: psycopg.Connection[Any] | None = None
         self._has_locks = False
         self._cursors: set[str] = set()
@@ -261,7 +261,7 @@ def open_postgresql(url: str, busy_s: float, pool: Pool | None = None) -> Iterat
     shown = "the database" if pool else server_shown(parameters)
     try:
         if pool:
-            with closing(PostgresqlSession(pool.take, pool.give_back, shown)) as session:
+            with closing(PostgresqlSession(pool.take, pool.release_connection, shown)) as session:
                 yield session
         else:
             with closing(psycopg.connect(**connection_arguments(parameters, busy_s))) as connection:
