@@ -30,10 +30,9 @@ share_packs()
 
 import command_runs  # noqa: E402 - after the loader is replaced
 from postgresql_server import Server, shared_server  # noqa: E402
+from prerequisites import NO_SHARED, SHARED  # noqa: E402
 
 pytest_plugins = ["selection"]
-
-SHARED = Path(__file__).parents[2] / "shared"
 
 # Generating whole packs takes its time; on a busy machine that is no failure.
 settings.register_profile("fixed", deadline=None, derandomize=True, print_blob=True, suppress_health_check=[HealthCheck.too_slow])
@@ -63,7 +62,7 @@ def catalogue_as_shipped():
 def shared() -> Path:
     """The folder with contract, reference texts and evidence."""
     if not SHARED.is_dir():
-        pytest.skip("the folder `shared` with reference texts and evidence is not beside this checkout")
+        pytest.skip(NO_SHARED)
     return SHARED
 
 

@@ -8,6 +8,8 @@ from pathlib import Path
 import pytest
 import yaml
 
+from prerequisites import needs_shared
+
 CASES = Path(__file__).parents[2] / "shared" / "contract" / "cases.yaml"
 NAMES = [case["name"] for case in yaml.safe_load(CASES.read_text())] if CASES.is_file() else []
 ORDER = ["unsupported", "limited", "full"]
@@ -27,6 +29,7 @@ def test_the_contract_has_ten_cases(shared):
     assert len(NAMES) == 10
 
 
+@needs_shared
 @pytest.mark.parametrize("name", NAMES)
 def test_case(name, command, tmp_path):
     """Each case of the contract gets the answer that the contract expects, and the exit code that follows from it."""

@@ -9,12 +9,15 @@ from pathlib import Path
 import pytest
 import yaml
 
+from prerequisites import needs_shared
+
 FOLDER = Path(__file__).parents[3] / "shared" / "findings" / "inputs"
 EXPECTED = yaml.safe_load((FOLDER / "expected.yaml").read_text()) if FOLDER.is_dir() else {}
 CASES = [case for part in ("answers", "knowledge", "cases") for case in EXPECTED.get(part, ()) if {"status", "levels"} & set(case)]
 DAY = "2026-12-18"
 
 
+@needs_shared
 @pytest.mark.parametrize("case", CASES, ids=[case["run"] for case in CASES])
 def test_each_input_gives_its_expected_result(case, command):
     """The answer has the expected status, and the best and worst level of the strict verdict are among the accepted ones."""

@@ -8,6 +8,7 @@ from pathlib import Path
 import pytest
 import yaml
 
+from prerequisites import needs_shared
 from supportable import Advisor
 from supportable.checking import check
 
@@ -42,6 +43,7 @@ def merged(facts: Mapping, more: Mapping) -> dict:
     return made
 
 
+@needs_shared
 @pytest.mark.parametrize("case", QUESTIONS, ids=[question.get("question") or question["cluster"] for question in QUESTIONS])
 def test_a_public_question_gets_its_vendors_answer(case, tmp_path):
     """The status matches the vendor's answer, and is never "supported" if no document answers the question."""
@@ -62,6 +64,7 @@ def test_a_public_question_gets_its_vendors_answer(case, tmp_path):
 TYPED = [question for question in QUESTIONS if "question" in question]
 
 
+@needs_shared
 @pytest.mark.parametrize("case", TYPED, ids=[case["question"] for case in TYPED])
 def test_a_public_question_as_typed_gets_its_vendors_answer(case):
     """The text of the question alone, without a deployment file, gives an expected status."""

@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pytest
 
+from prerequisites import needs_shared
 from supportable.checking import read_evidence
 
 EVIDENCE = Path(__file__).parents[3] / "shared" / "evidence"
@@ -25,6 +26,7 @@ KNOWN_FORMATS = {
 }
 
 
+@needs_shared
 @pytest.mark.parametrize("file", FILES, ids=[str(path.relative_to(EVIDENCE)) for path in FILES])
 def test_every_file_is_read_or_listed_with_a_reason(file):
     """A file gives facts or is listed in `unread` with a reason, within seconds."""

@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 import yaml
 
+from prerequisites import needs_shared
 from supportable.evidence.read import read_evidence
 from supportable.facts.fact import Absent, Known
 
@@ -36,6 +37,7 @@ def test_the_expectations_exist(shared):
     assert CASES
 
 
+@needs_shared
 @pytest.mark.parametrize("case", CASES, ids=[case["file"] for case in CASES])
 def test_a_pasted_text_gives_its_expected_facts(case):
     """A fact that is allowed to stay unknown never has a wrong value."""
