@@ -250,3 +250,8 @@ class Answer(NamedTuple):
         for finding in self.findings:
             found.setdefault((finding.status, finding.text, finding.unless), []).append(finding)
         return tuple(map(tuple, found.values()))
+
+    @property
+    def matters(self) -> tuple[tuple[Problem, ...], ...]:
+        """The former name of `problems`, kept for programs that use it."""
+        return self.problems

@@ -51,13 +51,13 @@ class NextQuestion(NamedTuple):
         choices = [{"text": choice.text, "facts": dict(choice.facts)} for choice in self.choices]
         return {"text": self.text, "field": self.field, "how": self.how, "why": self.why, "kind": self.kind, "choices": choices}
 
-    def read(self, reply: Value | None) -> dict[str, Value | None]:
+    def read(self, said: Value | None) -> dict[str, Value | None]:
         """Return the facts in a reply: a choice, a product name, yes, a number, or `None` for "don't know".
 
         Raise `UsageError` if the reply is not recognised.
         """
         nothing: dict[str, Value | None] = dict.fromkeys(self.fields)
-        text = ("yes" if reply else "no") if isinstance(reply, bool) else "" if reply is None else str(reply).strip()
+        text = ("yes" if said else "no") if isinstance(said, bool) else "" if said is None else str(said).strip()
         if text.casefold() in DONT_KNOW:
             return nothing
         chosen = next((choice for choice in self.choices if choice.text.casefold() == text.casefold()), None)

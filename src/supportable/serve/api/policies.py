@@ -58,10 +58,15 @@ def list_life_cycles(call: Call) -> Response:
     day = call["as_of"] or clock.today()
     cycles = [
         {
-            **{name: getattr(cycle, name) for name in ("product", "issuer", "pack", "documents")},
+            "product": cycle.product,
+            "issuer": cycle.issuer,
+            "pack": cycle.pack,
+            "documents": cycle.documents,
             "releases": [
                 {
-                    **{name: getattr(release, name) for name in ("name", "out_since", "until")},
+                    "name": release.name,
+                    "out_since": release.released_on,
+                    "until": release.until,
                     "state": release.state(day)[0],
                     "periods": [period._asdict() for period in release.periods],
                 }
