@@ -90,7 +90,7 @@ def test_an_expired_windows_service_pack_is_reported_with_its_date(pack, day, en
 def test_upgrade_answers_match_the_cited_clause(year):
     """Every source release that the cited sentence lists is accepted for an in-place upgrade, and SQL Server 2005 is not."""
     says = next(clause.says for pack in shipped_packs() for clause in pack.clauses if clause.id == f"sql-server-{year}-upgrades.in-place")
-    sources = re.findall(r"20\d\d(?: R2)?(?: SP\d)?", says.partition(" over ")[2].partition(".")[0])
+    sources = re.findall(r"20\d\d(?: R2)?(?: SP\d)?", says.partition(" from ")[2].partition(";")[0])
 
     def status(source):
         return ADVISOR.ask(f"Can I upgrade SQL Server {source} in place to SQL Server {year}?", as_of="2025-12-01").answer.status

@@ -193,7 +193,7 @@ def test_a_supported_answer_notes_that_fixes_for_the_minor_release_have_ended(an
     """The status follows the major release, and a note mentions the minor release."""
     answer = answer_for(system)
 
-    assert (answer.status, f"fixes for {system[:8]} ended" in summary_of(answer).replace("Fixes", "fixes")) == ("supported", ended)
+    assert (answer.status, f"updates for {system[:8]} ended" in summary_of(answer).replace("Updates", "updates")) == ("supported", ended)
 
 
 def test_a_community_system_is_judged_by_its_own_life_cycle(answer_for):
@@ -216,7 +216,7 @@ def test_a_community_system_is_judged_by_its_own_life_cycle(answer_for):
 def test_the_note_on_ended_fixes_says_how_to_get_them_again(answer_for):
     """It names the current minor release, and only the offers that still run, with their dates."""
     assert answer_for("RHEL 9.6").details[-1] == (
-        "To get fixes, update to RHEL 9.9, or stay on 9.6 with EUS (until 30 May 2027) or Update Services for SAP Solutions "
-        "(until 30 May 2029)."
+        "To get security and bug fixes, update to RHEL 9.9, or stay on 9.6 with EUS (until 30 May 2027) or "
+        "Update Services for SAP Solutions (until 30 May 2029)."
     )
-    assert answer_for("RHEL 9.3").details[-1] == "To get fixes, update to RHEL 9.9."
+    assert answer_for("RHEL 9.3").details[-1] == "To get security and bug fixes, update to RHEL 9.9."

@@ -29,7 +29,7 @@ def test_every_format_shows_advice_that_is_not_followed(command, tmp_path):
         True,
         False,
     ]
-    assert all("advice, not followed here:" in " ".join(shown(0, form).split()) for form in ("text", "markdown", "html"))
+    assert all("recommendation is not met:" in " ".join(shown(0, form).split()) for form in ("text", "markdown", "html"))
 
 
 @pytest.mark.parametrize(

@@ -163,7 +163,7 @@ def titles(plan_summary) -> list[list[str]]:
 @pytest.mark.parametrize(
     ("workload", "system", "cluster", "words"),
     [
-        ("Exchange 2019 CU15", "Windows Server 2022", "WSFC", "SE in place. It installs over CU15"),
+        ("Exchange 2019 CU15", "Windows Server 2022", "WSFC", "SE in place. It installs over your CU15"),
         ("Exchange 2019", "Windows Server 2022", "WSFC", "only over CU14 or CU15"),
         ("Exchange 2010 SP3", "Windows Server 2008 R2", "WSFC", "interim servers with Exchange 2016 CU23"),
         ("Exchange SE", "Windows Server 2019", "WSFC", "in a new DAG. Disable Credential Guard"),

@@ -18,7 +18,7 @@ CHECKED = {
     ],
     "exchange-2019": [
         (NOW, "Update to Exchange Server 2019 CU15", "only over CU14 or CU15"),
-        (NOW, "Upgrade to Exchange Server SE in place", "installs over CU15"),
+        (NOW, "Upgrade to Exchange Server SE in place", "installs over your CU15"),
     ],
     "file-server-2012-r2": [
         (NOW, "Build a new cluster on Windows Server 2025 to replace fs1 and fs2, and migrate", "one release at a time"),

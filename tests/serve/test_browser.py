@@ -198,15 +198,15 @@ def test_a_support_engineer_follows_the_case(page, console, request):
     press(page, "Open the case")
     page.get_by_label("What was tried").fill("a restart")
     page.get_by_label("Did it help?").select_option(label="no")
-    press(page, "Record it")
+    press(page, "Save the entry")
     page.get_by_label("Cause", exact=True).select_option("suspected")
     page.get_by_label("Supporting evidence").fill("a dump")
     for recorded in ("a dump", "request removal", "decline to remove", "refer the customer"):
-        press(page, "Record it")
+        press(page, "Save the entry")
         expect(page.get_by_role("status")).to_contain_text(recorded)
     expect(page.locator(".error")).to_have_count(0)
 
-    press(page, "Hand-over", "link")
+    press(page, "Export", "link")
     with page.expect_download() as saved:
         press(page, "Save the packet")
     assert zipfile.is_zipfile(saved.value.path())

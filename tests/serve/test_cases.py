@@ -83,7 +83,7 @@ def test_each_component_has_its_own_entries_and_letter(console):
     form = offered(console.pages.get(path, params={"kind": "component"}))
     assert console.pages.post(path, data={**form, "product": "Shield"}).status_code == 422
     page = console.pages.post(path, data={**form, "product": "<b>Shield", "component_kind": "antivirus", "maker": "Acme"})
-    assert "Current duties and options about <b>Shield" in words(page) and "<b><b>" not in page.text
+    assert "Current responsibilities and options about <b>Shield" in words(page) and "<b><b>" not in page.text
     console.pages.post(path, data={**offered(page), "kind": "act", "party": "support-provider", "act": "require-removal-for-help"})
 
     states = {name: console.api.get(path, params={"component": name}).json()["case"]["state"]["removal"] for name in ("Acme", "Nutanix")}

@@ -131,7 +131,7 @@ def test_a_duplicate_upload_can_be_merged_and_a_waiver_has_a_form(console):
 
     assert console.api.get(f"/deployments/{first}").json()["owner"] == "Kim"
 
-    clause = re.search(r'waivers\?clause=([\w.-]+)">Request a waiver', page)[1]
+    clause = re.search(r'waivers\?clause=([\w.-]+)">Draft a waiver request', page)[1]
     form = {"clause": clause, "reference": "letter 1", "approver": "K", "reason": "moving", "granted": "2026-01-01"}
     assert console.pages.post(f"/deployments/{first}/waivers/new", data={**form, "until": "2025-01-01"}).status_code == 422
     assert "valid until 30 June 2027" in console.pages.post(f"/deployments/{first}/waivers/new", data={**form, "until": "2027-06-30"}).text

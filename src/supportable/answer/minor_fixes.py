@@ -67,8 +67,8 @@ def fixes_ended(node: Values, context: Context, *, as_of: str) -> EndedFixes | N
     offers = joined([f"{name_of(BOUGHT, offer)} (until {day_in_words(day)})" for offer, day in days.items() if as_of <= day], "or")
     update = f"update to {minors.name} {current}" if current else "move to a release that still receives them"
     return EndedFixes(
-        caveat=f"{kind} fixes for {minors.name} {number} ended on {day_in_words(last)}",
-        remedy=f"To get fixes, {update}{f', or stay on {number} with {offers}' if offers else ''}.",
+        caveat=f"{kind} updates for {minors.name} {number} ended on {day_in_words(last)}",
+        remedy=f"To get security and bug fixes, {update}{f', or stay on {number} with {offers}' if offers else ''}.",
     )
 
 

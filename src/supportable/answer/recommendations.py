@@ -40,6 +40,6 @@ def advice_of(judged: Iterable[Judged], deployment: Deployment) -> tuple[Passage
     for clause, pack, _ in not_followed(judged, deployment):
         document = pack.document(clause.citation.document)
         seen = f"{describe_failure(clause, pack, deployment)} " if clause.failed else ""
-        text = f"{seen}{issuer_name(pack.issuer)}'s advice, not followed here: {clause.says}"
+        text = f"{seen}{issuer_name(pack.issuer)}'s recommendation is not met: {clause.says}"
         found.setdefault(text, Passage(pack.issuer, clause.id, text, document.title, document.address))
     return tuple(found.values())

@@ -249,7 +249,7 @@ def _typed(answer: Answer, width: int, _paint: Paint) -> Iterator[str]:
     """Yield how typed words were interpreted, and which were not recognised."""
     texts = [f"`{part.words}` is {part.text}" for part in answer.understood if not part.implied]
     implied = [f"{part.text} ({part.words})" for part in answer.understood if part.implied]
-    for label, parts in (("Recognised", texts), ("Implied, not stated", implied)):
+    for label, parts in (("Recognised", texts), ("Inferred from the question", implied)):
         if parts:
             yield from wrap_lines(printable(f"{label}: {'; '.join(parts)}."), width, 2, 4)
     if answer.not_understood:

@@ -56,7 +56,7 @@ def start_file(
     shown = {field: value for field in question_texts for value in _likely(field, around)} | dict(examples or {})
     lines = [HEAD.format(file=file).rstrip(), f"deployment: {_text(deployment.name)}"]
     lines += [f"# `{printable(words)}` was not recognised: a check of this file ignores it." for words in unwritten]
-    lines += [f"# Implied, not stated ({words.words}): {words.text}." for words in implied]
+    lines += [f"# Inferred from the question ({words.words}): {words.text}." for words in implied]
     for group in dict.fromkeys(field.partition(".")[0] for field, of in FIELDS.items() if of.listing is None):
         below = list(_lines(_tree(group, deployment.values, question_texts, shown), 2))
         known = any(not line.lstrip().startswith("#") for line in below)

@@ -179,7 +179,7 @@ def _about_support(state: State, answer: Mapping[str, Any] | None, now: Sequence
     """Return the step that determines whether help is owed. Questions are skipped if help is owed anyway or has started."""
     if state.related == "unknown":
         named = f" ({application})" if application else ""
-        words = f"does the issue involve the application that runs on the cluster{named}? The duty to help depends on it"
+        words = f"does the issue involve the application that runs on the cluster{named}? The vendor's help depends on it"
         return Step(CUSTOMER, words, "record CASE related yes")
     if answer is None or state.removal != "none":
         return None
@@ -264,9 +264,9 @@ def _search(ledger: Ledger, duties: Sequence[Duty]) -> Step:
         words = "run more trials in the lab: the result is not conclusive yet"
         return Step(PROVIDER, words, "trial CASE PATH --role reference --outcome not-appeared")
     if ledger.came_back:
-        return _effort("the case is back with you: what did you try next, and did it help?")
+        return _effort("resume troubleshooting, and record the next step and its result")
     if state.efforts == "none":
-        return _effort("what has been tried so far, and did it help?")
+        return _effort("troubleshoot the issue, and record each step and its result")
     acts = {duty.clause.act for duty in duty_statuses(duties, state) if duty.applies is TRUE}
     if state.attribution == "unknown" and acts & {
         "request-removal",
@@ -279,4 +279,4 @@ def _search(ledger: Ledger, duties: Sequence[Duty]) -> Step:
     waits = any(duty.lacking == (("incompatibility-believed", FALSE),) for duty in duty_statuses(duties, state) if duty.applies is TRUE)
     if state.attribution == "suspected" and waits:
         return _attribution(f"is {component.name} shown to be the cause?", "shown", "what shows it")
-    return _effort("what else has been tried, and did it help?")
+    return _effort("continue troubleshooting, and record the next step and its result")

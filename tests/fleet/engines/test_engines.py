@@ -15,6 +15,7 @@ import pyarrow as pa
 import pyarrow.parquet as pq
 import pytest
 
+from prerequisites import program
 from supportable.errors import EngineError, InventoryError, SupportableError
 from supportable.fleet import judging, on_spark
 from supportable.fleet.engines.issuers import ROWS
@@ -284,6 +285,8 @@ def test_an_existing_output_is_not_overwritten(asked, spark, connect_address, in
 )
 def test_an_unavailable_spark_is_reported_in_one_sentence(arguments, environment, part, inventory, nobody, command):
     """Missing Java, a refused connection and an unknown engine each give an error and a hint, with no Java stack trace."""
+    if any(argument.startswith(("spark://", "no such")) for argument in arguments):
+        program("java")
     # A command that gets as far as a session would take that of the tests, and end it.
     start = run if environment or "-o" in arguments else partial(command, "fleet", "check")
     done = start(inventory[0], "--mapping", inventory[1], *(argument.format(nobody) for argument in arguments), **environment)

@@ -63,4 +63,6 @@ def _describe_value(field: str, value: Value | _Absent) -> str:
     if FIELDS[field].kind == "version":
         return f"{'Nutanix AOS' if field == 'nodes.nutanix_aos_version' else 'version'} {value}"
     name = full_name_of(field, value)
+    if name == "other":
+        return f"{label(field)}: other"
     return f"{label(field)} {name}" if FIELDS[field].kind == "integer" and name == str(value) else name

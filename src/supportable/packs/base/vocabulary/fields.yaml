@@ -46,9 +46,9 @@ fields:
     meaning: the product's release
     label: release
     keys: [product release, version name, Version, Ausgabe, release name]
-    question: Which release of the product is it?
+    question: Which release of the application is installed?
     collect:
-      - how: "Exchange Management Shell: `Get-ExchangeServer | Export-Clixml`; before 2007, Exchange System Manager, Help, About"
+      - how: "Exchange Management Shell: `Get-ExchangeServer | Export-Clixml`; in Exchange 2003 and earlier, Exchange System Manager > Help > About"
         platform: windows
         when: {workload.product: exchange-server}
       - {how: "SQL Server: `SELECT @@VERSION`", when: {workload.product: sql-server}, read_by: sql-server-version}
@@ -80,7 +80,7 @@ fields:
     meaning: the product's service pack; `none` is 0
     label: service pack
     keys: [SP, Service Pack]
-    question: Which service pack of the product is installed?
+    question: Which service pack of the application is installed?
     collect:
       - how: "Exchange Management Shell: `Get-ExchangeServer`, AdminDisplayVersion"
         platform: windows
@@ -92,7 +92,7 @@ fields:
     meaning: the product's cumulative update; `none` is 0
     label: cumulative update
     keys: [CU, kumulatives Update, patch level, update]
-    question: Which cumulative update of the product is installed?
+    question: Which cumulative update of the application is installed?
     collect:
       - how: "Exchange Management Shell: `Get-ExchangeServer`, AdminDisplayVersion"
         platform: windows

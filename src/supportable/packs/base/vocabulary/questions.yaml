@@ -8,7 +8,7 @@ questions:
     why: Every vendor ends all other support when the life cycle ends.
     reads: [workload.release]
     life_cycle: true
-    fine: "{workload.release} is in support[ until {end}]."
+    fine: "{workload.release}[ ({workload.service_pack})] is in support[ until {end}]."
     ends: "{workload.release} reaches end of support"
     rank: 10
 

@@ -142,7 +142,7 @@ defaults:
     when: {nodes.hypervisor: vmware}
     assume: {nodes.hypervisor_version: as-required}
     question: Which version of vSphere is it?
-    if_so: vSphere is a current version
+    if_so: the vSphere version is still supported
     why: Old releases of vSphere are common enough to ask.
     source: our estimate
     rank: 120

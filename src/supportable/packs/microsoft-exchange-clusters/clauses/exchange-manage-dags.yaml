@@ -148,7 +148,7 @@ clauses:
     # `none` stands for no witness server.
     requires: {any: [{cluster.witness.os.release: none}, {cluster.witness.os.release: {at_least: windows-server-2008}}]}
     caps: requirement-not-met
-    failed: "The witness server does not run Windows Server 2008 or later."
+    failed: "The witness must be on Windows Server 2008 or later, not on an older release, a NAS or Linux."
     fix: "Specify a server with a current Windows Server release: `Set-DatabaseAvailabilityGroup DAG -WitnessServer SERVER`."
     why: The document calls it a requirement and gives no support level.
     asked:

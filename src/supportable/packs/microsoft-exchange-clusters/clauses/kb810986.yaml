@@ -20,8 +20,8 @@ clauses:
             - {cluster.service: {is_not: mscs}}
     requires: {cluster.service: mscs}
     caps: will-try-to-help
-    failed: The cluster software is not Microsoft's own, so Microsoft will try to help but does not support it fully.
-    fix: For full support move Exchange to Microsoft's cluster service; until then keep a support contract with the cluster software vendor.
+    failed: Exchange runs on third-party cluster software. Microsoft will try to help, but does not fully support it.
+    fix: For full support, move Exchange to Microsoft's cluster service. Until then, keep a support contract with the cluster software vendor.
     why: The document gives third-party services their own tier, "will try to help", with an end condition.
     asked:
       - Exchange on third-party clustering software

@@ -5,7 +5,7 @@ procedures:
     before: {workload.release: "2019", workload.cumulative_update: 14}
     after: {workload.release: subscription-edition}
     title: Upgrade to {value} in place
-    how: It installs over CU14 like a cumulative update, one server at a time.
+    how: It installs over your CU14 like a cumulative update, one server at a time.
     order: Upgrade one server at a time.
     work: update
     source: Microsoft, Upgrade to Exchange Server SE, 2025-07-01
@@ -15,7 +15,7 @@ procedures:
     before: {workload.release: "2019", workload.cumulative_update: 15}
     after: {workload.release: subscription-edition}
     title: Upgrade to {value} in place
-    how: It installs over CU15 like a cumulative update, one server at a time.
+    how: It installs over your CU15 like a cumulative update, one server at a time.
     order: Upgrade one server at a time.
     work: update
     source: Microsoft, Upgrade to Exchange Server SE, 2025-07-01
@@ -154,7 +154,7 @@ procedures:
 
   - field: nodes.os.release
     before: {workload.release: {at_least: "2010"}}
-    how: "Windows cannot be upgraded while Exchange is installed, and all DAG members run the same release, so this requires new servers in a new DAG."
+    how: "Windows cannot be upgraded while Exchange is installed, and all DAG members must run the same release. Create a new DAG on new servers, and move the mailboxes to it."
     beside: true
     source: Microsoft, Exchange Server supportability matrix, 2025-11-12; Plan for high availability, 2025-04-30
     rank: 10

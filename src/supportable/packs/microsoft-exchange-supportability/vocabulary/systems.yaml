@@ -8,5 +8,5 @@ implied:
   # Releases up to 2016 do not run on Windows Server 2025.
   - when: {nodes.os.release: {at_least: windows-server-2025}, not: {workload.release: {at_most: "2016"}}}
     sets: {nodes.credential_guard: false}
-    because: Credential Guard not mentioned
+    because: the question does not say that it is enabled
     provided: you disable Credential Guard (Windows Server 2025 enables it by default)

@@ -12,7 +12,7 @@ clauses:
     requires: {in_matrix: microsoft-lifecycle-data.exchange}
     caps: support-ended
     failed: "Support for {workload.release}[ ({workload.service_pack})] ended[ on {end}]."
-    fix: Move to a supported release of Exchange. If the release itself is still supported, install its latest service pack.
+    fix: Move to an Exchange release and service pack level that is still supported.
     asked:
       - Exchange end of life dates
       - Is Exchange 2010 SP3 still supported?
@@ -103,7 +103,7 @@ clauses:
     caps: product-alone
     failed: "Support for {nodes.os.release}[ on {nodes}] ended[ on {end}]."
     fix: >-
-      Upgrade to a supported release of Windows Server. If the release itself is still supported, install its latest service pack. Without
+      Upgrade to a Windows Server release and service pack level that is still supported. Without
       the upgrade, Microsoft helps only with problems specific to an application that is itself still in support.
     asked:
       - Microsoft Windows Server EOL dates
