@@ -166,7 +166,7 @@ def titles(plan_summary) -> list[list[str]]:
         ("Exchange 2019 CU15", "Windows Server 2022", "WSFC", "SE in place. It installs over your CU15"),
         ("Exchange 2019", "Windows Server 2022", "WSFC", "only over CU14 or CU15"),
         ("Exchange 2010 SP3", "Windows Server 2008 R2", "WSFC", "interim servers with Exchange 2016 CU23"),
-        ("Exchange SE", "Windows Server 2019", "WSFC", "in a new DAG. Disable Credential Guard"),
+        ("Exchange SE", "Windows Server 2019", "WSFC", "move the mailboxes to it. Disable Credential Guard"),
         ("SQL Server 2019", "Windows Server 2019", "WSFC", "Upgrade a and b to Windows Server 2022. A rolling upgrade"),
         ("Hyper-V", "Windows Server 2016", "WSFC", "Build a new cluster on Windows Server 2025"),
         ("other", "RHEL 8.10", "pacemaker", "Build a new cluster on RHEL 10"),

@@ -153,7 +153,7 @@ def test_an_administrator_goes_from_a_rule_to_a_verdict(page):
     page.get_by_role("listitem").filter(has_text="server runs Windows Server 2008").get_by_role("link", name="Check this rule").click()
     page.get_by_role("button", name="Other").click()
 
-    expect(page.locator(".answer")).to_contain_text("Limited support by Microsoft: The witness server does not run Windows")
+    expect(page.locator(".answer")).to_contain_text("Limited support by Microsoft: The witness must be on Windows Server")
 
 
 def test_an_administrator_uploads_files_and_fixes_a_problem(page, request):
@@ -192,7 +192,7 @@ def test_a_support_engineer_follows_the_case(page, console, request):
     page.get_by_label("Affected deployment").select_option(deployment_id)
     press(page, "Continue")
     page.get_by_label("Issue summary").fill("The store stays offline")
-    page.get_by_label("Is the issue related").select_option("yes")
+    page.get_by_label("Does the issue involve the application").select_option("yes")
     page.get_by_text("Owner, date and document").click()
     page.get_by_label("Check as of").fill("2009-06-30")
     press(page, "Open the case")
