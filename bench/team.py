@@ -21,7 +21,7 @@ from threading import Event
 sys.path.insert(0, str(Path(__file__).parents[1] / "tests"))
 
 import conftest  # noqa: F401 - sets the environment that the tests' helpers expect
-from stand_in_nodes import stand_ins
+from mock_nodes import mock_cluster
 from supportable.evidence.collectors import sending
 from team_server import Server, token_of
 
@@ -31,7 +31,7 @@ PAGES = ("/", "/systems", "/systems?status=supported-if", "/deployments/c0", "/d
 
 def bundles(folder: Path) -> list[bytes]:
     """One real run of the collector for each node of a cluster."""
-    return [Path(node.collect().place).read_bytes() for node in stand_ins("sap-hana", folder)]
+    return [Path(node.collect().place).read_bytes() for node in mock_cluster("sap-hana", folder)]
 
 
 def timed(client, page: str, due: float) -> float:

@@ -1,4 +1,4 @@
-"""OpenID providers on loopback: oidc-provider-mock as a real program, and a stand-in that issues faulty tokens on purpose."""
+"""OpenID providers on loopback: oidc-provider-mock as a real program, and a mock that issues faulty tokens on purpose."""
 
 from __future__ import annotations
 
@@ -46,7 +46,7 @@ def real_provider(*users: dict) -> Iterator[str]:
             process.kill()
 
 
-class StandInProvider:
+class MockProvider:
     """Answers every code with an ID token of `claims`, signed with `signing_key`. `redeemed` has the forms that were posted to it."""
 
     def __init__(self) -> None:
@@ -87,7 +87,7 @@ class StandInProvider:
         }
         return {"/keys": {"keys": [self.key.as_dict(private=False)]}, "/userinfo": self.userinfo}.get(path, metadata)
 
-    def __enter__(self) -> StandInProvider:
+    def __enter__(self) -> MockProvider:
         Thread(target=self._server.serve_forever, args=(0.02,), daemon=True).start()
         return self
 

@@ -72,21 +72,21 @@ def deployment_for(seed: int, requirement_set: Requirements, nodes: int | None =
 
 def with_faults(seed: int, requirement_set: Requirements, model: Model, nodes: int | None = None) -> Deployment | None:
     """Return a deployment that meets the level except for one to four wrong or unknown facts, or `None` if the seed gives none."""
-    return next(spoilt_copies(seed, requirement_set, model, nodes), None)
+    return next(faulty_copies(seed, requirement_set, model, nodes), None)
 
 
-def spoilt_copies(seed: int, requirement_set: Requirements, model: Model, nodes: int | None = None) -> Iterator[Deployment]:
+def faulty_copies(seed: int, requirement_set: Requirements, model: Model, nodes: int | None = None) -> Iterator[Deployment]:
     """Yield copies of one compliant deployment with different faults, because finding it costs more than adding faults."""
     random = Random(seed)
     drawn = Planner(SearchSpace(requirement_set, with_placeholders(deployment_for(seed, requirement_set, nodes, 0.05)), model))
     found = maxsat.cheapest(drawn)
     if found.choice is not None:
         good = Planner(SearchSpace(requirement_set, drawn.space.deployment_with(found.choice, drawn.reset_slots(found.choice)), model))
-        while (spoilt := _spoilt(random, good)) is not None:
-            yield spoilt
+        while (faulty := _with_faults(random, good)) is not None:
+            yield faulty
 
 
-def _spoilt(random: Random, good: Planner) -> Deployment | None:
+def _with_faults(random: Random, good: Planner) -> Deployment | None:
     requirement_set, model = good.space.requirement_set, good.space.model
     facts: dict[FactRef, Value | _Absent] = {}
     unknown: set[FactRef] = set()
@@ -98,9 +98,9 @@ def _spoilt(random: Random, good: Planner) -> Deployment | None:
             unknown.add(slot)
         else:
             facts[slot] = made.value if isinstance(made, Known) else ABSENT
-        spoilt = changed(good.space.deployment, {key: value for key, value in facts.items() if key not in unknown}, unknown)
-        if number >= random.randint(1, 4) and Planner(SearchSpace(requirement_set, spoilt, model)).unmet_after({}):
-            return spoilt
+        faulty = changed(good.space.deployment, {key: value for key, value in facts.items() if key not in unknown}, unknown)
+        if number >= random.randint(1, 4) and Planner(SearchSpace(requirement_set, faulty, model)).unmet_after({}):
+            return faulty
     return None
 
 

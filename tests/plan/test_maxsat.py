@@ -7,7 +7,7 @@ from itertools import islice
 
 import pytest
 
-from plan_cases import deployment_for, spoilt_copies
+from plan_cases import deployment_for, faulty_copies
 from shipped import shipped_packs
 from supportable.plan import maxsat
 from supportable.plan.make import load_model
@@ -37,7 +37,7 @@ def full_support(model):
 def random_deployments(requirement_set, model, numbers, copies=4):
     """Yield deployments by seed: mostly several copies with a few faults, and sometimes one with unconstrained random facts."""
     for seed in numbers:
-        found = list(islice(spoilt_copies(seed, requirement_set, model), copies)) if seed % 4 else []
+        found = list(islice(faulty_copies(seed, requirement_set, model), copies)) if seed % 4 else []
         yield from ((seed, deployment) for deployment in found or [with_placeholders(deployment_for(seed, requirement_set))])
 
 

@@ -138,12 +138,12 @@ def test_the_timer_is_valid_and_its_command_reports(team, command, tmp_path):
 
 
 def test_the_windows_script_installs_itself_and_reports(team, command, tmp_path):
-    """Under PowerShell 7, with stand-ins for the collector and the task scheduler: the task's script sends, and leaves no bundle."""
+    """Under PowerShell 7, with mocks for the collector and the task scheduler: the task's script sends, and leaves no bundle."""
     pwsh, installed = program("pwsh"), tmp_path / "Program Files" / "supportable"
     (tmp_path / "report.ps1").write_text(command("collect", "--send", team.address, "--schedule", "--windows").stdout)
     (tmp_path / "w1.zip").write_bytes(bundle("w1", ("w1", "w2")))
     (tmp_path / "collect.ps1").write_text(f"param($Destination, [switch] $Login) Copy-Item '{tmp_path}/w1.zip' $Destination")
-    stand_ins = f"""
+    mocks = f"""
         function Read-Host {{ ConvertTo-SecureString '{token_of(team.pages, "send", deployment="windows")}' -AsPlainText }}
         function icacls.exe {{ $global:LASTEXITCODE = 0 }}
         function New-ScheduledTaskAction($Execute, $Argument) {{ $global:Target = $Argument.Split('"')[1] }}
@@ -153,7 +153,7 @@ def test_the_windows_script_installs_itself_and_reports(team, command, tmp_path)
     quiet = {"POWERSHELL_TELEMETRY_OPTOUT": "1", "POWERSHELL_UPDATECHECK": "Off", "HOME": str(tmp_path), "no_proxy": "127.0.0.1"}
     environment = os.environ | quiet | {"ProgramFiles": str(installed.parent)}
     done = subprocess.run(
-        [pwsh, "-NoProfile", "-NonInteractive", "-Command", stand_ins], cwd=tmp_path, env=environment, capture_output=True, text=True
+        [pwsh, "-NoProfile", "-NonInteractive", "-Command", mocks], cwd=tmp_path, env=environment, capture_output=True, text=True
     )
 
     assert done.stderr == "" and "Sent the evidence of w1 for the deployment windows: changed." in done.stdout

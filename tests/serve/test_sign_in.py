@@ -11,7 +11,7 @@ from joserfc.jwk import ECKey
 from starlette.datastructures import Headers
 
 from doc_examples import ROOT, blocks
-from openid_provider import StandInProvider, config_for
+from openid_provider import MockProvider, config_for
 from supportable.serve.access.proxy import person_in
 from supportable.serve.config import Proxy, read_config
 from supportable.serve.refusals import Refusal
@@ -23,7 +23,7 @@ URL = ("--url", f"https://{HOST}")
 
 @pytest.fixture(scope="module")
 def provider():
-    with StandInProvider() as running:
+    with MockProvider() as running:
         yield running
 
 

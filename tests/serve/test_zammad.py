@@ -1,6 +1,6 @@
-"""The example for Zammad, between a real console and a stand-in.
+"""The example for Zammad, between a real console and a mock.
 
-The stand-in answers as zammad/zammad-documentation (commit ca3d14b) says: api/intro.rst for the token, the search and its pages, whose size
+The mock answers as zammad/zammad-documentation (commit ca3d14b) says: api/intro.rst for the token, the search and its pages, whose size
 the server limits; api/ticket/articles.rst for articles. Up to Zammad 6.4 the search answers with ids and assets (zammad/zammad, commit
 0046c50, app/controllers/tickets_controller.rb).
 """

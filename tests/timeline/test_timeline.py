@@ -115,7 +115,7 @@ def test_the_page_is_self_contained_and_has_every_change():
     assert drawing.mismatched == [] and drawing.stack == []
     assert not re.search(r"\sstyle=|<script|javascript:", html)
     assert "default-src 'none'" in html
-    for course in (course for course in found.strict.courses if course.speaks):
+    for course in (course for course in found.strict.courses if course.is_covered):
         assert all(f'<time datetime="{turn.day}">' in html for turn in course.turns)
     for course in found.strict.courses:
         drawn = picture(course, found.strict)
@@ -248,7 +248,7 @@ def test_the_default_text_computes_neither_the_past_nor_the_strict_levels():
     found = make.timeline_of([SCENARIOS / "sql-server-on-vsphere-windows" / "evidence"], TODAY)
     make.render(found, "text")
 
-    assert found.speaks and vars(found).keys().isdisjoint(("strict", "periods"))
+    assert found.is_covered and vars(found).keys().isdisjoint(("strict", "periods"))
 
 
 def test_a_period_names_the_product_that_causes_its_status(tmp_path):

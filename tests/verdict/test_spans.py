@@ -86,4 +86,4 @@ def test_spans_are_contiguous_and_each_change_has_a_cause(inputs):
         assert all(cause.events for cause in turn.causes)
         assert course.first is not None and course.last is not None
         assert course.first <= turn.day <= course.last
-        assert found.first is None or not course.speaks or found.first <= turn.day <= found.last
+        assert found.first is None or not course.is_covered or found.first <= turn.day <= found.last

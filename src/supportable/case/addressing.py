@@ -13,18 +13,20 @@ from supportable.policy.clauses import PARTIES
 def view_for_command(case: CaseFile, command: Command) -> CaseFile:
     """Return the view of the case for the command's component: the current one, unless the action or vendor implies another."""
 
-    def fits(owed: ComponentDuties) -> bool:
+    def fits(entry: ComponentDuties) -> bool:
         if isinstance(command, Reply):
-            return resolve_party(case, command.party, owed.component) == owed.component.party
+            return resolve_party(case, command.party, entry.component) == entry.component.party
         assert isinstance(command, Perform)
-        party = resolve_party(case, command.party, owed.component)
-        is_own = party == owed.component.party or party not in {other.component.party for other in case.owed}
-        return is_own and act_named(command.act, party, owed.duties, owed.component) in acts_of(party, owed.duties, owed.component)
+        party = resolve_party(case, command.party, entry.component)
+        is_own = party == entry.component.party or party not in {other.component.party for other in case.component_duties}
+        return is_own and act_named(command.act, party, entry.duties, entry.component) in acts_of(party, entry.duties, entry.component)
 
     if not isinstance(command, Perform | Reply):
         return case
-    candidates = sorted(case.owed, key=lambda owed: (owed.component.id != case.component.id, owed.component == CLUSTER_SERVICE))
-    found = next((owed.component for owed in candidates if fits(owed)), case.component)
+    candidates = sorted(
+        case.component_duties, key=lambda entry: (entry.component.id != case.component.id, entry.component == CLUSTER_SERVICE)
+    )
+    found = next((entry.component for entry in candidates if fits(entry)), case.component)
     return case if found.id == case.component.id else case.about(found)
 
 

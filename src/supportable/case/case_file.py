@@ -48,7 +48,7 @@ class CaseFile(NamedTuple):
     policy: Policy | None = None
     causes: tuple[str, ...] = ()
     """The parts of the deployment that trials have shown to cause the issue."""
-    owed: tuple[ComponentDuties, ...] = ()
+    component_duties: tuple[ComponentDuties, ...] = ()
     """The duties for each component."""
 
     @property
@@ -79,12 +79,12 @@ class CaseFile(NamedTuple):
                 hint = f"its components: {listed}. To add one: `supportable case component {self.id} NAME`"
                 raise UsageError(f"case `{self.id}` has no component `{component}`", None, hint)
             component = found
-        own = next((owed for owed in self.owed if owed.component.has_id(component.id)), None)
+        own = next((entry for entry in self.component_duties if entry.component.has_id(component.id)), None)
         if own is None:
             return self
         return self._replace(duties=own.duties, earlier=own.earlier, ledger=ledger_of(self.log, own.component))
 
-    def pursued(self) -> tuple[CaseFile, ...]:
+    def component_views(self) -> tuple[CaseFile, ...]:
         """Return a view for each component that is suspected or has entries, or just this view if there are none."""
         entries = entries_of(self.log)
         named = {*suspects_in(entries), *(own.id for kind, body in entries if (own := component_of(kind, body)) is not None)}
@@ -101,7 +101,7 @@ class CaseFile(NamedTuple):
 
     def conduct(self, today: str) -> tuple[ComplianceProblem, ...]:
         """Return the compliance problems for all components. If any was referred, closing is checked only for those that were."""
-        views = self.pursued()
+        views = self.component_views()
         referred = [view for view in views if any(refers_to_vendor(act) for _, act in view.ledger.state.done)] or views
         ends = {event.number for event in self.log if event.kind == "closed"}
         courses = [(view in referred, conduct(view.log, view.duties, today, view.earlier, view.component)) for view in views]

@@ -237,19 +237,21 @@ def _case_by(log: tuple[Event, ...], judgements: Sequence[_CheckedEvidence], pol
     """Build the view for the default component from the results of each piece of evidence."""
     # Entries about the cluster service are always possible, even if it is not third-party.
     components = {CLUSTER_SERVICE.id: CLUSTER_SERVICE} | {component.id: component for component in components_in(entries_of(log))}
-    owed = []
+    by_component = []
     for component in components.values():
         duties = [duties_of(found.verdict, found.deployment, policy, found.answer, component) for found in judgements]
         if len(duties) > 1 and ledger_of(log, component).state.removal == "done":
-            duties = [owed_after_removal(own, duties[0]) for own in duties]
+            duties = [duties_after_removal(own, duties[0]) for own in duties]
         earlier = tuple((str(after["when"]), own) for own, after in zip(duties, _evidence_of(log)[1:], strict=False))
-        owed.append(ComponentDuties(component, duties[-1], earlier))
+        by_component.append(ComponentDuties(component, duties[-1], earlier))
     last, ledger = judgements[-1], ledger_of(log)
-    case = CaseFile(log[0].case, log, last.deployment, last.verdict, (), ledger, last.answer, policy=policy, owed=tuple(owed))
+    case = CaseFile(
+        log[0].case, log, last.deployment, last.verdict, (), ledger, last.answer, policy=policy, component_duties=tuple(by_component)
+    )
     return case.about(ledger.component)
 
 
-def owed_after_removal(duties: Sequence[Duty], first: Sequence[Duty]) -> tuple[Duty, ...]:
+def duties_after_removal(duties: Sequence[Duty], first: Sequence[Duty]) -> tuple[Duty, ...]:
     """Take the duties that follow a removal from the original evidence, because new evidence no longer shows the component."""
     return (
         *(duty for duty in duties if "removal-done" not in duty.clause.when),

@@ -120,11 +120,11 @@ def _objections(duties: Sequence[Duty], state: State, done: DatedEvent, componen
 def _not_met(log: Sequence[Event], ledger: Ledger, duties: Sequence[Duty], today: str) -> Iterator[ComplianceProblem]:
     state = ledger.state
     # A closed case has no duties, so evaluate them as if it were still open.
-    owed = [
+    binding = [
         duty for duty in duty_statuses(duties, state._replace(is_open=True)) if duty.truth is TRUE and duty.clause.modality in _FINISHED
     ]
     for line in ledger.deadlines:
-        clause = next((duty.clause for duty in owed if (duty.clause.party, duty.clause.act) == (line.party, line.act)), None)
+        clause = next((duty.clause for duty in binding if (duty.clause.party, duty.clause.act) == (line.party, line.act)), None)
         done = ledger.first_done.get((line.party, line.act), "")
         if line.until < (done[:10] or today):
             what = f"was done on {done[:10]}, after {line.until}" if done else f"was due by {line.until}"
@@ -140,7 +140,7 @@ def _not_met(log: Sequence[Event], ledger: Ledger, duties: Sequence[Duty], today
     if state.end not in ("referred", "unresolved"):
         return
     agreed = {(line.party, line.act) for line in ledger.deadlines}
-    for duty in owed:
+    for duty in binding:
         clause = duty.clause
         if state.end == "referred" and clause.party in VENDORS:
             continue  # the other vendor's work starts where this case ends

@@ -79,7 +79,7 @@ def letters_due(case: CaseFile) -> tuple[Due, ...]:
         return ()
     log = effective_events(case.log)
     place = {done.number: number for number, done in enumerate(log, 1)}
-    found = [*_objections(case, log), *(due for view in (case, *case.pursued()) for due in _requests(view, log))]
+    found = [*_objections(case, log), *(due for view in (case, *case.component_views()) for due in _requests(view, log))]
     # Among actions that are allowed but not recorded, the one with the most conditions became available last.
     found.sort(key=lambda due: (-place[due.done.number], 0) if due.done else (0, -len(due.rule.clause.when) if due.rule else 0))
     first: dict[tuple[str, str], Due] = {}

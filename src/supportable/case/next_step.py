@@ -27,8 +27,7 @@ from supportable.case.state import Ledger
 from supportable.facts.component import CLUSTER_SERVICE, Component
 from supportable.facts.fields import FIELDS
 from supportable.facts.truth import FALSE, TRUE
-
-_OWED = ("must", "should", "will-try")
+from supportable.policy.clauses import BINDING_MODALITIES
 
 
 class Step(NamedTuple):
@@ -121,14 +120,16 @@ def _ending(ledger: Ledger, duties: Sequence[Duty], now: Sequence[DutyStatus]) -
     refused = not ledger.came_back and bool({(PROVIDER, "refuse-help"), (PROVIDER, "end-help")} & state.done)
     if (refused or state.related == "no") and not state.vendor and not objections(duties, state, PROVIDER, "end-help"):
         why = "help was refused" if refused else "the issue is not related to the application"
-        return _owed(now) or Step(PROVIDER, f"close the case: {why}", "close CASE --end unresolved")
+        return _outstanding_step(now) or Step(PROVIDER, f"close the case: {why}", "close CASE --end unresolved")
     return None
 
 
-def _owed(now: Sequence[DutyStatus]) -> Step | None:
+def _outstanding_step(now: Sequence[DutyStatus]) -> Step | None:
     """Return a duty that would be unmet if the case closed without a solution now. The customer's duties come first."""
-    owed = [duty for duty in now if duty.clause.modality in _OWED and not duty.done and duty.clause.party in (CUSTOMER, PROVIDER)]
-    first = min(owed, key=lambda duty: duty.clause.party != CUSTOMER, default=None)
+    outstanding = [
+        duty for duty in now if duty.clause.modality in BINDING_MODALITIES and not duty.done and duty.clause.party in (CUSTOMER, PROVIDER)
+    ]
+    first = min(outstanding, key=lambda duty: duty.clause.party != CUSTOMER, default=None)
     if first is None:
         return None
     step = _act(first.clause.party, first.clause.act, first.component)
@@ -164,10 +165,10 @@ def _with_vendor(ledger: Ledger, now: Sequence[DutyStatus]) -> Step | None:
     if replied is None and vendor == component.party and not is_engaged:
         return engage
     if referred and (replied is None or replied.answer == "accepted"):
-        owed = _owed(now)
-        if owed == engage:
+        outstanding = _outstanding_step(now)
+        if outstanding == engage:
             return engage._replace(party=PROVIDER, words=f"{component.vendor} has the case: is the customer in contact with them?")
-        return owed or Step(PROVIDER, f"close the case: {component.vendor} has taken over", "close CASE --end referred")
+        return outstanding or Step(PROVIDER, f"close the case: {component.vendor} has taken over", "close CASE --end referred")
     if replied is None or replied.answer != "accepted":
         vendor = replied.party if replied is not None else vendor
         return Step(vendor, "confirm whether it accepts the case", f"reply CASE {vendor} accepted --number NUMBER")

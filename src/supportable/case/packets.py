@@ -9,7 +9,7 @@ from pathlib import Path
 
 from supportable.case.actions import ACTS
 from supportable.case.case_policy import Policy, duties_of, stored_deployment
-from supportable.case.casework import CaseFile, owed_after_removal, policy_of
+from supportable.case.casework import CaseFile, duties_after_removal, policy_of
 from supportable.case.components import components_in, is_about
 from supportable.case.events import Event
 from supportable.case.packet_parts import Packet, Referral
@@ -52,7 +52,7 @@ def packet(store: CaseStore, case: CaseFile, recipient: str, keep_names: bool, c
     verdict = _judged(redacted, policy)
     duties = duties_of(verdict, redacted.deployment, policy, case.answer, component)
     if case.earlier and case.ledger.state.removal == "done":
-        duties = owed_after_removal(duties, case.duties)
+        duties = duties_after_removal(duties, case.duties)
     after = CaseFile(redaction.text(case.id), log, redacted.deployment, verdict, duties, ledger_of(log, component), policy=policy)
     if after.ledger.state != case.ledger.state or _without_sentences(after.duties) != _without_sentences(case.duties):
         raise CaseError("redaction would change the state of the case; nothing was written", None, _HINT)

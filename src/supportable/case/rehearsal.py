@@ -14,11 +14,10 @@ from supportable.case.actions import ACTS, CUSTOMER, ONGOING, REPRODUCE, act_for
 from supportable.case.rules import Duty, State, after_act, duty_statuses
 from supportable.facts.component import CLUSTER_SERVICE, Component
 from supportable.facts.truth import FALSE, TRUE
-from supportable.policy.clauses import Clause
+from supportable.policy.clauses import BINDING_MODALITIES, Clause
 
 _ANYONE = "anyone"
 _DOABLE = ("may", "must", "should", "will-try")
-_OWED = ("must", "should", "will-try")
 _TROUBLESHOOT = "help-troubleshoot"
 
 
@@ -295,7 +294,7 @@ def _worst(found: Exploration, duties: Sequence[Duty]) -> tuple[WorstOutcome | N
 
 def left_undone(state: State, duties: Sequence[Duty]) -> tuple[Clause, ...]:
     """Return the customer's duties that are in effect and unfulfilled."""
-    own = (duty for duty in duties if duty.clause.party == "customer" and duty.clause.modality in _OWED)
+    own = (duty for duty in duties if duty.clause.party == "customer" and duty.clause.modality in BINDING_MODALITIES)
     # A closed case has no duties, so evaluate them as if it were still open.
     now = duty_statuses((duty for duty in own if duty.clause.when or duty.clause.until), state._replace(is_open=True))
     return tuple(duty.clause for duty in now if duty.truth is TRUE and not duty.done)
@@ -333,7 +332,7 @@ def _no_troubleshooter(found: Exploration, duties: Sequence[Duty], states: Seque
     for state in states:
         now = duty_statuses(duties, state)
         # Help after a removal is about another deployment.
-        helping = (duty.clause for duty in now if duty.clause.act == _TROUBLESHOOT and duty.clause.modality in _OWED)
+        helping = (duty.clause for duty in now if duty.clause.act == _TROUBLESHOOT and duty.clause.modality in BINDING_MODALITIES)
         help_clauses = tuple(clause for clause in helping if "removal-done" not in clause.when)
         if any(duty.truth is TRUE and duty.clause in help_clauses for duty in now):
             continue

@@ -12,7 +12,7 @@ from typing import NamedTuple
 from supportable.case.actions import ACTS, CUSTOMER, REPRODUCTION_REQUESTS, WORK_TOGETHER, Act, act_words, refers_to_vendor
 from supportable.facts.component import CLUSTER_SERVICE, Component
 from supportable.facts.truth import FALSE, TRUE, UNKNOWN, Truth, all_of, any_of, negate, truth_of
-from supportable.policy.clauses import CASE_CONDITIONS, Clause
+from supportable.policy.clauses import BINDING_MODALITIES, CASE_CONDITIONS, Clause
 
 RELATED = ("yes", "no", "unknown")
 ATTRIBUTIONS = ("unrelated", "unknown", "suspected", "shown")
@@ -229,8 +229,8 @@ def _forbidden(duty: DutyStatus) -> str:
 
 
 def _denied(own: list[DutyStatus], party: str, act: str, denied: str) -> list[Objection]:
-    owed = [duty for duty in own if duty.clause.act == denied and duty.clause.modality in ("must", "should", "will-try")]
-    owed = [duty for duty in owed if duty.truth is TRUE] or owed
+    binding = [duty for duty in own if duty.clause.act == denied and duty.clause.modality in BINDING_MODALITIES]
+    binding = [duty for duty in binding if duty.truth is TRUE] or binding
     return [
         Objection(
             kind=AGAINST if duty.truth is TRUE else NOT_SHOWN,
@@ -240,7 +240,7 @@ def _denied(own: list[DutyStatus], party: str, act: str, denied: str) -> list[Ob
             why=f"the {party.replace('-', ' ')} {duty.clause.says}"
             + ("" if duty.truth is TRUE else f"; the rule is not known to be in effect: {_why_not_in_effect(duty)}"),
         )
-        for duty in owed
+        for duty in binding
         if duty.truth is not FALSE
     ]
 

@@ -56,4 +56,4 @@ def run(options: argparse.Namespace) -> int:
     for path, text in rendered:
         save_text(path, text)
     print_report(report)
-    return MET if found.speaks else NOTHING
+    return MET if found.is_covered else NOTHING

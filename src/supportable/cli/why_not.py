@@ -27,4 +27,4 @@ def run(options: argparse.Namespace) -> int:
     require_choice(options.format, why_not.FORMATS, "format")
     result = why_not.why_not(options.words, Level[options.why_not.upper()], question_of(options))
     print_report(why_not.render(result, options.format, width()))
-    return MET if result.speaks else NOTHING
+    return MET if result.is_covered else NOTHING

@@ -387,10 +387,10 @@ def _difference(issuer: str, made: MomentTables, table: Any) -> IssuerDiff:
     changes = []
     for move, rows in moved.moves:
         total = [Fraction(0)] * 3
-        owed = Counter[bytes]()
+        by_states = Counter[bytes]()
         for row in rows:
-            owed[cube[row].tobytes()] += int(counts[row])
-        for states, number in owed.items():
+            by_states[cube[row].tobytes()] += int(counts[row])
+        for states, number in by_states.items():
             if states not in known:
                 known[states] = shares(dict(zip(COMBINATIONS, states, strict=True)))
             total = [subtotal + number * share for subtotal, share in zip(total, known[states], strict=True)]

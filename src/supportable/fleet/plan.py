@@ -31,7 +31,7 @@ from supportable.fleet.judging import (
 )
 from supportable.fleet.output.judged_rows import JudgedRows
 from supportable.fleet.output.outputs import open_output
-from supportable.fleet.plan_results import OUTCOMES, STANDINGS, FleetPlan, WeightedPlans
+from supportable.fleet.plan_results import OUTCOMES, TARGET_STATUSES, FleetPlan, WeightedPlans
 from supportable.fleet.plan_schedule import Configuration, jobs_of, tallied, waiting_of
 from supportable.fleet.reports.plan_words import row_words
 from supportable.plan.make import Planning, Request
@@ -87,7 +87,7 @@ def _planned(
             for _, rows in buffer.read():
                 writer.write(_finished(rows, plans, answers, question.as_of))
         says = {requirement.clause.id: requirement.clause.says for requirement in requirements.requirements}
-        status_counts = {status: counted[status] for status in STANDINGS}
+        status_counts = {status: counted[status] for status in TARGET_STATUSES}
         outcomes, deployments = weighted.outcomes(weighed=False), weighted.outcomes(weighed=True)
         return FleetPlan(
             where=question.inventory,

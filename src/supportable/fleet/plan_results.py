@@ -18,7 +18,7 @@ from supportable.fleet.plan_schedule import Configuration, Job
 from supportable.fleet.results import Ranked
 from supportable.plan.cost_model import Model
 
-STANDINGS = ("at the level", "below", "undecided", "silent")
+TARGET_STATUSES = ("at the level", "below", "undecided", "silent")
 """A deployment's status relative to the target level before any change; `silent` means that no issuer covers it."""
 
 OUTCOMES = ("proven", "not proven", "no way", "not known", "not found", "not searched")

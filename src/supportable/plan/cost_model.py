@@ -115,7 +115,7 @@ class Model(NamedTuple):
         """Whether this value would be an unusual assumption for an unknown field."""
         return value not in self.usual.get(field, (value,))
 
-    def looking(self, field: str, value: Value | _Absent) -> Price:
+    def price_of_checking(self, field: str, value: Value | _Absent) -> Price:
         """Return the price of checking a field and relying on a value."""
         return self.check_price.plus(self.work[UNUSUAL].price) if self.is_unusual(field, value) else self.check_price
 

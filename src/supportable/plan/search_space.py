@@ -164,7 +164,7 @@ class SearchSpace:
                     found.append(Option(value, 0))
             elif now is None and not certain:
                 if not families or family(field, value) in families:
-                    found.append(Option(value, self.model.cost(self.model.looking(field, value))))
+                    found.append(Option(value, self.model.cost(self.model.price_of_checking(field, value))))
             elif value != now and move is not None and not is_kept and reaches(move, now, value):
                 found.append(Option(value, self.model.cost(self.price(slot, now, value))))
         if not reset and slot in self.excluded:

@@ -257,7 +257,7 @@ def _step(planner: Planner, choice: Choice, kind: str, slots: Sequence[FactRef],
     price, otherwise = Price(), None
     for slot in slots:
         if kind == "look":
-            price = price.plus(space.model.looking(field, choice[slot]))
+            price = price.plus(space.model.price_of_checking(field, choice[slot]))
         elif kind == "change":
             price = price.plus(space.price(slot, space.current_value(slot), choice[slot]))
     if kind == "look" and move is not None:

@@ -280,6 +280,7 @@ class Pack(NamedTuple):
 KINDS = ("requirement", "recommendation", "statement", "duty", "responsibility", "include")
 STANCES = ("allowed", "not-allowed", "limited", "required", "advice", "process", "information")
 MODALITIES = ("must", "must-not", "may", "should", "should-not", "will-try")
+BINDING_MODALITIES = ("must", "should", "will-try")
 VENDORS = ("cluster-vendor", "hardware-vendor", "storage-vendor", "hypervisor-vendor", "kernel-module-vendor", "software-vendor")
 PARTIES = ("support-provider", "customer", *VENDORS)
 CONFIDENCES = ("full", "part", "excerpt", "secondary", "code")

@@ -55,7 +55,7 @@ class Scale(NamedTuple):
     ticks: tuple[Tick, ...]
     from_x: int | None
     to_x: int | None
-    spoken: str
+    alt_text: str
 
 
 def scale(worst: str, best: str) -> Scale:
@@ -66,14 +66,14 @@ def scale(worst: str, best: str) -> Scale:
             ticks=tuple(Tick(word, x, False) for word, x in places.items()),
             from_x=None,
             to_x=None,
-            spoken="no level: no rule applies",
+            alt_text="no level: no rule applies",
         )
     from_x, to_x = places[worst], places[best]
-    spoken = worst if worst == best else f"between {worst} and {best}"
+    alt_text = worst if worst == best else f"between {worst} and {best}"
     order = ", ".join(_SCALE)
     return Scale(
         ticks=tuple(Tick(word, x, from_x <= x <= to_x) for word, x in places.items()),
         from_x=from_x,
         to_x=to_x,
-        spoken=f"{spoken}, on the scale {order}",
+        alt_text=f"{alt_text}, on the scale {order}",
     )

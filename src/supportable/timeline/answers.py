@@ -49,10 +49,10 @@ class OverTime:
         return found._replace(read=self.reading.read, unread=self.reading.unread)
 
     @property
-    def speaks(self) -> bool:
+    def is_covered(self) -> bool:
         """Whether any document covers the deployment in the requested range."""
         applies_today = self.scope.has(self.scope.as_of) and any(verdict.applies for verdict in self.today.verdicts)
-        return applies_today or any(course.speaks for course in self.strict.courses)
+        return applies_today or any(course.is_covered for course in self.strict.courses)
 
     @cached_property
     def periods(self) -> tuple[Period, ...]:
@@ -72,7 +72,7 @@ class OverTime:
         return next((period for period in self.periods if period.has(self.scope.as_of)), None)
 
     def _periods(self, first: str | None) -> tuple[Period, ...]:
-        if self.today.answer is None or not self.speaks:
+        if self.today.answer is None or not self.is_covered:
             return ()
         until = self.scope.until
         start = first or add_days(min(self._days | {until or NO_DATE}), -1)

@@ -46,7 +46,7 @@ def _period(period: Period) -> dict[str, Any]:
 def _course(course: Course) -> dict[str, Any]:
     return {
         "issuer": course.issuer,
-        "says_something": course.speaks,
+        "says_something": course.is_covered,
         "first_date": course.first,
         "last_date": course.last,
         "clauses": course.clauses,

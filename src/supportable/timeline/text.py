@@ -42,7 +42,7 @@ def _unread(files: Sequence[Unread], width: int) -> list[str]:
 
 def _strict(found: Timeline, width: int) -> str:
     lines = wrap_lines(heading(found), width, 0, 2)
-    covering = [course for course in found.courses if course.speaks]
+    covering = [course for course in found.courses if course.is_covered]
     lines += [""]
     for course in covering:
         answer = now(course, found.scope.as_of)

@@ -78,7 +78,7 @@ def now(course: Course, day: str) -> str:
 
 def silent(found: Timeline) -> str:
     """Name the vendors whose documents never cover the deployment, or return ""."""
-    names = [issuer_name(course.issuer) for course in found.courses if not course.speaks]
+    names = [issuer_name(course.issuer) for course in found.courses if not course.is_covered]
     if not names:
         return "" if found.courses else "no policy pack was checked"
     return f"no document from {', '.join(names)} covers this deployment on any date"
@@ -96,10 +96,10 @@ def describe_changes(turn: Turn) -> tuple[ChangeText, ...]:
     grouped: dict[tuple[Event, ...], list[Cause]] = {}
     for cause in turn.causes:
         grouped.setdefault(cause.events, []).append(cause)
-    return tuple(_happening(events, causes, turn.day) for events, causes in grouped.items())
+    return tuple(_change_text(events, causes, turn.day) for events, causes in grouped.items())
 
 
-def _happening(events: Sequence[Event], causes: Sequence[Cause], day: str) -> ChangeText:
+def _change_text(events: Sequence[Event], causes: Sequence[Cause], day: str) -> ChangeText:
     first = causes[0]
     row = next(
         (_cited(event.citation, event.document) for event in events if event.citation is not None and event.document is not None), None

@@ -189,14 +189,14 @@ def _of_document(clause: Clause, pack: Pack, sides: tuple[Moment, Moment], throu
 
 
 def _of_clause(clause: Clause, pack: Pack, sides: tuple[Moment, Moment], through: str) -> Iterator[Event]:
-    yield from _turned(
+    yield from _events_if_changed(
         clause.dates,
         sides,
         Event(kind="", what="clause", name=clause.id, document=pack.document(clause.citation.document), citation=None, through=through),
     )
 
 
-def _turned(dates: Dates, sides: tuple[Moment, Moment], event: Event) -> Iterator[Event]:
+def _events_if_changed(dates: Dates, sides: tuple[Moment, Moment], event: Event) -> Iterator[Event]:
     before, after = sides
     if dates.begun_by(before.as_of) != dates.begun_by(after.as_of):
         yield event._replace(kind="begins")
@@ -222,7 +222,7 @@ def _of_rows(clause: Clause, pack: Pack, sides: tuple[Moment, Moment], deploymen
         for row in matrix.rows:
             if (matrix.id, row.id) in items:
                 names = tuple(dict.fromkeys(items[matrix.id, row.id]))
-                yield from _turned(
+                yield from _events_if_changed(
                     row.dates,
                     sides,
                     Event(

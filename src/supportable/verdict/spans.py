@@ -72,7 +72,7 @@ class Course(NamedTuple):
     documents: int
 
     @property
-    def speaks(self) -> bool:
+    def is_covered(self) -> bool:
         """Whether the issuer says anything on any day."""
         return any(span.verdict.applies for span in self.spans)
 
@@ -108,7 +108,7 @@ def timeline_by(deployment: Deployment, packs: Sequence[PackDays], scope: DateSc
     for pack in packs:
         by_issuer.setdefault(pack.whole.issuer, []).append(pack)
     courses = tuple(_course(issuer, some, deployment, scope, waivers) for issuer, some in by_issuer.items())
-    covering = [course for course in courses if course.speaks]
+    covering = [course for course in courses if course.is_covered]
     first = scope.since or min((course.first for course in covering if course.first is not None), default=None)
     last = scope.until or max((course.last for course in covering if course.last is not None), default=None)
     return Timeline(deployment=deployment, scope=scope, courses=courses, first=first, last=last, waivers=tuple(waivers))

@@ -30,7 +30,7 @@ class WhyNotResult(NamedTuple):
     standpoints: tuple[VendorBlockers, ...]
 
     @property
-    def speaks(self) -> bool:
+    def is_covered(self) -> bool:
         """Whether any document covers, or may cover, the deployment."""
         return any(verdict.applies for verdict in self.judgement.verdicts)
 

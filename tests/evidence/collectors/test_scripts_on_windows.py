@@ -1,4 +1,4 @@
-"""The commands of `collect --script --windows`, run under PowerShell 7 with the stand-ins for the cmdlets, and pasted into `check`."""
+"""The commands of `collect --script --windows`, run under PowerShell 7 with the mocks for the cmdlets, and pasted into `check`."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ SCRIPTS = {
     "sql-server": ("group-on-vsphere", {**MACHINE, "workload.topology": "availability-group", "cluster.witness.kind": "file-share"}),
     "exchange": ("exchange", {**MACHINE, "workload.product": "exchange-server", "workload.edition": "enterprise"}),
 }
-# Objects print their properties, and not the views that PowerShell has for the real types, which the stand-ins lack members for.
+# Objects print their properties, and not the views that PowerShell has for the real types, which the mocks lack members for.
 RUN = """
 $env:COMPUTERNAME = 'N1'
 Add-Exchange
@@ -36,9 +36,9 @@ def test_the_pasted_output_of_the_cmdlets_is_read(tmp_path):
     for product, (cluster, _) in SCRIPTS.items():
         lines = script(product, windows=True, width=100).splitlines()
         (tmp_path / f"{cluster}.commands").write_text("\n".join(line for line in lines if line.startswith("Get-")))
-    stand_ins, found, _ = Path(__file__).with_name("stand_ins.ps1").read_text().partition("foreach ($Scenario in")
+    mocks, found, _ = Path(__file__).with_name("mocks.ps1").read_text().partition("foreach ($Scenario in")
     assert found
-    (tmp_path / "run.ps1").write_text(stand_ins + RUN)
+    (tmp_path / "run.ps1").write_text(mocks + RUN)
     quiet = {"POWERSHELL_TELEMETRY_OPTOUT": "1", "POWERSHELL_UPDATECHECK": "Off", "HOME": str(tmp_path), "NO_COLOR": "1"}
     subprocess.run(
         [pwsh, "-NoProfile", "-NonInteractive", "-File", "run.ps1"], cwd=tmp_path, env=os.environ | quiet, timeout=300, check=True

@@ -1,4 +1,4 @@
-"""The Windows collector, run by PowerShell 7 on the invented nodes of `stand_ins.ps1`, and its bundles judged.
+"""The Windows collector, run by PowerShell 7 on the invented nodes of `mocks.ps1`, and its bundles judged.
 
 This shows the script's own logic and PowerShell's serialisation, not Windows PowerShell 5.1 or the real cmdlets.
 """
@@ -58,7 +58,7 @@ def collected(tmp_path_factory) -> Path:
     folder = tmp_path_factory.mktemp("windows")
     script = str(files("supportable.evidence.collectors") / "windows.ps1")
     quiet = {"POWERSHELL_TELEMETRY_OPTOUT": "1", "POWERSHELL_UPDATECHECK": "Off", "HOME": str(folder), "NO_COLOR": "1"}
-    words = [pwsh, "-NoProfile", "-NonInteractive", "-File", Path(__file__).with_name("stand_ins.ps1"), script, folder]
+    words = [pwsh, "-NoProfile", "-NonInteractive", "-File", Path(__file__).with_name("mocks.ps1"), script, folder]
     done = subprocess.run(words, env=os.environ | quiet, capture_output=True, text=True, timeout=500, check=False)
 
     assert (done.returncode, done.stderr) == (0, "")
@@ -76,7 +76,7 @@ def summary(folder: Path) -> list[str]:
 
 @pytest.mark.parametrize("cluster", CLUSTERS)
 def test_the_bundles_give_the_facts_of_every_node(collected: Path, cluster: str):
-    """The bundles of both nodes are one cluster, with all that the stand-ins hold."""
+    """The bundles of both nodes are one cluster, with all that the mocks hold."""
     deployment = read_evidence(bundles(collected / cluster)).deployment
     nodes = deployment.listing("nodes")
 

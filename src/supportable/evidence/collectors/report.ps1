@@ -7,7 +7,7 @@
 #
 # That asks for the token, copies both scripts to Program Files\supportable, where only administrators and SYSTEM can read them, and
 # registers a daily scheduled task. Without -Install it reports once, with the token in the file `token` beside it.
-# It is tested under PowerShell 7 with stand-ins for the cmdlets. It was never run on Windows: try it on a test machine first.
+# It is tested under PowerShell 7 with mocks for the cmdlets. It was never run on Windows: try it on a test machine first.
 
 param([switch] $Install)
 

@@ -15,7 +15,7 @@ import pyarrow as pa
 from supportable.fleet.engines.configurations import Configurations
 from supportable.fleet.engines.issuers import by_tables
 from supportable.fleet.engines.snapshots import compile_moments, level_range_at
-from supportable.fleet.plan_results import STANDINGS
+from supportable.fleet.plan_results import TARGET_STATUSES
 from supportable.fleet.rows import KEY
 from supportable.fleet.snapshots import join
 from supportable.policy.clauses import Level
@@ -71,7 +71,7 @@ class TargetLevelJudge:
                 "level": _words(np.where(surely & (worst == best), best, -1)),
                 "worst": _words(np.where(covered, worst, -1)),
                 "best": _words(np.where(covered, best, -1)),
-                "standing": pa.array(STANDINGS, _TEXT).take(pa.array(status)),
+                "standing": pa.array(TARGET_STATUSES, _TEXT).take(pa.array(status)),
                 "configuration": pa.array(numbers, mask=numbers < 0),
                 **names,
             }

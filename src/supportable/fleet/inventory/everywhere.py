@@ -82,4 +82,4 @@ def _on_another_system(service: object, nodes: Any) -> Any:
 
 
 def _mark(field: str) -> str:
-    return f"{field}|spoken"
+    return f"{field}|mentioned"

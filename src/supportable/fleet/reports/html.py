@@ -78,7 +78,7 @@ _FILTERS: Mapping[str, Callable[..., Any]] = {
     "change_in_words": change_in_words,
     "cause_label": CAUSE_LABELS.get,
     "how_to_get": how_to_get,
-    "owed": _causes,
+    "causes": _causes,
     "total_causes": total_causes,
     "owed_spoken": lambda shares: "caused by " + ", ".join(f"{CAUSE_LABELS[name]} {text}" for name, text in _causes(shares)),
     "turn_words": turn_words,

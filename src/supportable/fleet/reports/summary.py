@@ -51,7 +51,7 @@ class Row(NamedTuple):
         return sum(self.counts.get(status, 0) for status in _PAST)
 
     @property
-    def spoken(self) -> str:
+    def alt_text(self) -> str:
         return "; ".join(f"{STATUS_LABELS[status]}: {number(count)}" for status, count in self.counts.items())
 
     @property

@@ -57,7 +57,7 @@ class Notifier:
         with open_database(self._folder.database) as database:
             self._origin = self._origin or database.setting("origin")
             scans.enable(database)
-            outbox.hasten(database)
+            outbox.make_all_due(database)
             database.commit()
         self._thread.start()
 

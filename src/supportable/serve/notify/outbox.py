@@ -103,7 +103,7 @@ def record_attempt(database: Database, message: Message, failure: Undelivered | 
     return state
 
 
-def hasten(database: Database) -> None:
+def make_all_due(database: Database) -> None:
     """Make every pending message due now."""
     database.write("UPDATE outbox SET next_at = ? WHERE tenant = ? AND state = ?", clock.now(), LOCAL, PENDING)
 

@@ -231,7 +231,7 @@ CLUSTERS: dict[str, tuple[Callable[[Node, tuple[str, ...]], None], tuple[str, ..
 }
 
 
-def stand_ins(product: str, folder: Path) -> list[Node]:
+def mock_cluster(product: str, folder: Path) -> list[Node]:
     """Return the nodes of one cluster, each with its root in the folder."""
     furnish, hosts = CLUSTERS[product]
     nodes = [Node(folder / host, host) for host in hosts]

@@ -11,8 +11,8 @@ from pathlib import Path
 import pytest
 
 from collecting import Node, everything_in
+from mock_nodes import CLUSTERS, PASSWORD, SAP_SERVICE, mock_cluster, program
 from prerequisites import require
-from stand_in_nodes import CLUSTERS, PASSWORD, SAP_SERVICE, program, stand_ins
 from supportable.checking import read_evidence
 from supportable.evidence.collect import report
 from supportable.evidence.collectors.script import LINUX, products, script
@@ -43,7 +43,7 @@ def found_in(paths, product):
 @pytest.mark.parametrize("product", CLUSTERS)
 def test_no_question_is_asked_that_a_node_can_answer(product, tmp_path, command):
     """With all bundles the facts are known; with one, the only further question names the other nodes."""
-    nodes = stand_ins(product, tmp_path)
+    nodes = mock_cluster(product, tmp_path)
     collections = [node.collect(login=True) for node in nodes]
     places = [collection.place for collection in collections]
     whole, first = (json.loads(command("check", *given, *DAY, "--format", "json").stdout)["answer"] for given in (places, places[:1]))
@@ -60,7 +60,7 @@ def test_no_question_is_asked_that_a_node_can_answer(product, tmp_path, command)
 @pytest.mark.parametrize("product", ["sql-server", "patroni", "galera", "oracle-rac"])
 def test_no_database_login_happens_without_the_option(product, tmp_path, command):
     """No client is even started, the summary says what the option would add, and the release is known all the same."""
-    node = stand_ins(product, tmp_path)[0]
+    node = mock_cluster(product, tmp_path)[0]
     collection = node.collect()
 
     assert CLIENTS.isdisjoint((node.root / "ran").read_text().split())
@@ -72,7 +72,7 @@ def test_no_database_login_happens_without_the_option(product, tmp_path, command
 
 def test_a_refused_login_is_tried_once_and_the_answer_names_what_is_missing(tmp_path, command):
     """More tries could lock the account. A file that no reader knows is named, too."""
-    node = stand_ins("sql-server", tmp_path)[0]
+    node = mock_cluster("sql-server", tmp_path)[0]
     del node.variables["SQLCMDPASSWORD"]
     program(node, "systemctl", "Id=pcsd.service\nLoadState=loaded\n")
     collection = node.collect(login=True)
@@ -90,19 +90,19 @@ def test_facts_that_the_nodes_leave_uncertain_are_still_asked(tmp_path, command)
         ran = command("check", *(node.collect(login=True).place for node in nodes), *DAY, "--format", "json")
         return [question["fields"][0] for question in json.loads(ran.stdout)["answer"]["questions"]]
 
-    nodes = stand_ins("sap-hana", tmp_path / "hana")
+    nodes = mock_cluster("sap-hana", tmp_path / "hana")
     nodes[1].write("/usr/sap/sapservices", "".join(SAP_SERVICE.format(system=system, host="n2") for system in ("PRD", "QAS")))
     assert asked(nodes) == ["workload.hana_scenario"]
     disabled = '</instance_attributes><meta_attributes id="m"><nvpair id="t" name="target-role" value="Stopped"/></meta_attributes>'
     for number, change in enumerate(((";n3:vm-n3", ""), ("</instance_attributes>", disabled))):
-        node = stand_ins("sql-server", tmp_path / str(number))[0]
+        node = mock_cluster("sql-server", tmp_path / str(number))[0]
         node.write("/usr/sbin/cibadmin", (node.root / "usr/sbin/cibadmin").read_text().replace(*change))
         assert "nodes.fencing_device" in asked([node])
 
 
 def test_a_machine_with_another_node_name_is_one_node(tmp_path):
     """What `uname` says under the host name belongs to the node that the cluster lists."""
-    node = stand_ins("sql-server", tmp_path)[0]
+    node = mock_cluster("sql-server", tmp_path)[0]
     node.host = "db-17.example.net"
     program(node, "uname", "Linux db-17 5.14.0-570.12.1.el9_6.x86_64 #1 SMP x86_64 x86_64 x86_64 GNU/Linux\n")
     nodes = read_evidence([node.collect().place]).deployment.listing("nodes")
@@ -115,7 +115,7 @@ def test_a_machine_with_another_node_name_is_one_node(tmp_path):
 
 def test_credentials_reach_only_their_own_client(tmp_path):
     """No other command finds them in its environment."""
-    node = stand_ins("sql-server", tmp_path)[0]
+    node = mock_cluster("sql-server", tmp_path)[0]
     program(node, "virt-what", "", first='echo "seen=${SQLCMDPASSWORD:+yes}${SQLCMDUSER:+yes}."')
 
     assert "seen=." in everything_in(node.collect(login=True))
@@ -139,7 +139,7 @@ def test_root_runs_a_program_of_another_account_as_that_account():
 @pytest.mark.parametrize("product", CLUSTERS)
 def test_the_pasted_output_of_a_script_gives_the_same_facts(product, tmp_path):
     """Each line is run as printed, behind a prompt; only files are looked for below the test's root."""
-    node = stand_ins(product, tmp_path)[0]
+    node = mock_cluster(product, tmp_path)[0]
     folders = dict.fromkeys(str(path.parent) for path in node.root.rglob("*") if path.is_file() and os.access(path, os.X_OK))
     variables = {**node.variables, "PATH": os.pathsep.join(folders)}
     pasted = ""

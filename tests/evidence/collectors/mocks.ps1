@@ -98,7 +98,7 @@ function global:Get-PhysicalDisk {
     }
 }
 
-# No connection is opened: the adapter is a stand-in, too.
+# No connection is opened: the adapter is a mock, too.
 function global:New-Object([string] $TypeName, [object[]] $ArgumentList) {
     if ($TypeName -notlike '*SqlDataAdapter') { return , (Microsoft.PowerShell.Utility\New-Object @PSBoundParameters) }
     $global:Logins += $ArgumentList[1]
