@@ -74,6 +74,8 @@ def main(nodes: int = 1000, seconds: float = 540, database: str = "") -> None:
     ratios = statistics.quantiles([elapsed / idle[page] for page, elapsed in times], n=100)
     print(f"{len(results)} reports in {took:.0f} s; {results.count('changed')} added a reading, {len(retries)} were retried")
     print(f"{len(times)} pages, in idle pages: median {ratios[49]:.1f}, 90th percentile {ratios[89]:.1f}, 99th {ratios[98]:.1f}")
+    slowest = sorted(((elapsed / idle[page], page) for page, elapsed in times), reverse=True)[: len(times) // 100 + 1]
+    print("slowest: " + ", ".join(f"{page} {ratio:.1f}" for ratio, page in slowest))
     print("idle, in ms: " + ", ".join(f"{page} {elapsed * 1000:.0f}" for page, elapsed in idle.items()))
 
 
