@@ -18,7 +18,7 @@ T = TypeVar("T")
 SHARED = Path(__file__).parents[2] / "shared"
 NO_SHARED = "the folder `shared` with reference texts and evidence is not beside this checkout"
 needs_shared = pytest.mark.skipif(not SHARED.is_dir(), reason=NO_SHARED)
-"""For a test whose parameters are read from that folder. Other tests use the fixture `shared`."""
+"""For a test that reads that folder without the fixture `shared`, such as for its parameters."""
 
 PACKAGES = {
     "bash": ["bash"],

@@ -4,8 +4,6 @@ from __future__ import annotations
 
 from pathlib import Path
 
-import pytest
-
 from supportable.evidence.hints import resolve_hints
 from supportable.evidence.read import gather
 from supportable.evidence.readers import open_reader
@@ -13,7 +11,6 @@ from supportable.evidence.readers.reader import Evidence
 from supportable.facts.fact import Listed, Unrecognised
 
 EVIDENCE = Path(__file__).parents[2] / "shared" / "evidence"
-real = pytest.mark.skipif(not EVIDENCE.is_dir(), reason="the real evidence (../shared/evidence) is not next to this checkout")
 
 
 def said(module: str, data: str | bytes, name: str = "file") -> dict[str, object]:

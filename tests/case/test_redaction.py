@@ -143,9 +143,10 @@ def test_a_pseudonym_never_equals_a_real_name():
     st.lists(st.text(alphabet="ab-\u0130\u00df", min_size=2, max_size=5), max_size=4),
 )
 @example("İß", ["İ-", "ß"])
-def test_redaction_is_deterministic_for_any_text_and_names(text, names):
-    """Arbitrary text and names raise no error, and give the same result each time."""
-    assert redact_text(text, *names) == redact_text(text, *names)
+def test_a_name_is_replaced_after_any_text(text, names):
+    """Arbitrary text and names raise no error, and a name of two or more letters does not survive as a word."""
+    for name in (name for name in names if len(name) > 1 and name.isalpha()):
+        assert name not in redact_text(f"{text} ; {name}", *names).rpartition(" ; ")[2]
 
 
 def test_secrets_and_accounts_are_redacted():

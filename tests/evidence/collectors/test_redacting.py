@@ -9,6 +9,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+from prerequisites import needs_shared
 from supportable.errors import EvidenceError
 from supportable.evidence.collectors.redacting import redact
 from supportable.evidence.readers import READERS, open_reader
@@ -109,7 +110,7 @@ def real_files() -> list[Path]:
     return [path for path in found if path.stat().st_size < 60_000][::2]
 
 
-@pytest.mark.skipif(not EVIDENCE.is_dir(), reason="the real evidence (../shared/evidence) is not next to this checkout")
+@needs_shared
 def test_every_fact_of_real_evidence_is_the_same_without_its_secrets():
     """Readers find the same values at the same lines, and redacting twice takes nothing more."""
     files = real_files()

@@ -7,6 +7,7 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
+from prerequisites import needs_shared
 from supportable.errors import UnreadableEvidence
 from supportable.evidence.readers.clixml import READER
 from supportable.evidence.readers.clixml_objects import read_clixml
@@ -15,7 +16,6 @@ from supportable.facts.fact import ABSENT, THIS_MACHINE, Listed, Observation, So
 from supportable.facts.fields import FIELDS
 
 EVIDENCE = Path(__file__).parents[4] / "shared" / "evidence" / "css-exchange"
-real = pytest.mark.skipif(not EVIDENCE.is_dir(), reason="the real evidence (../shared/evidence) is not next to this checkout")
 
 SERVER = "Microsoft.Exchange.Data.Directory.Management.ExchangeServer"
 MAILBOX = "Microsoft.Exchange.Data.Directory.Management.MailboxServer"
@@ -26,7 +26,7 @@ COMPUTER = "Microsoft.Management.Infrastructure.CimInstance#ROOT/cimv2/Win32_Com
 
 
 def export(*objects: str) -> bytes:
-    """A sample of an export, written by hand."""
+    """A sample of an export, written for this project."""
     head = '<Objs Version="1.1.0.1" xmlns="http://schemas.microsoft.com/powershell/2004/04">'
     return "\n".join((head, *objects, "</Objs>")).encode("utf-8-sig")
 
@@ -564,7 +564,7 @@ GOLDEN = {
 }
 
 
-@real
+@needs_shared
 @pytest.mark.parametrize("name", GOLDEN)
 def test_real_exports_give_the_expected_facts(name: str):
     """The facts of Microsoft's own captured exports; no field has two values within one of them."""
@@ -574,7 +574,7 @@ def test_real_exports_give_the_expected_facts(name: str):
     assert {(observation.field, observation.value) for observation in found} == set(GOLDEN[name].items())
 
 
-@real
+@needs_shared
 def test_every_real_export_is_read_and_cites_lines_that_exist():
     """Every export of the corpus is recognised and read; each observation cites a line of it and fits its field."""
     exports = sorted(EVIDENCE.glob("**/*.xml"))
@@ -587,7 +587,7 @@ def test_every_real_export_is_read_and_cites_lines_that_exist():
             assert fits(observation)
 
 
-@real
+@needs_shared
 def test_a_real_observation_can_be_looked_up():
     """The cited line of the real Health Checker result holds the value that was observed."""
     path = EVIDENCE / "healthchecker-output" / "E16_CU18.xml"

@@ -4,16 +4,16 @@ from pathlib import Path
 
 import pytest
 
+from prerequisites import needs_shared
 from supportable.errors import UnreadableEvidence
 from supportable.evidence.readers.corosync_conf import READER
 from supportable.evidence.readers.reader import Evidence
 from supportable.facts.fact import ABSENT, Listed, Observation
 
 EVIDENCE = Path(__file__).parents[4] / "shared" / "evidence"
-real = pytest.mark.skipif(not EVIDENCE.is_dir(), reason="the real evidence (../shared/evidence) is not next to this checkout")
 
 SAMPLE = """\
-# a sample, written by hand
+# a sample, written for this project
 totem {
 \tversion: 2
 \tcluster_name: sample
@@ -210,14 +210,14 @@ GOLDEN = {
 }
 
 
-@real
+@needs_shared
 @pytest.mark.parametrize("name", GOLDEN)
 def test_real_files_give_the_expected_facts(name: str):
     """Four real files: their nodes have addresses only, so none lists its nodes."""
     assert facts((EVIDENCE / name).read_bytes()) == GOLDEN[name]
 
 
-@real
+@needs_shared
 def test_every_real_file_is_read_and_no_other():
     """Each corosync.conf of the corpus is recognised; the start options of corosync are another format."""
     for path in EVIDENCE.glob("**/corosync.conf*"):

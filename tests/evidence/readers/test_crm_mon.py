@@ -4,13 +4,13 @@ from pathlib import Path
 
 import pytest
 
+from prerequisites import needs_shared
 from supportable.evidence.hints import resolve_hints
 from supportable.evidence.readers.crm_mon import READER
 from supportable.evidence.readers.reader import Evidence
 from supportable.facts.fact import Listed, Observation
 
 EVIDENCE = Path(__file__).parents[4] / "shared" / "evidence"
-real = pytest.mark.skipif(not EVIDENCE.is_dir(), reason="the real evidence (../shared/evidence) is not next to this checkout")
 
 DC = '<current_dc present="true" version="2.1.5-9.el9-a3f44794f94" name="n1" with_quorum="true"/>'
 OPTIONS = '<cluster_options stonith-enabled="false" no-quorum-policy="stop" maintenance-mode="true"/>'
@@ -18,7 +18,7 @@ NODES = '<node name="n1" type="member"/><node name="n2" type="member"/><node nam
 
 
 def output(dc: str = DC, number: int = 3, nodes: str = NODES, more: str = OPTIONS) -> bytes:
-    """A sample of an output, written by hand."""
+    """A sample of an output, written for this project."""
     summary = f'<summary>\n<stack type="corosync"/>\n{dc}\n<nodes_configured number="{number}"/>\n{more}\n</summary>'
     return f'<pacemaker-result request="crm_mon --output-as=xml">\n{summary}\n<nodes>{nodes}</nodes></pacemaker-result>'.encode()
 
@@ -100,7 +100,7 @@ def test_results_of_other_tools_are_left_alone():
     )
 
 
-@real
+@needs_shared
 def test_every_real_output_is_read():
     """Pacemaker's own outputs agree on the cluster; only those that `--node` did not shorten list its nodes."""
     paths = sorted((EVIDENCE / "pacemaker" / "crm_mon-xml").glob("*.xml"))
@@ -113,9 +113,9 @@ def test_every_real_output_is_read():
         assert ("nodes" in found) == (b"--node=" not in path.read_bytes()), path.name
 
 
-@real
+@needs_shared
 def test_the_old_document_is_read():
-    """The `crm_mon` document from Pacemaker 1.1 on a HANA cluster gives the manually verified facts."""
+    """The `crm_mon` document from Pacemaker 1.1 on a HANA cluster gives the expected facts."""
     data = (EVIDENCE / "trento-agent" / "gatherers" / "crmmon.xml").read_bytes()
 
     # It has agents of the database and of the central services.

@@ -6,6 +6,7 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
+from prerequisites import needs_shared
 from supportable.errors import UnreadableEvidence
 from supportable.evidence.readers.exchange_setup_log import READER
 from supportable.evidence.readers.reader import Evidence
@@ -13,7 +14,6 @@ from supportable.facts.fact import THIS_MACHINE, Listed, Observation
 from supportable.facts.fields import FIELDS
 
 LOGS = Path(__file__).parents[4] / "shared" / "evidence" / "css-exchange" / "setup-logs"
-real = pytest.mark.skipif(not LOGS.is_dir(), reason="the real evidence (../shared/evidence) is not next to this checkout")
 
 COMPLETED = "[0] The Exchange Server setup operation completed successfully."
 
@@ -23,7 +23,7 @@ def setting(name: str, value: str) -> str:
 
 
 def run(*entries: str, version: str = "15.2.922.7", mode: str = "Upgrade", server: str | None = "EXN1") -> list[str]:
-    """A sample of one run of Setup, written by hand."""
+    """A sample of one run of Setup, written for this project."""
     return [
         "[0] Starting Microsoft Exchange Server 2019 Setup",
         "[0] Operating system version: Microsoft Windows NT 6.2.9200.0.",
@@ -275,7 +275,7 @@ GOLDEN = {
 }
 
 
-@real
+@needs_shared
 @pytest.mark.parametrize("name", GOLDEN)
 def test_real_logs_give_the_expected_facts(name: str):
     """The facts of Microsoft's own sample logs, compared with the lines themselves."""
@@ -287,7 +287,7 @@ def test_real_logs_give_the_expected_facts(name: str):
     assert len(machines) <= 1
 
 
-@real
+@needs_shared
 def test_every_real_log_is_read_and_cites_lines_that_exist():
     """Each observation from a real log cites a line of that log, and each value is valid for its field."""
     logs = sorted(LOGS.glob("*.log"))

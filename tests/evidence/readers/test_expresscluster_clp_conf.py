@@ -4,17 +4,17 @@ from pathlib import Path
 
 import pytest
 
+from prerequisites import needs_shared
 from supportable.errors import UnreadableEvidence
 from supportable.evidence.readers.expresscluster_clp_conf import READER
 from supportable.evidence.readers.reader import Evidence
 from supportable.facts.fact import Listed, Observation
 
 EVIDENCE = Path(__file__).parents[4] / "shared" / "evidence" / "expresscluster"
-real = pytest.mark.skipif(not EVIDENCE.is_dir(), reason="the real evidence (../shared/evidence) is not next to this checkout")
 
 
 def sample(encoding: str = "UTF-8", name: str = "sample", codec: str = "utf-8", declared: bool = True) -> bytes:
-    """A configuration written by hand, in the encoding that it declares."""
+    """A configuration written for this project, in the encoding that it declares."""
     head = f'<?xml version="1.0" encoding="{encoding}" standalone="no"?>' if declared else ""
     body = f"""{head}
 <root>
@@ -89,7 +89,7 @@ def test_other_documents_with_the_same_root_are_left_alone():
     assert not READER.recognises(Evidence("a", b"<root><cluster><name>a</name></cluster></root>"))
 
 
-@real
+@needs_shared
 def test_the_real_configuration_gives_the_expected_facts():
     """NEC's own two-node Windows cluster."""
     assert facts((EVIDENCE / "windows_clp.conf").read_bytes()) == {

@@ -3,7 +3,8 @@
 import pytest
 
 from evidence_samples import DMIDECODE, HOSTNAMECTL, SYSTEMINFO
-from reading import EVIDENCE, read_real, real, said, table
+from prerequisites import needs_shared
+from reading import EVIDENCE, read_real, said, table
 from supportable.evidence.read import gather
 from supportable.evidence.readers import open_reader
 from supportable.evidence.readers.reader import Evidence
@@ -42,7 +43,7 @@ def test_a_system_that_no_policy_names_is_named_as_such(identity: str, version: 
     ]
 
 
-@real
+@needs_shared
 def test_the_real_os_release_matches_no_known_system():
     """openSUSE Leap gives no release: nothing is guessed from `ID_LIKE`."""
     found = gather([EVIDENCE / "trento-agent" / "gatherers" / "os-release.basic"])
@@ -80,7 +81,7 @@ def test_hostnamectl_names_its_machine():
     }
 
 
-@real
+@needs_shared
 @pytest.mark.parametrize(
     ("file", "expected"),
     [
@@ -95,7 +96,7 @@ def test_real_dmi_tables_give_the_hypervisor(file: str, expected: dict[str, obje
     assert read_real("insights-core", file) == expected
 
 
-@real
+@needs_shared
 def test_a_real_table_without_system_information_is_listed_with_the_reason():
     """`dmidecode` of other types says nothing of the machine, and the file says so."""
     found = gather([EVIDENCE / "insights-core" / "dmidecode__DMIDECODE_ODDITIES.txt"])

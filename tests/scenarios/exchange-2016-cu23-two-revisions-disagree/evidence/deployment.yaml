@@ -1,4 +1,4 @@
-# A sample, written by hand.
+# A sample, written for this project.
 deployment: fabrikam-2016
 workload: {product: exchange-server, release: "2016", cumulative_update: 23, topology: none}
 cluster: none

@@ -1,5 +1,5 @@
 <cib crm_feature_set="3.13.0" validate-with="pacemaker-3.8" epoch="12" num_updates="3" admin_epoch="0" have-quorum="1">
-  <!-- A sample, written by hand. -->
+  <!-- A sample, written for this project. -->
   <configuration>
     <crm_config>
       <cluster_property_set id="cib-bootstrap-options">

@@ -1,4 +1,4 @@
-# A sample, written by hand; the CIB and corosync.conf beside it are samples, too.
+# A sample, written for this project; the CIB and corosync.conf beside it are samples, too.
 deployment: warehouse-db
 workload: {product: other}
 hardware: {rhel_certified: true}

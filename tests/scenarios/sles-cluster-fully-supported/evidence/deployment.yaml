@@ -1,4 +1,4 @@
-# A sample, written by hand.
+# A sample, written for this project.
 deployment: harbour-erp
 workload: {product: other}
 cluster: {service: pacemaker, stack: corosync, fencing_enabled: true, startup_fencing: true, no_quorum_policy: stop, fencing_devices: 1, sbd: true, sbd_devices: 1, sbd_disk_plain: true, links: 2, link_redundancy: none}

@@ -1,4 +1,4 @@
-# A sample, written by hand.
+# A sample, written for this project.
 deployment: contoso-dc-nodes
 workload:
   product: exchange-server

@@ -1,4 +1,4 @@
-# A sample, written by hand.
+# A sample, written for this project.
 deployment: contoso-veritas
 workload:
   product: exchange-server

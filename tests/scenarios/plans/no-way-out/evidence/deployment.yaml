@@ -1,4 +1,4 @@
-# A sample, written by hand.
+# A sample, written for this project.
 deployment: contoso-uncertified
 workload:
   product: exchange-server
