@@ -62,6 +62,7 @@ fields:
     meaning: the product's edition
     label: edition
     keys: [Edition, license, licence, Lizenz]
+    question: Which edition of the application is installed?
     collect:
       - how: "Exchange Management Shell: `Get-ExchangeServer | Export-Clixml` (Edition)"
         platform: windows

@@ -20,7 +20,7 @@ clauses:
             - {cluster.service: {is_not: mscs}}
     requires: {cluster.service: mscs}
     caps: will-try-to-help
-    failed: Exchange runs on third-party cluster software. Microsoft will try to help, but does not fully support it.
+    failed: Exchange runs on third-party cluster software.
     fix: For full support, move Exchange to Microsoft's cluster service. Until then, keep a support contract with the cluster software vendor.
     why: The document gives third-party services their own tier, "will try to help", with an end condition.
     asked:
