@@ -80,7 +80,7 @@ _FILTERS: Mapping[str, Callable[..., Any]] = {
     "how_to_get": how_to_get,
     "causes": _causes,
     "total_causes": total_causes,
-    "owed_spoken": lambda shares: "caused by " + ", ".join(f"{CAUSE_LABELS[name]} {text}" for name, text in _causes(shares)),
+    "causes_alt_text": lambda shares: "caused by " + ", ".join(f"{CAUSE_LABELS[name]} {text}" for name, text in _causes(shares)),
     "turn_words": turn_words,
     "next_drop": next_drop,
     "vendor": issuer_name,
@@ -148,7 +148,7 @@ def render_diff(found: FleetDiff) -> str:
         wholes=_larger_total,
         levels_of=lambda difference: [level for level, _ in by_level(sum_levels((difference.before, difference.after)))],
         some_below=lambda difference: any(part < 0 for change in difference.changes for part in change.shares),
-        owed_words_of={"evidence": "changed inventory", "policy": "changed or new rules", "calendar": "different date"},
+        cause_descriptions={"evidence": "changed inventory", "policy": "changed or new rules", "calendar": "different date"},
     )
 
 
