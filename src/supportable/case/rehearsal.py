@@ -17,7 +17,7 @@ from supportable.facts.truth import FALSE, TRUE
 from supportable.policy.clauses import BINDING_MODALITIES, Clause
 
 _ANYONE = "anyone"
-_DOABLE = ("may", "must", "should", "will-try")
+_DOABLE = ("may", *BINDING_MODALITIES)
 _TROUBLESHOOT = "help-troubleshoot"
 
 

@@ -108,7 +108,7 @@ def _init(options: argparse.Namespace) -> int:
         check = f"supportable fleet check {shlex.quote(options.inventory)} --mapping {shlex.quote(options.output)}"
         check += "".join(f" --pack {shlex.quote(pack)}" for pack in options.pack)
         review_lines = [f"  line {at}: {line.strip()}\n" for at, line in enumerate(text.splitlines(), 1) if _NEEDS_REVIEW.match(line)]
-        review = "Review these lines. Those that begin with # have no effect until you remove the #.\n" * bool(review_lines)
+        review = "Review these lines. Those that begin with # have no effect until you remove the #.\n" if review_lines else ""
         print_report(f"Created {options.output}.\n{review}{''.join(review_lines)}When the mapping is complete, run:\n  {check}\n")
     return MET
 
