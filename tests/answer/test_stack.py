@@ -252,6 +252,15 @@ def test_a_selected_vendor_need_not_cover_the_operating_system(check):
     assert (answer.status, answer.supporting) == ("supported", ("microsoft",))
 
 
+@pytest.mark.parametrize("issuer", ["microsoft", "oracle", "sap", "suse"])
+@pytest.mark.parametrize("workload", ["file server", "SAP HANA", "none"])
+def test_a_selected_vendor_supports_nothing_if_no_product_was_checked(check, workload, issuer):
+    """Leaving out the vendor of every product does not make a system supported."""
+    answer = check(RHEL | {"workload": workload, "virtual": False}, issuers=[issuer])
+
+    assert answer.status != "supported" or any(row.status == "supported" for row in answer.stack)
+
+
 @pytest.mark.parametrize(
     ("cluster", "issuers"),
     [({"fencing_enabled": False}, {"red-hat", "suse"}), ({"knet_transport": "sctp"}, {"red-hat"}), ({"fencing_enabled": True}, set())],

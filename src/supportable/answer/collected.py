@@ -146,11 +146,12 @@ class Collected:
     @property
     def unchecked(self) -> list[Product]:
         """The application, cluster software or operating systems that no rule affirms."""
-        return [
-            product
-            for product, row in zip(self._products, self._rows, strict=True)
-            if row.status is RowStatus.NOT_CHECKED and row.layer.is_essential and not _is_left_out(product, self.context)
-        ]
+        pairs = zip(self._products, self._rows, strict=True)
+        unchecked = [product for product, row in pairs if row.status is RowStatus.NOT_CHECKED and row.layer.is_essential]
+        if all(row.status is RowStatus.NOT_CHECKED for row in self._rows):
+            # The user may leave out a vendor, but "supported" still needs one product that a rule affirms.
+            return unchecked
+        return [product for product in unchecked if not _is_left_out(product, self.context)]
 
 
 def _not_affirmed(row: StackRow) -> StackRow:
