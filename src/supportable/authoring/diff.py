@@ -108,14 +108,26 @@ def _tables(before: Pack, after: Pack) -> Iterator[Change]:
         differing = tuple(part for part in parts if part.before != part.after)
         if differing:
             yield Change(what="table", id=name, how=CHANGED, parts=differing)
-        rows = {row.id: _row_of(row, old[name]) for row in old[name].rows}, {row.id: _row_of(row, table) for row in table.rows}
-        for change in _changes_by_name("row", *rows):
-            # A row has no descriptive text, so show its cells.
-            cells = rows[change.how == ADDED].get(change.id) if change.how != CHANGED else None
-            known = [(key, value) for key, value in (cells.parts if cells else {}).items() if value is not None and value != UNDATED]
-            whole = tuple(Part(key, *((None, value) if change.how == ADDED else (value, None))) for key, value in known)
-            yield change._replace(id=f"{name}#{change.id}", parts=change.parts or whole)
+        yield from _rows(old[name], table)
     yield from (Change("table", name, REMOVED) for name in old if name not in new)
+
+
+def _rows(before: Matrix, after: Matrix) -> Iterator[Change]:
+    old = {row.id: _row_of(row, before) for row in before.rows}
+    new = {row.id: _row_of(row, after) for row in after.rows}
+    for change in _changes_by_name("row", old, new):
+        # A row has no descriptive text, so one that was added or removed is shown by its cells.
+        if change.how == ADDED:
+            parts = tuple(Part(key, None, value) for key, value in _filled_cells(new[change.id].parts))
+        elif change.how == REMOVED:
+            parts = tuple(Part(key, value, None) for key, value in _filled_cells(old[change.id].parts))
+        else:
+            parts = change.parts
+        yield change._replace(id=f"{after.id}#{change.id}", parts=parts)
+
+
+def _filled_cells(cells: Mapping[str, object]) -> list[tuple[str, object]]:
+    return [(key, value) for key, value in cells.items() if value is not None and value != UNDATED]
 
 
 def _row_of(row: Row, table: Matrix) -> _Flat:
