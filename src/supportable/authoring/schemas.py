@@ -45,12 +45,8 @@ def schema(name: str) -> str:
 
 def pack_schema() -> Schema:
     """Return the schema of the files of a pack: `pack.yaml`, `clauses/*.yaml`, `matrices/*.yaml` and `vocabulary.yaml`."""
-    in_vocabulary = {
-        "anyOf": [
-            {"required": [key]}
-            for key in ("issuer", "fields", "values", "topics", *TABLE_SCHEMAS, "synonyms", "platforms", "order", *PHRASE_KEYS, "terms")
-        ]
-    }
+    vocabulary = _vocabulary()
+    in_vocabulary = {"anyOf": [{"required": [key]} for key in vocabulary["properties"]]}
     rest = {"if": in_vocabulary, "then": {"$ref": "#/$defs/vocabulary"}, "else": {"$ref": "#/$defs/clauses"}}
     rest = {"if": {"required": ["parts"]}, "then": _topic_rules(), "else": rest}
     rest = {"if": {"required": ["rewritten"]}, "then": closed_object({"rewritten": _mapping(list_of(SCALAR))}), "else": rest}
@@ -67,7 +63,7 @@ def pack_schema() -> Schema:
         "$defs": {
             "head": _head(),
             "clauses": _clauses(),
-            "vocabulary": _vocabulary(),
+            "vocabulary": vocabulary,
             "clause": _clause(),
             "matrix": _matrix(),
             "condition": _condition(),
@@ -174,7 +170,7 @@ def _vocabulary() -> Schema:
     way = closed_object({"how": WORD, "platform": WORD, "when": {"type": "object"}, "read_by": WORD}, ("how",))
     about = {"meaning": WORD, "question": WORD, "collect": _one_or_more({"anyOf": [WORD, way]})}
     field: Schema = {"kind": {"enum": list(FIELD_KINDS)}, **about, "label": WORD, "keys": _TEXTS, "or_else": _TEXTS}
-    field |= {"values": _one_or_more(value)}
+    field |= {"values": _one_or_more({"anyOf": [WORD, closed_object({"id": WORD, **implying}, ("id",))]})}
     field |= {"families": _mapping(_TEXTS), "like": WORD, "from": _TEXTS, "names": _mapping(closed_object(implying, ("name",)))}
     change: Schema = {"work": {"enum": list(KINDS_OF_WORK)}, "later": SCALAR, "does": WORD, "records": WORD, "given": WORD}
     change["successors"] = _mapping(WORD)
@@ -183,7 +179,9 @@ def _vocabulary() -> Schema:
     return closed_object(
         {
             "topics": _mapping(closed_object(dict.fromkeys(PHRASE_KEYS["topics"], True), ("name",))),
-            **{key: list_of(closed_object(dict.fromkeys(PHRASE_KEYS[key], True))) for key in ("phrases", "implied", "pairs")},
+            "phrases": list_of(closed_object(dict.fromkeys(PHRASE_KEYS["phrases"], True), ("say",))),
+            "implied": list_of(closed_object(dict.fromkeys(PHRASE_KEYS["implied"], True))),
+            "pairs": list_of(closed_object(dict.fromkeys(PHRASE_KEYS["pairs"], True), ("keeps",))),
             "terms": _mapping(WORD),
             "context": {"type": "object"},
             "issuer": closed_object(named, ("name",)),
@@ -226,7 +224,7 @@ def _clause() -> Schema:
         "failed": {**WORD, "description": "the problem if the requirement fails, with placeholders for values"},
         "fix": {**WORD, "description": "how to fix it, with commands where the platform's documents give them"}, "answers": _TEXTS,
         "offer": closed_object(
-            {"name": WORD, "lifts": _TEXTS, "bought": condition, "included": WORD, "covers": WORD}, ("name", "lifts", "bought")
+            {"name": WORD, "lifts": _TEXTS, "bought": condition, "included": WORD, "covers": WORD}, ("name", "bought")
         ),
         "stance": {"enum": list(STANCES), "description": "the label beside the rule in search results"},
         "asked": {**_TEXTS, "description": "example questions that this clause answers, as users would ask them"},
@@ -272,5 +270,5 @@ def _matrix() -> Schema:
         "life_cycle": {"type": "boolean", "description": "whether its rows give the end-of-support dates of releases"},
     }  # fmt: skip
     properties["rows_from"] = closed_object({"document": _TEXTS, "until": _TEXTS, "after": WORD, "only": _TEXTS}, ("until",))
-    needed = tuple(key for key in properties if key not in ("after_until", "life_cycle", "rows", "rows_from"))
+    needed = tuple(key for key in properties if key not in ("after_until", "columns", "life_cycle", "rows", "rows_from"))
     return closed_object(properties, needed, anyOf=[{"required": ["rows"]}, {"required": ["rows_from"]}])

@@ -4,6 +4,9 @@ from __future__ import annotations
 
 from typing import Any
 
+from supportable.facts.schema import closed_object
+from supportable.policy.exports import ROLES
+
 _TEXT = {"type": ["string", "number", "boolean"], "minLength": 1}
 _TEXTS = {"anyOf": [_TEXT, {"type": "array", "items": _TEXT}]}
 _FLAG = {"type": "boolean"}
@@ -89,12 +92,12 @@ TABLE_SCHEMAS: dict[str, Any] = {
         "",
         "name hypervisor system product build_cells version_cells",
         "signs",
-        headers=_FACTS,
+        headers=closed_object(dict.fromkeys(ROLES, _TEXTS)),
         aliases=_FACTS,
-        hosts=_FACTS,
+        hosts=_entries("sheet column matches version", lists="column matches version")["items"],
         managed=_FACTS,
     ),
     "minor_releases": _entries("family name document table", lists="offers", editions=_FACTS),
-    "endings": _entries("says clauses", clauses=_TEXTS),
+    "endings": _entries("says", clauses=_TEXTS),
     "impossible": _entries("when", "id why", when=_CONDITION, unless=_CONDITION),
 }
