@@ -16,7 +16,6 @@ from schema_checks import validator
 from shipped import shipped_packs
 from supportable.authoring.default_flaws import default_flaws
 from supportable.authoring.lint import policy_lint
-from supportable.authoring.table_schemas import TABLE_SCHEMAS
 from supportable.errors import PackError
 from supportable.facts import derived, vocabulary
 from supportable.facts.deployment import Item, Listing, deployment_of, derive, values_of
@@ -28,11 +27,12 @@ from supportable.policy.defaults import defaults
 from supportable.policy.endings import ending_of
 from supportable.policy.pack_files import SHIPPED
 from supportable.policy.packs import load_pack
-from supportable.policy.parse_vocabulary import parse_vocabularies
+from supportable.policy.parse_vocabulary import TABLES, parse_vocabularies
 from supportable.policy.templates import placeholders_of
 
 ROOT = Path(__file__).parents[2]
 REASONS = "says: a, why: b, source: c"
+TABLE_KEYS = ("involved", *TABLES)
 
 
 def tables(text, pack="acme"):
@@ -158,16 +158,16 @@ def test_built_in_tables_conform_to_the_schema():
     """An editor that validates against the pack schema reports no errors for them."""
     valid = validator("pack")
     for path in sorted(SHIPPED.glob("*/vocabulary/*.yaml")):
-        written = {key: value for key, value in yaml.load(path.read_text(), yaml.CSafeLoader).items() if key in TABLE_SCHEMAS}
+        written = {key: value for key, value in yaml.load(path.read_text(), yaml.CSafeLoader).items() if key in TABLE_KEYS}
         assert not written or [error.message for error in valid.iter_errors(written)] == [], path
 
 
 def test_the_reference_names_every_table_and_its_examples_load():
     """`docs/vocabulary.md` mentions every table, and each of its YAML examples of a table is a valid vocabulary."""
     text = (ROOT / "docs" / "vocabulary.md").read_text()
-    blocks = [block for block in re.findall(r"```yaml\n(.*?)```", text, re.DOTALL) if block.partition(":")[0] in TABLE_SCHEMAS]
+    blocks = [block for block in re.findall(r"```yaml\n(.*?)```", text, re.DOTALL) if block.partition(":")[0] in TABLE_KEYS]
 
-    assert [key for key in TABLE_SCHEMAS if f"`{key}`" not in text] == []
+    assert [key for key in TABLE_KEYS if f"`{key}`" not in text] == []
     assert blocks
     assert all(map(tables, blocks))
 

@@ -35,9 +35,133 @@ from supportable.policy.parse_conditions import parse_condition
 from supportable.policy.parse_matrices import Tables, dates_of, parse_matrices
 from supportable.policy.parse_values import flag_of, mapping_of, optional_text, tables_of, text_of, texts_of
 from supportable.policy.release_dates import DatedRelease
+from supportable.policy.shapes import (
+    ANY_TEXT,
+    ANY_TEXTS,
+    CONDITION,
+    DAY,
+    EXAMPLE,
+    FLAG,
+    TEXT,
+    Keys,
+    Shape,
+    choice,
+    described,
+    entries,
+    mapping,
+    one_or_several,
+    required,
+    several,
+)
 from supportable.policy.templates import PLACEHOLDERS, unknown_placeholders
 
 WORDS_MAX = 12
+_LEVELS = tuple(level.word for level in Level)
+_BASES = tuple(basis.value for basis in Basis)
+_PRECEDENCE_RULES = ("later-document", "narrower-subject", "supersedes")
+
+_DATE = Shape({"type": ["string", "integer"], "pattern": "^[0-9]{4}(-[0-9]{2}(-[0-9]{2})?)?$|^none$"})
+_CASE_CONDITIONS = one_or_several(choice(CASE_CONDITIONS))
+_PERIOD: Keys = {"from": DAY, "until": DAY}
+
+_MEANING: Keys = {
+    "party": required(choice(PARTIES)),
+    "modality": required(choice(MODALITIES)),
+    "act": required(TEXT),
+    "when": _CASE_CONDITIONS,
+}
+_TIER: Keys = {
+    "id": required(TEXT),
+    "label": required(TEXT),
+    "level": required(choice(_LEVELS)),
+    "basis": described(choice(_BASES), "`requirement` if the issuer describes no such grade"),
+    "why": required(TEXT),
+    "means": described(entries(_MEANING), "what the grade means for the parties of a case"),
+    "provided": TEXT,
+}
+_DOCUMENT: Keys = {
+    "id": required(TEXT),
+    "title": required(TEXT),
+    "address": required(TEXT),
+    "revision": required(TEXT),
+    "published": _DATE,
+    "not_before": _DATE,
+    "effective": mapping(_PERIOD),
+    "retrieved": required(_DATE),
+    "confidence": required(choice(CONFIDENCES)),
+    "note": ANY_TEXT,
+    "procedure": described(TEXT, "the headline for the support procedure that the document describes"),
+    "replaced": described(_DATE, "when its issuer replaced it with a text that could not be read"),
+    "complete_for": described(ANY_TEXTS, "the kinds of component for which it describes all that support may ask"),
+}
+HEAD: Keys = {
+    "pack": required(TEXT),
+    "issuer": required(TEXT),
+    "subject": required(TEXT),
+    "life_cycle": described(FLAG, "whether all its clauses give end-of-support dates"),
+    "revision": required(TEXT),
+    "tiers": required(described(entries(_TIER), "best first")),
+    "documents": required(entries(_DOCUMENT)),
+}
+"""The keys of `pack.yaml`."""
+
+EXAMPLES: Keys = dict.fromkeys(("holds", "fails", "unknown", "not-applicable"), several(EXAMPLE))
+_YIELDS_TO: Keys = {"clause": required(TEXT), "rule": required(choice(_PRECEDENCE_RULES)), "why": required(TEXT)}
+_OFFER: Keys = {"name": required(TEXT), "lifts": ANY_TEXTS, "bought": required(CONDITION), "included": TEXT, "covers": TEXT}
+_PASSAGE: Keys = {"document": TEXT, "section": required(TEXT), "words": required(TEXT)}
+CLAUSE: Keys = {
+    "id": required(TEXT),
+    "kind": required(choice(KINDS)),
+    "applies": CONDITION,
+    "requires": CONDITION,
+    "caps": described(TEXT, "the tier that applies if the clause does not hold"),
+    "says": required(described(TEXT, "what the document says, in your own words")),
+    "why": ANY_TEXT,
+    "section": required(TEXT),
+    "words": required(described(TEXT, "at most twelve words of the document")),
+    "sentences": ANY_TEXTS,
+    "confidence": choice(CONFIDENCES),
+    "party": choice(PARTIES),
+    "modality": choice(MODALITIES),
+    "act": ANY_TEXT,
+    "layer": ANY_TEXT,
+    "when": _CASE_CONDITIONS,
+    "until": _CASE_CONDITIONS,
+    "documents": ANY_TEXTS,
+    "yields_to": entries(_YIELDS_TO),
+    "effective": mapping(_PERIOD),
+    "examples": mapping(EXAMPLES),
+    "failed": described(TEXT, "the problem if the requirement fails, with placeholders for values"),
+    "fix": described(TEXT, "how to fix it, with commands where the platform's documents give them"),
+    "answers": ANY_TEXTS,
+    "offer": mapping(_OFFER),
+    "stance": described(choice(STANCES), "the label beside the rule in search results"),
+    "asked": described(ANY_TEXTS, "example questions that this clause answers, as users would ask them"),
+    "component": described(ANY_TEXTS, "the kinds of third-party component that it is about"),
+    "brief": described(TEXT, "what support will and will not do about such a component, in one line for the answer"),
+    "act_aliases": ANY_TEXTS,
+    "level_words": described(TEXT, "a quotation that sets the level, where `words` does not"),
+    "evaluated_by": described(ANY_TEXTS, "the clauses that evaluate what this statement restates"),
+    "cannot_work": described(mapping(_PASSAGE), "the passage by which the product cannot work if the requirement fails"),
+    "our_reading": described(FLAG, "whether a duty is inferred rather than stated in its quotation"),
+    "life_cycle": described(FLAG, "whether it says when support for a release begins or ends"),
+}
+NEEDED_BY_KIND = {
+    "requirement": ("requires", "caps"),
+    "recommendation": ("requires",),
+    "duty": ("party", "modality", "act"),
+    "responsibility": ("party", "layer"),
+    "include": ("documents",),
+}
+"""The further keys that a clause of each kind must have."""
+
+_NO_RULE: Keys = {"sentence": required(TEXT), "reason": required(TEXT)}
+CLAUSE_FILE: Keys = {
+    "document": required(TEXT),
+    "applies": described(CONDITION, "what the whole document is about; the clauses add to it"),
+    "clauses": required(several(Shape({"$ref": "#/$defs/clause"}))),
+    "no_rule": described(entries(_NO_RULE), "the sentences that contain no rule, each with the reason"),
+}
 
 
 def parse_pack(
@@ -47,7 +171,7 @@ def parse_pack(
     if not isinstance(head, Table):
         problems.add("a pack file must be a mapping", head.place, "start with `pack: NAME`")
         return None
-    known_keys(head, ("pack", "issuer", "subject", "life_cycle", "revision", "tiers", "documents"), problems)
+    known_keys(head, HEAD, problems)
     tiers = tuple(_tier(entry, problems) for entry in tables_of(head, "tiers", problems))
     documents = tuple(_document(entry, problems) for entry in tables_of(head, "documents", problems))
     known_documents = {document.id: document for document in documents}
@@ -88,7 +212,7 @@ def _clause_file(
     if not isinstance(file, Table):
         problems.add("a clause file must be a mapping", file.place, "start with `document: NAME`")
         return
-    known_keys(file, ("document", "applies", "clauses", "no_rule"), problems)
+    known_keys(file, CLAUSE_FILE, problems)
     document = text_of(file, "document", problems)
     if document and document not in documents:
         problems.add(f"unknown document `{document}`", file.place, near(document, documents, "documents are defined in `pack.yaml`"))
@@ -101,13 +225,13 @@ def _clause_file(
             clause = clause._replace(life_cycle=is_life_cycle(clause, tables.matrices, tables.life_cycles))
         clauses.append(clause)
     for entry in tables_of(file, "no_rule", problems, optional=True):
-        known_keys(entry, ("sentence", "reason"), problems)
+        known_keys(entry, _NO_RULE, problems)
         no_rules.append(NoRule(document, text_of(entry, "sentence", problems), text_of(entry, "reason", problems)))
 
 
 def _tier(entry: Table, problems: Problems) -> Tier:
-    known_keys(entry, ("id", "label", "level", "basis", "why", "means", "provided"), problems)
-    level = _one_of(entry, "level", [known.word for known in Level], problems)
+    known_keys(entry, _TIER, problems)
+    level = _one_of(entry, "level", _LEVELS, problems)
     return Tier(
         id=text_of(entry, "id", problems),
         label=text_of(entry, "label", problems),
@@ -122,7 +246,7 @@ def _tier(entry: Table, problems: Problems) -> Tier:
 def _basis(tier: Table, level: str, problems: Problems) -> Basis:
     if tier.get("basis") is None:
         return Basis.GRADE
-    basis = Basis(_one_of(tier, "basis", [known.value for known in Basis], problems) or Basis.GRADE)
+    basis = Basis(_one_of(tier, "basis", _BASES, problems) or Basis.GRADE)
     if basis is Basis.REQUIREMENT and level != Level.LIMITED.word:
         problems.add("`basis: requirement` needs `level: limited`", place_of(tier, "basis"), "change the level, or remove `basis`")
     return basis
@@ -130,7 +254,7 @@ def _basis(tier: Table, level: str, problems: Problems) -> Basis:
 
 def _meaning(entry: Table, problems: Problems) -> Meaning:
     """Parse what a tier means for one party: `means: [{party: customer, modality: may, act: ask-for-information}]`."""
-    known_keys(entry, ("party", "modality", "act", "when"), problems)
+    known_keys(entry, _MEANING, problems)
     return Meaning(
         party=_one_of(entry, "party", PARTIES, problems),
         modality=_one_of(entry, "modality", MODALITIES, problems),
@@ -139,14 +263,8 @@ def _meaning(entry: Table, problems: Problems) -> Meaning:
     )
 
 
-_DOCUMENT_KEYS = (
-    "id", "title", "address", "revision", "published", "not_before", "effective", "retrieved", "confidence", "note", "procedure",
-    "replaced", "complete_for",
-)  # fmt: skip
-
-
 def _document(entry: Table, problems: Problems) -> Document:
-    known_keys(entry, _DOCUMENT_KEYS, problems)
+    known_keys(entry, _DOCUMENT, problems)
     since, until = _effective(entry, problems)[:2]
     for key in ("published", "not_before", "retrieved", "replaced"):
         written = entry.get(key)
@@ -180,7 +298,7 @@ def _effective(entry: Table, problems: Problems) -> Dates:
             "`effective` must be a mapping", written.place, "write `effective: {from: 2026-01-01, until: 2026-12-31}`, or one of them"
         )
         return UNDATED
-    known_keys(written, ("from", "until"), problems)
+    known_keys(written, _PERIOD, problems)
     return dates_of(written, problems)
 
 
@@ -189,26 +307,10 @@ def _is_date(text: str) -> bool:
     return 1 <= len(parts) <= 3 and all(part.isdigit() for part in parts) and [len(part) for part in parts] == [4, 2, 2][: len(parts)]
 
 
-_CLAUSE_KEYS = (
-    "id", "kind", "applies", "requires", "caps", "says", "why", "section", "words", "sentences", "confidence",
-    "party", "modality", "act", "layer", "when", "until", "documents", "yields_to", "effective", "examples",
-    "failed", "fix", "answers", "offer", "stance", "asked", "component", "brief", "act_aliases", "level_words", "evaluated_by",
-    "cannot_work", "our_reading", "life_cycle",
-)  # fmt: skip
-_NEEDED = {
-    "requirement": ("requires", "caps"),
-    "recommendation": ("requires",),
-    "duty": ("party", "modality", "act"),
-    "responsibility": ("party", "layer"),
-    "include": ("documents",),
-    "statement": (),
-}
-
-
 def _clause(entry: Table, document: str, confidence: str, scope: Condition | None, problems: Problems) -> Clause:
-    known_keys(entry, _CLAUSE_KEYS, problems)
+    known_keys(entry, CLAUSE, problems)
     kind = _one_of(entry, "kind", KINDS, problems)
-    for key in _NEEDED.get(kind, ()):
+    for key in NEEDED_BY_KIND.get(kind, ()):
         if entry.get(key) is None:
             problems.add(f"a {kind} needs `{key}`", entry.place, f"add `{key}:` to this clause")
     words = _quotation(entry, "words", text_of(entry, "words", problems), problems)
@@ -275,7 +377,7 @@ def _cannot_work(entry: Table, document: str, problems: Problems) -> Citation | 
     written = mapping_of(entry, "cannot_work", problems)
     if written is None:
         return None
-    known_keys(written, ("document", "section", "words"), problems)
+    known_keys(written, _PASSAGE, problems)
     words = _quotation(written, "words", text_of(written, "words", problems), problems)
     return Citation(optional_text(written, "document") or document, text_of(written, "section", problems), words)
 
@@ -288,7 +390,7 @@ def _offer(entry: Table, problems: Problems) -> Offer | None:
     if not isinstance(written, Table):
         problems.add("`offer` must be a mapping", written.place, "write `offer: {name: ..., lifts: [CLAUSE], bought: {FIELD: VALUE}}`")
         return None
-    known_keys(written, ("name", "lifts", "bought", "included", "covers"), problems)
+    known_keys(written, _OFFER, problems)
     bought = written.get("bought")
     if bought is None:
         problems.add("`bought` is missing", written.place, "write the condition: `bought: {FIELD: VALUE}`")
@@ -308,8 +410,8 @@ def template_of(entry: Table, key: str, problems: Problems, *, also: tuple[str, 
 
 
 def _yields_to(entry: Table, problems: Problems) -> YieldsTo:
-    known_keys(entry, ("clause", "rule", "why"), problems)
-    rule = _one_of(entry, "rule", ("later-document", "narrower-subject", "supersedes"), problems)
+    known_keys(entry, _YIELDS_TO, problems)
+    rule = _one_of(entry, "rule", _PRECEDENCE_RULES, problems)
     return YieldsTo(text_of(entry, "clause", problems), rule, text_of(entry, "why", problems))
 
 
@@ -333,7 +435,7 @@ def examples_of(entry: Table, problems: Problems) -> tuple[Example, ...]:
     if not isinstance(written, Table):
         problems.add("`examples` must be a mapping", written.place, "write `holds:`, `fails:` and `unknown:`, each a list of deployments")
         return ()
-    known_keys(written, ("holds", "fails", "unknown", "not-applicable"), problems)
+    known_keys(written, EXAMPLES, problems)
     found: list[Example] = []
     for kind, node in written.pairs:
         if not isinstance(node, Items):

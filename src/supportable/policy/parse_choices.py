@@ -9,13 +9,25 @@ from supportable.policy.choices import Choice, Choices
 from supportable.policy.parse_conditions import parse_scope
 from supportable.policy.parse_entries import facts_of, families_of, field_of, names_of, number_of, table_entries
 from supportable.policy.parse_values import optional_text, text_of
+from supportable.policy.shapes import CONDITION, NUMBER, PAIRS, TEXT, TEXTS, Keys, entries, required
 
 _LISTS = ("options", "values", "families")
+
+_OPTION: Keys = {"text": required(TEXT), "facts": required(PAIRS)}
+CHOICES: Keys = {
+    "field": required(TEXT),
+    "when": CONDITION,
+    "options": entries(_OPTION),
+    "values": TEXTS,
+    "families": TEXTS,
+    "none": TEXT,
+    "rank": NUMBER,
+}
 
 
 def parse_choices(file: Table, problems: Problems) -> list[Choices]:
     """Return the entries of `choices`."""
-    return [_choices(entry, problems) for entry in table_entries(file, "choices", ("field", "when", *_LISTS, "none", "rank"), problems)]
+    return [_choices(entry, problems) for entry in table_entries(file, "choices", CHOICES, problems)]
 
 
 def _choices(entry: Table, problems: Problems) -> Choices:
@@ -25,7 +37,7 @@ def _choices(entry: Table, problems: Problems) -> Choices:
     return Choices(
         field=field,
         when=parse_scope(entry, "when", problems),
-        options=tuple(_option(option, problems) for option in table_entries(entry, "options", ("text", "facts"), problems)),
+        options=tuple(_option(option, problems) for option in table_entries(entry, "options", _OPTION, problems)),
         values=names_of(entry, "values", field, problems),
         families=families_of(entry, field, problems),
         none=optional_text(entry, "none") or "",

@@ -12,6 +12,10 @@ from supportable.files.yaml_nodes import Scalar, Table
 from supportable.policy.parse_conditions import parse_scope
 from supportable.policy.parse_names import entries_of
 from supportable.policy.parse_values import mapping_of, mappings_of, optional_text, text_of
+from supportable.policy.shapes import ANY_MAPPING, TEXT, Keys, either, mapping, one_or_several, required
+
+_WAY: Keys = {"how": required(TEXT), "platform": TEXT, "when": ANY_MAPPING, "read_by": TEXT}
+COLLECT = one_or_several(either(TEXT, mapping(_WAY)))
 
 
 def parse_collect(entry: Table, problems: Problems) -> str:
@@ -38,7 +42,7 @@ def parse_ways(file: Table, platforms: Mapping[str, Condition], problems: Proble
 
 
 def _way(entry: Table, platforms: Mapping[str, Condition], problems: Problems) -> CollectionMethod:
-    known_keys(entry, ("how", "platform", "when", "read_by"), problems)
+    known_keys(entry, _WAY, problems)
     when, platform = parse_scope(entry, "when", problems), optional_text(entry, "platform")
     if platform and platform not in platforms:
         problems.add(

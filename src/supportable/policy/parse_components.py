@@ -15,25 +15,39 @@ from supportable.policy.clauses import VENDORS
 from supportable.policy.parse_conditions import parse_scope
 from supportable.policy.parse_entries import facts_of, number_of, table_entries
 from supportable.policy.parse_values import flag_of, optional_text, tables_of, text_of, texts_of
+from supportable.policy.shapes import CONDITION, FLAG, NUMBER, PAIRS, TEXT, TEXTS, Keys, required
 
-_KIND_KEYS = ("id", "noun", "party", "aliases", "shown_by", "unless", "implies", "other_product", "without", "single", "rank")
 _IN_EVIDENCE = ("packages", "modules", "drivers", "services", "libraries")
-_PRODUCT_KEYS = (
-    "id",
-    "name",
-    "noun",
-    "aliases",
-    "kinds",
-    "maker",
-    "issuer",
-    "shipped_by",
-    "fact",
-    "when",
-    "implies",
-    *_IN_EVIDENCE,
-    "source",
-)
 _LAST = 1000
+
+COMPONENT_KIND: Keys = {
+    "id": required(TEXT),
+    "noun": required(TEXT),
+    "party": TEXT,
+    "aliases": TEXTS,
+    "shown_by": CONDITION,
+    "unless": CONDITION,
+    "implies": PAIRS,
+    "other_product": PAIRS,
+    "without": PAIRS,
+    "single": FLAG,
+    "rank": NUMBER,
+}
+THIRD_PARTY_PRODUCT: Keys = {
+    "id": required(TEXT),
+    "name": TEXT,
+    "noun": TEXT,
+    "aliases": TEXTS,
+    "kinds": required(TEXTS),
+    "maker": TEXT,
+    "issuer": TEXT,
+    "shipped_by": TEXTS,
+    "fact": PAIRS,
+    "when": CONDITION,
+    "implies": PAIRS,
+    **dict.fromkeys(_IN_EVIDENCE, TEXTS),
+    "source": TEXT,
+}
 
 
 def parse_component_kinds(file: Table, problems: Problems) -> list[ComponentKind]:
@@ -52,14 +66,14 @@ def parse_component_kinds(file: Table, problems: Problems) -> list[ComponentKind
             single=flag_of(entry, "single", problems),
             rank=number_of(entry, "rank", problems, _LAST),
         )
-        for entry in table_entries(file, "component_kinds", _KIND_KEYS, problems)
+        for entry in table_entries(file, "component_kinds", COMPONENT_KIND, problems)
     ]
 
 
 def parse_third_party_products(file: Table, problems: Problems) -> list[Product]:
     """Return the entries of `third_party_products`."""
     found = []
-    for entry in table_entries(file, "third_party_products", _PRODUCT_KEYS, problems):
+    for entry in table_entries(file, "third_party_products", THIRD_PARTY_PRODUCT, problems):
         name, noun, maker, issuer = (optional_text(entry, key) or "" for key in ("name", "noun", "maker", "issuer"))
         aliases, kinds, shipped_by = (tuple(texts_of(entry, key, problems)) for key in ("aliases", "kinds", "shipped_by"))
         if not kinds or not (name or noun):

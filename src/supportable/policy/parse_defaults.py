@@ -13,27 +13,30 @@ from supportable.policy.parse_conditions import parse_scope
 from supportable.policy.parse_entries import field_of, is_field, number_of, pairs_of, table_entries, value_of
 from supportable.policy.parse_values import flag_of, optional_text, text_of, texts_of
 from supportable.policy.parse_versions import version_fields
+from supportable.policy.shapes import CONDITION, FLAG, NUMBER, PAIRS, TEXT, TEXTS, Keys, required
 
 RANGE_MAX = 10_000
-_KEYS = (
-    "says",
-    "when",
-    "assume",
-    "ask_for",
-    "builds",
-    "admits_exceptions",
-    "list_if_derived",
-    "question",
-    "if_so",
-    "why",
-    "source",
-    "rank",
-)
+
+DEFAULT: Keys = {
+    "says": required(TEXT),
+    "when": CONDITION,
+    "assume": PAIRS,
+    "ask_for": TEXTS,
+    "builds": TEXTS,
+    "admits_exceptions": FLAG,
+    "list_if_derived": FLAG,
+    "question": TEXT,
+    "if_so": TEXT,
+    "why": required(TEXT),
+    "source": required(TEXT),
+    "rank": NUMBER,
+}
+NODE_COUNT: Keys = {"when": CONDITION, "nodes": required(NUMBER), "one_for_each": TEXT}
 
 
 def parse_defaults(file: Table, problems: Problems) -> list[Default]:
     """Return the entries of `defaults`."""
-    return [_default(entry, problems) for entry in table_entries(file, "defaults", _KEYS, problems)]
+    return [_default(entry, problems) for entry in table_entries(file, "defaults", DEFAULT, problems)]
 
 
 def _default(entry: Table, problems: Problems) -> Default:
@@ -95,7 +98,7 @@ def _range(field: str, node: Table, problems: Problems) -> Usual:
 def parse_fewest_nodes(file: Table, problems: Problems) -> list[NodeCount]:
     """Return the entries of `fewest_nodes`."""
     found = []
-    for entry in table_entries(file, "fewest_nodes", ("when", "nodes", "one_for_each"), problems):
+    for entry in table_entries(file, "fewest_nodes", NODE_COUNT, problems):
         field = field_of(entry, problems, "one_for_each") if entry.get("one_for_each") else ""
         if field and (FIELDS[field].kind != "integer" or FIELDS[field].listing):
             problems.add(f"`{field}` is not an integer field of the whole deployment", place_of(entry, "one_for_each"))

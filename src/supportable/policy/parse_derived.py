@@ -15,13 +15,23 @@ from supportable.policy.parse_conditions import parse_condition
 from supportable.policy.parse_entries import field_of, is_field, number_of, pairs_of, table_entries, value_of
 from supportable.policy.parse_topic_fields import parse_rules_of_topics
 from supportable.policy.parse_values import flag_of, text_of, texts_of
+from supportable.policy.shapes import CONDITION, FLAG, NUMBER, PAIRS, TEXT, TEXTS, Keys, required
 
 _LISTINGS = (None, "nodes")
+
+DERIVED: Keys = {
+    "when": required(CONDITION),
+    "then": required(PAIRS),
+    "why": required(TEXT),
+    "formerly": TEXTS,
+    "usual": FLAG,
+    "rank": NUMBER,
+}
 
 
 def parse_derived(file: Table, problems: Problems) -> list[Rule]:
     """Return a rule for each field that an entry of `derived` gives a value, and the rules that follow from `topics`."""
-    entries = table_entries(file, "derived", ("when", "then", "why", "formerly", "usual", "rank"), problems)
+    entries = table_entries(file, "derived", DERIVED, problems)
     written = [rule for entry in entries for rule in _rules(entry, problems)]
     return [*written, *parse_rules_of_topics(file)]
 

@@ -10,9 +10,10 @@ from supportable.facts.fields import FIELDS
 from supportable.files.yaml_checks import Problems, known_keys, near, one_of, place_of
 from supportable.files.yaml_nodes import Items, Node, Scalar, Table
 from supportable.policy.parse_values import tables_of, text_of, texts_of
+from supportable.policy.shapes import Keys
 
 
-def table_entries(file: Table, key: str, keys: tuple[str, ...], problems: Problems) -> Iterator[Table]:
+def table_entries(file: Table, key: str, keys: Keys, problems: Problems) -> Iterator[Table]:
     """Yield the entries of a table, which may have these keys."""
     for entry in tables_of(file, key, problems, optional=True):
         known_keys(entry, keys, problems)

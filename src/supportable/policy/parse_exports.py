@@ -9,14 +9,29 @@ from supportable.files.yaml_nodes import Table
 from supportable.policy.exports import ROLES, Export, HostSheet
 from supportable.policy.parse_entries import table_entries
 from supportable.policy.parse_values import mapping_of, optional_text, text_of, texts_of
+from supportable.policy.shapes import PAIRS, TEXT, TEXTS, Keys, mapping, required
 
 _OF_ALL_ROWS = ("hypervisor", "system", "product")
 _HOST_COLUMNS = ("column", "matches", "version")
 
+_HEADERS: Keys = dict.fromkeys(ROLES, TEXTS)
+_HOSTS: Keys = {"sheet": required(TEXT), **dict.fromkeys(_HOST_COLUMNS, required(TEXTS))}
+EXPORT: Keys = {
+    "name": TEXT,
+    "headers": mapping(_HEADERS),
+    "signs": TEXTS,
+    **dict.fromkeys(_OF_ALL_ROWS, TEXT),
+    "aliases": PAIRS,
+    "hosts": mapping(_HOSTS),
+    "managed": PAIRS,
+    "build_cells": TEXT,
+    "version_cells": TEXT,
+}
+
 
 def parse_exports(file: Table, problems: Problems) -> list[Export]:
     """Return the entries of `exports`."""
-    return [_export(entry, problems) for entry in table_entries(file, "exports", Export._fields, problems)]
+    return [_export(entry, problems) for entry in table_entries(file, "exports", EXPORT, problems)]
 
 
 def _export(entry: Table, problems: Problems) -> Export:
@@ -24,7 +39,7 @@ def _export(entry: Table, problems: Problems) -> Export:
     headers = mapping_of(entry, "headers", problems) or nothing
     aliases = mapping_of(entry, "aliases", problems) or nothing
     managed = mapping_of(entry, "managed", problems) or nothing
-    known_keys(headers, ROLES, problems)
+    known_keys(headers, _HEADERS, problems)
     signs = tuple(texts_of(entry, "signs", problems))
     if not all(any(map(str.isalpha, sign)) for sign in signs):
         problems.add("a sign needs letters", place_of(entry, "signs"), "write the start of a header that only this tool has")
@@ -62,7 +77,7 @@ def _hosts(entry: Table, problems: Problems) -> tuple[HostSheet, ...]:
     hosts = mapping_of(entry, "hosts", problems)
     if hosts is None:
         return ()
-    known_keys(hosts, HostSheet._fields, problems)
+    known_keys(hosts, _HOSTS, problems)
     sheet = text_of(hosts, "sheet", problems)
     spellings = [texts_of(hosts, key, problems) for key in _HOST_COLUMNS]
     if len(set(map(len, spellings))) > 1 or not spellings[0]:

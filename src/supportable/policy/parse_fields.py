@@ -9,24 +9,43 @@ from supportable.facts.fields import FIELDS, LISTINGS, USES, Field, ListingKind
 from supportable.facts.ways import ASK
 from supportable.files.yaml_checks import Problems, known_keys, near, one_of, place_of
 from supportable.files.yaml_nodes import Scalar, Table
-from supportable.policy.parse_collect import parse_collect
-from supportable.policy.parse_names import entries_of, identifier
+from supportable.policy.parse_collect import COLLECT, parse_collect
+from supportable.policy.parse_moves import CHANGE
+from supportable.policy.parse_names import OWN_VALUE, VALUE_NAMES, entries_of, identifier
 from supportable.policy.parse_values import flag_of, mapping_of, mappings_of, optional_text, text_of, texts_of
+from supportable.policy.shapes import ANY_TEXT, ANY_TEXTS, TEXT, Keys, by_name, choice, either, mapping, one_or_several, required
 
 FIELD_KINDS = ("boolean", "integer", "version", "date", "text", "name")
 TOPIC_KINDS = ("boolean", "integer", "version")
 GROUPS = ("workload", "cluster", "nodes", "hardware", "replication", "directory")
 
-_FIELD = re.compile(rf"(?:{'|'.join((*GROUPS, *LISTINGS))})(?:\.[a-z][a-z0-9_]*)+")
-_ABOUT = ("meaning", "question", "collect")
-_NAMING = ("label", "keys", "or_else")
-_FIELD_KEYS = ("kind", *_ABOUT, *_NAMING, "values", "families", "like", "from", "names", "none_is", "defaulted", "feature", "change")
+_FIELD_NAME = re.compile(rf"(?:{'|'.join((*GROUPS, *LISTINGS))})(?:\.[a-z][a-z0-9_]*)+")
+
+LISTING: Keys = {"meaning": required(TEXT), "question": TEXT, "collect": COLLECT}
+FIELD: Keys = {
+    "kind": required(choice(FIELD_KINDS)),
+    "meaning": required(TEXT),
+    "question": TEXT,
+    "collect": COLLECT,
+    "label": TEXT,
+    "keys": ANY_TEXTS,
+    "or_else": ANY_TEXTS,
+    "values": one_or_several(either(TEXT, mapping(OWN_VALUE))),
+    "families": by_name(ANY_TEXTS),
+    "like": TEXT,
+    "from": ANY_TEXTS,
+    "names": by_name(mapping(VALUE_NAMES)),
+    "none_is": ANY_TEXT,
+    "defaulted": ANY_TEXT,
+    "feature": ANY_TEXT,
+    "change": mapping(CHANGE),
+}
 
 
 def parse_field(key: Scalar, entry: Table, problems: Problems) -> Field:
     """Return one entry of `fields`."""
-    known_keys(entry, _FIELD_KEYS, problems)
-    if not _FIELD.fullmatch(key.text) or key.text == "nodes.name":
+    known_keys(entry, FIELD, problems)
+    if not _FIELD_NAME.fullmatch(key.text) or key.text == "nodes.name":
         hint = f"write GROUP.some_words, where GROUP is one of {', '.join(GROUPS)}"
         problems.add(f"`{key.text}` is not a valid field name", key.place, hint)
     kind = one_of(text_of(entry, "kind", problems), FIELD_KINDS, entry, "kind", problems)
@@ -82,7 +101,7 @@ def check_other_fields(field: Field, entry: Table, problems: Problems) -> None:
 def parse_listings(file: Table, problems: Problems) -> Iterator[tuple[str, ListingKind]]:
     """Yield the texts of each entry of `listings`."""
     for key, entry in mappings_of(file, "listings", problems):
-        known_keys(entry, _ABOUT, problems)
+        known_keys(entry, LISTING, problems)
         if one_of(key.text, LISTINGS, file, "listings", problems):
             texts = (text_of(entry, "meaning", problems), parse_collect(entry, problems), optional_text(entry, "question") or "")
             yield key.text, ListingKind(*texts)

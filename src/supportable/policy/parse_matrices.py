@@ -13,12 +13,35 @@ from supportable.files.yaml_checks import Problems, known_keys, one_of, place_of
 from supportable.files.yaml_nodes import Node, Scalar, Table
 from supportable.policy.clauses import Citation
 from supportable.policy.parse_conditions import IF_EMPTY
-from supportable.policy.parse_release_dates import parse_cell, parse_rows_from
+from supportable.policy.parse_release_dates import ROWS_FROM, parse_cell, parse_rows_from
 from supportable.policy.parse_values import flag_of, optional_text, tables_of, text_of, texts_of
 from supportable.policy.release_dates import DatedRelease
+from supportable.policy.shapes import ANY_TEXTS, DAY, FLAG, TEXT, TEXTS, Keys, Shape, choice, described, entries, mapping, required
 
 AFTER_UNTIL = ("rules-out", "lapses")
-_KEYS = ("matrix", "document", "section", "words", "life_cycle", "unlisted", "unlisted_why", "after_until", "columns", "rows_from", "rows")
+_DATE_KEYS = ("from", "until", "published", "withdrawn")
+
+ROW: Keys = {
+    "id": required(TEXT),
+    "sentences": ANY_TEXTS,
+    "listed": Shape({"enum": [True, False, "true", "false"]}),
+    **dict.fromkeys(_DATE_KEYS, DAY),
+}
+"""The keys of a row besides its cells."""
+
+MATRIX: Keys = {
+    "matrix": required(TEXT),
+    "document": required(TEXT),
+    "section": required(TEXT),
+    "words": required(TEXT),
+    "life_cycle": described(FLAG, "whether its rows give the end-of-support dates of releases"),
+    "unlisted": required(choice(IF_EMPTY)),
+    "unlisted_why": required(TEXT),
+    "after_until": choice(sorted(AFTER_UNTIL)),
+    "columns": TEXTS,
+    "rows_from": mapping(ROWS_FROM),
+    "rows": entries(ROW),
+}
 
 
 class Tables(NamedTuple):
@@ -40,7 +63,7 @@ def parse_matrices(files: Iterable[Node], releases: Sequence[DatedRelease], prob
         if not isinstance(file, Table):
             problems.add("a matrix file must be a mapping", file.place, "start with `matrix: NAME`")
             continue
-        known_keys(file, _KEYS, problems)
+        known_keys(file, MATRIX, problems)
         name, document = text_of(file, "matrix", problems), text_of(file, "document", problems)
         unlisted = one_of(text_of(file, "unlisted", problems), IF_EMPTY, file, "unlisted", problems)
         text_of(file, "unlisted_why", problems)
@@ -60,7 +83,7 @@ def parse_matrices(files: Iterable[Node], releases: Sequence[DatedRelease], prob
 
 
 def _row(entry: Table, columns: list[str], problems: Problems) -> tuple[Row, list[str]]:
-    known_keys(entry, (*columns, "id", "sentences", "listed", "from", "until", "published", "withdrawn"), problems)
+    known_keys(entry, (*columns, *ROW), problems)
     cells: list[Is | Order | Present | None] = []
     for column in columns:
         written = entry.get(column)
@@ -83,7 +106,7 @@ def _row(entry: Table, columns: list[str], problems: Problems) -> tuple[Row, lis
 def dates_of(entry: Table, problems: Problems) -> Dates:
     """Parse the dates of an entry. Each is a whole day, and a period must not end before it begins."""
     found: list[str | None] = []
-    for key in ("from", "until", "published", "withdrawn"):
+    for key in _DATE_KEYS:
         written = optional_text(entry, key)
         if written is not None and not is_date(written):
             problems.add(f"`{written}` is not a date", place_of(entry, key), "write YYYY-MM-DD, for example 2026-01-31")

@@ -13,8 +13,20 @@ from supportable.policy.moves import KINDS_OF_WORK, FieldChange, Move, Rule
 from supportable.policy.parse_conditions import parse_condition, parse_test
 from supportable.policy.parse_entries import is_field
 from supportable.policy.parse_values import mapping_of, mappings_of, tables_of, text_of
+from supportable.policy.shapes import ANY_TEXT, ANY_TEXTS, TEXT, Keys, by_name, choice
 
-MOVE_KEYS = ("work", "later", "to", "resets", "does", "records", "after", "successors")
+MOVE_KEYS: Keys = {
+    "work": choice(KINDS_OF_WORK),
+    "later": ANY_TEXT,
+    "to": ANY_TEXTS,
+    "resets": ANY_TEXTS,
+    "does": TEXT,
+    "records": TEXT,
+    "after": ANY_TEXTS,
+    "successors": by_name(TEXT),
+}
+_GIVEN: Keys = {"given": TEXT, "usual": ANY_TEXTS}
+CHANGE: Keys = {**MOVE_KEYS, **_GIVEN}
 
 
 def parse_changes(file: Table, problems: Problems) -> list[FieldChange]:
@@ -27,10 +39,10 @@ def parse_changes(file: Table, problems: Problems) -> list[FieldChange]:
         written = change.get("usual")
         usual = () if written is None else parse_value_list(name.text, written, "`usual`", problems)
         if change.get("given") is None:
-            known_keys(change, (*MOVE_KEYS, "given", "usual"), problems)
+            known_keys(change, CHANGE, problems)
             found.append(FieldChange(name.text, parse_move(name, change, KINDS_OF_WORK, problems), usual=usual))
         else:
-            known_keys(change, ("given", "usual"), problems)
+            known_keys(change, _GIVEN, problems)
             found.append(FieldChange(name.text, None, text_of(change, "given", problems), usual))
     return found
 

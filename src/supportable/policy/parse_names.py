@@ -11,18 +11,38 @@ from supportable.facts.vocabulary import ISSUER, SERIES, Family, Name
 from supportable.files.yaml_checks import Problems, known_keys, near, place_of
 from supportable.files.yaml_nodes import Items, Scalar, Table
 from supportable.policy.parse_values import mapping_of, mappings_of, optional_text, text_of, texts_of
+from supportable.policy.shapes import ANY_TEXT, ANY_TEXTS, PAIRS, TEXT, Keys, by_name, either, entries, mapping, one_or_several, required
 
 RELEASE = "{release}"
-DATING = ("row", "with", "out", "ends")
-"""The keys of a release that `parse_release_dates` reads."""
 
 _ID = re.compile(r"[a-z0-9]+(?:[-._][a-z0-9]+)*")
 _RESERVED = ("none", "true", "false", "any", "null")
 _PRODUCT, _PRODUCT_RELEASE = "workload.product", "workload.release"
-_NAMING = ("name", "full_name", "aliases")
-_OF_VALUE = (*_NAMING, "formerly", "implies")
 _NUMBER_KEYS = {"minor_field": ("integer", SERIES), "version_field": ("version", SERIES * 2)}
 """The keys that say which field takes a part of a written release number: the kind of that field, and the mark in `Name.implies`."""
+
+_NAMING: Keys = {"name": TEXT, "full_name": TEXT, "aliases": ANY_TEXTS}
+ISSUER_NAMES: Keys = {**_NAMING, "name": required(TEXT)}
+
+_OF_VALUE: Keys = {**_NAMING, "formerly": ANY_TEXTS, "implies": by_name(ANY_TEXT)}
+VALUE_NAMES: Keys = {**_OF_VALUE, "name": required(TEXT)}
+"""The keys of an entry under the `names` of a field."""
+OWN_VALUE: Keys = {"id": required(TEXT), **_OF_VALUE}
+"""The keys of an entry under the `values` of a field."""
+VALUE: Keys = {**OWN_VALUE, "built_on": TEXT, "numbers": ANY_TEXTS}
+
+END: Keys = {"until": TEXT, "published": TEXT}
+DATING: Keys = {"row": TEXT, "with": PAIRS, "out": TEXT, "ends": by_name(either(TEXT, mapping(END), entries(END)))}
+"""The keys of a release that `parse_release_dates` reads."""
+_RELEASE: Keys = {"release": TEXT, "id": TEXT, **_NAMING, **DATING}
+FAMILY: Keys = {
+    "family": required(TEXT),
+    "prefix": ANY_TEXT,
+    **_NAMING,
+    **dict.fromkeys(_NUMBER_KEYS, TEXT),
+    "document": ANY_TEXTS,
+    "releases": required(one_or_several(either(TEXT, mapping(_RELEASE)))),
+}
 
 
 class Values(NamedTuple):
@@ -38,7 +58,7 @@ def parse_issuer(file: Table, issuer: str, problems: Problems) -> list[Name]:
     named = mapping_of(file, "issuer", problems)
     if named is None:
         return []
-    known_keys(named, _NAMING, problems)
+    known_keys(named, ISSUER_NAMES, problems)
     return [_name(ISSUER, issuer, named, problems)]
 
 
@@ -54,11 +74,15 @@ def parse_values(file: Table, problems: Problems) -> Iterator[Values]:
             if entry.get("family") is None:
                 yield _value(key.text, entry, problems)
             elif _has_only_dates(entry):
-                known_keys(entry, ("family", "prefix", "document", "releases"), problems)
+                known_keys(entry, _without_names(FAMILY), problems)
                 for release in entries_of(entry, "releases", "release", problems):
-                    known_keys(release, ("release", "id", *DATING), problems)
+                    known_keys(release, _without_names(_RELEASE), problems)
             else:
                 yield _family(key.text, entry, problems)
+
+
+def _without_names(keys: Keys) -> list[str]:
+    return [key for key in keys if key not in _NAMING and key not in _NUMBER_KEYS]
 
 
 def _has_only_dates(family: Table) -> bool:
@@ -80,13 +104,13 @@ def parse_own_names(field: str, entry: Table, problems: Problems) -> Iterator[Na
     """Yield the names that the entry of a field gives to its own values, and to `none`, `true` and `false`."""
     # Errors in the list itself were reported when the field was parsed.
     for value in entries_of(entry, "values", "id", Problems()):
-        known_keys(value, ("id", *_OF_VALUE), problems)
+        known_keys(value, OWN_VALUE, problems)
         if len(value.pairs) > 1:
             yield _name(field, optional_text(value, "id") or "", value, problems)
     allowed = ("none", "true", "false") if FIELDS[field].kind == "boolean" else ("none",)
     known_keys(mapping_of(entry, "names", Problems()) or Table([], entry.place), allowed, problems)
     for key, named in mappings_of(entry, "names", problems):
-        known_keys(named, _OF_VALUE, problems)
+        known_keys(named, VALUE_NAMES, problems)
         yield _name(field, key.text, named, problems)
 
 
@@ -112,7 +136,7 @@ def identifier(text: str, entry: Table, key: str, problems: Problems) -> str:
 
 
 def _value(field: str, entry: Table, problems: Problems) -> Values:
-    known_keys(entry, ("id", *_OF_VALUE, "built_on", "numbers"), problems)
+    known_keys(entry, VALUE, problems)
     value = identifier(text_of(entry, "id", problems), entry, "id", problems)
     family = Family(field, value if FIELDS[field].ordered else "", (value,), optional_text(entry, "built_on") or "")
     is_named = any(entry.get(key) is not None for key in _OF_VALUE)
@@ -121,7 +145,7 @@ def _value(field: str, entry: Table, problems: Problems) -> Values:
 
 def _family(field: str, entry: Table, problems: Problems) -> Values:
     """Return a series of releases, from the oldest on."""
-    known_keys(entry, ("family", "prefix", *_NAMING, *_NUMBER_KEYS, "document", "releases"), problems)
+    known_keys(entry, FAMILY, problems)
     family = identifier(text_of(entry, "family", problems), entry, "family", problems)
     prefix = _prefix(entry)
     releases = entries_of(entry, "releases", "release", problems)
@@ -137,7 +161,7 @@ def _family(field: str, entry: Table, problems: Problems) -> Values:
     values: list[str] = []
     names = []
     for release in releases:
-        known_keys(release, ("release", "id", *_NAMING, *DATING), problems)
+        known_keys(release, _RELEASE, problems)
         key = "release" if release.get("id") is None else "id"
         value = identifier(release_id(entry, release), release, key, problems) if text_of(release, key, problems) else ""
         # An update or an edition of a release has an entry of its own.

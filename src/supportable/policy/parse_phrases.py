@@ -20,17 +20,22 @@ from supportable.policy.parse_conditions import parse_scope, parse_topics
 from supportable.policy.parse_topic_fields import lasting_values
 from supportable.policy.parse_values import flag_of, mapping_of, mappings_of, optional_text, tables_of, text_of, texts_of
 from supportable.policy.phrases import AMOUNTS, CLUSTER, COUNTS, CUES, KEEPS, Formula, Indexed, Phrase, Setting, Settings
+from supportable.policy.shapes import ANYTHING, Keys, required
 
-_CONTEXT = ("when", "near", "unless", "also", "sets", "uses", "clustered", "matches", "not")
-_OF_WORDS = (*_CONTEXT, "implies", "denied", "differ", "cue", "weak")
-KEYS = {
-    "topics": ("name", "formerly", "kind", "like", "question", "means", "ordinary", "includes", "phrases", *_OF_WORDS),
-    "phrases": ("say", *_OF_WORDS, "reads_as", "release_of", "unknown"),
-    "implied": (*_CONTEXT, "because", "provided", "tries", "alone"),
-    "pairs": ("pair", "keeps", "other", *_CONTEXT),
-}
 _FACTOR = re.compile(r"\$[1-9]|\$nodes|\d{1,9}")
 _RELEASES = ("nodes.os.release", "workload.release")
+
+_CONTEXT: Keys = dict.fromkeys(("when", "near", "unless", "also", "sets", "uses", "clustered", "matches", "not"), ANYTHING)
+_OF_WORDS: Keys = {**_CONTEXT, **dict.fromkeys(("implies", "denied", "differ", "cue", "weak"), ANYTHING)}
+TOPIC: Keys = {
+    "name": required(ANYTHING),
+    **dict.fromkeys(("formerly", "kind", "like", "question", "means", "ordinary", "includes", "phrases"), ANYTHING),
+    **_OF_WORDS,
+}
+PHRASE: Keys = {"say": required(ANYTHING), **_OF_WORDS, **dict.fromkeys(("reads_as", "release_of", "unknown"), ANYTHING)}
+IMPLIED: Keys = {**_CONTEXT, **dict.fromkeys(("because", "provided", "tries", "alone"), ANYTHING)}
+PAIR: Keys = {"pair": ANYTHING, "keeps": required(ANYTHING), "other": ANYTHING, **_CONTEXT}
+_KEYS = {"topics": TOPIC, "phrases": PHRASE, "implied": IMPLIED, "pairs": PAIR}
 
 
 def parse_phrases(file: Table, problems: Problems) -> list[Indexed]:
@@ -104,7 +109,7 @@ class _Reader:
 
     def phrase(self, entry: Table, kind: str) -> Phrase:
         problems = self.problems
-        known_keys(entry, KEYS[kind], problems)
+        known_keys(entry, _KEYS[kind], problems)
         when, sets = parse_scope(entry, "when", problems), self._settings(entry, "sets")
         used = _used(parse_topics(entry.get("uses"), problems), sets)
         if kind == "implied" and (sets or used):

@@ -11,10 +11,36 @@ from supportable.policy.parse_entries import check_placeholders, facts_of, field
 from supportable.policy.parse_names import DATING
 from supportable.policy.parse_values import flag_of, optional_text, text_of
 from supportable.policy.procedures import Note, NumberedReleases, Procedure, Release, Setting, Source, UpgradePath
+from supportable.policy.shapes import CONDITION, FLAG, NUMBER, PAIRS, TEXT, TEXTS, Keys, entries, required
 
-_SOURCE = ("source", "address", "no_vendor_document")
-_CHANGE = ("field", "before", "after", "beside", *_SOURCE)
-_KEYS = (*_CHANGE, "title", "how", "order", "next_only", "not_in_place", "work", "times", "rank")
+_SOURCE: Keys = {"source": required(TEXT), "address": TEXT, "no_vendor_document": FLAG}
+_CHANGE: Keys = {"field": required(TEXT), "before": CONDITION, "after": CONDITION, "beside": FLAG, **_SOURCE}
+PROCEDURE: Keys = {
+    **_CHANGE,
+    "title": TEXT,
+    "how": required(TEXT),
+    "order": TEXT,
+    "next_only": FLAG,
+    "not_in_place": FLAG,
+    "work": TEXT,
+    "times": NUMBER,
+    "rank": NUMBER,
+}
+UPGRADE_PATH: Keys = {**_CHANGE, "via": PAIRS, "why": required(TEXT), "rank": NUMBER}
+PROCEDURE_NOTE: Keys = {**_CHANGE, "most_nodes": NUMBER, "says": required(TEXT)}
+NEW_SYSTEM_SETTING: Keys = {"after": CONDITION, "set": required(PAIRS), "how": required(TEXT), **_SOURCE}
+
+_RELEASE: Keys = {"release": required(TEXT), "name": TEXT, **DATING}
+NUMBERED_RELEASES: Keys = {
+    "field": required(TEXT),
+    "when": CONDITION,
+    "name": required(TEXT),
+    "releases": entries(_RELEASE),
+    "hosts": FLAG,
+    "work": TEXT,
+    "source": required(TEXT),
+    "document": TEXTS,
+}
 
 
 def _source(entry: Table, problems: Problems) -> Source:
@@ -24,7 +50,7 @@ def _source(entry: Table, problems: Problems) -> Source:
 
 def parse_procedures(file: Table, problems: Problems) -> list[Procedure]:
     """Return the entries of `procedures`."""
-    return [_procedure(entry, problems) for entry in table_entries(file, "procedures", _KEYS, problems)]
+    return [_procedure(entry, problems) for entry in table_entries(file, "procedures", PROCEDURE, problems)]
 
 
 def _procedure(entry: Table, problems: Problems) -> Procedure:
@@ -59,7 +85,7 @@ def parse_upgrade_paths(file: Table, problems: Problems) -> list[UpgradePath]:
             source=_source(entry, problems),
             rank=number_of(entry, "rank", problems),
         )
-        for entry in table_entries(file, "upgrade_paths", (*_CHANGE, "via", "why", "rank"), problems)
+        for entry in table_entries(file, "upgrade_paths", UPGRADE_PATH, problems)
     ]
 
 
@@ -75,16 +101,14 @@ def parse_procedure_notes(file: Table, problems: Problems) -> list[Note]:
             says=text_of(entry, "says", problems),
             source=_source(entry, problems),
         )
-        for entry in table_entries(file, "procedure_notes", (*_CHANGE, "most_nodes", "says"), problems)
+        for entry in table_entries(file, "procedure_notes", PROCEDURE_NOTE, problems)
     ]
 
 
 def parse_numbered_releases(file: Table, problems: Problems) -> list[NumberedReleases]:
     """Return the entries of `numbered_releases`."""
     found = []
-    for entry in table_entries(
-        file, "numbered_releases", ("field", "when", "name", "releases", "hosts", "work", "source", "document"), problems
-    ):
+    for entry in table_entries(file, "numbered_releases", NUMBERED_RELEASES, problems):
         check_placeholders(entry, "name", ("release",), problems)
         field, name = field_of(entry, problems), text_of(entry, "name", problems)
         text_of(entry, "source", problems)
@@ -93,9 +117,7 @@ def parse_numbered_releases(file: Table, problems: Problems) -> list[NumberedRel
                 f"`{field}` is neither a version nor an integer field", place_of(entry, "field"), "list named releases under `values`"
             )
         elif field:
-            releases = (
-                _release(row, field, name, problems) for row in table_entries(entry, "releases", ("release", "name", *DATING), problems)
-            )
+            releases = (_release(row, field, name, problems) for row in table_entries(entry, "releases", _RELEASE, problems))
             found.append(
                 NumberedReleases(
                     field=field,
@@ -121,7 +143,7 @@ def _release(row: Table, field: str, name: str, problems: Problems) -> Release |
 def parse_new_system_settings(file: Table, problems: Problems) -> list[Setting]:
     """Return a setting for each field that an entry of `new_system_settings` sets."""
     found = []
-    for entry in table_entries(file, "new_system_settings", ("after", "set", "how", *_SOURCE), problems):
+    for entry in table_entries(file, "new_system_settings", NEW_SYSTEM_SETTING, problems):
         after, how, source = parse_scope(entry, "after", problems), text_of(entry, "how", problems), _source(entry, problems)
         for field, value in facts_of(entry, "set", problems).items():
             if FIELDS[field].kind != "boolean" or FIELDS[field].listing != "nodes":

@@ -11,15 +11,33 @@ from supportable.policy.parse_conditions import parse_scope
 from supportable.policy.parse_entries import families_of, field_of, fields_of, names_of, number_of, table_entries, value_of
 from supportable.policy.parse_values import flag_of, mapping_of, optional_text, text_of, texts_of
 from supportable.policy.products import LAYERS, Candidates, ClusterService, LayerField, Maker, MinorReleases, OtherSystem, ReleaseField
+from supportable.policy.shapes import CONDITION, FLAG, NUMBER, PAIRS, TEXT, TEXTS, Keys, required
 from supportable.policy.templates import placeholders_of, unknown_placeholders
 
 _BOUGHT = "nodes.os.extended_support"
+
+CANDIDATES: Keys = {"field": required(TEXT), "when": CONDITION, "values": TEXTS, "families": TEXTS, "rank": NUMBER}
+CLUSTER_SERVICE: Keys = {"id": required(TEXT), "built_in": FLAG, "kept_by_plans": FLAG}
+OTHER_SYSTEM: Keys = {"name": required(TEXT), "words": TEXTS}
+RELEASE_FIELD: Keys = {"field": required(TEXT), "name": required(TEXT)}
+LAYER: Keys = {"layer": required(TEXT), "field": required(TEXT), "name": required(TEXT), "also": TEXTS, "other": TEXT}
+MAKER: Keys = {"field": required(TEXT), "when": CONDITION, "issuer": TEXT, "with_system": FLAG, "name": TEXT}
+MINOR_RELEASES: Keys = {
+    "family": required(TEXT),
+    "name": required(TEXT),
+    "document": required(TEXT),
+    "table": required(TEXT),
+    "offers": TEXTS,
+    "editions": PAIRS,
+}
+IMPOSSIBLE: Keys = {"id": TEXT, "when": required(CONDITION), "unless": CONDITION, "why": TEXT}
+ENDING: Keys = {"says": required(TEXT), "clauses": TEXTS}
 
 
 def parse_candidates(file: Table, problems: Problems) -> list[Candidates]:
     """Return the entries of `candidates`."""
     found = []
-    for entry in table_entries(file, "candidates", ("field", "when", "values", "families", "rank"), problems):
+    for entry in table_entries(file, "candidates", CANDIDATES, problems):
         field = field_of(entry, problems)
         values, families = names_of(entry, "values", field, problems), families_of(entry, field, problems)
         if field and (FIELDS[field].kind != "name" or not (values or families) or "none" in values):
@@ -36,14 +54,14 @@ def parse_cluster_services(file: Table, problems: Problems) -> list[ClusterServi
             built_in=flag_of(entry, "built_in", problems),
             kept_by_plans=flag_of(entry, "kept_by_plans", problems),
         )
-        for entry in table_entries(file, "cluster_services", ("id", "built_in", "kept_by_plans"), problems)
+        for entry in table_entries(file, "cluster_services", CLUSTER_SERVICE, problems)
     ]
 
 
 def parse_other_systems(file: Table, problems: Problems) -> list[OtherSystem]:
     """Return the entries of `other_systems`; without `words` the name is looked for."""
     found = []
-    for entry in table_entries(file, "other_systems", ("name", "words"), problems):
+    for entry in table_entries(file, "other_systems", OTHER_SYSTEM, problems):
         name = text_of(entry, "name", problems)
         found.append(OtherSystem(name, tuple(filter(None, texts_of(entry, "words", problems))) or (name,)))
     return found
@@ -51,14 +69,14 @@ def parse_other_systems(file: Table, problems: Problems) -> list[OtherSystem]:
 
 def parse_release_fields(file: Table, problems: Problems) -> list[ReleaseField]:
     """Return the entries of `release_fields`."""
-    entries = table_entries(file, "release_fields", ("field", "name"), problems)
+    entries = table_entries(file, "release_fields", RELEASE_FIELD, problems)
     return [ReleaseField(field_of(entry, problems), text_of(entry, "name", problems)) for entry in entries]
 
 
 def parse_layers(file: Table, problems: Problems) -> list[LayerField]:
     """Return the entries of `layers`."""
     found = []
-    for entry in table_entries(file, "layers", ("layer", "field", "name", "also", "other"), problems):
+    for entry in table_entries(file, "layers", LAYER, problems):
         layer = one_of(text_of(entry, "layer", problems), LAYERS, entry, "layer", problems)
         field, name = field_of(entry, problems), text_of(entry, "name", problems)
         for place in (place for place in placeholders_of(name) if place not in FIELDS):
@@ -71,7 +89,7 @@ def parse_layers(file: Table, problems: Problems) -> list[LayerField]:
 def parse_makers(file: Table, problems: Problems) -> list[Maker]:
     """Return the entries of `makers`."""
     found = []
-    for entry in table_entries(file, "makers", Maker._fields, problems):
+    for entry in table_entries(file, "makers", MAKER, problems):
         issuer, with_system = optional_text(entry, "issuer") or "", flag_of(entry, "with_system", problems)
         if bool(issuer) == with_system:
             problems.add("a maker needs either `issuer` or `with_system`", entry.place, "write `issuer: acme`, or `with_system: true`")
@@ -91,7 +109,7 @@ def parse_minor_releases(file: Table, problems: Problems) -> list[MinorReleases]
             offers=names_of(entry, "offers", _BOUGHT, problems),
             editions=_included_offers(entry, problems),
         )
-        for entry in table_entries(file, "minor_releases", ("family", "name", "document", "table", "offers", "editions"), problems)
+        for entry in table_entries(file, "minor_releases", MINOR_RELEASES, problems)
     ]
 
 
@@ -104,7 +122,7 @@ def _included_offers(entry: Table, problems: Problems) -> dict[str, str]:
 def parse_impossible(file: Table, problems: Problems) -> list[Condition]:
     """Return the conditions of `impossible` that have no exception. `parse_compatibility` reads the other entries."""
     found = []
-    for entry in table_entries(file, "impossible", ("id", "when", "unless", "why"), problems):
+    for entry in table_entries(file, "impossible", IMPOSSIBLE, problems):
         if entry.get("when") is None:
             problems.add("`when` is missing", entry.place, "write the facts that cannot be combined")
         if entry.get("unless") is None:
@@ -115,7 +133,7 @@ def parse_impossible(file: Table, problems: Problems) -> list[Condition]:
 def parse_endings(file: Table, problems: Problems) -> list[Ending]:
     """Return the entries of `endings`."""
     found = []
-    for entry in table_entries(file, "endings", Ending._fields, problems):
+    for entry in table_entries(file, "endings", ENDING, problems):
         found.append(Ending(text_of(entry, "says", problems), tuple(texts_of(entry, "clauses", problems))))
         for place in unknown_placeholders(found[-1].says):
             problems.add(f"`{{{place}}}` is not a known placeholder", entry.place, "use a field")

@@ -10,10 +10,26 @@ from supportable.policy.parse_conditions import NEVER, parse_scope
 from supportable.policy.parse_entries import check_placeholders, field_of, fields_of, number_of, table_entries, value_of
 from supportable.policy.parse_values import flag_of, optional_text, text_of
 from supportable.policy.required_questions import FieldQuestion, Involvement, NotCovered, RequiredQuestion
+from supportable.policy.shapes import CONDITION, FLAG, NUMBER, TEXT, TEXTS, Keys, required
 from supportable.policy.templates import PLACEHOLDERS, unknown_placeholders
 
 _FIELD_LISTS = ("requires", "requires_any", "reads", "reads_any")
-_KEYS = ("id", "when", "text", "why", *_FIELD_LISTS, "life_cycle", "fine", "ends", "system", "by_product", "rank")
+
+QUESTION: Keys = {
+    "id": required(TEXT),
+    "when": CONDITION,
+    "text": required(TEXT),
+    "why": required(TEXT),
+    **dict.fromkeys(_FIELD_LISTS, TEXTS),
+    "life_cycle": FLAG,
+    "fine": TEXT,
+    "ends": TEXT,
+    "system": FLAG,
+    "by_product": FLAG,
+    "rank": NUMBER,
+}
+FIELD_QUESTION: Keys = {"field": required(TEXT), "when": CONDITION, "text": required(TEXT), "rank": NUMBER}
+NOT_COVERED: Keys = {"field": required(TEXT), "value": TEXT, "text": required(TEXT)}
 
 
 def parse_involved(file: Table, issuer: str, problems: Problems) -> list[Involvement]:
@@ -26,7 +42,7 @@ def parse_involved(file: Table, issuer: str, problems: Problems) -> list[Involve
 
 def parse_questions(file: Table, problems: Problems) -> list[RequiredQuestion]:
     """Return the entries of `questions`."""
-    return [_question(entry, problems) for entry in table_entries(file, "questions", _KEYS, problems)]
+    return [_question(entry, problems) for entry in table_entries(file, "questions", QUESTION, problems)]
 
 
 def _question(entry: Table, problems: Problems) -> RequiredQuestion:
@@ -72,14 +88,14 @@ def _field_questions(file: Table, key: str, problems: Problems) -> list[FieldQue
             when=parse_scope(entry, "when", problems),
             rank=number_of(entry, "rank", problems),
         )
-        for entry in table_entries(file, key, ("field", "when", "text", "rank"), problems)
+        for entry in table_entries(file, key, FIELD_QUESTION, problems)
     ]
 
 
 def parse_not_covered(file: Table, problems: Problems) -> list[NotCovered]:
     """Return the entries of `not_covered`."""
     found = []
-    for entry in table_entries(file, "not_covered", ("field", "value", "text"), problems):
+    for entry in table_entries(file, "not_covered", NOT_COVERED, problems):
         field, node = field_of(entry, problems), entry.get("value")
         check_placeholders(entry, "text", ("value",), problems)
         value = value_of(field, node, problems) if field and node is not None else None

@@ -13,11 +13,14 @@ from supportable.files.yaml_checks import Problems, known_keys, near, place_of
 from supportable.files.yaml_nodes import Items, Node, Scalar, Table
 from supportable.policy.parse_conditions import parse_test
 from supportable.policy.parse_entries import is_field, value_of
-from supportable.policy.parse_names import entries_of, release_id
+from supportable.policy.parse_names import END, entries_of, release_id
 from supportable.policy.parse_values import mapping_of, optional_text, tables_of, texts_of
 from supportable.policy.release_dates import OUT, Cell, DatedRelease, RowsFrom, dated_releases, releases_of, rows_from
+from supportable.policy.shapes import ANY_TEXTS, TEXT, Keys, required
 
 _END_HINT = "write a date, `none` if no end is announced, or `{until: DATE, published: DATE}`"
+
+ROWS_FROM: Keys = {"document": ANY_TEXTS, "until": required(ANY_TEXTS), "after": TEXT, "only": ANY_TEXTS}
 
 
 def parse_release_dates(file: Table, problems: Problems) -> list[DatedRelease]:
@@ -79,7 +82,7 @@ def _ends(entry: Table, problems: Problems) -> dict[str, tuple[Dates, ...]]:
 
 def _end(node: Node, problems: Problems) -> Dates:
     if isinstance(node, Table):
-        known_keys(node, ("until", "published"), problems)
+        known_keys(node, END, problems)
         return Dates(until=_day(node, "until", problems), published=_day(node, "published", problems))
     if isinstance(node, Scalar) and (node.text == "none" or is_date(node.text)):
         return Dates(until=None if node.text == "none" else node.text)
@@ -102,7 +105,7 @@ def parse_rows_from(table: Table, columns: Sequence[str], own: Sequence[DatedRel
     written = mapping_of(table, "rows_from", problems)
     if written is None:
         return []
-    known_keys(written, ("document", "until", "after", "only"), problems)
+    known_keys(written, ROWS_FROM, problems)
     documents = texts_of(written, "document", problems) or [optional_text(table, "document") or ""]
     until, only = (tuple(texts_of(written, key, problems)) for key in ("until", "only"))
     wanted = RowsFrom(tuple(documents), until, optional_text(written, "after") or "", only)

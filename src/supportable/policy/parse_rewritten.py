@@ -8,9 +8,12 @@ from supportable.files.yaml_checks import Problems, known_keys, near
 from supportable.files.yaml_nodes import Node, Table
 from supportable.policy.clauses import Pack
 from supportable.policy.parse_values import texts_of
+from supportable.policy.shapes import ANY_TEXT, Keys, by_name, several
 
 _DIGEST = re.compile(r"[0-9a-f]{12}")
 _FORM = "write `rewritten:`, and below it one `RULE: [OLD DIGEST, NEW DIGEST]` a line"
+
+REWRITTEN_FILE: Keys = {"rewritten": by_name(several(ANY_TEXT))}
 
 
 def parse_rewritten(file: Node, pack: Pack, problems: Problems) -> tuple[tuple[str, tuple[str, ...]], ...]:
@@ -19,7 +22,7 @@ def parse_rewritten(file: Node, pack: Pack, problems: Problems) -> tuple[tuple[s
     if not isinstance(file, Table) or not isinstance(entries, Table):
         problems.add("`rewritten` must be a mapping from rules to their digests", file.place, _FORM)
         return ()
-    known_keys(file, ("rewritten",), problems)
+    known_keys(file, REWRITTEN_FILE, problems)
     rules = {clause.id for clause in pack.clauses} | {rule.id for rule in pack.topic_rules}
     found = []
     for rule, written in entries.pairs:

@@ -9,16 +9,28 @@ from supportable.files.yaml_checks import Problems, place_of
 from supportable.files.yaml_nodes import Items, Table
 from supportable.policy.parse_entries import facts_of, field_of, is_field, names_of, table_entries, value_of
 from supportable.policy.parse_values import flag_of, mapping_of, optional_text, text_of, texts_of
+from supportable.policy.shapes import FLAG, PAIRS, TEXT, TEXTS, Keys, required
 
 _OF_PACKAGES = ("version", "version_in", "release")
 _WITH_PARAMETERS = ("agent", "resource_type", "service", "feature", "settings")
-_KEYS = (*KINDS, "parameters", "numbers", "when", "application", "shows", "secondary", *_OF_PACKAGES, "source")
+
+SIGN: Keys = {
+    **dict.fromkeys(KINDS, TEXTS),
+    "parameters": PAIRS,
+    "numbers": PAIRS,
+    "when": PAIRS,
+    "application": TEXTS,
+    "shows": PAIRS,
+    "secondary": FLAG,
+    **dict.fromkeys(_OF_PACKAGES, TEXT),
+    "source": required(TEXT),
+}
 
 
 def parse_signs(file: Table, problems: Problems) -> list[Sign]:
     """Return a sign for each kind of name that an entry of `signs` has."""
     found = []
-    for entry in table_entries(file, "signs", _KEYS, problems):
+    for entry in table_entries(file, "signs", SIGN, problems):
         kinds = [kind for kind in KINDS if entry.get(kind) is not None]
         if not kinds:
             problems.add("a sign needs names", entry.place, f"list them under one of: {', '.join(KINDS)}")

@@ -12,11 +12,39 @@ from supportable.files.yaml_checks import Problems, known_keys, near, place_of
 from supportable.files.yaml_nodes import Node, Scalar, Table
 from supportable.policy.clauses import Pack, TopicGroup, TopicRule
 from supportable.policy.matrix_rules import LIMIT, TOPIC, cells_of, rule_for, shape_problem
-from supportable.policy.parse import example_of, examples_of, template_of
+from supportable.policy.parse import EXAMPLES, example_of, examples_of, template_of
 from supportable.policy.parse_conditions import parse_condition, parse_topics
 from supportable.policy.parse_values import flag_of, optional_text, tables_of, text_of, texts_of
+from supportable.policy.shapes import ANY_TEXTS, CONDITION, EXAMPLE, FLAG, TEXT, Keys, described, entries, mapping, required, several
 
-_KEYS = ("id", "uses", "unless_uses", "applies", "requires", "caps", "failed", "fix", "provided", "unquoted", "examples", "columns", "rows")
+_RULE: Keys = {
+    "id": TEXT,
+    "uses": ANY_TEXTS,
+    "unless_uses": ANY_TEXTS,
+    "applies": CONDITION,
+    "requires": CONDITION,
+    "caps": TEXT,
+    "failed": TEXT,
+    "fix": TEXT,
+    "provided": TEXT,
+    "unquoted": described(FLAG, "whether the clause's quotation is about something else"),
+    "examples": mapping(EXAMPLES),
+    "columns": ANY_TEXTS,
+    "rows": ANY_TEXTS,
+}
+_RULE_SHAPE = mapping(
+    _RULE,
+    anyOf=[{"required": ["uses"]}, {"required": ["columns"]}],
+    dependentRequired={"requires": ["caps"], "caps": ["failed", "fix"], "rows": ["columns"]},
+)
+_GROUP: Keys = {
+    "of": required(TEXT),
+    "matrix": TEXT,
+    "example": EXAMPLE,
+    "examples": mapping(EXAMPLES),
+    "rules": required(several(_RULE_SHAPE)),
+}
+TOPIC_FILE: Keys = {"parts": entries(_GROUP)}
 
 
 def parse_topic_rules(files: Iterable[Node], pack: Pack, problems: Problems, *, examples: bool) -> tuple[TopicRule, ...]:
@@ -27,9 +55,9 @@ def parse_topic_rules(files: Iterable[Node], pack: Pack, problems: Problems, *, 
         if not isinstance(file, Table):
             problems.add("a topic rule file must be a mapping", file.place, "start with `parts:`")
             continue
-        known_keys(file, ("parts",), problems)
+        known_keys(file, TOPIC_FILE, problems)
         for group in tables_of(file, "parts", problems):
-            known_keys(group, ("of", "matrix", "example", "examples", "rules"), problems)
+            known_keys(group, _GROUP, problems)
             parent = text_of(group, "of", problems)
             if parent not in clauses:
                 problems.add(f"unknown clause `{parent}`", place_of(group, "of"), near(parent, clauses, "use a clause of this pack"))
@@ -51,7 +79,7 @@ def _group(group: Table, problems: Problems) -> TopicGroup:
 def _rules(group: Table, parent: str, pack: Pack, problems: Problems) -> Iterator[TopicRule]:
     matrix = _matrix(group, pack, problems)
     for entry in tables_of(group, "rules", problems):
-        known_keys(entry, _KEYS, problems)
+        known_keys(entry, _RULE, problems)
         if entry.get("columns") is None and entry.get("rows") is None:
             yield _rule(entry, parent, problems)
         elif matrix is not None:

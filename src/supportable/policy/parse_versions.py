@@ -9,15 +9,19 @@ from supportable.files.yaml_nodes import Table
 from supportable.policy.parse_conditions import parse_scope
 from supportable.policy.parse_entries import is_field, table_entries
 from supportable.policy.parse_values import optional_text, tables_of, text_of, texts_of
+from supportable.policy.shapes import CONDITION, TEXT, TEXTS, Keys, entries, required
 from supportable.policy.versions import Range, Versions
 
-_KEYS = ("when", "fields", "ranges", "source")
+_RANGE: Keys = {"at_least": TEXT, "below": TEXT}
+_VERSIONS: Keys = {"when": CONDITION, "fields": required(TEXTS), "ranges": required(entries(_RANGE)), "source": required(TEXT)}
+CURRENT_BUILDS: Keys = {**_VERSIONS, "shows": required(TEXTS)}
+KNOWN_RELEASES: Keys = {**_VERSIONS, "name": required(TEXT), "newest": required(TEXT)}
 
 
 def parse_current_builds(file: Table, problems: Problems) -> list[Versions]:
     """Return the entries of `current_builds`."""
     found = []
-    for entry in table_entries(file, "current_builds", (*_KEYS, "shows"), problems):
+    for entry in table_entries(file, "current_builds", CURRENT_BUILDS, problems):
         shows = texts_of(entry, "shows", problems)
         if not shows:
             problems.add("`shows` is missing or empty", entry.place, "list the fields of the updates that these builds show to be current")
@@ -30,7 +34,7 @@ def parse_known_releases(file: Table, problems: Problems) -> list[Versions]:
     """Return the entries of `known_releases`."""
     return [
         _versions(entry, problems)._replace(name=text_of(entry, "name", problems), newest=text_of(entry, "newest", problems))
-        for entry in table_entries(file, "known_releases", (*_KEYS, "name", "newest"), problems)
+        for entry in table_entries(file, "known_releases", KNOWN_RELEASES, problems)
     ]
 
 
@@ -55,8 +59,8 @@ def _versions(entry: Table, problems: Problems) -> Versions:
 
 
 def _range(entry: Table, problems: Problems) -> Range:
-    known_keys(entry, Range._fields, problems)
-    bounds = [optional_text(entry, key) or "" for key in Range._fields]
+    known_keys(entry, _RANGE, problems)
+    bounds = [optional_text(entry, key) or "" for key in _RANGE]
     if not any(bounds) or any(bound and version_key(bound) is None for bound in bounds):
         problems.add("invalid version range", entry.place, 'write `{at_least: "2.1", below: "3"}`, or one of the two')
     return Range(*bounds)

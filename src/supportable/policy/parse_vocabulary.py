@@ -19,17 +19,38 @@ from supportable.files.yaml_checks import Problems, known_keys
 from supportable.files.yaml_nodes import Scalar, Table
 from supportable.policy.moves import CHANGES, COMPATIBILITY
 from supportable.policy.pack_files import BASE, Files, is_vocabulary
-from supportable.policy.parse_choices import parse_choices
+from supportable.policy.parse_choices import CHOICES, parse_choices
 from supportable.policy.parse_collect import parse_platforms, parse_ways
-from supportable.policy.parse_components import check_product_kinds, parse_component_kinds, parse_third_party_products
-from supportable.policy.parse_defaults import parse_defaults, parse_fewest_nodes
-from supportable.policy.parse_derived import parse_derived
-from supportable.policy.parse_exports import parse_exports
-from supportable.policy.parse_fields import check_other_fields, parse_field, parse_listings, parse_order, parse_topic
+from supportable.policy.parse_components import (
+    COMPONENT_KIND,
+    THIRD_PARTY_PRODUCT,
+    check_product_kinds,
+    parse_component_kinds,
+    parse_third_party_products,
+)
+from supportable.policy.parse_defaults import DEFAULT, NODE_COUNT, parse_defaults, parse_fewest_nodes
+from supportable.policy.parse_derived import DERIVED, parse_derived
+from supportable.policy.parse_exports import EXPORT, parse_exports
+from supportable.policy.parse_fields import FIELD, LISTING, check_other_fields, parse_field, parse_listings, parse_order, parse_topic
 from supportable.policy.parse_moves import parse_changes, parse_compatibility
-from supportable.policy.parse_names import Values, check_references, entries_of, parse_issuer, parse_own_names, parse_values
-from supportable.policy.parse_phrases import parse_implied, parse_pairs, parse_phrases
+from supportable.policy.parse_names import (
+    FAMILY,
+    ISSUER_NAMES,
+    VALUE,
+    Values,
+    check_references,
+    entries_of,
+    parse_issuer,
+    parse_own_names,
+    parse_values,
+)
+from supportable.policy.parse_phrases import IMPLIED, PAIR, PHRASE, TOPIC, parse_implied, parse_pairs, parse_phrases
 from supportable.policy.parse_procedures import (
+    NEW_SYSTEM_SETTING,
+    NUMBERED_RELEASES,
+    PROCEDURE,
+    PROCEDURE_NOTE,
+    UPGRADE_PATH,
     parse_new_system_settings,
     parse_numbered_releases,
     parse_procedure_notes,
@@ -37,6 +58,15 @@ from supportable.policy.parse_procedures import (
     parse_upgrade_paths,
 )
 from supportable.policy.parse_products import (
+    CANDIDATES,
+    CLUSTER_SERVICE,
+    ENDING,
+    IMPOSSIBLE,
+    LAYER,
+    MAKER,
+    MINOR_RELEASES,
+    OTHER_SYSTEM,
+    RELEASE_FIELD,
     parse_candidates,
     parse_cluster_services,
     parse_endings,
@@ -47,60 +77,93 @@ from supportable.policy.parse_products import (
     parse_other_systems,
     parse_release_fields,
 )
-from supportable.policy.parse_questions import parse_ask_first, parse_involved, parse_node_differences, parse_not_covered, parse_questions
+from supportable.policy.parse_questions import (
+    FIELD_QUESTION,
+    NOT_COVERED,
+    QUESTION,
+    parse_ask_first,
+    parse_involved,
+    parse_node_differences,
+    parse_not_covered,
+    parse_questions,
+)
 from supportable.policy.parse_release_dates import parse_release_dates
-from supportable.policy.parse_signs import parse_signs
+from supportable.policy.parse_signs import SIGN, parse_signs
 from supportable.policy.parse_synonyms import parse_synonyms
 from supportable.policy.parse_topic_fields import parse_definitions
 from supportable.policy.parse_values import mappings_of, optional_text
-from supportable.policy.parse_versions import parse_current_builds, parse_known_releases
+from supportable.policy.parse_versions import CURRENT_BUILDS, KNOWN_RELEASES, parse_current_builds, parse_known_releases
+from supportable.policy.shapes import ANY_MAPPING, ANY_TEXTS, CONDITION, TEXT, Keys, Shape, by_name, either, entries, mapping, several
 
-TABLES: Mapping[str, Callable[[Table, Problems], Sequence[object]]] = {
-    "platforms": parse_platforms,
-    "synonyms": parse_synonyms,
-    "defaults": parse_defaults,
-    "fewest_nodes": parse_fewest_nodes,
-    "current_builds": parse_current_builds,
-    "known_releases": parse_known_releases,
-    "derived": parse_derived,
-    "questions": parse_questions,
-    "node_differences": parse_node_differences,
-    "not_covered": parse_not_covered,
-    "ask_first": parse_ask_first,
-    "choices": parse_choices,
-    "procedures": parse_procedures,
-    "upgrade_paths": parse_upgrade_paths,
-    "procedure_notes": parse_procedure_notes,
-    "numbered_releases": parse_numbered_releases,
-    "new_system_settings": parse_new_system_settings,
-    "candidates": parse_candidates,
-    "cluster_services": parse_cluster_services,
-    "component_kinds": parse_component_kinds,
-    "third_party_products": parse_third_party_products,
-    "signs": parse_signs,
-    "other_systems": parse_other_systems,
-    "release_fields": parse_release_fields,
-    "layers": parse_layers,
-    "makers": parse_makers,
-    "minor_releases": parse_minor_releases,
-    "endings": parse_endings,
-    "impossible": parse_impossible,
-    "exports": parse_exports,
+_Parser = Callable[[Table, Problems], Sequence[object]]
+
+
+class _TableFormat(NamedTuple):
+    """The parser of a table, which takes the whole file, and the shape of the table."""
+
+    parse: _Parser
+    shape: Shape
+
+
+TABLES = {
+    "platforms": _TableFormat(parse_platforms, by_name(ANY_MAPPING)),
+    "synonyms": _TableFormat(parse_synonyms, by_name(ANY_TEXTS)),
+    "defaults": _TableFormat(parse_defaults, entries(DEFAULT)),
+    "fewest_nodes": _TableFormat(parse_fewest_nodes, entries(NODE_COUNT)),
+    "current_builds": _TableFormat(parse_current_builds, entries(CURRENT_BUILDS)),
+    "known_releases": _TableFormat(parse_known_releases, entries(KNOWN_RELEASES)),
+    "derived": _TableFormat(parse_derived, entries(DERIVED)),
+    "questions": _TableFormat(parse_questions, entries(QUESTION)),
+    "node_differences": _TableFormat(parse_node_differences, entries(FIELD_QUESTION)),
+    "not_covered": _TableFormat(parse_not_covered, entries(NOT_COVERED)),
+    "ask_first": _TableFormat(parse_ask_first, entries(FIELD_QUESTION)),
+    "choices": _TableFormat(parse_choices, entries(CHOICES)),
+    "procedures": _TableFormat(parse_procedures, entries(PROCEDURE)),
+    "upgrade_paths": _TableFormat(parse_upgrade_paths, entries(UPGRADE_PATH)),
+    "procedure_notes": _TableFormat(parse_procedure_notes, entries(PROCEDURE_NOTE)),
+    "numbered_releases": _TableFormat(parse_numbered_releases, entries(NUMBERED_RELEASES)),
+    "new_system_settings": _TableFormat(parse_new_system_settings, entries(NEW_SYSTEM_SETTING)),
+    "candidates": _TableFormat(parse_candidates, entries(CANDIDATES)),
+    "cluster_services": _TableFormat(parse_cluster_services, entries(CLUSTER_SERVICE)),
+    "component_kinds": _TableFormat(parse_component_kinds, entries(COMPONENT_KIND)),
+    "third_party_products": _TableFormat(parse_third_party_products, entries(THIRD_PARTY_PRODUCT)),
+    "signs": _TableFormat(parse_signs, entries(SIGN)),
+    "other_systems": _TableFormat(parse_other_systems, entries(OTHER_SYSTEM)),
+    "release_fields": _TableFormat(parse_release_fields, entries(RELEASE_FIELD)),
+    "layers": _TableFormat(parse_layers, entries(LAYER)),
+    "makers": _TableFormat(parse_makers, entries(MAKER)),
+    "minor_releases": _TableFormat(parse_minor_releases, entries(MINOR_RELEASES)),
+    "endings": _TableFormat(parse_endings, entries(ENDING)),
+    "impossible": _TableFormat(parse_impossible, entries(IMPOSSIBLE)),
+    "exports": _TableFormat(parse_exports, entries(EXPORT)),
 }
-"""The parser of each table, by its key. It takes the whole file; `facts.vocabulary.table` returns the entries."""
+"""The tables by their keys. `facts.vocabulary.table` returns the entries."""
 
-_INNER_TABLES: Mapping[str, Callable[[Table, Problems], Sequence[object]]] = {
+_INNER_TABLES: Mapping[str, _Parser] = {
     RELEASE_DATES: parse_release_dates,
     CHANGES: parse_changes,
     COMPATIBILITY: parse_compatibility,
 }
 """The tables that are collected from the entries of other keys."""
 
-WORD_TABLES = {"phrases": parse_phrases, "implied": parse_implied, "pairs": parse_pairs}
+WORD_TABLES = {
+    "phrases": _TableFormat(parse_phrases, entries(PHRASE)),
+    "implied": _TableFormat(parse_implied, entries(IMPLIED)),
+    "pairs": _TableFormat(parse_pairs, entries(PAIR)),
+}
 """The tables that only `ask` reads. They take longer to parse than all the others."""
 
-KEYS = ("issuer", "fields", "values", "topics", "involved", "terms", "context", *TABLES, *WORD_TABLES)
-BASE_KEYS = (*KEYS, "listings", "order")
+KEYS: Keys = {
+    "issuer": mapping(ISSUER_NAMES),
+    "fields": by_name(mapping(FIELD)),
+    "values": by_name(several(either(either(TEXT, mapping(VALUE)), mapping(FAMILY)))),
+    "topics": by_name(mapping(TOPIC)),
+    "involved": CONDITION,
+    "terms": by_name(TEXT),
+    "context": ANY_MAPPING,
+    **{key: written.shape for key, written in (TABLES | WORD_TABLES).items()},
+}
+BASE_KEYS: Keys = {**KEYS, "listings": by_name(mapping(LISTING)), "order": by_name(ANY_TEXTS)}
 
 
 class _VocabularyFiles(NamedTuple):
@@ -251,12 +314,13 @@ def _tables(pack: _VocabularyFiles, platforms: Mapping[str, Condition], problems
         yield "involved", dumps(involved)
     if definitions := [entry for file in pack.files for entry in parse_definitions(file, problems)]:
         yield "topic_fields", dumps(definitions)
-    for key, parse in (*_INNER_TABLES.items(), *TABLES.items()):
-        if entries := [entry for file in pack.files for entry in parse(file, problems)]:
-            yield key, dumps(entries)
+    parsers = {**_INNER_TABLES, **{key: written.parse for key, written in TABLES.items()}}
+    for key, parse in parsers.items():
+        if found := [entry for file in pack.files for entry in parse(file, problems)]:
+            yield key, dumps(found)
 
 
 def _word_tables(pack: _VocabularyFiles, problems: Problems) -> Iterator[tuple[str, bytes]]:
-    for key, parse in WORD_TABLES.items():
-        if entries := [entry for file in pack.files for entry in parse(file, problems)]:
-            yield key, dumps(entries)
+    for key, written in WORD_TABLES.items():
+        if found := [entry for file in pack.files for entry in written.parse(file, problems)]:
+            yield key, dumps(found)
