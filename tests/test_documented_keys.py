@@ -1,0 +1,73 @@
+"""The reference page of each YAML format names every key that its parser accepts."""
+
+from __future__ import annotations
+
+import re
+from pathlib import Path
+
+import pytest
+
+from supportable.evidence.readers import waiver_file
+from supportable.fleet.inventory import parse_mapping
+from supportable.plan import parse_cost_model
+from supportable.policy.parse import CLAUSE, CLAUSE_FILE, HEAD
+from supportable.policy.parse_exports import EXPORT
+from supportable.policy.parse_fields import FIELD
+from supportable.policy.parse_matrices import MATRIX
+from supportable.policy.parse_moves import CHANGE
+from supportable.policy.parse_release_dates import ROWS_FROM
+from supportable.policy.parse_rewritten import REWRITTEN_FILE
+from supportable.policy.parse_topic_rules import TOPIC_FILE
+from supportable.policy.parse_vocabulary import BASE_KEYS, WORD_TABLES
+from supportable.policy.shapes import ANYTHING, mapping
+from supportable.trials import lab_file
+
+DOCS = Path(__file__).parents[1] / "docs"
+
+
+def keys_in(schema):
+    """Yield the keys of every mapping in a schema."""
+    if isinstance(schema, dict):
+        yield from schema.get("properties", ())
+        inner = [*schema.get("properties", {}).values(), *schema.get("anyOf", ()), schema.get("items"), schema.get("additionalProperties")]
+        for part in inner:
+            yield from keys_in(part)
+
+
+def all_keys(*descriptions):
+    """The keys of these descriptions, and of the mappings inside them."""
+    return {key for keys in descriptions for key in keys_in(mapping(keys).schema)}
+
+
+def names_on(*pages):
+    """The words that pages have in backticks, or as keys in a YAML example."""
+    text = "".join((DOCS / page).read_text() for page in pages)
+    examples = " ".join(re.findall(r"(?s)```yaml\n(.*?)```", text))
+    prose = re.sub(r"(?s)```.*?```", "", text)
+    spans = " ".join(span for _, span in re.findall(r"(?s)(`+)(.+?)\1", prose))
+    return {*re.findall(r"([\w-]+):", examples), *re.findall(r"[\w-]+", spans)}
+
+
+OF_MATRIX = {**MATRIX, "rows_from": ANYTHING}
+OF_WORDS = {key: BASE_KEYS[key] for key in (*WORD_TABLES, "topics")}
+OF_VOCABULARY = {key: shape for key, shape in BASE_KEYS.items() if key not in OF_WORDS}
+# The page links to the cost model for `change`, and refers to the base pack for the roles of `headers`.
+OF_VOCABULARY["fields"] = mapping({**FIELD, "change": ANYTHING})
+OF_VOCABULARY["exports"] = mapping({**EXPORT, "headers": ANYTHING})
+FORMATS = {
+    "pack": (["language.md"], all_keys(HEAD, CLAUSE_FILE, CLAUSE, OF_MATRIX, TOPIC_FILE, REWRITTEN_FILE)),
+    "vocabulary": (["vocabulary.md"], all_keys(OF_VOCABULARY, ROWS_FROM)),
+    "topics and phrases": (["phrases.md", "vocabulary.md"], all_keys(OF_WORDS)),
+    "cost model": (["cost-model.md"], {*parse_cost_model._TOP, *parse_cost_model._RULE, *parse_cost_model._WORK, *CHANGE}),
+    "inventory mapping": (["fleet-mappings.md"], {*parse_mapping._TOP, *parse_mapping._COLUMN}),
+    "lab file": (["reproduction.md"], {*lab_file._TOP, *lab_file._GOAL, *lab_file._ENVIRONMENT}),
+    "waivers": (["waivers.md"], set(waiver_file._KEYS)),
+}
+
+
+@pytest.mark.parametrize("name", FORMATS)
+def test_the_reference_names_every_key(name):
+    """A key that is added to a parser must be described on the page of its format."""
+    pages, keys = FORMATS[name]
+
+    assert sorted(keys - names_on(*pages)) == []
