@@ -74,7 +74,8 @@ def pack_schema() -> Schema:
 
 
 def _schema_of(keys: Keys, **keywords: object) -> Schema:
-    return in_published_order(mapping(keys, **keywords).schema)
+    made: Schema = in_published_order(mapping(keys, **keywords).schema)
+    return made
 
 
 def _test(field: Field) -> Schema:
