@@ -10,7 +10,6 @@ from __future__ import annotations
 import json
 from pathlib import Path
 
-from supportable.authoring.schema_order import in_published_order
 from supportable.facts.conditions import OPERATORS, PARITIES
 from supportable.facts.fields import FIELDS, LISTINGS, Field
 from supportable.facts.schema import DIALECT, WORD, Schema, closed_object, deployment_schema, facts_schema, list_of, value_schema
@@ -20,7 +19,7 @@ from supportable.policy.parse_matrices import MATRIX, ROW
 from supportable.policy.parse_rewritten import REWRITTEN_FILE
 from supportable.policy.parse_topic_rules import TOPIC_FILE
 from supportable.policy.parse_vocabulary import BASE_KEYS
-from supportable.policy.shapes import ANY_TEXTS, CONDITION, DAY, Keys, Shape, choice, either, mapping, several
+from supportable.policy.shapes import ANY_TEXTS, CONDITION, DAY, Shape, choice, either, mapping, several
 
 _TOPIC_FIELD = r"^uses\."
 
@@ -44,11 +43,11 @@ def schema(name: str) -> str:
 
 def pack_schema() -> Schema:
     """Return the schema of the files of a pack: `pack.yaml`, `clauses/*.yaml`, `matrices/*.yaml` and `vocabulary.yaml`."""
-    vocabulary = _schema_of(BASE_KEYS)
+    vocabulary = mapping(BASE_KEYS).schema
     in_vocabulary = {"anyOf": [{"required": [key]} for key in vocabulary["properties"]]}
     rest = {"if": in_vocabulary, "then": {"$ref": "#/$defs/vocabulary"}, "else": {"$ref": "#/$defs/clauses"}}
-    rest = {"if": {"required": ["parts"]}, "then": _schema_of(TOPIC_FILE), "else": rest}
-    rest = {"if": {"required": ["rewritten"]}, "then": _schema_of(REWRITTEN_FILE), "else": rest}
+    rest = {"if": {"required": ["parts"]}, "then": mapping(TOPIC_FILE).schema, "else": rest}
+    rest = {"if": {"required": ["rewritten"]}, "then": mapping(REWRITTEN_FILE).schema, "else": rest}
     return {
         "$schema": DIALECT,
         "$id": "urn:supportable:pack:1",
@@ -60,8 +59,8 @@ def pack_schema() -> Schema:
         "then": {"$ref": "#/$defs/head"},
         "else": {"if": {"required": ["matrix"]}, "then": {"$ref": "#/$defs/matrix"}, "else": rest},
         "$defs": {
-            "head": _schema_of(HEAD),
-            "clauses": _schema_of(CLAUSE_FILE),
+            "head": mapping(HEAD).schema,
+            "clauses": mapping(CLAUSE_FILE).schema,
             "vocabulary": vocabulary,
             "clause": _clause(),
             "matrix": _matrix(),
@@ -71,11 +70,6 @@ def pack_schema() -> Schema:
             **{f"test:{field.name}": _test(field) for field in FIELDS.values()},
         },
     }
-
-
-def _schema_of(keys: Keys, **keywords: object) -> Schema:
-    made: Schema = in_published_order(mapping(keys, **keywords).schema)
-    return made
 
 
 def _test(field: Field) -> Schema:
@@ -118,7 +112,7 @@ def _clause() -> Schema:
     # The type check, not the parser, asks for the examples of a requirement.
     needed = {**NEEDED_BY_KIND, "requirement": (*NEEDED_BY_KIND["requirement"], "examples")}
     rules = [{"if": {"properties": {"kind": {"const": kind}}}, "then": {"required": list(keys)}} for kind, keys in needed.items()]
-    return _schema_of(CLAUSE, allOf=rules)
+    return mapping(CLAUSE, allOf=rules).schema
 
 
 def _example() -> Schema:
@@ -133,4 +127,4 @@ def _matrix() -> Schema:
     row = mapping({**ROW, **cells}, patternProperties={_TOPIC_FIELD: {}})
     column = either(choice(FIELDS), Shape({"type": "string", "pattern": _TOPIC_FIELD}))
     keys = {**MATRIX, "columns": several(column), "rows": several(row)}
-    return _schema_of(keys, anyOf=[{"required": ["rows"]}, {"required": ["rows_from"]}])
+    return mapping(keys, anyOf=[{"required": ["rows"]}, {"required": ["rows_from"]}]).schema
