@@ -22,6 +22,7 @@ from statistics import median
 import pyarrow.parquet as pq
 
 from fleet import packs, write_fleet
+from supportable.fleet.engines.derived import with_derived
 from supportable.fleet.engines.issuers import IssuerJudge
 from supportable.policy.compile import compile_pack
 
@@ -34,23 +35,23 @@ def embedded(path: Path, policy: str, out: Path) -> tuple[float, float, dict]:
     compiled = [compile_pack(packs(policy))]
     started = time.perf_counter()
     judge = IssuerJudge("issuer", compiled, GROUPS)
-    for batch in pq.ParquetFile(path).iter_batches(1 << 16):
-        judge.take(batch, rows_wanted=False)
-    counted = judge.counted()
+    for batch in map(with_derived, pq.ParquetFile(path).iter_batches(1 << 16)):
+        judge.judge_batch(batch, rows_wanted=False)
+    counted = judge.final_counts()
     summary = time.perf_counter() - started
     started = time.perf_counter()
     judge, kept = IssuerJudge("issuer", compiled, GROUPS), out.with_suffix(".judged")
     writer = None
-    for batch in pq.ParquetFile(path).iter_batches(1 << 16):
-        rows = judge.take(batch)
+    for batch in map(with_derived, pq.ParquetFile(path).iter_batches(1 << 16)):
+        rows = judge.judge_batch(batch)
         writer = writer or pq.ParquetWriter(kept, rows.schema, compression="lz4")
         writer.write_table(rows)
     writer.close()
-    judge.counted()
+    judge.final_counts()
     found = judge.undecided.search(SEARCHES)
-    with pq.ParquetWriter(out, judge.finished(rows.slice(0, 0), found).schema, compression="zstd") as final:
+    with pq.ParquetWriter(out, judge.with_deciding_facts(rows.slice(0, 0), found).schema, compression="zstd") as final:
         for group in range((reader := pq.ParquetFile(kept)).num_row_groups):
-            final.write_table(judge.finished(reader.read_row_group(group), found))
+            final.write_table(judge.with_deciding_facts(reader.read_row_group(group), found))
     kept.unlink()
     return summary, time.perf_counter() - started, dict(counted.states)
 
@@ -77,7 +78,7 @@ def one_run(engine: str, cores: int, path: Path, policy: str, rounds: int) -> di
     if engine == "spark":
         from supportable.fleet.engines.spark_session import session_of
 
-        session = session_of(f"local[{cores}]", quiet=True, settings={"spark.driver.memory": "2g"})
+        session = session_of(f"local[{cores}]", quiet=True)
     start = time.perf_counter() - started
     times = []
     with tempfile.TemporaryDirectory() as folder:

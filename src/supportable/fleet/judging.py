@@ -140,7 +140,7 @@ def check_fleet(
             _write_rows(buffer, writer, judges, asked.searches, on_progress)
         if asked.alone:
             on_progress("looking for single facts that decide a result")
-        issuers = tuple(summary_of(judge.issuer, judge.counted() if asked.alone else judge.added_up()) for judge in judges)
+        issuers = tuple(summary_of(judge.issuer, judge.final_counts() if asked.alone else judge.partial_counts()) for judge in judges)
         found = answering.found(on_progress) if answering is not None else None
         if answering is not None and answer_writer is not None:
             for rows in answering.rows():
@@ -163,11 +163,11 @@ def check_fleet(
 def _judge_batch(batch: Any, judges: Sequence[IssuerJudge], buffer: JudgedRows | None, writer: Output | None) -> None:
     """Evaluate a batch for each issuer. Rows are buffered in `buffer` only if deciding facts are still to be searched for."""
     for place, judge in enumerate(judges):
-        rows = judge.take(batch, writer is not None)
+        rows = judge.judge_batch(batch, writer is not None)
         if buffer is not None:
             buffer.write(place, rows)
         elif writer is not None:
-            writer.write(judge.finished(rows, {}))
+            writer.write(judge.with_deciding_facts(rows, {}))
 
 
 def _write_rows(buffer: JudgedRows, writer: Output, judges: Sequence[IssuerJudge], searches: int, on_progress: Progress) -> None:
@@ -176,7 +176,7 @@ def _write_rows(buffer: JudgedRows, writer: Output, judges: Sequence[IssuerJudge
     decided_by = [judge.undecided.search(searches) for judge in judges]
     on_progress("writing the rows")
     for place, rows in buffer.read():
-        writer.write(judges[place].finished(rows, decided_by[place]))
+        writer.write(judges[place].with_deciding_facts(rows, decided_by[place]))
 
 
 @contextmanager

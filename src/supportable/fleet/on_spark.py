@@ -155,13 +155,13 @@ def _session(cluster: Cluster) -> Iterator[SparkSession]:
     if cluster.session is not None:
         yield cluster.session
         return
-    from supportable.fleet.engines.spark_session import session_of
+    from supportable.fleet.engines.spark_session import session_of, stop
 
     session = session_of(cluster.master, cluster.remote, cluster.settings, quiet=True)
     try:
         yield session
     finally:
-        session.stop()
+        stop(session)
 
 
 @contextmanager

@@ -61,15 +61,15 @@ def forecast_fleet(question: FleetQuestion, until: str, on_progress: Progress, c
     """Evaluate an inventory for each date from `asked.as_of` to `until` on which a document, clause or table row starts or ends."""
     mapping = question.load_mapping()
     issuers = _by_issuer([with_topics(pack, mapping.possible_topics) for pack in whole_packs(question.packs, question.documents, cache)])
-    made = {issuer: _forecast_tables(issuer, packs, question, until) for issuer, packs in issuers.items()}
+    issuer_tables = {issuer: _forecast_tables(issuer, packs, question, until) for issuer, packs in issuers.items()}
     compiled = compiled_packs(question.question(cache))
     endings = EndOfSupportCounter(compiled, question.as_of, question.known)
     answering = answering_for(question, compiled, list_each=False)
     with open_mapped(question.inventory, mapping) as inventory:
         fleet = Fleet(inventory, mapping)
         observers: list[BatchObserver] = [endings] if answering is None else [endings, answering]
-        patterns = _patterns({issuer: tables for issuer, (tables, _) in made.items()}, fleet, on_progress, observers)
-        courses = tuple(_issuer_forecast(issuer, *made[issuer], patterns[issuer]) for issuer in issuers)
+        patterns = _patterns({issuer: tables for issuer, (tables, _) in issuer_tables.items()}, fleet, on_progress, observers)
+        courses = tuple(_issuer_forecast(issuer, *issuer_tables[issuer], patterns[issuer]) for issuer in issuers)
         named = {reason.clause for course in courses for turn in course.turns for reason in (*turn.falls_because, *turn.others_because)}
         return FleetForecast(
             where=question.inventory,
@@ -105,14 +105,14 @@ def _forecast_tables(issuer: str, packs: Sequence[Pack], question: FleetQuestion
     return compile_moments(join(issuer, [[pack.on(as_of=day, known=question.known) for pack in dated] for day in days])), days
 
 
-def _issuer_forecast(issuer: str, made: MomentTables, days: Sequence[str], table: Any) -> IssuerForecast:
+def _issuer_forecast(issuer: str, moment_tables: MomentTables, days: Sequence[str], table: Any) -> IssuerForecast:
     from supportable.fleet.engines.changes import ResponsibleClauses, side_of
     from supportable.fleet.engines.snapshots import masks_from
 
     if table is None:
         return IssuerForecast(issuer, ((days[0], dict.fromkeys(LEVELS, 0)),), ())
-    masks, counts, keys = masks_from(table, made.tables.words), table.column("count").to_numpy(), table.column("key")
-    behind, sides = ResponsibleClauses(made), [side_of(made, number, masks) for number in range(len(days))]
+    masks, counts, keys = masks_from(table, moment_tables.tables.words), table.column("count").to_numpy(), table.column("key")
+    behind, sides = ResponsibleClauses(moment_tables), [side_of(moment_tables, number, masks) for number in range(len(days))]
     steps, turns = [(days[0], _levels(sides[0].states, counts))], []
     for day, before, after in zip(days[1:], sides[:-1], sides[1:], strict=True):
         moved = _level_changes(behind, before, after, counts, keys)
@@ -231,7 +231,7 @@ def diff_fleet(before: ComparisonSide, after: ComparisonSide, on_progress: Progr
     topics = {topic for side in (before, after) for topic in mapping_for(side.inventory, side.mapping).possible_topics}
     policies = [([with_topics(pack, topics) for pack in side.packs], side.known) for side in (before, after)]
     issuers = sorted(issuers_of_fleets([pack for packs, _ in policies for pack in packs]))
-    made = {issuer: _diff_tables(issuer, policies, (before.as_of, after.as_of)) for issuer in issuers}
+    issuer_tables = {issuer: _diff_tables(issuer, policies, (before.as_of, after.as_of)) for issuer in issuers}
     same = (before.inventory, before.mapping) == (after.inventory, after.mapping)
     observers = [
         AnswerCollector(
@@ -240,12 +240,12 @@ def diff_fleet(before: ComparisonSide, after: ComparisonSide, on_progress: Progr
         for side in (before, after)
     ]
     if same:
-        pairs, reports = _one_inventory(made, before, on_progress, observers)
+        pairs, reports = _one_inventory(issuer_tables, before, on_progress, observers)
     else:
-        pairs, reports = _two_inventories(made, before, after, on_progress, observers)
+        pairs, reports = _two_inventories(issuer_tables, before, after, on_progress, observers)
     answers = [watcher.by_key(on_progress) for watcher in observers]
     changed = compare_answers(answers[0], answers[1]) if answers[0] is not None and answers[1] is not None else None
-    found = tuple(_difference(issuer, made[issuer], pairs.get(issuer)) for issuer in issuers)
+    found = tuple(_difference(issuer, issuer_tables[issuer], pairs.get(issuer)) for issuer in issuers)
     named = {reason.clause for difference in found for some in difference.because.values() for reason in some}
     sides = [Side(where=side.inventory, packs=side.description, as_of=side.as_of, known=side.known) for side in (before, after)]
     says = _clause_texts((packs for packs, _ in policies), named)
@@ -261,26 +261,26 @@ def _diff_tables(issuer: str, policies: Sequence[tuple[Sequence[Pack], str]], da
     return compile_moments(join(issuer, moments))
 
 
-def _mask_column_names(made: MomentTables) -> list[str]:
-    return [f"{name}|{word}" for name in _STORED_MASKS for word in range(made.tables.words)]
+def _mask_column_names(moment_tables: MomentTables) -> list[str]:
+    return [f"{name}|{word}" for name in _STORED_MASKS for word in range(moment_tables.tables.words)]
 
 
 def _one_inventory(
-    made: Mapping[str, MomentTables], chosen: ComparisonSide, on_progress: Progress, observers: Sequence[BatchObserver]
+    issuer_tables: Mapping[str, MomentTables], chosen: ComparisonSide, on_progress: Progress, observers: Sequence[BatchObserver]
 ) -> tuple[dict[str, Any], tuple[Any, ...]]:
     """Return each issuer's row patterns when both sides have the same inventory."""
     with _opened(chosen) as fleet:
-        return _patterns(made, fleet, on_progress, observers), (fleet.report(),)
+        return _patterns(issuer_tables, fleet, on_progress, observers), (fleet.report(),)
 
 
 def _patterns(
-    made: Mapping[str, MomentTables], fleet: Fleet, on_progress: Progress, observers: Sequence[BatchObserver] = ()
+    issuer_tables: Mapping[str, MomentTables], fleet: Fleet, on_progress: Progress, observers: Sequence[BatchObserver] = ()
 ) -> dict[str, Any]:
     """Evaluate a fleet, and return each issuer's distinct masks with their row counts."""
     from supportable.fleet.engines.snapshots import Patterns, mask_columns
 
-    found = {issuer: Patterns(_mask_column_names(tables)) for issuer, tables in made.items()}
-    for batch, issuer, masks in _judged(made, fleet, on_progress, observers):
+    found = {issuer: Patterns(_mask_column_names(tables)) for issuer, tables in issuer_tables.items()}
+    for batch, issuer, masks in _judged(issuer_tables, fleet, on_progress, observers):
         found[issuer].add(mask_columns(masks, _STORED_MASKS), batch.column(KEY))
     return {issuer: collected.table() for issuer, collected in found.items()}
 
@@ -293,14 +293,14 @@ def _opened(side: ComparisonSide) -> Iterator[Fleet]:
 
 
 def _judged(
-    made: Mapping[str, MomentTables], fleet: Fleet, on_progress: Progress, observers: Sequence[BatchObserver] = ()
+    issuer_tables: Mapping[str, MomentTables], fleet: Fleet, on_progress: Progress, observers: Sequence[BatchObserver] = ()
 ) -> Iterator[tuple[Any, str, Any]]:
     from supportable.fleet.engines.derived import with_derived
     from supportable.fleet.engines.tables import TableRunner
 
-    judges, done = {issuer: TableRunner(tables.tables) for issuer, tables in made.items()}, 0
+    judges, done = {issuer: TableRunner(tables.tables) for issuer, tables in issuer_tables.items()}, 0
     # When two inventories are compared, one may lack a topic column of the other.
-    read_by_clauses = columns_read(tables.joined.pack for tables in made.values())[0]
+    read_by_clauses = columns_read(tables.joined.pack for tables in issuer_tables.values())[0]
     for read in with_doubts(fleet):
         batch = with_derived(read, read_by_clauses)
         for watcher in observers:
@@ -312,7 +312,7 @@ def _judged(
 
 
 def _two_inventories(
-    made: Mapping[str, MomentTables],
+    issuer_tables: Mapping[str, MomentTables],
     before: ComparisonSide,
     after: ComparisonSide,
     on_progress: Progress,
@@ -320,18 +320,18 @@ def _two_inventories(
 ) -> tuple[dict[str, Any], tuple[Any, ...]]:
     """Return each issuer's patterns of row pairs matched by key; a side that lacks the row has NULLs."""
     reports = []
-    tables: dict[str, list[str]] = {issuer: [] for issuer in made}
+    tables: dict[str, list[str]] = {issuer: [] for issuer in issuer_tables}
     with _opened(before) as first, _opened(after) as second:
         folder, connection = first.inventory.workspace.folder, first.inventory.workspace.connection
         for number, fleet in enumerate((first, second)):
-            for issuer, path in _save_masks(made, fleet, folder, number, on_progress, observers[number]).items():
+            for issuer, path in _save_masks(issuer_tables, fleet, folder, number, on_progress, observers[number]).items():
                 tables[issuer].append(path)
             reports.append(fleet.report())
-        return {issuer: _paired(connection, made[issuer], paths) for issuer, paths in tables.items()}, tuple(reports)
+        return {issuer: _paired(connection, issuer_tables[issuer], paths) for issuer, paths in tables.items()}, tuple(reports)
 
 
 def _save_masks(
-    made: Mapping[str, MomentTables], fleet: Fleet, folder: Path, number: int, on_progress: Progress, observers: BatchObserver
+    issuer_tables: Mapping[str, MomentTables], fleet: Fleet, folder: Path, number: int, on_progress: Progress, observers: BatchObserver
 ) -> dict[str, str]:
     """Write the keys and masks of an inventory to one Parquet file per issuer, and return the paths."""
     import pyarrow as pa
@@ -341,11 +341,11 @@ def _save_masks(
 
     schemas = {
         issuer: pa.schema([(KEY, pa.string()), *((name, pa.uint64()) for name in _mask_column_names(compiled))])
-        for issuer, compiled in made.items()
+        for issuer, compiled in issuer_tables.items()
     }
-    paths = {issuer: str(folder / f"side{number}.{at}.parquet") for at, issuer in enumerate(made)}
-    writers = {issuer: pq.ParquetWriter(paths[issuer], schemas[issuer]) for issuer in made}
-    for batch, issuer, masks in _judged(made, fleet, on_progress, [observers]):
+    paths = {issuer: str(folder / f"side{number}.{at}.parquet") for at, issuer in enumerate(issuer_tables)}
+    writers = {issuer: pq.ParquetWriter(paths[issuer], schemas[issuer]) for issuer in issuer_tables}
+    for batch, issuer, masks in _judged(issuer_tables, fleet, on_progress, [observers]):
         columns = {KEY: batch.column(KEY).cast(pa.string()), **mask_columns(masks, _STORED_MASKS)}
         writers[issuer].write_table(pa.table(columns, schema=schemas[issuer]))
     for writer in writers.values():
@@ -353,9 +353,9 @@ def _save_masks(
     return paths
 
 
-def _paired(connection: Any, made: MomentTables, paths: Sequence[str]) -> Any:
+def _paired(connection: Any, moment_tables: MomentTables, paths: Sequence[str]) -> Any:
     """Return the patterns of pairs, in the order of their first keys."""
-    words = _mask_column_names(made)
+    words = _mask_column_names(moment_tables)
     columns = ", ".join(f'{side}."{word}" AS "{side}.{word}"' for side in ("b", "a") for word in words)
     sides = "b.key IS NOT NULL AS here_b, a.key IS NOT NULL AS here_a"
     query = (
@@ -365,7 +365,7 @@ def _paired(connection: Any, made: MomentTables, paths: Sequence[str]) -> Any:
     return connection.sql(query, params={"before": paths[0], "after": paths[1]}).to_arrow_table()
 
 
-def _difference(issuer: str, made: MomentTables, table: Any) -> IssuerDiff:
+def _difference(issuer: str, moment_tables: MomentTables, table: Any) -> IssuerDiff:
     import numpy as np
 
     from supportable.fleet.engines.changes import ResponsibleClauses, side_of
@@ -378,13 +378,15 @@ def _difference(issuer: str, made: MomentTables, table: Any) -> IssuerDiff:
     for side in ("b", "a"):
         two = f"here_{side}" in table.column_names
         chosen = (
-            table.select([f"{side}.{word}" for word in _mask_column_names(made)]).rename_columns(_mask_column_names(made)) if two else table
+            table.select([f"{side}.{word}" for word in _mask_column_names(moment_tables)]).rename_columns(_mask_column_names(moment_tables))
+            if two
+            else table
         )
         here.append(np.asarray(table.column(f"here_{side}").to_numpy()) if two else np.ones(len(counts), bool))
-        masks.append(masks_from(_filled(chosen) if two else chosen, made.tables.words))
-    sides = {mix: side_of(made, 2 * mix[1] + mix[2], masks[mix[0]], here[mix[0]]) for mix in COMBINATIONS}
+        masks.append(masks_from(_filled(chosen) if two else chosen, moment_tables.tables.words))
+    sides = {mix: side_of(moment_tables, 2 * mix[1] + mix[2], masks[mix[0]], here[mix[0]]) for mix in COMBINATIONS}
     first, last = sides[0, 0, 0], sides[1, 1, 1]
-    moved = _level_changes(ResponsibleClauses(made), first, last, counts, keys)
+    moved = _level_changes(ResponsibleClauses(moment_tables), first, last, counts, keys)
     cube = np.stack([sides[mix].states for mix in COMBINATIONS], axis=1)
     known: dict[bytes, Shares] = {}
     changes = []

@@ -311,6 +311,32 @@ def test_an_unavailable_spark_is_reported_in_one_sentence(arguments, environment
     assert in_a_sentence(done, part), done.stderr
 
 
+ENDS_ITS_JAVA = """
+from supportable.cli.commands import run
+from supportable.fleet.engines import spark_fleet
+
+count_frame = spark_fleet.count_frame
+
+def without_java(session, *arguments, **options):
+    java = session.sparkContext._gateway.proc
+    java.kill()
+    java.wait()
+    return count_frame(session, *arguments, **options)
+
+spark_fleet.count_frame = without_java
+run()
+"""
+
+
+def test_a_java_process_that_ends_is_reported_in_one_sentence(inventory):
+    """Spark ends its own process when it runs out of memory."""
+    program("java")
+    arguments = ["fleet", "check", inventory[0], "--mapping", inventory[1], "--engine", "spark", "--master", "local[1]"]
+    done = subprocess.run([sys.executable, "-c", ENDS_ITS_JAVA, *arguments], capture_output=True, text=True)
+
+    assert in_a_sentence(done, "Spark's Java process stopped"), done.stderr
+
+
 def test_a_silent_server_times_out(monkeypatch):
     """A service that accepts the connection but never responds is not waited for."""
     import socket

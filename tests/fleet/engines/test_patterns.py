@@ -19,7 +19,7 @@ def _judged(pack, fleet):
     compiled = compile_pack(pack)
     judging = IssuerJudge(pack.issuer, [compiled])
     table = table_of(fleet, schema_of([pack])).combine_chunks()
-    rows = [judging.take(batch) for batch in table.to_batches(max_chunksize=7)]
+    rows = [judging.judge_batch(batch) for batch in table.to_batches(max_chunksize=7)]
     return compiled, judging, rows
 
 
@@ -71,6 +71,15 @@ def test_patterns_beyond_the_limit_are_counted(monkeypatch):
 
     assert judging.undecided.beyond == numbers.count(-2) > 0
     assert judging.undecided.alone().rows == numbers.count(0)
+
+
+def test_an_example_row_holds_only_what_the_clauses_read():
+    """Spark sends an example of every pattern to the driver, whose memory must not grow with the catalogue of fields."""
+    fleet, pack = _open_fleet()
+    judging = IssuerJudge(pack.issuer, [compile_pack(pack)])
+    judging.judge_batch(table_of(fleet).to_batches()[0])
+
+    assert judging.undecided.rows().schema.names == schema_of([pack]).names
 
 
 def _open_fleet():

@@ -49,9 +49,9 @@ class SideRows(NamedTuple):
     states: NDArray[np.uint8]
 
 
-def side_of(made: MomentTables, moment: int, masks: Masks, there: NDArray[np.bool_] | None = None) -> SideRows:
+def side_of(moment_tables: MomentTables, moment: int, masks: Masks, there: NDArray[np.bool_] | None = None) -> SideRows:
     """Return one side of a comparison."""
-    chosen = made.moments[moment]
+    chosen = moment_tables.moments[moment]
     ends = level_range_at(chosen, masks)
     here = np.ones(len(ends.best), bool) if there is None else there
     return SideRows(masks=masks, clauses=chosen.clauses, ends=ends, there=here, states=np.where(here, states_of(ends), np.uint8(ABSENT)))
@@ -73,10 +73,10 @@ def select_rows(side: SideRows, rows: NDArray[np.intp]) -> SideRows:
 class ResponsibleClauses:
     """Finds the clauses responsible for changes."""
 
-    def __init__(self, made: MomentTables) -> None:
-        tables, pack = made.tables, made.joined.pack
-        own = [made.joined.clauses[place] for place in tables.order]
-        self.names = tuple(dict.fromkeys(made.joined.clauses))
+    def __init__(self, moment_tables: MomentTables) -> None:
+        tables, pack = moment_tables.tables, moment_tables.joined.pack
+        own = [moment_tables.joined.clauses[place] for place in tables.order]
+        self.names = tuple(dict.fromkeys(moment_tables.joined.clauses))
         self.caps = np.array([2 - pack.tier_rank(pack.clauses[place].caps or "") for place in tables.order], np.int8)
         self.by_name = np.zeros((len(own), len(self.names)), np.float32)
         self.by_name[np.arange(len(own)), [self.names.index(clause_id) for clause_id in own]] = 1

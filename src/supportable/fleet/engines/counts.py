@@ -35,7 +35,7 @@ def counts_of(judge: IssuerJudge) -> Any:
 
 
 def _rows(judge: IssuerJudge) -> Iterator[dict[str, Any]]:
-    found = judge.added_up()
+    found = judge.partial_counts()
     yield from ({"what": "state", "state": state, "count": count} for state, count in found.states.items())
     for what, clauses in (("failed", found.failed), ("unknown", found.unknown)):
         yield from ({"what": what, "name": clause, "count": count} for clause, count in clauses.items())

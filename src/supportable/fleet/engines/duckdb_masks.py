@@ -28,8 +28,8 @@ _FLEET = "fleet"
 class _Query:
     """The query for one pack; its SQL is generated once per schema."""
 
-    def __init__(self, made: MomentTables, limits: Limits) -> None:
-        self.tables = made.tables
+    def __init__(self, moment_tables: MomentTables, limits: Limits) -> None:
+        self.tables = moment_tables.tables
         self.limits = limits
         self.texts: dict[Any, str] = {}
 
@@ -47,9 +47,9 @@ class _Query:
         return masks_of(self.tables, marks_of([words[name] for name in words], len(self.tables.clauses)))
 
 
-def by_duckdb(made: MomentTables, limits: Limits = Limits()) -> Any:  # noqa: B008 - immutable
+def by_duckdb(moment_tables: MomentTables, limits: Limits = Limits()) -> Any:  # noqa: B008 - immutable
     """Return the engine that runs the SQL of the joined pack."""
-    return _Query(made, limits).masks
+    return _Query(moment_tables, limits).masks
 
 
 def marks_of(words: list[NDArray[np.int64]], clauses: int) -> NDArray[np.uint8]:

@@ -28,7 +28,7 @@ from supportable.fleet.engines.snapshots import (
 )
 from supportable.fleet.engines.tables import Masks, TableRunner
 from supportable.fleet.rows import KEY
-from supportable.fleet.snapshots import MergedPack, join
+from supportable.fleet.snapshots import join
 from supportable.policy.compile import Compiled
 
 _TEXT, _TEXTS = pa.string(), pa.list_(pa.string())
@@ -44,9 +44,9 @@ Engine = Callable[[Any], Masks]
 EngineMaker = Callable[[MomentTables], Engine]
 
 
-def by_tables(made: MomentTables) -> Engine:
+def by_tables(moment_tables: MomentTables) -> Engine:
     """Return the engine of class codes and lookup tables."""
-    return TableRunner(made.tables).masks
+    return TableRunner(moment_tables.tables).masks
 
 
 class IssuerCounts(NamedTuple):
@@ -70,24 +70,24 @@ class IssuerJudge:
         packs: Sequence[Compiled],
         groups: Sequence[str] = (),
         engine: EngineMaker = by_tables,
-        made: MomentTables | None = None,
+        moment_tables: MomentTables | None = None,
         searching: bool = True,
     ) -> None:
-        """`made` supplies already compiled tables. Undecided rows are stored only if `searching` is set."""
+        """`moment_tables` may be compiled already. Undecided rows are stored only if `searching` is set."""
         self.searching = searching
         self.issuer = issuer
-        self.made = made or compile_moments(join(issuer, [[pack.pack for pack in packs]]))
-        self.joined: MergedPack = self.made.joined
-        self.engine = engine(self.made)
-        self.undecided = UndecidedPatterns(packs, self.made, engine)
+        self.moment_tables = moment_tables or compile_moments(join(issuer, [[pack.pack for pack in packs]]))
+        self.pack = self.moment_tables.joined.pack
+        self.engine = engine(self.moment_tables)
+        self.undecided = UndecidedPatterns(packs, self.moment_tables, engine)
         self.groups = tuple(groups)
-        self.masks = Patterns([f"{name}|{word}" for name in Masks._fields[:4] for word in range(self.made.tables.words)])
+        self.masks = Patterns([f"{name}|{word}" for name in Masks._fields[:4] for word in range(self.moment_tables.tables.words)])
         self.levels = {name: Patterns(["group", "state"]) for name in groups}
 
-    def take(self, batch: Any, rows_wanted: bool = True, counts_wanted: bool = True) -> Any:
-        """Judge one batch; return its rows for `finished`, or `None` where only the counts are wanted."""
+    def judge_batch(self, batch: Any, rows_wanted: bool = True, counts_wanted: bool = True) -> Any:
+        """Judge one batch; return its rows for `with_deciding_facts`, or `None` where only the counts are wanted."""
         masks = self.engine(batch)
-        moment = self.made.moments[0]
+        moment = self.moment_tables.moments[0]
         ends = level_range_at(moment, masks)
         states = states_of(ends)
         keys = batch.column(KEY).cast(_TEXT)
@@ -108,8 +108,8 @@ class IssuerJudge:
                 "level": _words(decided),
                 "worst": _words(np.where(ends.covered, ends.worst, -1)),
                 "best": _words(np.where(ends.covered, ends.best, -1)),
-                "failed": named_clauses(self.made, moment, masks.failed),
-                "unknown": named_clauses(self.made, moment, masks.unknown),
+                "failed": named_clauses(self.moment_tables, moment, masks.failed),
+                "unknown": named_clauses(self.moment_tables, moment, masks.unknown),
                 "pattern": patterns,
                 **(self._names(batch, patterns >= 0) if self.searching else {}),
             }
@@ -127,8 +127,8 @@ class IssuerJudge:
             found[f"names|{listing}"] = pa.array(names, _TEXTS)
         return found
 
-    def finished(self, rows: Any, decided_by: Mapping[int, Slots]) -> Any:
-        """Add the `deciding` column to rows from `take`: empty for a decided row, NULL if no search was made."""
+    def with_deciding_facts(self, rows: Any, decided_by: Mapping[int, Slots]) -> Any:
+        """Add the `deciding` column to rows from `judge_batch`: empty for a decided row, NULL if no search was made."""
         numbers = rows.column("pattern").to_numpy()
         deciding: list[Sequence[str] | None] = [None, ()]
         places = (numbers == -1).astype(np.int64)
@@ -139,36 +139,36 @@ class IssuerJudge:
         kept = rows.select([name for name in ROWS.names if name != "deciding"])
         return kept.append_column(ROWS.field("deciding"), pa.array(deciding, _TEXTS).take(places)).cast(ROWS)
 
-    def counted(self) -> IssuerCounts:
-        """Return the current counts."""
+    def final_counts(self) -> IssuerCounts:
+        """Return the counts so far, with the fields that would decide rows alone."""
         alone = self.undecided.alone()
-        return self.added_up()._replace(alone=alone.fields, searched=alone.rows)
+        return self.partial_counts()._replace(alone=alone.fields, searched=alone.rows)
 
-    def added_up(self) -> IssuerCounts:
+    def partial_counts(self) -> IssuerCounts:
         """Return the counts so far without the deciding facts. These counts can be summed over partitions."""
         failed: Counter[str] = Counter()
         unknown: Counter[str] = Counter()
         states: Counter[int] = Counter()
         table = self.masks.table()
         if table is not None:
-            masks = masks_from(table, self.made.tables.words)
+            masks = masks_from(table, self.moment_tables.tables.words)
             counts = table.column("count").to_numpy()
-            found = states_of(level_range_at(self.made.moments[0], masks))
+            found = states_of(level_range_at(self.moment_tables.moments[0], masks))
             states.update({state: int(counts[found == state].sum()) for state in range(SILENT + 1)})
             for counter, words in ((failed, masks.failed), (unknown, masks.unknown)):
-                counter.update(clause_counts(self.made, words, counts))
+                counter.update(clause_counts(self.moment_tables, words, counts))
         groups = {name: _by_group(level.table()) for name, level in self.levels.items()}
         return IssuerCounts(states=states, failed=failed, unknown=unknown, alone=Counter(), searched=0, groups=groups)
 
 
-def clause_counts(made: MomentTables, mask: NDArray[np.uint64], counts: NDArray[np.int64]) -> dict[str, int]:
+def clause_counts(moment_tables: MomentTables, mask: NDArray[np.uint64], counts: NDArray[np.int64]) -> dict[str, int]:
     """Count the rows in which a mask includes each clause; each pattern represents `counts` rows."""
-    bits = np.unpackbits(np.ascontiguousarray(mask.T).view(np.uint8), axis=1, bitorder="little")[:, : len(made.tables.order)]
+    bits = np.unpackbits(np.ascontiguousarray(mask.T).view(np.uint8), axis=1, bitorder="little")[:, : len(moment_tables.tables.order)]
     sums = counts @ bits.astype(np.int64)
     found: Counter[str] = Counter()
-    for place, number in zip(made.tables.order, sums.tolist(), strict=True):
+    for place, number in zip(moment_tables.tables.order, sums.tolist(), strict=True):
         if number:
-            found[made.joined.clauses[place]] += number
+            found[moment_tables.joined.clauses[place]] += number
     return found
 
 

@@ -37,8 +37,8 @@ class TargetLevelJudge:
 
     def __init__(self, issuers: Mapping[str, Sequence[Compiled]], level: Level, named: Sequence[str]) -> None:
         self.level, self.named = level, tuple(named)
-        self.made = {issuer: compile_moments(join(issuer, [[pack.pack for pack in packs]])) for issuer, packs in issuers.items()}
-        self.engines = {issuer: by_tables(made) for issuer, made in self.made.items()}
+        self.issuer_tables = {issuer: compile_moments(join(issuer, [[pack.pack for pack in packs]])) for issuer, packs in issuers.items()}
+        self.engines = {issuer: by_tables(moment_tables) for issuer, moment_tables in self.issuer_tables.items()}
 
     def rows(self, batch: Any, configurations: Configurations, *, observed: Any) -> Any:
         """Return one result per row. Every covered row gets a configuration, because its current level may expire.
@@ -48,8 +48,8 @@ class TargetLevelJudge:
         count = batch.num_rows
         worst, best = np.full(count, int(Level.FULL), np.int8), np.full(count, int(Level.FULL), np.int8)
         surely, covered, every = np.zeros(count, bool), np.zeros(count, bool), np.ones(count, bool)
-        for issuer, made in self.made.items():
-            ends = level_range_at(made.moments[0], self.engines[issuer](batch))
+        for issuer, moment_tables in self.issuer_tables.items():
+            ends = level_range_at(moment_tables.moments[0], self.engines[issuer](batch))
             worst, best = np.minimum(worst, ends.worst), np.minimum(best, ends.best)
             surely, covered, every = surely | ends.applies, covered | ends.covered, every & ends.applies
         reached = (worst >= self.level) & (every if self.named else surely)

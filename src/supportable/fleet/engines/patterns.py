@@ -19,6 +19,7 @@ from numpy.typing import NDArray
 from supportable.facts.conditions import Same
 from supportable.facts.deployment import deployment_of
 from supportable.facts.fields import FIELDS, LISTINGS
+from supportable.fleet.engines.arrow import schema_of
 from supportable.fleet.engines.codes import Coder, Identities
 from supportable.fleet.engines.filling import Rows
 from supportable.fleet.engines.run_tables import items_of
@@ -70,14 +71,17 @@ class _Read(NamedTuple):
 class UndecidedPatterns:
     """Collects the undecided rows of a fleet by pattern."""
 
-    def __init__(self, packs: Sequence[Compiled], made: MomentTables, engine: Callable[[MomentTables], Callable[[Any], Masks]]) -> None:
-        self.packs, self.made, self.engine = list(packs), made, engine
-        pack = made.joined.pack
-        clauses = [pack.clauses[place] for place in made.tables.order]
+    def __init__(
+        self, packs: Sequence[Compiled], moment_tables: MomentTables, engine: Callable[[MomentTables], Callable[[Any], Masks]]
+    ) -> None:
+        self.packs, self.moment_tables, self.engine = list(packs), moment_tables, engine
+        pack = moment_tables.joined.pack
+        clauses = [pack.clauses[place] for place in moment_tables.tables.order]
         self.reads = [frozenset(fields_read(clause, pack.matrices)) for clause in clauses]
         self.caps = np.array([2 - pack.tier_rank(clause.caps or "") for clause in clauses], np.int8)
         self.fields, self.listings = columns_read([pack])
-        coders = {name: Coder(classes) for name, classes in made.tables.classes.items()}
+        self.columns = frozenset(schema_of([pack]).names)
+        coders = {name: Coder(classes) for name, classes in moment_tables.tables.classes.items()}
         self.whole = {name: coder for name, coder in coders.items() if FIELDS[name].listing is None}
         self.items = {
             listing: {name: coder for name, coder in coders.items() if FIELDS[name].listing == listing} for listing in self.listings
@@ -98,7 +102,8 @@ class UndecidedPatterns:
         rows = np.flatnonzero(ends.covered & ~ends.decided)
         if not len(rows):
             return found
-        chosen = batch.take(pa.array(rows))
+        # The examples of all patterns stay in memory, and Spark sends them to the driver, so they hold only what is read.
+        chosen = batch.select([name for name in batch.schema.names if name in self.columns]).take(pa.array(rows))
         new: list[int] = []
         for at, (open_, pattern) in enumerate(self._patterns(chosen, self._open(masks, ends, rows))):
             number = self.numbers.get(pattern)
@@ -219,14 +224,14 @@ class UndecidedPatterns:
             read = read_both_ways(requirements, pack.matrices, ambiguous_facts(requirements, pack.matrices, rows.values, rows.any_empty))
             for way, others in zip(ways, (read.lenient, read.strict), strict=True):
                 way.append(pack._replace(clauses=(*read.alike, *others), matrices=read.matrices))
-        made = compile_moments(join(self.made.joined.pack.issuer, ways)) if ways[0] != ways[1] else self.made
-        judge = self.engine(made)
+        readings = compile_moments(join(self.moment_tables.joined.pack.issuer, ways)) if ways[0] != ways[1] else self.moment_tables
+        judge = self.engine(readings)
 
         def is_settled(batch: Any) -> NDArray[np.bool_]:
             masks = judge(batch)
-            readings = [level_range_at(moment, masks) for moment in made.moments]
-            found: NDArray[np.bool_] = np.logical_and.reduce([ends.decided | ~ends.covered for ends in readings])
-            return found
+            ranges = [level_range_at(moment, masks) for moment in readings.moments]
+            settled: NDArray[np.bool_] = np.logical_and.reduce([ends.decided | ~ends.covered for ends in ranges])
+            return settled
 
         return is_settled
 
@@ -294,10 +299,10 @@ def _stacked(codes: Sequence[NDArray[Any]], count: int) -> NDArray[np.uint32]:
 
 def renumber_within_rows(numbers: NDArray[np.uint32], counts: NDArray[np.int64]) -> NDArray[np.uint32]:
     """Renumber values by first appearance within each row; 0 (unknown) and 1 (absent) are unchanged."""
-    made = np.empty_like(numbers)
+    renumbered = np.empty_like(numbers)
     at = 0
     for count in counts.tolist():
         met: dict[int, int] = {0: 0, 1: 1}
-        made[at : at + count] = [met.setdefault(number, len(met)) for number in numbers[at : at + count].tolist()]
+        renumbered[at : at + count] = [met.setdefault(number, len(met)) for number in numbers[at : at + count].tolist()]
         at += count
-    return made
+    return renumbered

@@ -92,19 +92,19 @@ def states_of(ends: LevelRange) -> NDArray[np.uint8]:
     return np.where(ends.covered, _STATE_OF[ends.worst, ends.best], np.uint8(SILENT))
 
 
-def named_clauses(made: MomentTables, moment: Moment, mask: Words) -> Any:
+def named_clauses(moment_tables: MomentTables, moment: Moment, mask: Words) -> Any:
     """Return an Arrow array with each row's list of the clause ids in a mask at one moment, in pack order."""
     words = mask & moment.clauses[:, None]
     # Build each distinct list only once.
     codes, firsts = distinct_rows([pa.array(np.ascontiguousarray(word)) for word in words], words.shape[1])
     distinct_words = np.ascontiguousarray(words[:, firsts].T)
-    bits = np.unpackbits(distinct_words.view(np.uint8), axis=1, bitorder="little")[:, : len(made.tables.order)]
+    bits = np.unpackbits(distinct_words.view(np.uint8), axis=1, bitorder="little")[:, : len(moment_tables.tables.order)]
     in_order = np.empty_like(bits)
-    in_order[:, list(made.tables.order)] = bits
+    in_order[:, list(moment_tables.tables.order)] = bits
     rows, places = np.nonzero(in_order)
     offsets = np.zeros(len(distinct_words) + 1, np.int32)
     np.cumsum(np.bincount(rows, minlength=len(distinct_words)), out=offsets[1:])
-    names = pa.DictionaryArray.from_arrays(pa.array(places.astype(np.int32)), pa.array(made.joined.clauses, pa.string()))
+    names = pa.DictionaryArray.from_arrays(pa.array(places.astype(np.int32)), pa.array(moment_tables.joined.clauses, pa.string()))
     return pa.ListArray.from_arrays(pa.array(offsets), names.cast(pa.string())).take(codes)
 
 

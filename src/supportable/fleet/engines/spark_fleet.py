@@ -64,13 +64,17 @@ def topics_of_frame(frame: DataFrame, place: str) -> list[str]:
 
 def batches_of(frame: DataFrame, place: str) -> Iterator[Any]:
     """Stream the rows of a frame to this machine as Arrow batches, holding one compressed partition at a time."""
-    import pyarrow
-
     with explain_errors(place):
         normal = {DOUBTS, *schema_of(topics=topics_among(frame.columns)).names}
-        names = [name for name in frame.columns if name in normal or name.endswith("|label")]
-        for row in _numbered(frame, names).mapInArrow(_packed, "batch binary").toLocalIterator():
-            yield from (batch.rename_columns(names) for batch in pyarrow.ipc.open_stream(row[0]))
+        yield from _streamed(frame, [name for name in frame.columns if name in normal or name.endswith("|label")])
+
+
+def _streamed(frame: DataFrame, names: Sequence[str]) -> Iterator[Any]:
+    """Yield these columns as Arrow batches. They pass through the driver's JVM compressed, because its heap is small."""
+    import pyarrow
+
+    for row in _numbered(frame, names).mapInArrow(_packed, "batch binary").toLocalIterator():
+        yield from (batch.rename_columns(names) for batch in pyarrow.ipc.open_stream(row[0]))
 
 
 def _packed(batches: Iterable[Any]) -> Iterator[Any]:
@@ -93,6 +97,8 @@ def count_frame(
     session: SparkSession, frame: DataFrame, judges: Sequence[IssuerJudge], place: str = "the inventory", search: bool = True
 ) -> list[IssuerCounts]:
     """Evaluate every row of a frame, return each judge's counts, and load the undecided patterns into the judges."""
+    import pyarrow
+
     counted = _mapped(session, frame, judges, place, COUNTS, _counting)
     with explain_errors(place):
         sums = f.sum("count").alias("count"), f.min_by("example", "key").alias("example"), f.min("key").alias("key")
@@ -100,7 +106,8 @@ def count_frame(
         place_of = f.row_number().over(Window.partitionBy("issuer", "what").orderBy(f.desc("count"), "pattern"))
         # Limit the patterns to as many as a judge stores; more might not fit in this machine's memory.
         bounded = summed.withColumn("place", place_of).where((f.col("what") != "pattern") | (f.col("place") <= PATTERNS_AT_MOST))
-        found, schema = bounded.select(COUNTS.names).toArrow(), derived_schema(to_arrow_schema(frame.schema))
+        found = pyarrow.Table.from_batches([batch.cast(COUNTS) for batch in _streamed(bounded, COUNTS.names)], COUNTS)
+        schema = derived_schema(to_arrow_schema(frame.schema))
     return [take_counts(judge, found, schema, search) for judge in judges]
 
 
@@ -136,14 +143,14 @@ def _mapped(
         columns_of(found, place)
         read = {
             KEY,
-            *schema_of([judge.joined.pack for judge in judges]).names,
+            *schema_of([judge.pack for judge in judges]).names,
             *input_columns(),
             *(name for judge in judges for name in judge.groups),
         }
         names = [name for name in found.names if name in read or (name == DOUBTS and topics_among(read))]
         for name, value in _SETTINGS.items():
             session.conf.set(name, value)
-        sent = pickle.dumps([(judge.issuer, judge.groups, judge.made) for judge in judges])
+        sent = pickle.dumps([(judge.issuer, judge.groups, judge.moment_tables) for judge in judges])
         ours, vocabularies = version("supportable"), list(vocabulary.ADDED)
 
         def run(batches: Iterable[Any]) -> Iterator[Any]:
@@ -164,7 +171,7 @@ def require_version(ours: str) -> None:
 def _judges(sent: bytes) -> list[IssuerJudge]:
     parts = pickle.loads(sent)  # noqa: S301 - sent by the driver over Spark's own channel, like this function
     # The packs are needed only to search for deciding facts, which the driver does.
-    return [IssuerJudge(issuer, (), groups, made=made) for issuer, groups, made in parts]
+    return [IssuerJudge(issuer, (), groups, moment_tables=moment_tables) for issuer, groups, moment_tables in parts]
 
 
 def _checked(batch: Any) -> Any:
@@ -177,7 +184,7 @@ def _checked(batch: Any) -> Any:
 def _counting(judges: list[IssuerJudge], batches: Iterable[Any]) -> Iterator[Any]:
     for batch in batches:
         for judge in judges:
-            judge.take(batch, rows_wanted=False)
+            judge.judge_batch(batch, rows_wanted=False)
     for judge in judges:
         yield from counts_of(judge).to_batches()
 
@@ -185,9 +192,9 @@ def _counting(judges: list[IssuerJudge], batches: Iterable[Any]) -> Iterator[Any
 def _judging(named: Mapping[str, Mapping[bytes, Slots]], judges: list[IssuerJudge], batches: Iterable[Any]) -> Iterator[Any]:
     for batch in batches:
         for judge in judges:
-            rows, numbers = judge.take(batch, counts_wanted=False), judge.undecided.numbers
+            rows, numbers = judge.judge_batch(batch, counts_wanted=False), judge.undecided.numbers
             found = {numbers[pattern]: slots for pattern, slots in named[judge.issuer].items() if pattern in numbers}
-            yield from judge.finished(rows, found).to_batches()
+            yield from judge.with_deciding_facts(rows, found).to_batches()
 
 
 def format_of(out: str) -> str:

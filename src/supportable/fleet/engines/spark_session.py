@@ -13,14 +13,14 @@ import socket
 import sys
 import warnings
 from collections.abc import Iterator, Mapping
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 
 from supportable.errors import EngineError, Place, UsageError, reason_of
 from supportable.files.installation import install_command
 from supportable.fleet.engines import not_installed
 
 try:
-    from py4j.protocol import Py4JError  # type: ignore[import-untyped]
+    from py4j.protocol import Py4JError, Py4JNetworkError  # type: ignore[import-untyped]
     from pyspark.errors import PySparkException
     from pyspark.sql import SparkSession
 except ImportError:
@@ -31,6 +31,7 @@ _MASTER = re.compile(r"local(\[.*\])?|spark://.+|yarn|k8s://.+")
 _UNREACHABLE_HINT = (
     "check the address and that Spark is running; Spark's `sbin/start-connect-server.sh` starts a Connect server on port 15002"
 )
+_MORE_MEMORY = "raise `spark.driver.memory`, for example with PYSPARK_SUBMIT_ARGS='--driver-memory 4g pyspark-shell'"
 _NO_JAVA = "install Java 17 or later (Debian: `default-jre-headless`), or use `--remote`"
 
 
@@ -60,6 +61,12 @@ def session_of(
         for name, value in (settings or {}).items():
             builder = builder.config(name, value)
         return builder.getOrCreate()
+
+
+def stop(session: SparkSession) -> None:
+    """Stop a session. If its Java process is gone, the error that reported that must not be replaced."""
+    with suppress(Py4JError, ConnectionError):
+        session.stop()
 
 
 def is_local(where: str) -> bool:
@@ -132,10 +139,21 @@ def explain_errors(place: str) -> Iterator[None]:
     except ImportError as error:
         # This includes `PySparkImportError`.
         raise EngineError(f"Spark Connect needs a library: {sentence_of(str(error))}", None, f"run `{install_command('spark')}`") from None
-    except (PySparkException, Py4JError) as error:
+    except (PySparkException, Py4JError, ConnectionError) as error:
+        if _has_lost_java(error):
+            raise EngineError("Spark's Java process stopped, probably for lack of memory", Place(place), _MORE_MEMORY) from None
         text = str(error)
         sentence = sentence_of(text) or type(error).__name__
         raise EngineError(f"Spark failed: {sentence}", Place(place), _hint(text)) from None
+
+
+def _has_lost_java(error: BaseException | None) -> bool:
+    """Whether the connection to Java broke. Py4J reports that as the failure of whichever call comes next."""
+    while error is not None:
+        if isinstance(error, (Py4JNetworkError, ConnectionError)):
+            return True
+        error = error.__context__
+    return False
 
 
 def _hint(text: str) -> str | None:
@@ -143,6 +161,8 @@ def _hint(text: str) -> str | None:
         return _NO_JAVA
     if "No module named" in text:
         return "install `supportable[fleet]` on the Spark executors, or select another Python with PYSPARK_PYTHON"
+    if "OutOfMemoryError" in text:
+        return _MORE_MEMORY
     if "PATH_ALREADY_EXISTS" in text:
         return "specify a folder that does not exist yet"
     return None
