@@ -62,8 +62,8 @@ def actions_of(kinds: Sequence[tuple[Answer, DeploymentGroup]], until: str, plan
             # A generic fix such as "upgrade to a supported release" is a separate action for each vendor.
             fix = plain[worst.issuer, worst.fix]
             together.setdefault((worst.issuer, fix), []).append((FirstTask((fix,), None, worst.text, None), group))
-    found = sorted(map(_action, together.values()), key=lambda action: (-action.deployments, -action.now, action.by or "", action.steps))
-    return Actions(tuple(found), whole, whole - sum(needing[at] for at in planned), until)
+    actions = sorted(map(_action, together.values()), key=lambda action: (-action.deployments, -action.now, action.by or "", action.steps))
+    return Actions(tuple(actions), whole, whole - sum(needing[at] for at in planned), until)
 
 
 def _action(having: Sequence[tuple[FirstTask, DeploymentGroup]]) -> Action:

@@ -32,9 +32,9 @@ class Steps(str):
 
     def __new__(cls, text: str, done: int = 0, total: int = 1) -> Steps:
         """Create the message."""
-        made = super().__new__(cls, text)
-        made.done, made.total = done, total
-        return made
+        message = super().__new__(cls, text)
+        message.done, message.total = done, total
+        return message
 
 
 class ProblemCount(NamedTuple):

@@ -17,13 +17,13 @@ _SEVERITY = {SUPPORTED: 0, LIMITED: 1, NOT_SUPPORTED: 2}
 
 def compare_answers(before: Mapping[str, Answer], after: Mapping[str, Answer]) -> tuple[AnswerChange, ...]:
     """Return the changes, worst and most frequent first."""
-    found: dict[tuple[str, str], list[str]] = {}
+    keys_by_change: dict[tuple[str, str], list[str]] = {}
     for key in (*before, *(key for key in after if key not in before)):
         difference = change_between(before.get(key), after.get(key))
         if difference is not None:
-            found.setdefault(difference, []).append(key)
-    made = [AnswerChange(kind, why, len(keys), tuple(sorted(keys)[:KEYS_MAX])) for (kind, why), keys in found.items()]
-    return tuple(sorted(made, key=lambda change: (KINDS.index(change.kind), -change.deployments, change.why)))
+            keys_by_change.setdefault(difference, []).append(key)
+    changes = [AnswerChange(kind, why, len(keys), tuple(sorted(keys)[:KEYS_MAX])) for (kind, why), keys in keys_by_change.items()]
+    return tuple(sorted(changes, key=lambda change: (KINDS.index(change.kind), -change.deployments, change.why)))
 
 
 def change_between(before: Answer | None, after: Answer | None) -> tuple[str, str] | None:

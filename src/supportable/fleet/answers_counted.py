@@ -60,10 +60,10 @@ def count_answers(answers: Iterable[tuple[Answer, DeploymentGroup]], life_cycles
         count = group.labels.total()
         statuses[answer.status] += count
         displayed[refined_status(answer)] += count
-        for name, own in group.labels.items():
-            shown.setdefault(name, Counter())[displayed_status(answer)] += own
+        for name, in_group in group.labels.items():
+            shown.setdefault(name, Counter())[displayed_status(answer)] += in_group
             if name is not None:
-                groups.setdefault(name, Counter())[answer.status] += own
+                groups.setdefault(name, Counter())[answer.status] += in_group
         findings = _current(answer.findings, life_cycles)
         for finding in findings:
             problems.setdefault((finding.text, finding.unless), []).append((finding, group))
@@ -84,8 +84,8 @@ def count_answers(answers: Iterable[tuple[Answer, DeploymentGroup]], life_cycles
         problems=_in_order(map(_problem_count, problems.values())),
         questions=ranked(questions),
         groups=tuple(
-            (name, {status: own[status] for status in STATUSES})
-            for name, own in sorted(groups.items(), key=lambda group: (-group[1][NOT_SUPPORTED], -group[1].total(), group[0]))
+            (name, {status: in_group[status] for status in STATUSES})
+            for name, in_group in sorted(groups.items(), key=lambda group: (-group[1][NOT_SUPPORTED], -group[1].total(), group[0]))
         ),
         not_covered=ranked(uncovered),
         assumed=tuple(sorted(ranked(assumed), key=lambda entry: entry[0] not in doubtful)),
@@ -117,6 +117,6 @@ def _problem_count(having: Sequence[tuple[Problem, DeploymentGroup]]) -> Problem
         fix=worst.fix,
         deployments=labels.total(),
         keys=tuple(sorted(key for _, group in having for key in group.keys)[:KEYS_MAX]),
-        groups=ranked({name: own for name, own in labels.items() if name is not None}),
+        groups=ranked({name: count for name, count in labels.items() if name is not None}),
         unless=worst.unless,
     )

@@ -35,13 +35,13 @@ def shares(states: Mapping[Combination, State]) -> Shares:
     if states[0, 0, 0] == states[1, 1, 1]:
         return Shares(Fraction(0), Fraction(0), Fraction(0))
     reached = {mix: int(states[mix] == states[1, 1, 1]) for mix in COMBINATIONS}
-    found = [Fraction(0)] * 3
+    factor_shares = [Fraction(0)] * 3
     for mix in COMBINATIONS:
         for factor in range(3):
             if not mix[factor]:
                 joined = tuple(1 if at == factor else side for at, side in enumerate(mix))
-                found[factor] += _WEIGHTS[sum(mix)] * (reached[joined] - reached[mix])  # type: ignore[index]
-    return Shares(*found)
+                factor_shares[factor] += _WEIGHTS[sum(mix)] * (reached[joined] - reached[mix])  # type: ignore[index]
+    return Shares(*factor_shares)
 
 
 def kind_of(before: tuple[str, str], after: tuple[str, str]) -> str | None:

@@ -65,13 +65,13 @@ class FactCodes:
     def code(self, field: str, value: Value | _Absent) -> int:
         """Return the code (1 or more) of a known or absent value."""
         codes = self._codes[field]
-        found = codes.get(value)
-        if found is None:
+        code = codes.get(value)
+        if code is None:
             if len(codes) >= CODES_CACHED:
                 codes.clear()
             signatures = self._signatures[field]
-            found = codes[value] = signatures.setdefault(self._signature(field, value), len(signatures) + 1)
-        return found
+            code = codes[value] = signatures.setdefault(self._signature(field, value), len(signatures) + 1)
+        return code
 
     def configuration(self, deployment: Deployment) -> Hashable:
         """Return a value that is equal for deployments with the same plan. `engines/configurations.py` groups whole tables of rows."""

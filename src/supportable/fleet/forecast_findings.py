@@ -45,11 +45,11 @@ def with_findings(
 
 def _find_deployments(keys: set[str], batches: Iterable[Any]) -> dict[str, Deployment]:
     """Return the deployments with these keys, stopping once all are found."""
-    found: dict[str, Deployment] = {}
+    deployments: dict[str, Deployment] = {}
     for batch in batches if keys else ():
         for place, key in enumerate(batch.column(KEY).cast("string").to_pylist()):
             if key in keys:
-                found[key] = nameless(derive(doubted_deployment(batch.slice(place, 1).to_pylist()[0])))
-        if len(found) == len(keys):
+                deployments[key] = nameless(derive(doubted_deployment(batch.slice(place, 1).to_pylist()[0])))
+        if len(deployments) == len(keys):
             break
-    return found
+    return deployments

@@ -76,12 +76,12 @@ class ChangeRanker:
     def alone(self) -> tuple[tuple[tuple[Change, ...], int], ...]:
         """Return each set of changes that is a complete plan, with the number of deployments that it lifts, largest first."""
         sets = sorted({way for ways, _, _ in self.ways for way in ways})
-        found = [(self._named(way), self.lifted_by(way)) for way in sets]
-        return tuple(sorted(found, key=lambda entry: (-entry[1], len(entry[0]), [order_of(change) for change in entry[0]])))
+        sets_with_counts = [(self._named(way), self.lifted_by(way)) for way in sets]
+        return tuple(sorted(sets_with_counts, key=lambda entry: (-entry[1], len(entry[0]), [order_of(change) for change in entry[0]])))
 
     def rounds(self) -> tuple[Round, ...]:
         """Return the greedy order: each step adds the set that lifts the most deployments per change, until all are lifted."""
-        chosen, in_all, made = 0, 0, list[Round]()
+        chosen, in_all, rounds = 0, 0, list[Round]()
         left, best = self.ways, self._best()
         while left:
             added = self._next(left, chosen)
@@ -91,7 +91,7 @@ class ChangeRanker:
             lifts, points = sum(entry[1] for entry in lifted), sum(entry[1] * entry[2] for entry in lifted)
             in_all, steps = in_all + lifts, chosen.bit_count()
             best_count, other = max((result for size, result in best.items() if size <= steps), default=(None, 0)) if best else (None, 0)
-            made.append(
+            rounds.append(
                 Round(
                     changes=self._named(added),
                     lifts=lifts,
@@ -102,21 +102,21 @@ class ChangeRanker:
                     best=self._named(other),
                 )
             )
-        return tuple(made)
+        return tuple(rounds)
 
     def _next(self, left: Sequence[tuple[tuple[int, ...], int, int]], chosen: int) -> int:
         missing: dict[int, int] = {}
         for ways, count, _ in left:
             for way in ways:
                 missing[way & ~chosen] = missing.get(way & ~chosen, 0) + count
-        best, found = (0.0, 0.0, 0), 0
+        best, best_addition = (0.0, 0.0, 0), 0
         for added in sorted(missing, key=lambda candidate: (-missing[candidate], candidate))[:CANDIDATES_MAX]:
             lifted = [(count, cost) for ways, count, cost in left if any(not way & ~chosen & ~added for way in ways)]
             gain = sum(count for count, _ in lifted)
             rank = (-gain / max(1, added.bit_count()), sum(count * cost for count, cost in lifted) / gain, added)
-            if not found or rank < best:
-                best, found = rank, added
-        return found
+            if not best_addition or rank < best:
+                best, best_addition = rank, added
+        return best_addition
 
     def _best(self) -> dict[int, tuple[int, int]]:
         """Return the best set of each size and the number that it lifts, by exhaustive search; empty if there are too many sets.
@@ -134,11 +134,11 @@ class ChangeRanker:
         unions = [0]
         for part in parts:
             unions += [union | part for union in unions]
-        found: dict[int, tuple[int, int]] = {}
+        best_by_size: dict[int, tuple[int, int]] = {}
         for chosen in unions:
             size = chosen.bit_count()
-            found[size] = max(found.get(size, (0, 0)), (self.lifted_by(chosen), chosen))
-        return found
+            best_by_size[size] = max(best_by_size.get(size, (0, 0)), (self.lifted_by(chosen), chosen))
+        return best_by_size
 
     def _named(self, chosen: int) -> tuple[Change, ...]:
         return tuple(change for at, change in enumerate(self.changes) if chosen >> at & 1)

@@ -141,7 +141,7 @@ def check_fleet(
         if asked.alone:
             on_progress("looking for single facts that decide a result")
         issuers = tuple(summary_of(judge.issuer, judge.final_counts() if asked.alone else judge.partial_counts()) for judge in judges)
-        found = answering.found(on_progress) if answering is not None else None
+        fleet_answers = answering.found(on_progress) if answering is not None else None
         if answering is not None and answer_writer is not None:
             for rows in answering.rows():
                 answer_writer.write(rows)
@@ -152,7 +152,7 @@ def check_fleet(
             says=clause_texts(issuers, strict),
             as_of=asked.as_of,
             known=asked.known,
-            answers=found,
+            answers=fleet_answers,
             losses=endings.losses(),
             ended=endings.ended(),
             unanswered=why_unanswered(asked, answering),
@@ -269,10 +269,10 @@ def explain_key(question: FleetQuestion, key: str, cache: Path | None) -> Judgem
             if key in keys:
                 row = batch.slice(keys.index(key), 1).to_pylist()[0]
                 deployment = derive(doubted_deployment(row, Source(question.inventory, None, f"key {key}")))
-                made = Judgement(
+                judgement = Judgement(
                     deployment=deployment, verdicts=judge_deployment(deployment, compiled), as_of=question.as_of, known=question.known
                 )
-                return made if question.documents else made._replace(answer=answer_of(made))
+                return judgement if question.documents else judgement._replace(answer=answer_of(judgement))
     raise UsageError(f"no system has the key `{key}`", None, "keys come from the column that the mapping specifies as `key`")
 
 
@@ -284,10 +284,10 @@ def start_mapping(where: str) -> str:
 
 def by_issuer(compiled: Iterable[Compiled]) -> dict[str, list[Compiled]]:
     """Group packs by issuer."""
-    found: dict[str, list[Compiled]] = {}
+    packs_by_issuer: dict[str, list[Compiled]] = {}
     for prepared in compiled:
-        found.setdefault(prepared.pack.issuer, []).append(prepared)
-    return found
+        packs_by_issuer.setdefault(prepared.pack.issuer, []).append(prepared)
+    return packs_by_issuer
 
 
 def with_levels(compiled: Sequence[Compiled]) -> dict[str, list[Compiled]]:
@@ -299,10 +299,10 @@ def with_levels(compiled: Sequence[Compiled]) -> dict[str, list[Compiled]]:
 def issuers_of_fleets(packs: Sequence[Pack]) -> set[str]:
     """Return the issuers that assign support levels, omitting built-in ones that only answer questions and have no requirements."""
     involved = involved_issuers()
-    found = {
+    issuers = {
         pack.issuer for pack in packs if involved.get(pack.issuer) != () or any(clause.kind == "requirement" for clause in pack.clauses)
     }
-    return found or {pack.issuer for pack in packs}
+    return issuers or {pack.issuer for pack in packs}
 
 
 def _ranked(counted: Counter[str]) -> tuple[tuple[str, int], ...]:

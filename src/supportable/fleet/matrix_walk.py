@@ -49,7 +49,7 @@ def walk_of(matrix: Matrix, classes: tuple[Classes, ...]) -> Walk | None:
 
 def _cells(matrix: Matrix, place: int, column: Classes) -> list[_Masks]:
     """The rows whose cell is TRUE, and those whose cell is not FALSE, for each class of the column."""
-    found = []
+    masks = []
     for number in range(column.size):
         true = open_ = 0
         for row, matrix_row in enumerate(matrix.rows):
@@ -57,8 +57,8 @@ def _cells(matrix: Matrix, place: int, column: Classes) -> list[_Masks]:
             truth = TRUE if cell is None else column.truths[cell][number]
             true |= (truth == TRUE) << row
             open_ |= (truth != FALSE) << row
-        found.append((true, open_))
-    return found
+        masks.append((true, open_))
+    return masks
 
 
 def _truth(matrix: Matrix, state: _Masks) -> int:

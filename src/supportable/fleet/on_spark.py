@@ -73,7 +73,7 @@ def check_fleet(
         strict = compiled_with_topics(compiled, topics_of_frame(frame, asked.inventory))
         judges = [IssuerJudge(issuer, packs, groups) for issuer, packs in judging.with_levels(strict).items()]
         counted = count_frame(session, frame, judges, asked.inventory, asked.alone)
-        issuers = tuple(judging.summary_of(judge.issuer, found) for judge, found in zip(judges, counted, strict=True))
+        issuers = tuple(judging.summary_of(judge.issuer, counts) for judge, counts in zip(judges, counted, strict=True))
         deployments = sum(issuers[0].levels.values()) if issuers else 0
         if issuers and report is not None and deployments != report.deployments:
             lost = f"Spark checked only {deployments} of {report.deployments} deployments"

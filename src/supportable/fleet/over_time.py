@@ -245,11 +245,11 @@ def diff_fleet(before: ComparisonSide, after: ComparisonSide, on_progress: Progr
         pairs, reports = _two_inventories(issuer_tables, before, after, on_progress, observers)
     answers = [watcher.by_key(on_progress) for watcher in observers]
     changed = compare_answers(answers[0], answers[1]) if answers[0] is not None and answers[1] is not None else None
-    found = tuple(_difference(issuer, issuer_tables[issuer], pairs.get(issuer)) for issuer in issuers)
-    named = {reason.clause for difference in found for some in difference.because.values() for reason in some}
+    differences = tuple(_difference(issuer, issuer_tables[issuer], pairs.get(issuer)) for issuer in issuers)
+    named = {reason.clause for difference in differences for some in difference.because.values() for reason in some}
     sides = [Side(where=side.inventory, packs=side.description, as_of=side.as_of, known=side.known) for side in (before, after)]
     says = _clause_texts((packs for packs, _ in policies), named)
-    return FleetDiff(before=sides[0], after=sides[1], issuers=found, reports=reports, says=says, changed=changed)
+    return FleetDiff(before=sides[0], after=sides[1], issuers=differences, reports=reports, says=says, changed=changed)
 
 
 def _diff_tables(issuer: str, policies: Sequence[tuple[Sequence[Pack], str]], days: Sequence[str]) -> MomentTables:
@@ -279,10 +279,10 @@ def _patterns(
     """Evaluate a fleet, and return each issuer's distinct masks with their row counts."""
     from supportable.fleet.engines.snapshots import Patterns, mask_columns
 
-    found = {issuer: Patterns(_mask_column_names(tables)) for issuer, tables in issuer_tables.items()}
+    patterns = {issuer: Patterns(_mask_column_names(tables)) for issuer, tables in issuer_tables.items()}
     for batch, issuer, masks in _judged(issuer_tables, fleet, on_progress, observers):
-        found[issuer].add(mask_columns(masks, _STORED_MASKS), batch.column(KEY))
-    return {issuer: collected.table() for issuer, collected in found.items()}
+        patterns[issuer].add(mask_columns(masks, _STORED_MASKS), batch.column(KEY))
+    return {issuer: collected.table() for issuer, collected in patterns.items()}
 
 
 @contextmanager

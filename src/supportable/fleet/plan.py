@@ -81,8 +81,8 @@ def _planned(
         counted, kind_of = _sorted_rows(fleet, judging, known, answering, buffer if writer is not None else None, on_progress)
         answers = answering.answers(on_progress) if answering is not None else []
         plans = _plans(planning, known, {number: answers[kind] for number, kind in kind_of.items()} if answers else {}, on_progress)
-        found = [Configuration(*parts) for parts in zip(plans, known.counts, known.keys, known.groups, strict=True)]
-        weighted = WeightedPlans(found, model)
+        configurations = [Configuration(*parts) for parts in zip(plans, known.counts, known.keys, known.groups, strict=True)]
+        weighted = WeightedPlans(configurations, model)
         if writer is not None:
             on_progress("writing the rows")
             for _, rows in buffer.read():
@@ -107,15 +107,15 @@ def _planned(
             known=question.known,
             until=planning.until,
             named=request.issuers,
-            first=tallied((configuration.plan.first, configuration.deployments) for configuration in found),
-            jobs=jobs_of(found),
-            lasting=sum(configuration.deployments for configuration in found if configuration.plan.outcome == NOTHING_TO_DO),
-            asks=tallied((configuration.plan.asks, configuration.deployments) for configuration in found),
-            short=tallied((configuration.plan.short, configuration.deployments) for configuration in found),
-            offers=tallied((configuration.plan.offers, configuration.deployments) for configuration in found),
+            first=tallied((configuration.plan.first, configuration.deployments) for configuration in configurations),
+            jobs=jobs_of(configurations),
+            lasting=sum(configuration.deployments for configuration in configurations if configuration.plan.outcome == NOTHING_TO_DO),
+            asks=tallied((configuration.plan.asks, configuration.deployments) for configuration in configurations),
+            short=tallied((configuration.plan.short, configuration.deployments) for configuration in configurations),
+            offers=tallied((configuration.plan.offers, configuration.deployments) for configuration in configurations),
             answers=answering.found() if answering is not None else None,
             plans=tuple(plans),
-            waiting=waiting_of(found),
+            waiting=waiting_of(configurations),
         )
 
 
@@ -162,8 +162,8 @@ def _finished(rows: Any, plans: list[ConfigurationPlan], answers: Sequence[Answe
 
     from supportable.fleet.engines.levels import ROWS
 
-    found = rows.to_pylist()
-    for row in found:
+    records = rows.to_pylist()
+    for row in records:
         plan = plans[row["configuration"]] if row["configuration"] is not None else ConfigurationPlan(NOT_COVERED_OUTCOME)
         row["status"] = plan.status
         if answers:
@@ -178,7 +178,7 @@ def _finished(rows: Any, plans: list[ConfigurationPlan], answers: Sequence[Answe
                 due=next((task.by or today for task in plan.tasks), None),
                 steps=[f"{f'by {task.by}' if task.by else 'now'}: {step.title}" for task in plan.tasks for step in task.steps],
             )
-    return pa.Table.from_pylist(found, ROWS)
+    return pa.Table.from_pylist(records, ROWS)
 
 
 def render(found: FleetPlan, form: str, width: int) -> str:
@@ -191,5 +191,5 @@ def plan_fleet_as_csv(question: FleetQuestion, request: Request, on_progress: Pr
     """Return the result, and its table as CSV."""
     with tempfile.TemporaryDirectory(prefix="supportable-") as folder:
         path = Path(folder) / "rows.csv"
-        found = plan_fleet(question, request, path, on_progress, cache)
-        return found, path.read_text(encoding="utf-8")
+        planned = plan_fleet(question, request, path, on_progress, cache)
+        return planned, path.read_text(encoding="utf-8")

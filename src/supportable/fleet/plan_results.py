@@ -182,15 +182,15 @@ class WeightedPlans:
 
     def blocked(self) -> tuple[Blocker, ...]:
         """Return the clauses that make a plan impossible, most deployments first."""
-        found: dict[object, Blocker] = {}
+        blockers: dict[object, Blocker] = {}
         for configuration in self.found:
             if configuration.plan.outcome == "no way":
                 clauses, obstacles = configuration.plan.core, configuration.plan.obstacles
-                before = found.get(
+                before = blockers.get(
                     (clauses, obstacles), Blocker(clauses=clauses, deployments=0, key=configuration.keys[0], obstacles=obstacles)
                 )
-                found[clauses, obstacles] = before._replace(deployments=before.deployments + configuration.deployments)
-        return tuple(sorted(found.values(), key=lambda blocker: (-blocker.deployments, blocker.clauses)))
+                blockers[clauses, obstacles] = before._replace(deployments=before.deployments + configuration.deployments)
+        return tuple(sorted(blockers.values(), key=lambda blocker: (-blocker.deployments, blocker.clauses)))
 
 
 def _ranked(counted: Counter[Value | _Absent]) -> ValueCounts:

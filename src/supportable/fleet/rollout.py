@@ -77,7 +77,7 @@ def _without_names(row: Mapping[str, Any]) -> str:
 
 def _outcome(deployment: Deployment, changes: Sequence[str], question: Question, packs: list[Compiled]) -> Outcome:
     """Return the outcome of the changes that concern a system: a rollout neither replaces a product nor goes back to an earlier release."""
-    own: list[str] = []
+    applicable: list[str] = []
     current = deployment
     for words in changes:
         after, _, upgrades = after_changes(current, [words])
@@ -85,8 +85,8 @@ def _outcome(deployment: Deployment, changes: Sequence[str], question: Question,
             return Outcome(Effect.UNKNOWN, "Unknown: the inventory does not say whether this product runs here")
         if not upgrades or not all(upgrade.replaces_product or upgrade.goes_back for upgrade in upgrades):
             current = after
-            own.append(words)
-    if not own:
+            applicable.append(words)
+    if not applicable:
         return Outcome(None)
-    checked = compare(Reading(deployment, (), ()), own, question, lambda _: packs, with_plan=False)
+    checked = compare(Reading(deployment, (), ()), applicable, question, lambda _: packs, with_plan=False)
     return Outcome(checked.effect, checked.headline, checked.comparison.objections)

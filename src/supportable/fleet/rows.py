@@ -91,8 +91,8 @@ def deployment_of_row(row: Mapping[str, Any], source: Source | None = None) -> D
         if items is None and not complete:
             continue
         # Items with the same name stay separate, because the row determines how many there are.
-        made = tuple(_item(item, number, sources) for number, item in enumerate(items or ()))
-        listings[name] = Listing(items=made, complete=True, reason="", sources=sources) if complete else Listing(made)
+        row_items = tuple(_item(item, number, sources) for number, item in enumerate(items or ()))
+        listings[name] = Listing(items=row_items, complete=True, reason="", sources=sources) if complete else Listing(row_items)
     facts = _facts(row, sources, of_item=False)
     return deployment_of(str(row[KEY]), facts, listings)
 

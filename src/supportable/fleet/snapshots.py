@@ -35,9 +35,9 @@ class _Settled(NamedTuple):
 def join(issuer: str, moments: Sequence[Sequence[Pack]]) -> MergedPack:
     """Return the pack that holds the requirements of all moments."""
     matrices: dict[Matrix, str] = {}
-    found: dict[tuple[str, str, Level, Condition, Condition | None], int] = {}
+    place_by_key: dict[tuple[str, str, Level, Condition, Condition | None], int] = {}
     clauses: list[Clause] = []
-    own: list[str] = []
+    clause_ids: list[str] = []
     places: list[tuple[int, ...]] = []
     # Most moments share the same clause objects. Those that use no matrix need no second comparison.
     settled: dict[tuple[str, str], _Settled] = {}
@@ -57,10 +57,10 @@ def join(issuer: str, moments: Sequence[Sequence[Pack]]) -> MergedPack:
                 if names:
                     applies, requires = with_renamed_matrices(applies, names), requires and with_renamed_matrices(requires, names)
                 level = pack.tier(clause.caps).level
-                place = found.setdefault((pack.id, clause.id, level, applies, requires), len(found))
+                place = place_by_key.setdefault((pack.id, clause.id, level, applies, requires), len(place_by_key))
                 if place == len(clauses):
                     clauses.append(clause._replace(id=f"{place}:{clause.id}", applies=applies, requires=requires, caps=level.word))
-                    own.append(clause.id)
+                    clause_ids.append(clause.id)
                 if not names:
                     settled[pack.id, clause.id] = _Settled(clause, pack.tiers, place)
                 here.append(place)
@@ -69,7 +69,7 @@ def join(issuer: str, moments: Sequence[Sequence[Pack]]) -> MergedPack:
     pack = Pack(
         id=issuer, issuer=issuer, subject="joined", revision="", tiers=LEVELS, documents=(), clauses=tuple(clauses), matrices=tables_asked
     )
-    return MergedPack(pack, tuple(own), tuple(places))
+    return MergedPack(pack, tuple(clause_ids), tuple(places))
 
 
 def _named(matrix: Matrix, matrices: dict[Matrix, str]) -> str:

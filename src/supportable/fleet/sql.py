@@ -49,8 +49,8 @@ def all_columns() -> Columns:
     flags = [absent_column(name) for name in whole] + [complete_column(name) for name in LISTINGS]
     items = {}
     for listing in LISTINGS:
-        own = [name for name, field in FIELDS.items() if field.listing == listing]
-        items[listing] = frozenset([*own, *map(absent_column, own)])
+        item_fields = [name for name, field in FIELDS.items() if field.listing == listing]
+        items[listing] = frozenset([*item_fields, *map(absent_column, item_fields)])
     return Columns(frozenset([KEY, *whole, *flags, *LISTINGS]), items)
 
 
@@ -157,12 +157,12 @@ def _surely(conditions: Conditions, applies: list[Condition]) -> str:
 
 
 def _by_rank(pack: Pack, clauses: list[Clause], codes: list[str]) -> dict[int, list[str]]:
-    found: dict[int, list[str]] = {}
+    codes_by_rank: dict[int, list[str]] = {}
     for clause, code in zip(clauses, codes, strict=True):
         rank = pack.tier_rank(clause.caps) if clause.kind == "requirement" and clause.caps else 0
         if rank:
-            found.setdefault(rank, []).append(code)
-    return found
+            codes_by_rank.setdefault(rank, []).append(code)
+    return codes_by_rank
 
 
 def _results(conditions: Conditions, folded: dict[str, list[str]], words: list[str], tiers: int) -> list[tuple[str, Column]]:

@@ -143,7 +143,7 @@ class Conditions:
     # Layout and planning
 
     def _places(self) -> dict[str, _Place]:
-        found: dict[str, _Place] = {}
+        places: dict[str, _Place] = {}
         ends: dict[str, tuple[int, int]] = {}
         for field, classes in self.classes.items():
             listing, bits = FIELDS[field].listing, (classes.size - 1).bit_length()
@@ -153,9 +153,9 @@ class Conditions:
             word, first = ends.get(listing, (0, 0))
             if first + bits > _BITS_IN_WORD:
                 word, first = word + 1, 0
-            found[field] = _Place(word, first, bits)
+            places[field] = _Place(word, first, bits)
             ends[listing] = word, first + bits
-        return found
+        return places
 
     def _plan(self, roots: list[Condition]) -> None:
         """Choose the conditions that get their own column: those used more than once, captured by a list, or nested too deeply."""
@@ -257,13 +257,13 @@ class Conditions:
 
     def _code(self, field: str, listing: str | None) -> str:
         """Return the class code of a field; inside a listing, that of the current item."""
-        own = FIELDS[field].listing
-        if own is None:
+        field_listing = FIELDS[field].listing
+        if field_listing is None:
             return self.read(self.codes[field])
-        if own != listing or field not in self.places:
+        if field_listing != listing or field not in self.places:
             return str(UNKNOWN_CLASS)
         place = self.places[field]
-        single = all(place.word == 0 for name, place in self.places.items() if FIELDS[name].listing == own)
+        single = all(place.word == 0 for name, place in self.places.items() if FIELDS[name].listing == field_listing)
         word = "item" if single else self.dialect.member("item", f"w{place.word}")
         return self.dialect.shifted(word, str(place.first), (1 << place.bits) - 1)
 
@@ -282,8 +282,8 @@ class Conditions:
             case All(parts):
                 return least(self._truth(part, listing) for part in parts)
             case Any(parts):
-                found = [self._truth(part, listing) for part in parts]
-                return "2" if "2" in found else greatest(found)
+                truths = [self._truth(part, listing) for part in parts]
+                return "2" if "2" in truths else greatest(truths)
             case Not(part):
                 inner = self._truth(part, listing)
                 return str(2 - int(inner)) if inner.isdigit() else f"(2 - {inner})"
@@ -374,9 +374,9 @@ class Conditions:
         for row in matrix.rows:
             cells = least(self._write(cell, listing) for cell in row.cells if cell is not None)
             (listed if row.listed else ruled_out).append(cells)
-        found = "2" if "2" in listed else greatest(listed)
+        is_listed = "2" if "2" in listed else greatest(listed)
         out = "2" if "2" in ruled_out else greatest(ruled_out)
-        return least([found, str(2 - int(out)) if out.isdigit() else f"(2 - {out})"])
+        return least([is_listed, str(2 - int(out)) if out.isdigit() else f"(2 - {out})"])
 
 
 def _cases(tests: list[tuple[str, int]], otherwise: str) -> str:
@@ -396,29 +396,29 @@ def _halved(bounds: list[tuple[str, int]], otherwise: str) -> str:
 
 def _distinct(roots: Iterable[Condition]) -> list[Condition]:
     """Return each condition once, the parts of a condition before it."""
-    found: dict[Condition, None] = {}
+    seen: dict[Condition, None] = {}
 
     def visit(condition: Condition) -> None:
-        if condition in found:
+        if condition in seen:
             return
         for part in parts_of(condition):
             visit(part)
-        found[condition] = None
+        seen[condition] = None
 
     for root in roots:
         visit(root)
-    return list(found)
+    return list(seen)
 
 
 def _listings(roots: Iterable[Condition]) -> list[str]:
-    found: dict[str, None] = {}
+    listings: dict[str, None] = {}
     for root in roots:
         for condition in walk(root):
             match condition:
                 case Every(listing) | Some(listing) | Count(listing):
-                    found[listing] = None
+                    listings[listing] = None
                 case Same(field):
-                    found[FIELDS[field].listing or ""] = None
+                    listings[FIELDS[field].listing or ""] = None
                 case _:
                     pass
-    return list(found)
+    return list(listings)

@@ -99,10 +99,10 @@ class _Worker:
         try:
             self._process.stdin.write(request)
             self._process.stdin.flush()
-            found: list[Answer] = pickle.load(self._process.stdout)  # noqa: S301 - written by our own process
+            answers: list[Answer] = pickle.load(self._process.stdout)  # noqa: S301 - written by our own process
         except (EOFError, pickle.UnpicklingError, OSError):
             raise EngineError(f"a process that computes answers {self._how_it_ended()}", None, _HINT) from None
-        return found
+        return answers
 
     def _how_it_ended(self) -> str:
         try:

@@ -164,12 +164,12 @@ class AnswerCollector:
         if not self._groups:
             return None
         life_cycles = {clause.id for pack in self._packs for clause in pack.pack.clauses if clause.life_cycle}
-        made = count_answers(zip(self.answers(on_progress), self._groups, strict=True), life_cycles)
+        totals = count_answers(zip(self.answers(on_progress), self._groups, strict=True), life_cycles)
         listed = sorted(
             self._listed() if self._taken <= LISTED_MAX else (),
             key=lambda entry: (STATUSES.index(entry[2].status), entry[1] or "", entry[0]),
         )
-        return made._replace(
+        return totals._replace(
             each=tuple(DeploymentAnswer(key, owner, answer.status, answer.headline, answer.conditions) for key, owner, answer in listed),
             displayed_statuses=tuple(displayed_status(answer) for _, _, answer in listed),
             label=self._label.removesuffix(_LABEL),
@@ -183,11 +183,11 @@ def _checked(done: int, total: int) -> Steps:
 def _shared(part: Any, once: dict[Any, Any]) -> Any:
     """Return the first object that was equal to this part of an answer. The items of a new tuple are shared too."""
     key = (type(part), part)
-    found = once.get(key)
-    if found is None:
-        found = tuple(_shared(item, once) for item in part) if type(part) is tuple else part
-        once[type(found), found] = found
-    return found
+    canonical = once.get(key)
+    if canonical is None:
+        canonical = tuple(_shared(item, once) for item in part) if type(part) is tuple else part
+        once[type(canonical), canonical] = canonical
+    return canonical
 
 
 def _without_names(batch: Any) -> Any:

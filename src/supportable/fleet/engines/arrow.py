@@ -77,11 +77,11 @@ def columns_of(schema: pa.Schema, place: str) -> Columns:
     for wanted in schema_of(topics=topics_among(schema.names)):
         if wanted.name not in schema.names:
             continue
-        found = schema.field(wanted.name).type
+        actual_type = schema.field(wanted.name).type
         if wanted.name in LISTINGS:
-            items[wanted.name] = _members(wanted, found, place)
+            items[wanted.name] = _members(wanted, actual_type, place)
         else:
-            _check(wanted.name, wanted.type, found, place)
+            _check(wanted.name, wanted.type, actual_type, place)
         whole.add(wanted.name)
     return Columns(frozenset(whole), items)
 

@@ -75,26 +75,26 @@ class ResponsibleClauses:
 
     def __init__(self, moment_tables: MomentTables) -> None:
         tables, pack = moment_tables.tables, moment_tables.joined.pack
-        own = [moment_tables.joined.clauses[place] for place in tables.order]
+        clause_ids = [moment_tables.joined.clauses[place] for place in tables.order]
         self.names = tuple(dict.fromkeys(moment_tables.joined.clauses))
         self.caps = np.array([2 - pack.tier_rank(pack.clauses[place].caps or "") for place in tables.order], np.int8)
-        self.by_name = np.zeros((len(own), len(self.names)), np.float32)
-        self.by_name[np.arange(len(own)), [self.names.index(clause_id) for clause_id in own]] = 1
+        self.by_name = np.zeros((len(clause_ids), len(self.names)), np.float32)
+        self.by_name[np.arange(len(clause_ids)), [self.names.index(clause_id) for clause_id in clause_ids]] = 1
 
     def find(self, before: SideRows, after: SideRows) -> NDArray[np.bool_]:
         """Return, for each row and each of `names`, whether the clause is responsible for the change. The row must be on both sides."""
         against = [self._against(side) for side in (before, after)]
-        found = np.zeros((len(before.states), len(self.names)), bool)
+        responsible = np.zeros((len(before.states), len(self.names)), bool)
         for end in (0, 1):
             levels = [side.ends.best if end == 0 else side.ends.worst for side in (before, after)]
             left = [self._left(against[side][end]) for side in (0, 1)]
             for come, gone in ((1, 0), (0, 1)):
-                found |= (left[come] < levels[gone][:, None]) & (left[come] < left[gone])
+                responsible |= (left[come] < levels[gone][:, None]) & (left[come] < left[gone])
         surely = [self._named(_flags(side.masks.surely, side.clauses, len(self.caps))) for side in (before, after)]
-        unexplained = ~found.any(axis=1)
-        found[unexplained] = (surely[0] ^ surely[1])[unexplained]
-        found[~(before.there & after.there)] = False
-        return found
+        unexplained = ~responsible.any(axis=1)
+        responsible[unexplained] = (surely[0] ^ surely[1])[unexplained]
+        responsible[~(before.there & after.there)] = False
+        return responsible
 
     def _against(self, side: SideRows) -> tuple[NDArray[np.bool_], NDArray[np.bool_]]:
         """Return the clauses that definitely count against a row, and those that may."""
@@ -105,10 +105,10 @@ class ResponsibleClauses:
 
     def _left(self, flags: NDArray[np.bool_]) -> NDArray[np.int8]:
         """Return the level that each clause allows for a row; one above the best level if it does not count against the row."""
-        found = np.full((len(flags), len(self.names)), 3, np.int8)
+        levels = np.full((len(flags), len(self.names)), 3, np.int8)
         for level in (1, 0):
-            found[self._named(flags & (self.caps == level))] = level
-        return found
+            levels[self._named(flags & (self.caps == level))] = level
+        return levels
 
     def _named(self, flags: NDArray[np.bool_]) -> NDArray[np.bool_]:
         """Convert flags by bit into flags by clause id; a clause has one bit for each of its versions."""

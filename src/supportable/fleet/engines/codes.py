@@ -48,10 +48,10 @@ def flags_of(array: Any, name: str) -> NDArray[np.uint8] | None:
         return None
     if not pa.types.is_boolean(array.type):
         raise _wrong_type(name, array.type, "boolean")
-    found = bits_of(array.buffers()[1], array.offset, len(array)) if len(array) else np.zeros(0, np.uint8)
+    flags = bits_of(array.buffers()[1], array.offset, len(array)) if len(array) else np.zeros(0, np.uint8)
     valid = valid_of(array)
-    found = found if valid is None else found & valid
-    return found if found.any() else None
+    flags = flags if valid is None else flags & valid
+    return flags if flags.any() else None
 
 
 def _numbers(array: Any, kind: Any) -> NDArray[Any]:
@@ -92,13 +92,13 @@ class Coder:
             # Arrow does not count a NULL among a dictionary's values as a NULL of the column.
             array = array.dictionary_decode()
         valid = valid_of(array)
-        found = np.zeros(len(array), self.type) if pa.types.is_null(array.type) else self._known(array)
+        codes = np.zeros(len(array), self.type) if pa.types.is_null(array.type) else self._known(array)
         if valid is not None:
             # `UNKNOWN_CLASS` is 0.
-            np.multiply(found, valid, found)
+            np.multiply(codes, valid, codes)
             if flags is not None:
-                found[flags > valid] = self.classes.absent
-        return found
+                codes[flags > valid] = self.classes.absent
+        return codes
 
     def _known(self, array: Any) -> Codes:
         if self.kind == "integer":
@@ -107,8 +107,8 @@ class Coder:
             if not pa.types.is_boolean(array.type):
                 raise _wrong_type(self.classes.field, array.type, self.kind)
             no, yes = self.classes.other, self.classes.named[True]
-            found: Codes = np.where(bits_of(array.buffers()[1], array.offset, len(array)).view(np.bool_), self.type(yes), self.type(no))
-            return found
+            codes: Codes = np.where(bits_of(array.buffers()[1], array.offset, len(array)).view(np.bool_), self.type(yes), self.type(no))
+            return codes
         return self._texts(array)
 
     def _whole_numbers(self, array: Any) -> Codes:
@@ -121,8 +121,8 @@ class Coder:
         if self.table is not None:
             if self.shift:
                 values = np.clip(values, self.shift, self.shift + len(self.table) - 1) - self.shift
-            found: Codes = self.table.take(values, mode="clip")
-            return found
+            codes: Codes = self.table.take(values, mode="clip")
+            return codes
         return self._by_place(values)
 
     def _by_place(self, values: NDArray[np.int64]) -> Codes:
@@ -145,9 +145,9 @@ class Coder:
         if not len(self.texts):
             return np.full(len(array), self.classes.other, self.type)
         places = pc.index_in(array, value_set=self.texts.cast(array.type))
-        found = self.table.take(_numbers(places, np.int32), mode="clip")
+        codes = self.table.take(_numbers(places, np.int32), mode="clip")
         named = valid_of(places)
-        return found if named is None else np.where(named.view(np.bool_), found, self.type(self.classes.other))
+        return codes if named is None else np.where(named.view(np.bool_), codes, self.type(self.classes.other))
 
     def _code_of(self, value: Value) -> int:
         if not isinstance(value, str):
@@ -174,7 +174,7 @@ class Identities:
     def numbers(self, array: Any, absent: Any = None) -> NDArray[np.uint32]:
         """Return one number a row."""
         if pa.types.is_null(array.type):
-            found = np.zeros(len(array), np.uint32)
+            numbers = np.zeros(len(array), np.uint32)
         else:
             encoded = array if pa.types.is_dictionary(array.type) else array.dictionary_encode()
             keys: dict[object, int] = {}
@@ -186,10 +186,10 @@ class Identities:
                 np.uint32,
             )
             indices = encoded.indices
-            found = table.take(_numbers(indices, np.dtype(str(indices.type))).astype(np.intp), mode="clip")
+            numbers = table.take(_numbers(indices, np.dtype(str(indices.type))).astype(np.intp), mode="clip")
             valid = valid_of(indices)
-            found = found if valid is None else found * valid
+            numbers = numbers if valid is None else numbers * valid
         flags = flags_of(absent, f"{self.field}|absent")
         if flags is not None:
-            found[(found == 0) & flags.view(np.bool_)] = 1
-        return found
+            numbers[(numbers == 0) & flags.view(np.bool_)] = 1
+        return numbers

@@ -46,23 +46,23 @@ class Columns:
 
     def test(self, field: str, test: Condition) -> Flags:
         """Return a mask of the rows in which a condition on one field holds."""
-        found = self._tested.get((field, test))
-        if found is None:
-            found = self._tested[field, test] = self._test(field, test)
-        return found
+        mask = self._tested.get((field, test))
+        if mask is None:
+            mask = self._tested[field, test] = self._test(field, test)
+        return mask
 
     def _test(self, field: str, test: Condition) -> Flags:
-        found = self.absent(field) if fits(test, {field: ABSENT}) else np.zeros(self.rows, np.bool_)
+        fits_as_absent = self.absent(field) if fits(test, {field: ABSENT}) else np.zeros(self.rows, np.bool_)
         column = self.columns.get(field)
         if column is None or pa.types.is_null(column.type):
-            return found
+            return fits_as_absent
         if isinstance(test, Present):
             return self.known(field)
         if pa.types.is_dictionary(column.type):
             named = _fitting(column.dictionary, field, test)
             places = column.indices.fill_null(0).to_numpy(zero_copy_only=False)
-            return found | (as_flags(column.is_valid()) & (named[places] if len(named) else found))
-        return found | _fitting(column, field, test)
+            return fits_as_absent | (as_flags(column.is_valid()) & (named[places] if len(named) else fits_as_absent))
+        return fits_as_absent | _fitting(column, field, test)
 
     def dispute(self, fields: Sequence[str], where: Flags) -> None:
         """Make contradictory fields unknown in these rows, and prevent deriving them again."""
@@ -130,8 +130,8 @@ class Rows(NamedTuple):
     def every(self, field: str, test: Condition) -> Flags:
         """Return a mask of the rows in which a condition on one field holds, for the deployment or for each of its nodes."""
         count = self._count(field, test)
-        found: Flags = (count > 0) & (count == (np.diff(self.offsets) if FIELDS[field].listing else 1))
-        return found
+        holds: Flags = (count > 0) & (count == (np.diff(self.offsets) if FIELDS[field].listing else 1))
+        return holds
 
     def any_of(self, masks: Iterable[Flags]) -> Flags:
         """Return a mask of the rows that are in at least one of these masks."""
@@ -149,8 +149,8 @@ class Rows(NamedTuple):
         if columns is self.whole:
             return held
         sums = np.concatenate([[0], np.cumsum(held)])
-        found: NDArray[np.int64] = sums[self.offsets[1:]] - sums[self.offsets[:-1]]
-        return found
+        counts: NDArray[np.int64] = sums[self.offsets[1:]] - sums[self.offsets[:-1]]
+        return counts
 
 
 def _fitting(column: Any, field: str, test: Condition) -> Flags:
@@ -162,5 +162,5 @@ def _fitting(column: Any, field: str, test: Condition) -> Flags:
 
 def as_flags(array: Any) -> Flags:
     """Return a boolean column as a mask, with NULL as false."""
-    found: Flags = array.fill_null(False).to_numpy(zero_copy_only=False)
-    return found
+    mask: Flags = array.fill_null(False).to_numpy(zero_copy_only=False)
+    return mask

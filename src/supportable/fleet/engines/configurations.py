@@ -97,12 +97,12 @@ class Configurations:
         for listing, fields in self.renamed.items():
             for field in fields:
                 self._rename(field, row.get(listing) or ())
-        found = doubted_deployment(row, Source("inventory"))
-        listings = dict(found.listings)
+        deployment = doubted_deployment(row, Source("inventory"))
+        listings = dict(deployment.listings)
         for name, order in places.items():
             if name in listings:
-                listings[name] = in_order(found.listing(name), name, order.tolist())
-        self.deployments.append(found._replace(listings=listings))
+                listings[name] = in_order(deployment.listing(name), name, order.tolist())
+        self.deployments.append(deployment._replace(listings=listings))
 
     def _rename(self, field: str, items: Iterable[dict[str, Any]]) -> None:
         """Replace a value that all items share, such as their domain, with the first equivalent one, so that plans reuse cached states."""
@@ -114,22 +114,22 @@ class Configurations:
                 item[field] = first
 
     def _codes(self, columns: Mapping[str, Any], fields: tuple[str, ...], count: int) -> Codes:
-        found = [self._column(columns, field, count) for field in fields]
-        return np.ascontiguousarray(np.stack(found, axis=1)) if found else np.zeros((count, 0), np.uint32)
+        field_codes = [self._column(columns, field, count) for field in fields]
+        return np.ascontiguousarray(np.stack(field_codes, axis=1)) if field_codes else np.zeros((count, 0), np.uint32)
 
     def _column(self, columns: Mapping[str, Any], field: str, count: int) -> Codes:
-        found = np.zeros(count, np.uint32)
+        codes = np.zeros(count, np.uint32)
         array = columns.get(field)
         if array is not None and not pa.types.is_null(array.type) and count:
             encoded = array if pa.types.is_dictionary(array.type) else array.dictionary_encode()
             values = encoded.dictionary.to_pylist()
             table = np.array([0 if value is None else self.fact_codes.code(field, value) for value in values] or [0], np.uint32)
-            found = table[np.asarray(encoded.indices.fill_null(0))]
-            found[np.asarray(encoded.indices.is_null())] = 0
+            codes = table[np.asarray(encoded.indices.fill_null(0))]
+            codes[np.asarray(encoded.indices.is_null())] = 0
         flags = flags_of(columns.get(absent_column(field)), absent_column(field))
         if flags is not None:
-            found[(found == 0) & flags.view(np.bool_)] = self.fact_codes.code(field, ABSENT)
-        return found
+            codes[(codes == 0) & flags.view(np.bool_)] = self.fact_codes.code(field, ABSENT)
+        return codes
 
     def _ordered(self, columns: Mapping[str, Any], listing: str, rows: int) -> _OrderedListing:
         """Return the items of a listing for all rows, sorted within each row by their codes."""

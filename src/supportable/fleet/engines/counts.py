@@ -35,11 +35,11 @@ def counts_of(judge: IssuerJudge) -> Any:
 
 
 def _rows(judge: IssuerJudge) -> Iterator[dict[str, Any]]:
-    found = judge.partial_counts()
-    yield from ({"what": "state", "state": state, "count": count} for state, count in found.states.items())
-    for what, clauses in (("failed", found.failed), ("unknown", found.unknown)):
+    counts = judge.partial_counts()
+    yield from ({"what": "state", "state": state, "count": count} for state, count in counts.states.items())
+    for what, clauses in (("failed", counts.failed), ("unknown", counts.unknown)):
         yield from ({"what": what, "name": clause, "count": count} for clause, count in clauses.items())
-    for name, values in found.groups.items():
+    for name, values in counts.groups.items():
         for value, states in values.items():
             yield from ({"what": "group", "name": name, "value": value, "state": state, "count": states[state]} for state in states)
     for noted in judge.undecided.noted():

@@ -86,8 +86,8 @@ def possible_topics(schema: Any) -> list[str]:
 
 
 def _numbers(array: Any) -> NDArray[np.int64]:
-    found: NDArray[np.int64] = array.fill_null(0).to_numpy(zero_copy_only=False)
-    return found
+    numbers: NDArray[np.int64] = array.fill_null(0).to_numpy(zero_copy_only=False)
+    return numbers
 
 
 def _array(column: Any) -> Any:

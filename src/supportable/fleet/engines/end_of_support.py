@@ -53,15 +53,15 @@ class EndOfSupportCounter:
         import numpy
         import pyarrow.compute as pc
 
-        found: dict[Ending | Problem, list[Any]] = {}
+        rows_by_ending: dict[Ending | Problem, list[Any]] = {}
         for ending, rows in self._ends_by_row(batch, self._top, batch.num_rows):
-            found.setdefault(ending, []).append(rows)
+            rows_by_ending.setdefault(ending, []).append(rows)
         if _NODES in batch.schema.names:
             nodes = batch.column(_NODES)
             items, parents = nodes.flatten(), pc.list_parent_indices(nodes).to_numpy(zero_copy_only=False)
             for ending, rows in self._ends_by_row(items, self._own, len(items)):
-                found.setdefault(ending, []).append(parents[rows])
-        return {ending: numpy.unique(numpy.concatenate(some)) for ending, some in found.items()}
+                rows_by_ending.setdefault(ending, []).append(parents[rows])
+        return {ending: numpy.unique(numpy.concatenate(some)) for ending, some in rows_by_ending.items()}
 
     def take(self, batch: Any) -> None:
         """Count the rows of a batch."""
@@ -86,7 +86,7 @@ class EndOfSupportCounter:
 
     def ended(self) -> tuple[ProblemCount, ...]:
         """Return the life cycles that have ended, worst and most frequent first."""
-        found = [
+        problem_counts = [
             ProblemCount(
                 problem.status,
                 problem.text,
@@ -99,7 +99,7 @@ class EndOfSupportCounter:
             for problem in self._counts
             if isinstance(problem, Problem)
         ]
-        return tuple(sorted(found, key=lambda problem: (STATUSES.index(problem.status), -problem.deployments, problem.text)))
+        return tuple(sorted(problem_counts, key=lambda problem: (STATUSES.index(problem.status), -problem.deployments, problem.text)))
 
     def _ends_by_row(self, table: Any, fields: Sequence[str], rows: int) -> Iterator[tuple[Ending | Problem, Any]]:
         """Yield each past or upcoming end of support with its row indices. `table` is a batch or an array of node structs."""

@@ -27,19 +27,19 @@ class _Listing:
     """The items of one listing of all rows."""
 
     def __init__(self, columns: dict[str, Any], rows: int, name: str) -> None:
-        found = items_of(columns, rows, name)
-        total = int(found.counts.sum())
-        empty = (found.counts == 0) & (found.complete == 0)
+        listed = items_of(columns, rows, name)
+        total = int(listed.counts.sum())
+        empty = (listed.counts == 0) & (listed.complete == 0)
         # Each empty listing gets one placeholder item that is not in `found.columns`.
-        counts = np.where(empty, 1, found.counts)
+        counts = np.where(empty, 1, listed.counts)
         ends = np.cumsum(counts)
         places = np.zeros(int(counts.sum()), np.int64)
         is_new = np.zeros(len(places), bool)
         is_new[(ends - counts)[empty]] = True
         places[~is_new] = np.arange(total)
         take = pa.array(places, mask=is_new)
-        self.columns = {column: array.take(take) for column, array in found.columns.items()}
-        self.counts, self.complete, self.items = counts, found.complete.astype(bool), len(places)
+        self.columns = {column: array.take(take) for column, array in listed.columns.items()}
+        self.counts, self.complete, self.items = counts, listed.complete.astype(bool), len(places)
 
 
 class Rows:
@@ -73,9 +73,9 @@ class Rows:
             return _unknown(self.whole, field, self.rows)
         listed = self.listed[listing]
         owners = np.repeat(np.arange(self.rows), listed.counts)
-        found = np.zeros(self.rows, bool)
-        found[owners[_unknown(listed.columns, field, listed.items)]] = True
-        return found
+        is_unknown = np.zeros(self.rows, bool)
+        is_unknown[owners[_unknown(listed.columns, field, listed.items)]] = True
+        return is_unknown
 
     def filled(self, rows: NDArray[np.intp], field: str = "", value: Value | _Absent = ABSENT) -> Any:
         """Return the batch of these rows with the field filled in; without a field, as they are."""
@@ -106,9 +106,9 @@ def _plain(array: Any) -> Any:
 
 def _unknown(columns: dict[str, Any], field: str, count: int) -> NDArray[np.bool_]:
     array = columns.get(field)
-    found = np.ones(count, bool) if array is None else np.asarray(array.is_null().to_numpy(zero_copy_only=False))
+    is_null = np.ones(count, bool) if array is None else np.asarray(array.is_null().to_numpy(zero_copy_only=False))
     absent = flags_of(columns.get(absent_column(field)), absent_column(field))
-    return found if absent is None else found & (absent == 0)
+    return is_null if absent is None else is_null & (absent == 0)
 
 
 def _fill(columns: dict[str, Any], field: str, value: Value | _Absent, count: int) -> None:

@@ -117,15 +117,15 @@ class IssuerJudge:
 
     def _names(self, batch: Any, wanted: NDArray[np.bool_]) -> dict[str, Any]:
         """Return the item names of each listing for the selected rows, so that deciding facts can refer to them."""
-        found: dict[str, Any] = {}
+        name_columns: dict[str, Any] = {}
         rows = np.flatnonzero(wanted)
         for listing in self.undecided.listings:
             names: list[list[str] | None] = [None] * batch.num_rows
             if listing in batch.schema.names:
                 for row, items in zip(rows.tolist(), batch.column(listing).take(pa.array(rows)).to_pylist(), strict=True):
                     names[row] = item_names({listing: items}, [listing])[listing]
-            found[f"names|{listing}"] = pa.array(names, _TEXTS)
-        return found
+            name_columns[f"names|{listing}"] = pa.array(names, _TEXTS)
+        return name_columns
 
     def with_deciding_facts(self, rows: Any, decided_by: Mapping[int, Slots]) -> Any:
         """Add the `deciding` column to rows from `judge_batch`: empty for a decided row, NULL if no search was made."""
@@ -153,8 +153,8 @@ class IssuerJudge:
         if table is not None:
             masks = masks_from(table, self.moment_tables.tables.words)
             counts = table.column("count").to_numpy()
-            found = states_of(level_range_at(self.moment_tables.moments[0], masks))
-            states.update({state: int(counts[found == state].sum()) for state in range(SILENT + 1)})
+            pattern_states = states_of(level_range_at(self.moment_tables.moments[0], masks))
+            states.update({state: int(counts[pattern_states == state].sum()) for state in range(SILENT + 1)})
             for counter, words in ((failed, masks.failed), (unknown, masks.unknown)):
                 counter.update(clause_counts(self.moment_tables, words, counts))
         groups = {name: _by_group(level.table()) for name, level in self.levels.items()}
@@ -165,18 +165,18 @@ def clause_counts(moment_tables: MomentTables, mask: NDArray[np.uint64], counts:
     """Count the rows in which a mask includes each clause; each pattern represents `counts` rows."""
     bits = np.unpackbits(np.ascontiguousarray(mask.T).view(np.uint8), axis=1, bitorder="little")[:, : len(moment_tables.tables.order)]
     sums = counts @ bits.astype(np.int64)
-    found: Counter[str] = Counter()
+    rows_by_clause: Counter[str] = Counter()
     for place, number in zip(moment_tables.tables.order, sums.tolist(), strict=True):
         if number:
-            found[moment_tables.joined.clauses[place]] += number
-    return found
+            rows_by_clause[moment_tables.joined.clauses[place]] += number
+    return rows_by_clause
 
 
 def _by_group(table: Any) -> dict[str | None, Counter[int]]:
-    found: dict[str | None, Counter[int]] = {}
+    states_by_group: dict[str | None, Counter[int]] = {}
     for row in table.to_pylist() if table is not None else ():
-        found.setdefault(row["group"], Counter())[row["state"]] += row["count"]
-    return found
+        states_by_group.setdefault(row["group"], Counter())[row["state"]] += row["count"]
+    return states_by_group
 
 
 def _words(levels: NDArray[Any]) -> Any:

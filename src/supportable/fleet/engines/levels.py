@@ -60,9 +60,9 @@ class TargetLevelJudge:
         numbers = np.full(count, -1, np.int64)
         numbers[wanted] = noted.numbers
         names: dict[str, Any] = {}
-        for listing, found in noted.names.items():
+        for listing, names_by_row in noted.names.items():
             whole: list[list[str] | None] = [None] * count
-            for at, item_names in zip(wanted.tolist(), found, strict=True):
+            for at, item_names in zip(wanted.tolist(), names_by_row, strict=True):
                 whole[at] = item_names
             names[f"names|{listing}"] = pa.array(whole, _TEXTS)
         return pa.table(

@@ -183,11 +183,11 @@ class Scope:
     def _input(self, step: Step, size: int) -> int:
         new = len(self.steps)
         # Named tuples of different types compare equal if their values do, so the type is part of the key.
-        found = new if isinstance(step, TableCodes) else self._known.setdefault((type(step), step), new)
-        if found == len(self.steps):
+        step_index = new if isinstance(step, TableCodes) else self._known.setdefault((type(step), step), new)
+        if step_index == len(self.steps):
             self.steps.append(step)
             self.sizes.append(size)
-        return found
+        return step_index
 
     def field(self, name: str) -> int:
         """Return the input that holds the codes of a field."""
@@ -289,17 +289,17 @@ class Scope:
             return
         inputs = tuple(sorted(self.reads(condition)))
         if len(inputs) == 1 or self.size(inputs) <= DERIVED_MAX:
-            found = self._input(TableCodes(inputs, self.strides(inputs), self.table(condition, inputs)), 3)
+            step_index = self._input(TableCodes(inputs, self.strides(inputs), self.table(condition, inputs)), 3)
         elif isinstance(condition, InMatrix):
-            found = self._by_rows(self.matrices[condition.matrix], inputs)
+            step_index = self._by_rows(self.matrices[condition.matrix], inputs)
         elif isinstance(condition, Not):
             self.derive(condition.part)
             inner, truths = self.leaf(condition.part) or (0, _SAME)
-            found = self._input(TableCodes((inner,), (1,), 2 - truths), 3)
+            step_index = self._input(TableCodes((inner,), (1,), 2 - truths), 3)
         else:
             assert isinstance(condition, All | Any)
-            found = self._joined(condition)
-        self._leaves[condition] = (found, _SAME)
+            step_index = self._joined(condition)
+        self._leaves[condition] = (step_index, _SAME)
         self._reads.clear()
 
     def _joined(self, condition: All | Any) -> int:
@@ -312,12 +312,12 @@ class Scope:
                 batches[-1] = together
             else:
                 batches.append([part])
-        made = []
+        inputs = []
         for batch in batches:
             combined = type(condition)(tuple(batch))
             self.derive(combined)
-            made.append((self.leaf(combined) or (0, _SAME))[0])
-        return self._input(JoinCodes(tuple(made), isinstance(condition, All)), 3)
+            inputs.append((self.leaf(combined) or (0, _SAME))[0])
+        return self._input(JoinCodes(tuple(inputs), isinstance(condition, All)), 3)
 
     def _by_rows(self, matrix: Matrix, inputs: tuple[int, ...]) -> int:
         """Return the input for a matrix of which the dense table would be too large: "a row lists it" and "no row rules it out"."""
@@ -386,10 +386,10 @@ def layer_of(scope: Scope, formulas: Mapping[int, Formula], words: int) -> Layer
             number = home[next(iter(reads))] if reads else None
             by_group.setdefault(number, {}).setdefault(bit, []).append((part, wanted))
     constant = _words(scope, by_group.pop(None, {}), (), words)[0]
-    made = [
+    group_tables = [
         Group(inputs, scope.strides(inputs), _words(scope, by_group.get(number, {}), inputs, words)) for number, inputs in enumerate(groups)
     ]
-    return Layer(steps=tuple(scope.steps), sizes=tuple(scope.sizes), groups=tuple(made), words=words, constant=constant)
+    return Layer(steps=tuple(scope.steps), sizes=tuple(scope.sizes), groups=tuple(group_tables), words=words, constant=constant)
 
 
 def _clusters(scope: Scope, parts: list[Condition], limit: int) -> list[frozenset[int]]:
@@ -428,7 +428,7 @@ def _words(scope: Scope, by_bit: Mapping[int, list[tuple[Condition, bool]]], inp
     """Return the words of every combination of the codes of `inputs`."""
     size = scope.size(inputs)
     tables: dict[tuple[Condition, bool], Truths] = {}
-    found = np.full((2, 8 * words, size), 0xFF, np.uint8)
+    octets = np.full((2, 8 * words, size), 0xFF, np.uint8)
     for bit, parts in by_bit.items():
         for part, wanted in parts:
             if (part, wanted) not in tables:
@@ -436,6 +436,6 @@ def _words(scope: Scope, by_bit: Mapping[int, list[tuple[Condition, bool]]], inp
                 tables[part, wanted] = table if wanted else 2 - table
         truth = reduce(np.minimum, (tables[part] for part in parts))
         mask = np.uint8(1 << bit % 8)
-        found[0, bit // 8] ^= (truth == 0) * mask
-        found[1, bit // 8] ^= (truth != 2) * mask
-    return np.ascontiguousarray(found.reshape(16 * words, size).T).view(np.uint64)
+        octets[0, bit // 8] ^= (truth == 0) * mask
+        octets[1, bit // 8] ^= (truth != 2) * mask
+    return np.ascontiguousarray(octets.reshape(16 * words, size).T).view(np.uint64)

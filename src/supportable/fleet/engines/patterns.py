@@ -98,10 +98,10 @@ class UndecidedPatterns:
 
     def note(self, batch: Any, masks: Masks, ends: LevelRange) -> NDArray[np.int32]:
         """Return each row's pattern number: -1 if the row is decided, -2 if its pattern is beyond the storage limit."""
-        found = np.full(batch.num_rows, -1, np.int32)
+        pattern_numbers = np.full(batch.num_rows, -1, np.int32)
         rows = np.flatnonzero(ends.covered & ~ends.decided)
         if not len(rows):
-            return found
+            return pattern_numbers
         # The examples of all patterns stay in memory, and Spark sends them to the driver, so they hold only what is read.
         chosen = batch.select([name for name in batch.schema.names if name in self.columns]).take(pa.array(rows))
         new: list[int] = []
@@ -116,10 +116,10 @@ class UndecidedPatterns:
                 self.beyond += 1
             else:
                 self.counts[number] += 1
-            found[rows[at]] = -2 if number is None else number
+            pattern_numbers[rows[at]] = -2 if number is None else number
         if new:
             self._parts.append(chosen.take(pa.array(new)))
-        return found
+        return pattern_numbers
 
     def _open(self, masks: Masks, ends: LevelRange, rows: NDArray[np.intp]) -> NDArray[np.uint8]:
         """Return a flag per row and clause: the clause is open and could lower the level, or could be the first that applies."""
@@ -134,7 +134,7 @@ class UndecidedPatterns:
         columns = {name: batch.column(name) for name in batch.schema.names}
         whole = _stacked(_codes(columns, self.whole, count), count)
         listed = {listing: self._item_codes(columns, listing, count) for listing in self.listings}
-        found = []
+        patterns = []
         for at, open_ in enumerate(np.packbits(flags, axis=1)):
             name = open_.tobytes()
             read = self._read.get(name) or self._reading(name, flags[at])
@@ -142,8 +142,8 @@ class UndecidedPatterns:
             for listing in read.listings:
                 codes, starts, heads = listed[listing]
                 parts += [heads[at], codes[starts[at] : starts[at + 1], read.items[listing]].tobytes()]
-            found.append((name, b"\0".join(parts)))
-        return found
+            patterns.append((name, b"\0".join(parts)))
+        return patterns
 
     def _reading(self, name: bytes, flags: NDArray[np.uint8]) -> _Read:
         fields = frozenset[str]().union(*(self.reads[bit] for bit in np.flatnonzero(flags)))
@@ -195,9 +195,9 @@ class UndecidedPatterns:
 
         For a listing, the fact is that it is complete. Each value that clauses can distinguish is tried on all patterns at once.
         """
-        found: Counter[str] = Counter()
+        rows_by_field: Counter[str] = Counter()
         if not self.counts:
-            return SingleDecidingFields(found, 0)
+            return SingleDecidingFields(rows_by_field, 0)
         rows, counts = Rows(self.rows(), self.listings, self.fields), np.array(self.counts)
         remainders: Remainders = {}
         is_settled = self._decided_rows_test(rows)
@@ -213,8 +213,8 @@ class UndecidedPatterns:
                 # So far all items were given the same value; the search varies them individually.
                 left = np.array([number for number in left.tolist() if self._decides(number, field, remainders)], np.intp)
             if len(left):
-                found[field] += int(counts[left].sum())
-        return SingleDecidingFields(found, int(counts.sum()))
+                rows_by_field[field] += int(counts[left].sum())
+        return SingleDecidingFields(rows_by_field, int(counts.sum()))
 
     def _decided_rows_test(self, rows: Rows) -> Callable[[Any], NDArray[np.bool_]]:
         """Return a test for the rows that are decided under both readings of the documents, as in `verdict/deciding.py`."""
@@ -255,8 +255,8 @@ class UndecidedPatterns:
         # Break ties by pattern, so that the choice does not depend on row order.
         order = sorted(range(len(names)), key=lambda number: (-self.counts[number], names[number]))[:at_most]
         remainders: Remainders = {}
-        found = {number: self._slots(number, remainders) for number in order}
-        return {number: slots for number, slots in found.items() if slots is not None}
+        slots_by_pattern = {number: self._slots(number, remainders) for number in order}
+        return {number: slots for number, slots in slots_by_pattern.items() if slots is not None}
 
     def _slots(self, number: int, remainders: Remainders) -> Slots | None:
         """Return the facts that decide one pattern, or `None` if the search takes too long."""
@@ -269,8 +269,8 @@ class UndecidedPatterns:
 
         search = search_for(deployment_of_row(row), self.packs, remainders)
         search.tests_at_most = TESTS_AT_MOST
-        found = search.run()
-        return tuple((field, place(field, item)) for field, item in found.slots) if found.smallest else None
+        deciding = search.run()
+        return tuple((field, place(field, item)) for field, item in deciding.slots) if deciding.smallest else None
 
 
 def item_names(row: Mapping[str, Any], listings: Sequence[str]) -> dict[str, list[str]]:

@@ -24,11 +24,11 @@ def distinct_rows(columns: Sequence[Any], rows: int) -> RowCodes:
         if column.null_count == rows:
             continue
         encoded = column if hasattr(column, "dictionary") else column.dictionary_encode()
-        own = encoded.indices.fill_null(-1).to_numpy(zero_copy_only=False).astype(numpy.int64) + 1
+        column_codes = encoded.indices.fill_null(-1).to_numpy(zero_copy_only=False).astype(numpy.int64) + 1
         wide = len(encoded.dictionary) + 1
         if size * wide > _ROOM:
             size, codes = _dense(codes)
-        codes, size = codes * wide + own, size * wide
+        codes, size = codes * wide + column_codes, size * wide
     _, firsts, dense = numpy.unique(codes, return_index=True, return_inverse=True)
     return RowCodes(dense, firsts)
 

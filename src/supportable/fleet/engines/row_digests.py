@@ -44,7 +44,7 @@ class RowDigester:
             for clause in pack.clauses:
                 # A `same` clause fails, and so mentions the values, only if they differ.
                 ways = clause.requires.parts if isinstance(clause.requires, AnyOf) else (clause.requires,)
-                own = {way.field for way in ways if isinstance(way, Same)}
+                same_fields = {way.field for way in ways if isinstance(way, Same)}
                 rest = AnyOf(tuple(way for way in ways if way is not None and not isinstance(way, Same)))
                 # Whether it applies does not depend on the actual values either.
                 relevant = (
@@ -53,8 +53,8 @@ class RowDigester:
                     else Counter()
                 )
                 exact |= {*fields_in(rest, pack.matrices), *(Counter(fields_in(clause.applies, pack.matrices)) - relevant)}
-                exact |= set(re.findall(r"\{([\w.]+)", f"{clause.failed} {clause.fix}")) - own
-                compared |= own | set(relevant)
+                exact |= set(re.findall(r"\{([\w.]+)", f"{clause.failed} {clause.fix}")) - same_fields
+                compared |= same_fields | set(relevant)
         self.compared = {name for name in compared - exact if FIELDS[name].kind == "text"}
         counted |= exact | compared
         self.columns = {column for name in (*(counted & FIELDS.keys()), *topics) for column in (name, absent_column(name))}
@@ -84,16 +84,16 @@ class RowDigester:
         if not len(items):
             return sums
         parents = numpy.repeat(numpy.arange(len(column)), column.value_lengths().fill_null(0).to_numpy(zero_copy_only=False))
-        own = numpy.full(len(items), _digest(listing, None), numpy.uint64)
+        item_digests = numpy.full(len(items), _digest(listing, None), numpy.uint64)
         for name in (field.name for field in items.type if field.name in self.columns):
             digests = _digests(name, items.field(name))
             if name in self.compared:
                 digests[_shared(digests, parents, len(column))] = _digest(name, None)
-            own += digests
+            item_digests += digests
         # Mix each item's digest (SplitMix64) before summing, or two nodes could swap a fact unnoticed.
         for shift, factor in ((30, 0xBF58476D1CE4E5B9), (27, 0x94D049BB133111EB), (31, 1)):
-            own = (own ^ (own >> numpy.uint64(shift))) * numpy.uint64(factor)
-        numpy.add.at(sums, parents, own)
+            item_digests = (item_digests ^ (item_digests >> numpy.uint64(shift))) * numpy.uint64(factor)
+        numpy.add.at(sums, parents, item_digests)
         return sums
 
 

@@ -76,21 +76,21 @@ class Run:
         for step in layer.steps:
             match step:
                 case FieldCodes(field):
-                    found = self._field(field, self.columns, self.rows)
+                    step_codes = self._field(field, self.columns, self.rows)
                 case SizeCodes(listing, bounds):
                     items = self.items(listing)
                     place = np.searchsorted(np.array(bounds), items.counts, "right").astype(np.uint8)
-                    found = place * np.uint8(2) + items.complete
+                    step_codes = place * np.uint8(2) + items.complete
                 case OddCodes(listing):
                     items = self.items(listing)
-                    found = np.where(items.complete, items.counts % 2 * 2, 1).astype(np.uint8)
+                    step_codes = np.where(items.complete, items.counts % 2 * 2, 1).astype(np.uint8)
                 case SameCodes(field):
-                    found = self._same(field)
+                    step_codes = self._same(field)
                 case SlotCodes(listing, slot):
-                    found = self._slot(listing, slot)
+                    step_codes = self._slot(listing, slot)
                 case _:
-                    found = _derived(step, self.codes, self.rows)
-            self.codes.append(found)
+                    step_codes = _derived(step, self.codes, self.rows)
+            self.codes.append(step_codes)
         return _looked_up(layer, self.codes, self.rows)
 
     def _field(self, field: str, columns: Mapping[str, Any], rows: int) -> Codes:
@@ -112,8 +112,8 @@ class Run:
             self._bits[listing] = octets[: len(octets) // 2], octets[len(octets) // 2 :]
         not_false, true = self._bits[listing]
         byte, bit = divmod(slot, 8)
-        found: Codes = ((not_false[byte] >> bit) & 1) + ((true[byte] >> bit) & 1)
-        return found
+        codes: Codes = ((not_false[byte] >> bit) & 1) + ((true[byte] >> bit) & 1)
+        return codes
 
     def _item_words(self, listing: str) -> Words:
         """Return each row's words: the conjunction over its items, adjusted for incomplete and empty lists."""
@@ -130,17 +130,17 @@ class Run:
                 case _:
                     codes.append(_derived(step, codes, count))
         item_words = _looked_up(layer, codes, count)
-        found = np.empty((self.rows, 2 * layer.words), np.uint64)
-        found[:] = if_empty
+        row_words = np.empty((self.rows, 2 * layer.words), np.uint64)
+        row_words[:] = if_empty
         if count:
             starts = items.starts
             for word in range(2 * layer.words):
-                found[items.filled, word] = np.bitwise_and.reduceat(np.ascontiguousarray(item_words[:, word]), starts)
+                row_words[items.filled, word] = np.bitwise_and.reduceat(np.ascontiguousarray(item_words[:, word]), starts)
         partial = items.complete == 0
         # An unlisted item could be anything, so nothing is true, and for an empty list nothing is false either.
-        found[partial, layer.words :] = 0
-        found[partial & (items.counts == 0), : layer.words] = ~np.uint64(0)
-        return found
+        row_words[partial, layer.words :] = 0
+        row_words[partial & (items.counts == 0), : layer.words] = ~np.uint64(0)
+        return row_words
 
     def _same(self, field: str) -> Codes:
         items = self.items(FIELDS[field].listing or "")
@@ -194,34 +194,34 @@ def _derived(step: Any, codes: list[Codes], rows: int) -> Codes:
         case TableCodes(inputs, strides, table):
             return table.take(_places(inputs, strides, codes, slice(None), len(table)), mode="clip")
         case JoinCodes(inputs, least):
-            found = codes[inputs[0]]
+            joined = codes[inputs[0]]
             for source in inputs[1:]:
-                found = np.minimum(found, codes[source]) if least else np.maximum(found, codes[source])
-            return found
+                joined = np.minimum(joined, codes[source]) if least else np.maximum(joined, codes[source])
+            return joined
     raise AssertionError(step)
 
 
 def _places(inputs: tuple[int, ...], strides: tuple[int, ...], codes: list[Codes], rows: slice, size: int) -> NDArray[np.intp]:
     kind = np.uint16 if size <= 1 << 16 else np.intp
-    found: NDArray[Any] | None = None
+    places: NDArray[Any] | None = None
     for source, stride in zip(inputs, strides, strict=True):
         counted = codes[source][rows].astype(kind)
         if stride != 1:
             np.multiply(counted, kind(stride), counted)
-        found = counted if found is None else np.add(found, counted, found)
-    assert found is not None
-    return found.astype(np.intp)
+        places = counted if places is None else np.add(places, counted, places)
+    assert places is not None
+    return places.astype(np.intp)
 
 
 def _looked_up(layer: Layer, codes: list[Codes], rows: int) -> Words:
     """Return the conjunction of all groups' table entries, in blocks small enough to stay in the CPU cache."""
-    found = np.empty((rows, 2 * layer.words), np.uint64)
-    found[:] = layer.constant
+    row_words = np.empty((rows, 2 * layer.words), np.uint64)
+    row_words[:] = layer.constant
     room = np.empty((min(rows, BLOCK_ROWS), 2 * layer.words), np.uint64)
     for start in range(0, rows, BLOCK_ROWS):
         block = slice(start, min(start + BLOCK_ROWS, rows))
-        _joined(layer.groups, codes, block, found[block], room[: block.stop - start])
-    return found
+        _joined(layer.groups, codes, block, row_words[block], room[: block.stop - start])
+    return row_words
 
 
 def _joined(groups: tuple[Group, ...], codes: list[Codes], block: slice, found: Words, room: Words) -> None:

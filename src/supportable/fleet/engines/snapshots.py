@@ -63,8 +63,8 @@ class LevelRange(NamedTuple):
     @property
     def decided(self) -> NDArray[np.bool_]:
         """Which rows have one level."""
-        found: NDArray[np.bool_] = self.applies & (self.worst == self.best)
-        return found
+        is_decided: NDArray[np.bool_] = self.applies & (self.worst == self.best)
+        return is_decided
 
 
 def compile_moments(joined: MergedPack) -> MomentTables:
@@ -153,7 +153,7 @@ def masks_from(table: Any, words: int) -> Masks:
     names = set(table.column_names)
 
     def stacked(name: str) -> Words:
-        found = [f"{name}|{word}" for word in range(words)]
-        return np.stack([table.column(column).to_numpy() if column in names else none for column in found])
+        word_columns = [f"{name}|{word}" for word in range(words)]
+        return np.stack([table.column(column).to_numpy() if column in names else none for column in word_columns])
 
     return Masks(*map(stacked, Masks._fields))

@@ -49,10 +49,10 @@ def in_executors(
         tasks = min(cores, math.ceil(len(some) / CHUNKS_PER_TASK_MIN))
         frame = frame_of(session, pyarrow.table({"number": range(len(some)), "rows": some}))
         with explain_errors(place):
-            found = frame.repartition(tasks).mapInArrow(answer, "number long, answers binary").toArrow()
-        if found.num_rows != len(some):
+            answered = frame.repartition(tasks).mapInArrow(answer, "number long, answers binary").toArrow()
+        if answered.num_rows != len(some):
             raise EngineError("Spark returned only some of the answers", None, "use a newer Spark, or `--engine tables`")
-        for answers in found.sort_by("number").column("answers"):
+        for answers in answered.sort_by("number").column("answers"):
             yield read_answers(answers.as_py())
 
 
@@ -91,8 +91,8 @@ def _unpacked(data: bytes) -> Any:
 
 def read_answers(data: bytes) -> list[Answer]:
     """Return the answers that an executor packed."""
-    found: list[Answer] = _RecordReader(io.BytesIO(zlib.decompress(data))).load()
-    return found
+    answers: list[Answer] = _RecordReader(io.BytesIO(zlib.decompress(data))).load()
+    return answers
 
 
 class _RecordReader(pickle.Unpickler):
@@ -103,9 +103,9 @@ class _RecordReader(pickle.Unpickler):
             # Python 3.11 pickles an enum's member as an attribute of its class.
             return _member
         if module.startswith("supportable.") and "." not in name:
-            found = super().find_class(module, name)
-            if isinstance(found, type) and issubclass(found, (tuple, Enum)):
-                return found
+            named_class = super().find_class(module, name)
+            if isinstance(named_class, type) and issubclass(named_class, (tuple, Enum)):
+                return named_class
         raise EngineError(f"an executor sent `{module}.{name}`, which is not part of an answer", None, "nothing was saved")
 
 

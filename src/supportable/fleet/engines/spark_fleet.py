@@ -106,9 +106,9 @@ def count_frame(
         place_of = f.row_number().over(Window.partitionBy("issuer", "what").orderBy(f.desc("count"), "pattern"))
         # Limit the patterns to as many as a judge stores; more might not fit in this machine's memory.
         bounded = summed.withColumn("place", place_of).where((f.col("what") != "pattern") | (f.col("place") <= PATTERNS_AT_MOST))
-        found = pyarrow.Table.from_batches([batch.cast(COUNTS) for batch in _streamed(bounded, COUNTS.names)], COUNTS)
+        counts = pyarrow.Table.from_batches([batch.cast(COUNTS) for batch in _streamed(bounded, COUNTS.names)], COUNTS)
         schema = derived_schema(to_arrow_schema(frame.schema))
-    return [take_counts(judge, found, schema, search) for judge in judges]
+    return [take_counts(judge, counts, schema, search) for judge in judges]
 
 
 def rows_frame(
@@ -123,9 +123,9 @@ def rows_frame(
     `decided_by` holds each judge's result of `Undecided.search`, called after `count_frame`.
     """
     named = {}
-    for judge, found in zip(judges, decided_by, strict=True):
+    for judge, slots_by_number in zip(judges, decided_by, strict=True):
         patterns = list(judge.undecided.numbers)
-        named[judge.issuer] = {patterns[number]: slots for number, slots in found.items()}
+        named[judge.issuer] = {patterns[number]: slots for number, slots in slots_by_number.items()}
     return _mapped(session, frame, judges, place, ROWS, partial(_judging, named))
 
 
@@ -139,15 +139,15 @@ def _mapped(
 ) -> DataFrame:
     """Apply `work` to each partition of the frame."""
     with explain_errors(place):
-        found = to_arrow_schema(frame.schema)
-        columns_of(found, place)
+        input_schema = to_arrow_schema(frame.schema)
+        columns_of(input_schema, place)
         read = {
             KEY,
             *schema_of([judge.pack for judge in judges]).names,
             *input_columns(),
             *(name for judge in judges for name in judge.groups),
         }
-        names = [name for name in found.names if name in read or (name == DOUBTS and topics_among(read))]
+        names = [name for name in input_schema.names if name in read or (name == DOUBTS and topics_among(read))]
         for name, value in _SETTINGS.items():
             session.conf.set(name, value)
         sent = pickle.dumps([(judge.issuer, judge.groups, judge.moment_tables) for judge in judges])
@@ -193,16 +193,16 @@ def _judging(named: Mapping[str, Mapping[bytes, Slots]], judges: list[IssuerJudg
     for batch in batches:
         for judge in judges:
             rows, numbers = judge.judge_batch(batch, counts_wanted=False), judge.undecided.numbers
-            found = {numbers[pattern]: slots for pattern, slots in named[judge.issuer].items() if pattern in numbers}
-            yield from judge.with_deciding_facts(rows, found).to_batches()
+            slots_by_number = {numbers[pattern]: slots for pattern, slots in named[judge.issuer].items() if pattern in numbers}
+            yield from judge.with_deciding_facts(rows, slots_by_number).to_batches()
 
 
 def format_of(out: str) -> str:
     """Return the output format for an extension; raise `UsageError` if it is not supported."""
-    found = FORMATS.get(Path(urlsplit(out).path).suffix.lower())
-    if found is None:
+    output_format = FORMATS.get(Path(urlsplit(out).path).suffix.lower())
+    if output_format is None:
         raise UsageError(f"cannot tell the format of `{out}` from its extension", None, f"supported extensions: {', '.join(FORMATS)}")
-    return found
+    return output_format
 
 
 def refuse_existing(session: SparkSession, out: str) -> None:

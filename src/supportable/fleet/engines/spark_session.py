@@ -184,9 +184,9 @@ def sentence_of(text: str) -> str:
     """
     lines = [line for line in text.splitlines() if line.strip()]
     if "Traceback (most recent call last)" in text:
-        found = list(_PYTHON_ERROR.finditer(text.rpartition("Traceback (most recent call last)")[2]))
-        if found:
-            return found[0].group(1) or found[0].group(0)
+        matches = list(_PYTHON_ERROR.finditer(text.rpartition("Traceback (most recent call last)")[2]))
+        if matches:
+            return matches[0].group(1) or matches[0].group(0)
     caused = [line for line in lines if line.startswith("Caused by: ")]
     line = caused[-1] if caused else next((line for line in lines if not line.startswith("An error occurred while calling")), "")
     while _JAVA_CLASS.match(line):

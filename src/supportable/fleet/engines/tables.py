@@ -256,14 +256,14 @@ def _truth(tables: Tables, found: Words, word: int, total: int) -> tuple[Words, 
 
 def highest(ranks: tuple[tuple[int, Words], ...], mask: Words) -> NDArray[np.uint8]:
     """Return the highest rank that has a bit in the mask, or 0 if none has; `ranks` must be in ascending order."""
-    found = np.zeros(mask.shape[1], np.uint8)
+    top_ranks = np.zeros(mask.shape[1], np.uint8)
     for rank, bits in ranks:
         reached = np.zeros(mask.shape[1], np.bool_)
         for word, wanted in enumerate(bits):
             if wanted:
                 reached |= (mask[word] & wanted) != 0
-        found[reached] = rank
-    return found
+        top_ranks[reached] = rank
+    return top_ranks
 
 
 def iterate(tables: Tables, batches: Iterable[Anything], threads: int = 2) -> Iterator[Anything]:
@@ -291,11 +291,11 @@ def iterate(tables: Tables, batches: Iterable[Anything], threads: int = 2) -> It
 
 def outcomes_of(tables: Tables, result: Anything) -> NDArray[np.uint8]:
     """Expand a result into `policy/compile` outcome codes: one row per deployment, one column per clause in pack order."""
-    found = np.full((result.num_rows, len(tables.clauses)), _HOLDS, np.uint8)
+    outcomes = np.full((result.num_rows, len(tables.clauses)), _HOLDS, np.uint8)
     for mask, code in _CODES.items():
-        found[_flags(tables, result, mask)] = code
-    in_order = np.empty_like(found)
-    in_order[:, list(tables.order)] = found
+        outcomes[_flags(tables, result, mask)] = code
+    in_order = np.empty_like(outcomes)
+    in_order[:, list(tables.order)] = outcomes
     return in_order
 
 

@@ -62,8 +62,8 @@ def read_cell(text: str, field: str, settable: Collection[str], dates: str | Non
     if len(text) > _LETTERS_AT_MOST and definition.kind != "text":
         return CellValue(None, has_unread=True)
     if definition.kind in ("text", "date"):
-        own = own_value(definition, text, dates)
-        return CellValue(None, has_unread=True) if own is None else CellValue({field: own})
+        literal = own_value(definition, text, dates)
+        return CellValue(None, has_unread=True) if literal is None else CellValue({field: literal})
     if field == "nodes.os.release" and (server := _server_by_build(text)):
         return CellValue({field: server})
     value = read_value(without_point(text.strip()) if definition.kind == "integer" else text, field)
@@ -83,7 +83,7 @@ def read_cell(text: str, field: str, settable: Collection[str], dates: str | Non
 def _server_by_build(text: str) -> str | None:
     """Return the release of a server that a cell identifies only by its build number."""
     matches = (export.build_cells.search(text) for export in exports() if export.build_cells)
-    builds = (int(found[1]) for found in matches if found and (found[1] or "").isdecimal())
+    builds = (int(match[1]) for match in matches if match and (match[1] or "").isdecimal())
     return next((BUILDS[build][1] for build in builds if build in BUILDS), None)
 
 

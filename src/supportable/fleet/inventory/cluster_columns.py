@@ -24,7 +24,7 @@ def rejected_cluster_columns(
     if not machines:
         return {}
     of_guests = any(re.fullmatch(expression("parts", "guests"), spellings(name)[0]) for name in headers)
-    found = {}
+    reasons = {}
     for column in roles.get("cluster", ()):
         groups: dict[tuple[str | None, ...], dict[str | None, object]] = {}
         for row, system in zip(rows, systems, strict=True):
@@ -35,10 +35,10 @@ def rejected_cluster_columns(
         plain = spellings(column)[-1] in ("cluster", "clusters")
         unrelated = sum(len(group) for group in groups.values() if _unrelated(group, of_guests=of_guests and plain))
         if 2 * unrelated >= sum(sizes) > 0:
-            found[column] = "it groups unrelated machines, like a cluster of hypervisor hosts"
+            reasons[column] = "it groups unrelated machines, like a cluster of hypervisor hosts"
         elif not is_listed(column, "cluster") and (2 * sum(size <= USUAL_NODES for size in sizes) <= len(sizes) or max(sizes) < 2):
-            found[column] = f"it does not form groups of 2 to {USUAL_NODES} machines"
-    return found
+            reasons[column] = f"it does not form groups of 2 to {USUAL_NODES} machines"
+    return reasons
 
 
 def _unrelated(group: Mapping[str | None, object], *, of_guests: bool) -> bool:

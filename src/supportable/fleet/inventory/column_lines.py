@@ -39,7 +39,7 @@ def lines_of_readings(
     readings: Mapping[str, Reading], roles: Mapping[str, Sequence[str]], tables: Mapping[str, NamesTable], kind: str
 ) -> dict[str, Line]:
     """Return the lines of the system, the cluster software, the application and the hypervisor."""
-    found = {}
+    lines = {}
     for role, reading in readings.items():
         name, unrecognised = TABLES[role], reading.unrecognised
         more = {word: key_text(other) for word, other in reading.more.items()}
@@ -52,8 +52,8 @@ def lines_of_readings(
         about += _empty_words(unrecognised) if role != "service" else ""
         about += ", item: all" if kind == "deployment" and listing_of(tables[name].fields[0]) else ""
         comment = f"read as releases of {reading.more['of']}" if "of" in reading.more else ""
-        found[reading.column] = Line(f"{{names: {name}{about}}}", name, unrecognised, comment)
-    return found
+        lines[reading.column] = Line(f"{{names: {name}{about}}}", name, unrecognised, comment)
+    return lines
 
 
 def is_field_name(header: str) -> bool:
@@ -63,27 +63,27 @@ def is_field_name(header: str) -> bool:
 
 def lines_of_fields(profiles: Sequence[ColumnProfile], kind: str) -> dict[str, Line]:
     """Return the lines for columns that are named after their fields. `none` means absent even in a column of texts."""
-    found = {}
+    lines = {}
     for profile in profiles:
         about = ", absent: [none]" if FIELDS[profile.name].kind == "text" and "none" in dict(profile.values) else ""
         about += ", item: all" if kind == "deployment" and listing_of(profile.name) else ""
-        found[profile.name] = Line(f"{{field: {profile.name}{about}}}" if about else profile.name)
-    return found
+        lines[profile.name] = Line(f"{{field: {profile.name}{about}}}" if about else profile.name)
+    return lines
 
 
 def lines_of_flags(roles: Mapping[str, Sequence[str]], rows: Sequence[Row], kind: str, *, ask_software: bool) -> dict[str, Line]:
     """Return the lines for yes/no columns: whether a machine is a domain controller, and whether it is in a cluster."""
-    found = {}
+    lines = {}
     for column, truths in _truths(roles.get("domain controller", ()), rows).items():
         values = ", ".join(f"{quoted(word)}: {'domain-controller' if truth else 'member-server'}" for word, truth in truths.items())
-        found[column] = Line(f"{{field: nodes.domain_role, values: {{{values}}}{', item: all' if kind == 'deployment' else ''}}}")
+        lines[column] = Line(f"{{field: nodes.domain_role, values: {{{values}}}{', item: all' if kind == 'deployment' else ''}}}")
     for column, truths in _truths(roles.get("clustered", ()) if ask_software else (), rows).items():
         # "No" often refers to an instance, whose machine may still be in a cluster.
         yes, no = ([quoted(word) for word, truth in truths.items() if truth is wanted] for wanted in (True, False))
         if yes:
             comment = f"specify the cluster software, for example with `values: {{{yes[0]}: mscs}}`"
-            found[column] = Line(f"{{field: cluster.service, unknown: [{', '.join(no)}]}}", comment=comment)
-    return found
+            lines[column] = Line(f"{{field: cluster.service, unknown: [{', '.join(no)}]}}", comment=comment)
+    return lines
 
 
 def _truths(columns: Sequence[str], rows: Sequence[Row]) -> dict[str, dict[str, object]]:
@@ -103,7 +103,7 @@ def with_attributes(
     roles: Mapping[str, Sequence[str]],
 ) -> dict[str, Proposal | None]:
     """Add proposals for the service packs, updates and editions of the chosen system and application."""
-    found, order = dict(others), [profile.name for profile in profiles]
+    proposals, order = dict(others), [profile.name for profile in profiles]
     chosen = {role: [readings[role].column] for role in WITH_RELEASES if role in readings}
     for profile in profiles:
         before = others[profile.name]
@@ -115,15 +115,15 @@ def with_attributes(
                 and (field := f"{_PREFIXES[role]}.{attribute}") in FIELDS
                 and profile.name not in roles.get("system pack", ())
             ):
-                found[profile.name] = field_proposal(profile, field)
-    return found
+                proposals[profile.name] = field_proposal(profile, field)
+    return proposals
 
 
 def lines_of_others(
     profiles: Sequence[ColumnProfile], others: Mapping[str, Proposal | None], lines: Mapping[str, Line], kind: str
 ) -> dict[str, Line]:
     """Return the lines for the remaining columns, based on their names and values. No field is mapped twice."""
-    found: dict[str, Line] = {}
+    new_lines: dict[str, Line] = {}
     used: set[tuple[str | None, int | None]] = {(line.table or line.target, None) for line in lines.values()}
     used |= {(field, None) for line in lines.values() for field in re.findall(r"field: ([\w.]+)", line.target)}
     for profile in profiles:
@@ -138,19 +138,19 @@ def lines_of_others(
         about = f", item: {proposal.item or 'all'}" if proposal.listing is not None and kind == "deployment" else ""
         if proposal.table == "hypervisors":
             # Such columns also list hardware models, so values that are not hypervisors are ignored.
-            found[profile.name] = Line(f"{{names: hypervisors, others: ignored{about}}}")
+            new_lines[profile.name] = Line(f"{{names: hypervisors, others: ignored{about}}}")
         elif proposal.table is not None:
             about += _empty_words(profile.values) if proposal.table != TABLES["service"] else ""
-            found[profile.name] = Line(f"{{names: {proposal.table}{about}}}", proposal.table, proposal.unrecognised)
+            new_lines[profile.name] = Line(f"{{names: {proposal.table}{about}}}", proposal.table, proposal.unrecognised)
         else:
-            own = Column(profile.name, (str(proposal.field),))
+            column = Column(profile.name, (str(proposal.field),))
             silent = [text for text, _ in profile.values if is_placeholder(text)] if not is_name_of_item(str(proposal.field)) else []
-            nothing = [text for text in silent if own.meaning(text) is None]
+            nothing = [text for text in silent if column.meaning(text) is None]
             about += f", unknown: [{', '.join(map(quoted, nothing))}]" if nothing else ""
-            found[profile.name] = Line(
+            new_lines[profile.name] = Line(
                 f"{{field: {proposal.field}{about}}}" if about else str(proposal.field), unrecognised=proposal.unrecognised
             )
-    return found
+    return new_lines
 
 
 def _empty_words(texts: UnrecognisedTexts) -> str:

@@ -109,19 +109,20 @@ def proposal_of(profile: ColumnProfile, tables: Mapping[str, NamesTable]) -> Pro
             listing = listing_of(table.fields[0])
             # The rows decide which column holds the system or the application, unless each node has its own column.
             is_certain = item is not None or not {"nodes.os.release", "workload.release"} & set(table.fields)
-            made = Proposal(profile, table.name, table.fields[0], item if listing else None, unrecognised, is_certain)
+            proposal = Proposal(profile, table.name, table.fields[0], item if listing else None, unrecognised, is_certain)
             best = max(
-                [best, (share, header_matches, made)] if best else [(share, header_matches, made)], key=lambda candidate: candidate[:2]
+                [best, (share, header_matches, proposal)] if best else [(share, header_matches, proposal)],
+                key=lambda candidate: candidate[:2],
             )
     for known in FIELDS.values():
         if known.kind != "name":
             continue
-        own = _own(known)
-        share, unrecognised = _known(profile, own)
+        is_field_value = _own(known)
+        share, unrecognised = _known(profile, is_field_value)
         header_matches = known.name == field
         if (
             share >= _KNOWN_SHARE
-            and (header_matches or _is_distinctive(profile, (known.name,), own))
+            and (header_matches or _is_distinctive(profile, (known.name,), is_field_value))
             and (best is None or (share, header_matches) > best[:2])
         ):
             is_certain = (
@@ -159,8 +160,8 @@ def _own(field: Field) -> Callable[[str], bool]:
 
 def _read(field: str) -> Callable[[str], bool]:
     """Return a test for whether a text is a value of the field, in its canonical or an everyday spelling."""
-    own = Column("", (field,), dates="dmy")
-    return lambda text: own_value(FIELDS[field], text, "mdy") is not None or bool(own.meaning(text))
+    column = Column("", (field,), dates="dmy")
+    return lambda text: own_value(FIELDS[field], text, "mdy") is not None or bool(column.meaning(text))
 
 
 def _is_distinctive(profile: ColumnProfile, given: Sequence[str], known: Callable[[str], bool]) -> bool:
@@ -196,5 +197,5 @@ def _named_field(words: set[str]) -> str | None:
 
 def _words(name: str) -> set[str]:
     spaced = re.sub(r"(?<=[a-z0-9])(?=[A-Z])", " ", name)
-    found = {word.lower() for word in re.findall(r"[A-Za-z]+", spaced)}
-    return {part for word in found for part in _SHORT.get(word, {word})}
+    words = {word.lower() for word in re.findall(r"[A-Za-z]+", spaced)}
+    return {part for word in words for part in _SHORT.get(word, {word})}

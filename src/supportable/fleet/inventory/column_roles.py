@@ -28,17 +28,17 @@ def roles_of(columns: Sequence[str]) -> dict[str, list[str]]:
     """
     words = {name: spellings(name) for name in columns}
     if lists_guests(columns):
-        words = {name: own for name, own in words.items() if own[0] not in _OF_HOSTS}
-    found: dict[str, list[str]] = {}
+        words = {name: forms for name, forms in words.items() if forms[0] not in _OF_HOSTS}
+    candidates: dict[str, list[str]] = {}
     for role, meant in _headers().items():
         ranks = {
-            name: [(meant[spelling], number) for number, spelling in enumerate(own) if spelling in meant] for name, own in words.items()
+            name: [(meant[spelling], number) for number, spelling in enumerate(forms) if spelling in meant] for name, forms in words.items()
         }
-        found[role] = sorted((name for name in words if ranks[name]), key=lambda name: ranks[name][0])
-    listed = {name for names in found.values() for name in names}
+        candidates[role] = sorted((name for name in words if ranks[name]), key=lambda name: ranks[name][0])
+    listed = {name for names in candidates.values() for name in names}
     for role in known_exports()["patterns"]:
-        found[role] += [name for name, own in words.items() if name not in listed and _composed(role, own[0])]
-    return {role: names for role, names in found.items() if names}
+        candidates[role] += [name for name, forms in words.items() if name not in listed and _composed(role, forms[0])]
+    return {role: names for role, names in candidates.items() if names}
 
 
 def is_listed(name: str, role: str) -> bool:
@@ -79,8 +79,8 @@ def subject_of(name: str, attribute: str) -> str | None:
     >>> subject_of("OS Service Pack Level", "service_pack"), subject_of("Build", "version"), subject_of("Name", "version")
     ('os', '', None)
     """
-    found = re.fullmatch(f"(.*?){expression('attributes', attribute)}", spellings(name)[0])
-    return found[1] if found else None
+    match = re.fullmatch(f"(.*?){expression('attributes', attribute)}", spellings(name)[0])
+    return match[1] if match else None
 
 
 def header_words(name: str) -> list[str]:

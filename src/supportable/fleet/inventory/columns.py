@@ -68,7 +68,7 @@ def rows_of(inventory: Inventory, names: Sequence[str], rows_at_most: int = ROWS
     """Return the first rows of these columns, which are needed to see how rows group together."""
     import pyarrow
 
-    found: list[dict[str, str | None]] = []
+    rows: list[dict[str, str | None]] = []
     for source in inventory.sources:
         here = [name for name in names if name in source.columns()]
         for batch in source.batches(here, {}, Tally()) if here else ():
@@ -79,10 +79,10 @@ def rows_of(inventory: Inventory, names: Sequence[str], rows_at_most: int = ROWS
                 except pyarrow.ArrowException:
                     texts[name] = [None] * batch.num_rows
             nothing = dict.fromkeys(names)
-            found += [nothing | dict(zip(texts, row, strict=True)) for row in zip(*texts.values(), strict=True)]
-            if len(found) >= rows_at_most:
-                return found[:rows_at_most]
-    return found
+            rows += [nothing | dict(zip(texts, row, strict=True)) for row in zip(*texts.values(), strict=True)]
+            if len(rows) >= rows_at_most:
+                return rows[:rows_at_most]
+    return rows
 
 
 def propose_mapping(inventory: Inventory) -> str:

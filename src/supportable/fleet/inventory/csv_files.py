@@ -109,8 +109,8 @@ class CsvFile:
 
     def _set_aside(self, connection: Any, form: _Format, read: _ReadableFile, tally: Tally) -> None:
         one_cell = "error_type = 'MISSING COLUMNS' AND NOT contains(csv_line, $delimiter) AND regexp_matches(csv_line, $title)"
-        found = f"SELECT line, min(CASE WHEN {one_cell} THEN '{_TITLE}' ELSE error_type END) AS kind FROM rejected GROUP BY line"  # noqa: S608
-        connection.execute(f"CREATE TEMP TABLE found AS {found}", {"delimiter": form.header.delimiter, "title": NO_ROW})
+        query = f"SELECT line, min(CASE WHEN {one_cell} THEN '{_TITLE}' ELSE error_type END) AS kind FROM rejected GROUP BY line"  # noqa: S608
+        connection.execute(f"CREATE TEMP TABLE found AS {query}", {"delimiter": form.header.delimiter, "title": NO_ROW})
         rows = connection.execute("SELECT line, kind FROM found ORDER BY line LIMIT $1", [max(tally.room, 0)]).fetchall()
         counts: Counter[str] = Counter(dict(connection.execute("SELECT kind, count(*) FROM found GROUP BY kind").fetchall()))
         tally.rows += counts.total() + len(read.wrong)
@@ -171,8 +171,8 @@ class CsvFile:
             if "encoding" in flaws:
                 self._notes.append("read as Windows-1252 because it is not UTF-8; to override, set `csv: {encoding: ...}` in the mapping")
             wrong, at = [], through
-            made = folder / f"{len(list(folder.iterdir()))}.whole.csv"
-            with made.open("w", encoding="utf-8", errors="replace", newline="") as file:
+            clean_copy = folder / f"{len(list(folder.iterdir()))}.whole.csv"
+            with clean_copy.open("w", encoding="utf-8", errors="replace", newline="") as file:
                 for record in records(path, form.decoding, form.header.delimiter, len(form.header.names)):
                     if record.line <= through:
                         continue
@@ -181,5 +181,5 @@ class CsvFile:
                         continue
                     file.write("\n" * (record.line - at - 1) + record.text + "\n")
                     at = record.line
-        self._read = _ReadableFile(made, 0, through, tuple(wrong))
+        self._read = _ReadableFile(clean_copy, 0, through, tuple(wrong))
         return self._read

@@ -42,7 +42,7 @@ class Everywhere:
         meaning = self._meanings.setdefault(column.identity, lru_cache(4096)(column.meaning))
         meanings = [meaning(text) for text in distinct_texts(encoded.dictionary)]
         marks = {field: ["x" if _mentions(field, meaning, column) else None for meaning in meanings] for field in fields}
-        return {_mark(field): Cells(None, pyarrow.array(own, pyarrow.string()).take(encoded.indices)) for field, own in marks.items()}
+        return {_mark(field): Cells(None, pyarrow.array(flags, pyarrow.string()).take(encoded.indices)) for field, flags in marks.items()}
 
     def fill(self, columns: dict[str, Any], cells: Mapping[str, Cells], listing: str | None) -> None:
         """Put the facts into these columns."""
@@ -77,11 +77,11 @@ def _on_another_system(service: object, nodes: Any) -> Any:
     import numpy
     import pyarrow.compute as pc
 
-    found = numpy.zeros(len(nodes), bool)
+    is_mismatched = numpy.zeros(len(nodes), bool)
     if service in _ON_WINDOWS and nodes.type.value_type.get_field_index(_SYSTEM) >= 0:
         other = pc.not_equal(pc.starts_with(nodes.flatten().field(_SYSTEM), "windows"), _ON_WINDOWS[service])
-        found[pc.list_parent_indices(nodes).filter(other).to_numpy()] = True
-    return found
+        is_mismatched[pc.list_parent_indices(nodes).filter(other).to_numpy()] = True
+    return is_mismatched
 
 
 def _mark(field: str) -> str:

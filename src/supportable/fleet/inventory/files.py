@@ -75,7 +75,7 @@ class JsonLines:
         """Return the keys found in the first lines. `whole` becomes false if the file has more lines than were sampled."""
         if self._columns is not None:
             return self._columns
-        found: dict[str, str] = {}
+        column_types: dict[str, str] = {}
         looked = 0
         with explain_errors(self.place, "the file cannot be read"), opened(self._lines) as file:
             head = file.read(1).strip()
@@ -91,17 +91,17 @@ class JsonLines:
                     continue
                 for name, value in row.items() if isinstance(row, dict) else ():
                     kind = "list" if isinstance(value, list) else "text"
-                    if found.get(name) != "list":
-                        found[name] = kind
+                    if column_types.get(name) != "list":
+                        column_types[name] = kind
             if number + len(lines) > _SAMPLE_LINES:
                 self.whole = False
                 break
         if not looked:
             raise InventoryError("the file is empty", self.place, "remove it, or export it again")
-        if not found:
+        if not column_types:
             raise InventoryError("no line is a JSON object", self.place, 'write one row per line: `{"column": "value", ...}`')
-        self._columns = found
-        return found
+        self._columns = column_types
+        return column_types
 
     def batches(self, names: Sequence[str], lists: dict[str, tuple[str, ...]], tally: Tally) -> Iterator[Any]:
         """Yield the rows of these columns as text, skipping lines that are not JSON objects."""

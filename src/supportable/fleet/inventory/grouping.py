@@ -93,12 +93,12 @@ class _Layout:
         import pyarrow
 
         fleet, seen = self.fleet, 0
-        own = [column for column in fleet.mapping.columns if column.listing == _NODES]
+        node_columns = [column for column in fleet.mapping.columns if column.listing == _NODES]
         for raw, keys in fleet.raw():
             rows = len(keys)
             cells = fleet.cells_of(list(fleet.mapping.columns), raw.columns, raw.place, keys) | fleet.labels_of(raw.columns)
             exists = numpy.zeros(rows, bool)
-            for column in own:
+            for column in node_columns:
                 exists |= non_empty(raw.columns.column(raw.columns.schema.get_field_index(column.name)))
             whole, number = fleet.completeness(_NODES, raw.columns, raw.place)
             arrays = [keys, pyarrow.array(numpy.arange(seen, seen + rows)), pyarrow.array(exists), pyarrow.array(whole)]
@@ -136,8 +136,8 @@ class _Layout:
         keys = keys.take(starts)
         top = {field: merged_runs(field, cells[field], starts, tally, keys) for field in [*self._labels, *self._top]}
         exists = table.column("x").combine_chunks().to_numpy(zero_copy_only=False)
-        own = {field: cells[field].take(numpy.flatnonzero(exists)) for field in self._own}
-        own, of_run = self._nodes(own, runs[exists], keys)
+        node_cells = {field: cells[field].take(numpy.flatnonzero(exists)) for field in self._own}
+        node_cells, of_run = self._nodes(node_cells, runs[exists], keys)
         offsets = numpy.concatenate([[0], numpy.cumsum(numpy.bincount(of_run, minlength=len(starts)))])
         listings: list[tuple[str, Any]] = []
         if _NODES in fleet.mapping.listings:
@@ -151,7 +151,7 @@ class _Layout:
             numbers = merged_runs("the number of nodes", Cells(_column(table, "number")), starts, tally).codes
             if pc.any(pyarrow.array(numbers != UNKNOWN)).as_py():
                 complete = complete | (numpy.diff(offsets) == numbers - VALUES_FROM)
-            listings = fleet.items(_NODES, own, offsets, complete)
+            listings = fleet.items(_NODES, node_cells, offsets, complete)
         yield fleet.whole(keys, top, listings)
 
     def _cells(self, table: Any, field: str) -> Cells:
@@ -216,8 +216,8 @@ def _shared_keys(fleet: MappedRows) -> Any:
     with explain_errors(Place(str(fleet.inventory.where)), "the keys cannot be compared"):
         query = "SELECT k FROM keys_read WHERE k IS NOT NULL GROUP BY k HAVING count(*) > 1"
         with registered_batches(connection, "keys_read", pyarrow.schema([("k", pyarrow.string())]), keys()):
-            found = connection.sql(query).to_arrow_table().column(0).combine_chunks()
-    return found
+            repeated_keys = connection.sql(query).to_arrow_table().column(0).combine_chunks()
+    return repeated_keys
 
 
 def _merged_deployments(fleet: MappedRows, stored_rows: Any) -> Iterator[Any]:
@@ -249,11 +249,11 @@ def _merged_deployments(fleet: MappedRows, stored_rows: Any) -> Iterator[Any]:
 def _merged_rows(fleet: MappedRows, rows: list[dict[str, Any]]) -> dict[str, Any]:
     if len(rows) > 1:
         fleet.tally.duplicate(str(rows[0][KEY]), len(rows))
-    made, disagreements = merge_rows(rows)
+    merged, disagreements = merge_rows(rows)
     for field in disagreements:
         fleet.tally.disagree(field, 1)
-        fleet.tally.dispute(field, [made[KEY]])
-    return made
+        fleet.tally.dispute(field, [merged[KEY]])
+    return merged
 
 
 def _with_number(schema: Any) -> Any:

@@ -35,9 +35,9 @@ def header_of(first: Sequence[Record], delimiter: str | None) -> Header | None:
     first_line = sound[0].text.lstrip("\ufeff").strip().strip('"') if sound else ""
     if first_line.lower().startswith("sep=") and len(first_line) == 5:
         sound, delimiter = sound[1:], delimiter or first_line[4]
-    found = [_header(sound, candidate) for candidate in ([delimiter] if delimiter else DELIMITERS)]
+    headers = [_header(sound, candidate) for candidate in ([delimiter] if delimiter else DELIMITERS)]
     return max(
-        (header for header in found if header is not None), key=lambda header: (sum(map(bool, header.names)), -header.above), default=None
+        (header for header in headers if header is not None), key=lambda header: (sum(map(bool, header.names)), -header.above), default=None
     )
 
 
@@ -79,8 +79,8 @@ def unique_names(names: Sequence[str]) -> list[str]:
     >>> unique_names(["Name", "", "OS", "Name"])
     ['Name (1)', 'column 2', 'OS', 'Name (2)']
     """
-    counts, seen, made = Counter(names), Counter[str](), []
+    counts, seen, unique = Counter(names), Counter[str](), []
     for place, name in enumerate(names, 1):
         seen[name] += 1
-        made.append(f"column {place}" if not name else f"{name} ({seen[name]})" if counts[name] > 1 else name)
-    return made
+        unique.append(f"column {place}" if not name else f"{name} ({seen[name]})" if counts[name] > 1 else name)
+    return unique

@@ -20,7 +20,7 @@ def with_instances(keys: Any, columns: Sequence[Any]) -> Any:
 
     texts = pc.utf8_trim_whitespace(pc.binary_join_element_wise(*(text_column(column).fill_null("") for column in columns), " "))
     names = pc.replace_substring_regex(texts, r"^.*\\", "")
-    folded, own = pc.utf8_lower(names), pc.utf8_lower(keys)
+    folded, folded_keys = pc.utf8_lower(names), pc.utf8_lower(keys)
     unnamed = pyarrow.array(sorted({"", *NO_VALUE, *map(str.lower, known_exports()["default_instances"])}))
-    ending = pc.or_(*(pc.equal(pc.replace_substring_regex(own, rf"^.*{mark}", ""), folded) for mark in (r"\\", "_")))
+    ending = pc.or_(*(pc.equal(pc.replace_substring_regex(folded_keys, rf"^.*{mark}", ""), folded) for mark in (r"\\", "_")))
     return pc.if_else(pc.or_(pc.is_in(folded, unnamed), ending), keys, pc.binary_join_element_wise(keys, names, "\\"))

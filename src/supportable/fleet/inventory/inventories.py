@@ -47,11 +47,11 @@ class Inventory:
 
     def columns(self) -> dict[str, str]:
         """Return the columns of all files with their types, in the order they are first met."""
-        found: dict[str, str] = {}
+        column_types: dict[str, str] = {}
         for source in self.sources:
             for name, kind in source.columns().items():
-                found.setdefault(name, kind)
-        return found
+                column_types.setdefault(name, kind)
+        return column_types
 
     def batches(self, names: Sequence[str], lists: dict[str, tuple[str, ...]], tally: Tally) -> Iterator[RawBatch]:
         """Yield the rows of these columns; raises `InventoryError` where a file does not have one of them."""
@@ -75,7 +75,7 @@ class Inventory:
             if missing and source.whole:
                 raise missing_column(missing[0], columns, source.place)
             seen = set(columns)
-            parts = {there[names.index(name)]: own for name, own in lists.items()}
+            parts = {there[names.index(name)]: members for name, members in lists.items()}
             for batch in source.batches(there, parts, tally):
                 for name in missing:
                     if name not in seen and batch.column(name).null_count < batch.num_rows:
@@ -207,12 +207,12 @@ def _tables(where: str, files: list[Path]) -> tuple[list[Path], list[str]]:
         if not _kind(path):
             raise UsageError(f"`{path.name}` is not in a supported format", Place(where), f"supported formats: {_KINDS}")
         return files, []
-    found = _tables_among(files)
-    if not found and path.is_dir():
+    table_files = _tables_among(files)
+    if not table_files and path.is_dir():
         raise UsageError("this folder contains no inventory files", Place(where), f"supported formats: {_KINDS}")
-    if not found:
+    if not table_files:
         raise UsageError(f"inventory `{where}` not found", None, f"specify {FORMS}")
-    return found, list(map(str, sorted({*files} - {*found})))
+    return table_files, list(map(str, sorted({*files} - {*table_files})))
 
 
 def _tables_among(files: Sequence[Path]) -> list[Path]:

@@ -50,7 +50,7 @@ class Joined:
 
     def columns(self) -> dict[str, str]:
         """Return the columns of both sheets."""
-        return self._source.columns() | {name: self._other.columns()[own] for name, own in self._theirs.items()}
+        return self._source.columns() | {name: self._other.columns()[original] for name, original in self._theirs.items()}
 
     def batches(self, names: Sequence[str], lists: dict[str, tuple[str, ...]], tally: Tally) -> Iterator[Any]:
         """Yield the rows of these columns."""
@@ -58,13 +58,13 @@ class Joined:
         import pyarrow.compute as pc
 
         cells = {name: self._cells(self._theirs[name]) for name in names if name in self._theirs}
-        own = list(dict.fromkeys([*(name for name in names if name not in cells), self._join.column]))
-        for batch in self._source.batches(own, lists, tally):
-            columns = dict(zip(own, batch.columns, strict=True))
+        source_names = list(dict.fromkeys([*(name for name in names if name not in cells), self._join.column]))
+        for batch in self._source.batches(source_names, lists, tally):
+            columns = dict(zip(source_names, batch.columns, strict=True))
             keys = pc.utf8_lower(text_column(columns[self._join.column]))
-            for name, found in cells.items():
-                places = pc.index_in(keys, pyarrow.array(list(found), pyarrow.string()))
-                columns[name] = pyarrow.array(list(found.values()), pyarrow.string()).take(places)
+            for name, cell_by_key in cells.items():
+                places = pc.index_in(keys, pyarrow.array(list(cell_by_key), pyarrow.string()))
+                columns[name] = pyarrow.array(list(cell_by_key.values()), pyarrow.string()).take(places)
             yield pyarrow.RecordBatch.from_arrays([columns[name] for name in names], names=list(names))
 
     def close(self) -> None:
@@ -72,9 +72,9 @@ class Joined:
         self._source.close()
 
     def _cells(self, column: str) -> dict[str, str | None]:
-        found: dict[str, str | None] = {}
+        cell_by_key: dict[str, str | None] = {}
         for batch in self._other.batches([self._join.matches, column], {}, Tally()):
             for key, cell in zip(*(text_column(column).to_pylist() for column in batch.columns), strict=True):
-                if key is not None and found.setdefault(key.lower(), cell) != cell:
-                    found[key.lower()] = None
-        return found
+                if key is not None and cell_by_key.setdefault(key.lower(), cell) != cell:
+                    cell_by_key[key.lower()] = None
+        return cell_by_key

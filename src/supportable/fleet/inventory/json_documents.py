@@ -44,10 +44,10 @@ def as_lines(path: Path, folder: Path) -> Path:
         return path
     if not rows:
         raise InventoryError("the list of rows is empty", place, "export it again")
-    made = folder / f"{len(list(folder.iterdir()))}.rows.jsonl"
-    with explain_errors(place, "the rows cannot be written to a temporary file"), made.open("w", encoding="utf-8") as file:
+    lines_path = folder / f"{len(list(folder.iterdir()))}.rows.jsonl"
+    with explain_errors(place, "the rows cannot be written to a temporary file"), lines_path.open("w", encoding="utf-8") as file:
         file.writelines(json.dumps(dict(_cells(row)) if isinstance(row, dict) else row) + "\n" for row in rows)
-    return made
+    return lines_path
 
 
 def _document(data: bytes, place: Place) -> Any:

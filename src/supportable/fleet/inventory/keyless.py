@@ -38,10 +38,10 @@ class Keyless:
         totals = pc.match_substring_regex(machines, rf"{NO_ROW}[\d\s]*$|^\d+$")
         named = pc.invert(totals).fill_null(False)
         for name in self._mapping.key if way == "above" else ():
-            own = text_column(table.column(name))
-            down = pc.fill_null_forward(own).fill_null(self._above.get((raw.place, name)))
+            key_part = text_column(table.column(name))
+            down = pc.fill_null_forward(key_part).fill_null(self._above.get((raw.place, name)))
             self._above[raw.place, name] = down[-1].as_py()
-            table = _with(table, name, pc.if_else(named, down, own))
+            table = _with(table, name, pc.if_else(named, down, key_part))
         clusters = text_column(table.column(last))
         lacking = pc.and_(named, pc.match_substring_regex(clusters, NO_CLUSTER).fill_null(True))
         if not lacking.true_count:

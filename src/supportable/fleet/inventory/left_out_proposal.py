@@ -27,11 +27,11 @@ def left_out_lines(
     systems = Counter(row[system] for row in rows) if system is not None else Counter()
     desktops = {system or "": {text: count for text, count in systems.most_common() if text and desktop_named(text)}}
     offered = [f"{_rows(words)} of {what}" for words, what in ((gone, "retired machines"), (desktops, "desktops")) if _any(words)]
-    found = [f"# leave_out: {_written({**templates, **gone, **desktops})}   # {'; '.join(offered)}"] if offered else []
+    lines = [f"# leave_out: {_written({**templates, **gone, **desktops})}   # {'; '.join(offered)}"] if offered else []
     if _any(templates):
         also = "; delete this line if you enable the one above" if offered else ""
-        found.append(f"leave_out: {_written(templates)}   # {_rows(templates)} of templates or placeholders{also}")
-    return found
+        lines.append(f"leave_out: {_written(templates)}   # {_rows(templates)} of templates or placeholders{also}")
+    return lines
 
 
 def _any(words: _Words) -> bool:
@@ -39,9 +39,9 @@ def _any(words: _Words) -> bool:
 
 
 def _rows(words: _Words) -> str:
-    counts = [sum(own.values()) for own in words.values() if own]
+    counts = [sum(text_counts.values()) for text_counts in words.values() if text_counts]
     return many(max(counts), "row") + (" or more" if len(counts) > 1 else "")
 
 
 def _written(words: _Words) -> str:
-    return "{" + ", ".join(f"{key_text(name)}: [{', '.join(map(quoted, own))}]" for name, own in words.items() if own) + "}"
+    return "{" + ", ".join(f"{key_text(name)}: [{', '.join(map(quoted, texts))}]" for name, texts in words.items() if texts) + "}"

@@ -126,8 +126,8 @@ class MappedRows:
 
         parts = []
         for name in self.mapping.key:
-            own = name == self.mapping.key[-1] and OWN_KEY in raw.columns.schema.names
-            column = raw.columns.column(raw.columns.schema.get_field_index(OWN_KEY if own else name))
+            uses_own_key = name == self.mapping.key[-1] and OWN_KEY in raw.columns.schema.names
+            column = raw.columns.column(raw.columns.schema.get_field_index(OWN_KEY if uses_own_key else name))
             try:
                 texts = text_column(column)
             except pyarrow.ArrowException:
@@ -136,9 +136,9 @@ class MappedRows:
             if len(self.mapping.key) > 1:
                 texts = pc.replace_substring(pc.replace_substring(texts, "%", "%25"), "/", "%2F")
             parts.append(texts)
-        made = parts[0] if len(parts) == 1 else pc.binary_join_element_wise(*parts, "/")
-        made = made if self._cluster_of is None else self._cluster_of.keys(made)
-        return with_instances(made, [raw.columns.column(name) for name in self.mapping.instance]) if self.mapping.instance else made
+        row_keys = parts[0] if len(parts) == 1 else pc.binary_join_element_wise(*parts, "/")
+        row_keys = row_keys if self._cluster_of is None else self._cluster_of.keys(row_keys)
+        return with_instances(row_keys, [raw.columns.column(name) for name in self.mapping.instance]) if self.mapping.instance else row_keys
 
     def cells_of(self, columns: Sequence[Column], table: Any, place: Place, keys: Any) -> dict[str, Cells]:
         """Translate these columns of a batch into cells by field, unknown where they disagree. Doubts are recorded under `keys`."""
@@ -153,10 +153,10 @@ class MappedRows:
                 self.tally.dispute(mark, keys.take(rows).to_pylist())
             if (configured := configured_only(column, table, translated.cells)) is not None:
                 self.tally.dispute(CONFIGURED_MARK, keys.filter(configured).to_pylist())
-        found = {field: self._merged(field, many, keys) for field, many in by_field.items()}
+        merged = {field: self._merged(field, many, keys) for field, many in by_field.items()}
         for field, many in further.items():
-            found[field] = reduce(filled_from, [found[field], *many] if field in found else many)
-        return found
+            merged[field] = reduce(filled_from, [merged[field], *many] if field in merged else many)
+        return merged
 
     def _merged(self, field: str, many: Sequence[Cells], keys: Any) -> Cells:
         if len(many) == 1:
@@ -168,10 +168,10 @@ class MappedRows:
 
     def labels_of(self, table: Any) -> dict[str, Cells]:
         """Return the labels of a batch."""
-        found = {}
+        labels = {}
         for label, name in self.mapping.labels:
-            found[label_column(label)] = Cells(None, text_column(table.column(table.schema.get_field_index(name))))
-        return found
+            labels[label_column(label)] = Cells(None, text_column(table.column(table.schema.get_field_index(name))))
+        return labels
 
     def completeness(self, listing: str, table: Any, place: Place) -> tuple[Any, Any]:
         """Return each row's completeness code, and the codes of its stated item count (`None` if not mapped)."""
@@ -211,10 +211,10 @@ class MappedRows:
             values, absent = self.codes[field].decoded(cells.codes), cells.codes == IS_ABSENT
         else:
             values, absent = cells.texts, cells.absent
-        found = [(NAME_OF_ITEM if is_name_of_item(field) else field, values)]
+        columns = [(NAME_OF_ITEM if is_name_of_item(field) else field, values)]
         if field in self.may_be_absent:
-            found.append((absent_column(field), pyarrow.array(numpy.zeros(rows, bool) if absent is None else absent)))
-        return found
+            columns.append((absent_column(field), pyarrow.array(numpy.zeros(rows, bool) if absent is None else absent)))
+        return columns
 
     def items(self, listing: str, cells: dict[str, Cells], offsets: Any, complete: Any) -> list[tuple[str, Any]]:
         """Return the columns of a listing, split at `offsets`. An empty list that is not known to be complete is NULL."""
@@ -229,8 +229,8 @@ class MappedRows:
         self.everywhere.fill(parts, cells, listing)
         struct = pyarrow.StructArray.from_arrays(list(parts.values()), names=list(parts))
         nothing = (numpy.diff(offsets) == 0) & ~complete
-        made = pyarrow.ListArray.from_arrays(pyarrow.array(offsets, pyarrow.int32()), struct, mask=pyarrow.array(nothing))
-        return [(listing, made), (complete_column(listing), pyarrow.array(complete))]
+        item_lists = pyarrow.ListArray.from_arrays(pyarrow.array(offsets, pyarrow.int32()), struct, mask=pyarrow.array(nothing))
+        return [(listing, item_lists), (complete_column(listing), pyarrow.array(complete))]
 
     def whole(self, keys: Any, cells: dict[str, Cells], listings: Sequence[tuple[str, Any]]) -> Any:
         """Return a batch of the normal form."""
@@ -252,7 +252,7 @@ class MappedRows:
         """Return the listing columns for rows that each describe a deployment."""
         import numpy
 
-        made: list[tuple[str, Any]] = []
+        listing_columns: list[tuple[str, Any]] = []
         for listing in self.mapping.listings:
             list_column = next((candidate for candidate in self.mapping.lists if candidate.listing == listing), None)
             whole, numbers = self.completeness(listing, raw.columns, raw.place)
@@ -271,8 +271,8 @@ class MappedRows:
                 complete &= ~nameless
             else:
                 complete &= ~nameless | (numpy.diff(offsets) == 0)
-            made += self.items(listing, cells, offsets, complete)
-        return made
+            listing_columns += self.items(listing, cells, offsets, complete)
+        return listing_columns
 
     def _nested(self, columns: Sequence[Column], array: Any, place: Place, keys: Any) -> tuple[dict[str, Cells], Any]:
         """The items of a column of lists."""
@@ -310,10 +310,10 @@ class MappedRows:
         shared = self.cells_of([column for column in columns if column.item == EVERY_ITEM], raw.columns, raw.place, keys)
         there, slots = [], []
         for number in numbers:
-            own = [column for column in columns if column.item == number]
-            arrays = [raw.columns.column(raw.columns.schema.get_field_index(column.name)) for column in own]
+            item_columns = [column for column in columns if column.item == number]
+            arrays = [raw.columns.column(raw.columns.schema.get_field_index(column.name)) for column in item_columns]
             there.append(numpy.logical_or.reduce([non_empty(array) for array in arrays]))
-            slot = self.cells_of(own, raw.columns, raw.place, keys)
+            slot = self.cells_of(item_columns, raw.columns, raw.place, keys)
             slots.append(
                 shared | slot | {field: self._merged(field, [shared[field], slot[field]], keys) for field in slot if field in shared}
             )
@@ -356,10 +356,10 @@ class MappedRows:
         text, listed = quoted("text"), json_list(quoted("text"), self.lists[name])
         good = f"text IS NULL OR CASE WHEN json_valid({text}) THEN {json_is_list(text)} ELSE false END"
         query = f"SELECT {good}, CASE WHEN {good} THEN {listed} END FROM texts"  # noqa: S608 - no user text
-        made = connection.sql(query).to_arrow_table().combine_chunks()
+        parsed = connection.sql(query).to_arrow_table().combine_chunks()
         connection.unregister("texts")
-        sound = made.column(0).combine_chunks()
-        lists = made.column(1).combine_chunks()
+        sound = parsed.column(0).combine_chunks()
+        lists = parsed.column(1).combine_chunks()
         columns = list(raw.columns.columns)
         columns[number] = lists
         batch = pyarrow.RecordBatch.from_arrays(columns, names=raw.columns.schema.names)
@@ -377,8 +377,8 @@ class MappedRows:
         def of(field: str) -> list[tuple[str, Any]]:
             kind = FIELDS[field].kind if field in FIELDS else "text"
             types = {"integer": pyarrow.int64(), "boolean": pyarrow.bool_()}
-            found = [(NAME_OF_ITEM if is_name_of_item(field) else field, types.get(kind, pyarrow.string()))]
-            return found + ([(absent_column(field), pyarrow.bool_())] if field in self.may_be_absent else [])
+            value_column = [(NAME_OF_ITEM if is_name_of_item(field) else field, types.get(kind, pyarrow.string()))]
+            return value_column + ([(absent_column(field), pyarrow.bool_())] if field in self.may_be_absent else [])
 
         columns: list[tuple[str, Any]] = [(KEY, pyarrow.string())]
         columns += [(name, pyarrow.string()) for name in self.mapping.label_columns]

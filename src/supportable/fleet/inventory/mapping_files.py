@@ -40,8 +40,8 @@ def load_names() -> MappingProxyType[str, NamesTable]:
     problems = Problems()
     tables = {name: NamesTable(name, {}, fields) for name, fields in READ_AS_WORDS.items()}
     path = SHIPPED_NAMES / "linux-releases.yaml"
-    tree, found = read_marked(path.read_bytes(), f"names/{path.name}")
-    problems.extend(found)
+    tree, yaml_problems = read_marked(path.read_bytes(), f"names/{path.name}")
+    problems.extend(yaml_problems)
     table = parse_names(tree, problems) if tree is not None else None
     if problems or table is None:
         raise MappingError(problems)
@@ -61,11 +61,11 @@ def load_mapping(path: Path) -> InventoryMapping:
 def read_mapping(data: bytes | str, file: str) -> InventoryMapping:
     """Parse the text of a mapping; raise `MappingError` with all its problems."""
     problems = Problems()
-    tree, found = read_marked(data, file)
-    problems.extend(found)
-    made = parse_mapping(tree, load_names(), problems) if tree is not None else None
-    if made is None and not problems:
+    tree, yaml_problems = read_marked(data, file)
+    problems.extend(yaml_problems)
+    mapping = parse_mapping(tree, load_names(), problems) if tree is not None else None
+    if mapping is None and not problems:
         problems.add("the mapping is empty", Place(file), "start with `mapping: NAME`; see `docs/fleet-mappings.md` for an example")
-    if problems or made is None:
+    if problems or mapping is None:
         raise MappingError(problems)
-    return made
+    return mapping

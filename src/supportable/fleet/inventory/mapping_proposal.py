@@ -148,10 +148,10 @@ def _with_items(
 
 def _columns(lines: Mapping[str, Line], headers: Sequence[str]) -> list[str]:
     """Return the columns in the order of the inventory; those of a second sheet come last."""
-    found = [
+    entries = [
         f"  {key_text(name)}: {lines[name].target}{_remark(lines[name])}" for name in dict.fromkeys([*headers, *lines]) if name in lines
     ]
-    return ["columns:", *found] if found else ["columns: {}   # no column was recognised"]
+    return ["columns:", *entries] if entries else ["columns: {}   # no column was recognised"]
 
 
 def _releases(role: str, readings: Mapping[str, Reading], tables: Mapping[str, NamesTable], rows: Sequence[Row]) -> list[object]:
@@ -211,14 +211,14 @@ def _join_line(join: Join) -> str:
 
 def _release_offers(free: Sequence[ColumnProfile], tables: Mapping[str, NamesTable], kind: str) -> list[str]:
     """If no release was found, suggest the products to which a column's bare versions could belong."""
-    found = []
+    offers = []
     for profile in (profile for profile in free if profile.values and version_columns([profile.name])):
         for role in RELEASES:
             if subjects := possible_subjects(role, profile, tables[TABLES[role]]):
                 every = ", item: all" if kind == "deployment" and role == "system" else ""
-                found.append(f"  # {key_text(profile.name)}: {{names: {TABLES[role]}, of: {key_text(subjects[0])}{every}}}")
-                found[-1] += f"   # are these releases of {' or '.join(subjects)}?"
-    return ["  # No release column was found. Which column contains the operating system or the application?", *found]
+                offers.append(f"  # {key_text(profile.name)}: {{names: {TABLES[role]}, of: {key_text(subjects[0])}{every}}}")
+                offers[-1] += f"   # are these releases of {' or '.join(subjects)}?"
+    return ["  # No release column was found. Which column contains the operating system or the application?", *offers]
 
 
 def _key_lines(
@@ -229,10 +229,10 @@ def _key_lines(
     doubted: Mapping[str, str],
 ) -> list[str]:
     """Return the key lines. Without a cluster-like header, suggest columns whose values each occur in a few rows."""
-    found = [f"key: {keys_text(key.key)}   # {key.why}"]
+    lines = [f"key: {keys_text(key.key)}   # {key.why}"]
     if key.without is not None:
-        found.append(f"without_key: {key.without}   # {_WITHOUT[key.without]}")
-    found += [f"# key: {key_text(column)}   # not used: {why}" for column, why in doubted.items()]
+        lines.append(f"without_key: {key.without}   # {_WITHOUT[key.without]}")
+    lines += [f"# key: {key_text(column)}   # not used: {why}" for column, why in doubted.items()]
     if key.machine in key.key:
         known = {name for names in roles.values() for name in names}
         # If the headers are recognised, a column with very few distinct values is more likely a type or a location.
@@ -246,9 +246,9 @@ def _key_lines(
         for profile in sorted(few, key=lambda profile: -profile.different)[
             : 0 if lists_guests([profile.name for profile in profiles]) else 3
         ]:
-            found.append(f"# key: {key_text(profile.name)}   # if this is the cluster: {profile.different} values in {profile.filled} rows")
-        found.append("# clusters: {file: FILE.csv, node: COLUMN, cluster: COLUMN}   # a second file that assigns machines to clusters")
-    return found
+            lines.append(f"# key: {key_text(profile.name)}   # if this is the cluster: {profile.different} values in {profile.filled} rows")
+        lines.append("# clusters: {file: FILE.csv, node: COLUMN, cluster: COLUMN}   # a second file that assigns machines to clusters")
+    return lines
 
 
 def _everywhere(lines: Iterable[Line], hypervisor: str | None, *, clusters: bool) -> list[str]:
@@ -264,20 +264,20 @@ def _everywhere(lines: Iterable[Line], hypervisor: str | None, *, clusters: bool
     certain = [f"nodes.hypervisor: {hypervisor}"] if hypervisor else []
     # With a hypervisor column, only virtual machines get the default, including those whose host is not listed.
     certain += ["nodes.virtual: true"] if hypervisor and "hypervisors" in given else []
-    found = [f"# {question}" for question in dict.fromkeys(question for _, question in questions.values())]
+    yaml_lines = [f"# {question}" for question in dict.fromkeys(question for _, question in questions.values())]
     if questions:
         offered = ", ".join([*certain, *(f"{field}: {value}" for field, (value, _) in questions.items())])
-        found.append(f"# everywhere: {{{offered}}}   # keep only the facts that apply to the whole fleet")
+        yaml_lines.append(f"# everywhere: {{{offered}}}   # keep only the facts that apply to the whole fleet")
     if certain:
-        found.append(
+        yaml_lines.append(
             f"everywhere: {{{', '.join(certain)}}}   # this is a {hypervisor} export; delete this line if you enable the one above"
         )
-    return found
+    return yaml_lines
 
 
 def _dates(profiles: Sequence[ColumnProfile], lines: Mapping[str, Line]) -> list[str]:
     """Set the date format if a day above 12 reveals it, and otherwise ask."""
-    days = [found for profile in profiles if profile.name in lines for text, _ in profile.values if (found := _DAY.match(text))]
+    days = [match for profile in profiles if profile.name in lines for text, _ in profile.values if (match := _DAY.match(text))]
     if not days or not any("_on" in line.target or ".until" in line.target for line in lines.values()):
         return []
     forms = {1: days[0][2].join(("DD", "MM", "YYYY")), 3: days[0][2].join(("MM", "DD", "YYYY"))}
@@ -331,17 +331,17 @@ def _names(lines: Iterable[Line], by_build: Mapping[str, str]) -> list[str]:
         for text, rows in line.unrecognised if line.table is not None else ():
             if not is_placeholder(text) and not EMPTY.fullmatch(text) and not (line.table == TABLES["system"] and uncovered_system(text)):
                 texts_by_table.setdefault(line.table or "", {}).setdefault(fold(text), (redacted(text), rows))
-    found: list[str] = []
+    block: list[str] = []
     for table, texts in texts_by_table.items():
         listed_texts = list(texts.values())
-        found.append(f"  {table}:   # such as `{_EXAMPLES.get(table, 'other')}`")
-        found += [_OTHER_APPLICATIONS] if table == "products" else []
+        block.append(f"  {table}:   # such as `{_EXAMPLES.get(table, 'other')}`")
+        block += [_OTHER_APPLICATIONS] if table == "products" else []
         for text, rows in listed_texts[:_NAMES_LISTED]:
             meaning, why = (f" {by_build[text]}", "; no row names a desktop, so is this a server?") if text in by_build else ("", "")
-            found.append(f"    {quoted(text)}:{meaning}   # {many(rows, 'row')}{why}")
+            block.append(f"    {quoted(text)}:{meaning}   # {many(rows, 'row')}{why}")
         if len(listed_texts) > _NAMES_LISTED:
-            found.append(f"    # and {len(listed_texts) - _NAMES_LISTED} more, which `fleet check` lists")
-    return ["names:   # unrecognised values: enter the usual product name after each; empty entries stay unknown", *found] if found else []
+            block.append(f"    # and {len(listed_texts) - _NAMES_LISTED} more, which `fleet check` lists")
+    return ["names:   # unrecognised values: enter the usual product name after each; empty entries stay unknown", *block] if block else []
 
 
 def _remark(line: Line) -> str:

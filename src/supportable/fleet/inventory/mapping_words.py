@@ -22,13 +22,13 @@ def words_by_word(table: Table, key: str, problems: Problems) -> dict[str, str]:
     node = table.get(key)
     if isinstance(node, Scalar | Items):
         return {word: word for word in words_at(table, key, problems)}
-    found = {}
+    column_by_label = {}
     for name, value in pairs_at(table, key, problems):
         if isinstance(value, Scalar) and value.text:
-            found[name.text] = value.text
+            column_by_label[name.text] = value.text
         else:
             problems.add(f"the label `{name.text}` is not a column", value.place, f"write `{key}: {{{name.text}: COLUMN}}`")
-    return found
+    return column_by_label
 
 
 def pairs_at(table: Table, key: str, problems: Problems) -> list[tuple[Scalar, Node]]:

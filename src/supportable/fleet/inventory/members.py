@@ -41,13 +41,13 @@ class ClusterOf:
 
         encoded = machines.dictionary_encode()
         names = encoded.dictionary.to_pylist()
-        made = [self._clusters.get(item_key("nodes", name), name) for name in names]
-        for name, key in zip(names, made, strict=True):
+        machine_keys = [self._clusters.get(item_key("nodes", name), name) for name in names]
+        for name, key in zip(names, machine_keys, strict=True):
             if key is None:
                 self._tally.note(f"{self._members.file}: `{name}` is listed in two clusters")
             elif item_key("nodes", name) not in self._clusters:
                 self._tally.note_grouping(SOME_ALONE)
-        return pyarrow.array(made, pyarrow.string()).take(encoded.indices)
+        return pyarrow.array(machine_keys, pyarrow.string()).take(encoded.indices)
 
     def _pairs(self) -> Iterator[tuple[str, str]]:
         read = Tally()

@@ -55,13 +55,13 @@ def best_readings(
     roles: Mapping[str, Sequence[str]], tables: Mapping[str, NamesTable], rows: Sequence[Row], headers: Sequence[str]
 ) -> dict[str, Reading]:
     """Return the best reading for each role that has one. No column is used for two roles."""
-    found: dict[str, Reading] = {}
+    readings: dict[str, Reading] = {}
     for role, table in TABLES.items():
-        taken = {column for chosen in found.values() for column in chosen.columns}
+        taken = {column for chosen in readings.values() for column in chosen.columns}
         free = {role: [name for name in names if name not in taken] for role, names in roles.items()}
         if (reading := _best_reading(role, free, tables[table], rows, [header for header in headers if header not in taken])) is not None:
-            found[role] = reading
-    return found
+            readings[role] = reading
+    return readings
 
 
 def _best_reading(
@@ -138,10 +138,10 @@ def _version_only_readings(
     called = [text for name in roles.get("instance", ()) for text in (name, *(row[name] for row in rows[:_INSTANCES_TRIED])) if text]
     everywhere = [tool.system] if role == "system" else [tool.product, *(_product_in(text, table) for text in dict.fromkeys(called))]
     for column in (name for name in version_columns(headers) if rows and name in rows[0]):
-        own = " ".join(header_words(column)[:-1])
-        own = (_product_in(own, table) or "") if role == "product" else own
+        header_subject = " ".join(header_words(column)[:-1])
+        header_subject = (_product_in(header_subject, table) or "") if role == "product" else header_subject
         fits = column in roles.get(f"{role} version", ()) or not subject_of(column, "version")
-        for subject in filter(None, dict.fromkeys([own, *(everywhere if fits else ())])):
+        for subject in filter(None, dict.fromkeys([header_subject, *(everywhere if fits else ())])):
             if (reading := _fitting(role, Reading(column, {"of": subject}), table, rows)) is not None:
                 yield reading
 

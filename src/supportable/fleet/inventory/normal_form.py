@@ -96,8 +96,8 @@ def _files(where: str) -> list[str]:
     path = Path(where)
     if path.is_dir():
         # Like Spark, skip names that start with a dot or an underscore: they are markers or unfinished files.
-        found = [file for file in path.rglob("*.parquet") if not any(part[0] in "._" for part in file.relative_to(path).parts)]
-        names = [str(file) for file in found if file.is_file()]
+        parquet_paths = [file for file in path.rglob("*.parquet") if not any(part[0] in "._" for part in file.relative_to(path).parts)]
+        names = [str(file) for file in parquet_paths if file.is_file()]
     else:
         names = [where] if path.exists() else [path for path in glob.glob(where, recursive=True) if Path(path).is_file()]  # noqa: PTH207 - a glob may be absolute
     return sorted(names)

@@ -20,8 +20,8 @@ class Fleet(MappedRows):
 
     def __iter__(self) -> Iterator[Any]:
         """Yield the record batches of the normal form."""
-        made = batches_of_nodes(self) if self.mapping.rows == "node" else batches_of_deployments(self)
-        for batch in made:
+        batches = batches_of_nodes(self) if self.mapping.rows == "node" else batches_of_deployments(self)
+        for batch in batches:
             if batch.num_rows:
                 self.tally.deployments += batch.num_rows
                 self.tally.without_release += _without_release(batch)

@@ -63,7 +63,7 @@ def parse_mapping(tree: Node, shipped: Mapping[str, NamesTable], problems: Probl
     columns = _completed(columns, dates)
     list_columns = tuple(list_column._replace(columns=_completed(list_column.columns, dates)) for list_column in list_columns)
     left_out = pairs_at(tree, "leave_out", problems)
-    made = InventoryMapping(
+    mapping = InventoryMapping(
         name=word_at(tree, "mapping", problems),
         rows=rows,
         key=parse_key(tree, problems),
@@ -85,8 +85,8 @@ def parse_mapping(tree: Node, shipped: Mapping[str, NamesTable], problems: Probl
         instance=words_at(tree, "instance", problems),
         join=parse_join(tree, problems),
     )
-    _check_together(made, problems)
-    return made
+    _check_together(mapping, problems)
+    return mapping
 
 
 def parse_names(tree: Node, problems: Problems) -> NamesTable | None:
@@ -136,13 +136,13 @@ def _tables(tree: Table, shipped: Mapping[str, NamesTable], problems: Problems) 
         if not isinstance(node, Table):
             problems.add(f"the name table `{key.text}` must be a mapping", node.place, "write `NAME: {FIELD: VALUE}` for each name")
             continue
-        own: dict[str, Meaning] = {}
+        entries: dict[str, Meaning] = {}
         before = tables.get(key.text, NamesTable(key.text, {}))
         for name, facts in node.pairs:
-            if fold(name.text) in own:
+            if fold(name.text) in entries:
                 problems.add(f"the name `{name.text}` appears twice", name.place, "case and white space are ignored; keep one of them")
             if isinstance(facts, Table):
-                own[fold(name.text)] = _meaning(facts, problems)
+                entries[fold(name.text)] = _meaning(facts, problems)
             elif not isinstance(facts, Scalar) or (facts.text and not before.targets):
                 problems.add(f"the name `{name.text}` sets no fields", facts.place, "write `{FIELD: VALUE}`")
             elif facts.text:
@@ -152,8 +152,8 @@ def _tables(tree: Table, shipped: Mapping[str, NamesTable], problems: Problems) 
                     problems.add(
                         f"`{facts.text}` was not recognised or is ambiguous", facts.place, "write the full name, or `{FIELD: VALUE}`"
                     )
-                own[fold(name.text)] = parsed or {}
-        tables[key.text] = before._replace(entries={**before.entries, **own})
+                entries[fold(name.text)] = parsed or {}
+        tables[key.text] = before._replace(entries={**before.entries, **entries})
     return tables
 
 
@@ -214,13 +214,13 @@ def _columns(
 
 def _completed(columns: Sequence[Column], dates: str | None) -> tuple[Column, ...]:
     """Give each column the date format, and the further fields that its cells can set."""
-    found = []
+    completed = []
     for column in columns:
-        own = [field for field in column.reads or column.fields if not is_name_of_item(field)]
-        further = {other for field in own for other in (*implied_fields(field), *fields_stated_with(field))}
+        read_fields = [field for field in column.reads or column.fields if not is_name_of_item(field)]
+        further = {other for field in read_fields for other in (*implied_fields(field), *fields_stated_with(field))}
         also = {field for field in further.difference(column.fields) if listing_of(field) == column.listing and field not in TOPICS}
-        found.append(column._replace(dates=dates, also=in_order(also)))
-    return tuple(found)
+        completed.append(column._replace(dates=dates, also=in_order(also)))
+    return tuple(completed)
 
 
 def _list_column(key: Scalar, node: Table, tables: Mapping[str, NamesTable], rows: str, problems: Problems) -> ListColumn | None:
@@ -314,7 +314,7 @@ def _column_of_names(
 
 
 def _complete(tree: Table, rows: str, problems: Problems) -> tuple[Completeness, ...]:
-    found = []
+    rules = []
     for key, node in pairs_at(tree, "complete", problems):
         if key.text not in _LISTINGS or (rows == "node" and key.text != "nodes"):
             listings = ("nodes",) if rows == "node" else _LISTINGS
@@ -322,9 +322,9 @@ def _complete(tree: Table, rows: str, problems: Problems) -> tuple[Completeness,
                 f"`{key.text}` is not a list of this mapping", key.place, near(key.text, listings, f"lists: {', '.join(listings)}")
             )
         elif isinstance(node, Scalar) and node.text in _TRUTHS:
-            found.append(Completeness(key.text, _TRUTHS[node.text], place=key.place))
+            rules.append(Completeness(key.text, _TRUTHS[node.text], place=key.place))
         elif isinstance(node, Scalar) and node.text == "despite-lost-rows":
-            found.append(Completeness(key.text, True, despite_lost_rows=True, place=key.place))
+            rules.append(Completeness(key.text, True, despite_lost_rows=True, place=key.place))
         elif isinstance(node, Table) and (node.get("column") is None) != (node.get("count") is None):
             known_keys(node, ("column", "values", "count"), problems)
             words: dict[str, bool] = dict(_TRUTHS)
@@ -336,11 +336,11 @@ def _complete(tree: Table, rows: str, problems: Problems) -> tuple[Completeness,
                         "the `values` of `complete` must be `true` and `false`", value.place, "write `values: {Y: true, N: false}`"
                     )
             column, count = (word_at(node, part, problems) if node.get(part) is not None else None for part in ("column", "count"))
-            found.append(Completeness(listing=key.text, always=False, column=column, words=words, number_column=count, place=key.place))
+            rules.append(Completeness(listing=key.text, always=False, column=column, words=words, number_column=count, place=key.place))
         else:
             hint = "write `true`, `false`, `despite-lost-rows`, `{column: NAME}`, or `{count: NAME}` for a column with the item count"
             problems.add(f"`complete` does not specify when the list of {key.text} is complete", node.place, hint)
-    return tuple(found)
+    return tuple(rules)
 
 
 def _check_together(made: InventoryMapping, problems: Problems) -> None:
@@ -378,7 +378,7 @@ def _check_together(made: InventoryMapping, problems: Problems) -> None:
 
 def _everywhere(tree: Table, tables: Mapping[str, NamesTable], problems: Problems) -> Meaning:
     """Parse the facts for the whole fleet, in canonical or everyday spelling."""
-    found: dict[str, Value | _Absent] = {}
+    facts: dict[str, Value | _Absent] = {}
     for key, node in pairs_at(tree, "everywhere", problems):
         field = _field(key, problems)
         # An empty value is an unanswered question and is ignored.
@@ -391,8 +391,8 @@ def _everywhere(tree: Table, tables: Mapping[str, NamesTable], problems: Problem
             parsed = {field.name: ABSENT}
         value = parsed[field.name] if field.name in parsed else _value(field, node, problems)
         if value is not None:
-            found = {**parsed, **found, field.name: value}
-    return found
+            facts = {**parsed, **facts, field.name: value}
+    return facts
 
 
 def _field(key: Scalar, problems: Problems) -> Field | None:

@@ -30,7 +30,7 @@ def cluster_previews(inventory: Inventory, proposed: str) -> list[dict[str, Any]
     # With `without_key: above`, the key's own cells do not show the clusters.
     hidden = mapping.key if mapping.without_key == "above" else None
     keys = [key for key in dict.fromkeys([mapping.key, *((name,) for name in columns)]) if key and key != hidden]
-    return [found for key in keys if mapping.machine not in key and (found := _preview(key, mapping.machine, rows)) is not None]
+    return [preview for key in keys if mapping.machine not in key and (preview := _preview(key, mapping.machine, rows)) is not None]
 
 
 def _preview(key: Sequence[str], machine: str | None, rows: Sequence[Row]) -> dict[str, Any] | None:

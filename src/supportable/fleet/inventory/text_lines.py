@@ -61,19 +61,19 @@ def decoding_of(head: bytes, stated: str | None) -> Decoding:
 
 def flaws_of(path: Path) -> frozenset[str]:
     """Return the obstacles to the fast reader: "encoding" for invalid UTF-8, "lines" for mixed line endings or unclosed quotes."""
-    ends, found = set(), set()
+    ends, flaws = set(), set()
     with opened(path) as file:
         for line in file:
             if line.count(_QUOTE) & 1 or b"\r" in line[:-2]:
-                found.add("lines")
+                flaws.add("lines")
             if not line.isascii():
                 try:
                     line.decode()
                 except UnicodeDecodeError:
-                    found.add("encoding")
+                    flaws.add("encoding")
             if line.endswith(b"\n"):
                 ends.add(line[-2:] == b"\r\n")
-    return frozenset(found | ({"lines"} if len(ends) > 1 else set()))
+    return frozenset(flaws | ({"lines"} if len(ends) > 1 else set()))
 
 
 def records(path: Path, how: Decoding, delimiter: str | None, columns: int | None) -> Iterator[Record]:
@@ -101,7 +101,7 @@ def records(path: Path, how: Decoding, delimiter: str | None, columns: int | Non
             text = delimiter.join('"' + cell.replace('"', '""') + '"' for cell in cells_of(text, delimiter))
         elif text.count('"') & 1:
             last = next(
-                (place for place in range(1, LINES_IN_A_CELL) if (found := line_at(place)) is not None and (found[1] or "").count('"') & 1),
+                (place for place in range(1, LINES_IN_A_CELL) if (later := line_at(place)) is not None and (later[1] or "").count('"') & 1),
                 0,
             )
             joined = " ".join(line or "" for _, line in list(ahead)[: last + 1])

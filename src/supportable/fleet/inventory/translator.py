@@ -79,14 +79,14 @@ class Translator:
         rows = numpy.fromiter((self._row_of(text) for text in [*texts, ""]), numpy.int64, len(texts) + 1)
         positions = encoded.indices.fill_null(len(texts)).to_numpy(zero_copy_only=False)
         at = rows[positions]
-        found = {}
+        cells = {}
         for field, entries in self._table.items():
             if field in self._absent:
                 absent = numpy.asarray(self._absent[field])[at]
-                found[field] = Cells(None, pyarrow.array(entries, pyarrow.string()).take(at), absent if absent.any() else None)
+                cells[field] = Cells(None, pyarrow.array(entries, pyarrow.string()).take(at), absent if absent.any() else None)
             else:
-                found[field] = Cells(numpy.asarray(entries, numpy.int64)[at])
-        return Translated(found, tuple(self._doubts(texts, positions)))
+                cells[field] = Cells(numpy.asarray(entries, numpy.int64)[at])
+        return Translated(cells, tuple(self._doubts(texts, positions)))
 
     def _doubts(self, texts: list[str], positions: Any) -> Iterator[tuple[str, Any]]:
         """Count the texts that were not understood, and yield their entries for `|doubts` with their rows."""

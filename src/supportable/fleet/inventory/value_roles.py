@@ -82,7 +82,7 @@ def owner_of(name: str, subject: str, roles: Mapping[str, Sequence[str]], order:
     fitting = [role for role in WITH_RELEASES if re.fullmatch(f"{expression('parts', role)}*", subject)]
     if not fitting:
         words = {role: [word.lower() for column in roles.get(role, ()) for word in header_words(column)] for role in WITH_RELEASES}
-        fitting = [role for role, own in words.items() if re.fullmatch(f"({'|'.join([expression('parts', role), *own])})+", subject)]
+        fitting = [role for role, terms in words.items() if re.fullmatch(f"({'|'.join([expression('parts', role), *terms])})+", subject)]
     if len(fitting) < 2:
         return next(iter(fitting), None)
     places = [(order.index(column), role) for role in WITH_RELEASES for column in roles.get(role, ()) if column in order]
@@ -96,8 +96,8 @@ def _names(text: str, table: NamesTable) -> bool:
     if (named := (table.meaning(text, whole=True) or {}).get(table.targets[0])) is not None:
         # Words such as `Application` stand for `other`, and occur in columns of every kind.
         return named != "other"
-    made = understand(text, field=table.targets[0]) if table.name == TABLES["system"] else None
-    return made is not None and bool(made.questions) and not made.left and not made.corrections
+    understood = understand(text, field=table.targets[0]) if table.name == TABLES["system"] else None
+    return understood is not None and bool(understood.questions) and not understood.left and not understood.corrections
 
 
 def is_flag(profile: ColumnProfile) -> bool:

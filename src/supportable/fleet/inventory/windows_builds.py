@@ -23,8 +23,8 @@ def server_releases(texts: Iterable[str], table: NamesTable) -> dict[str, str]:
     for text in texts:
         if desktop_named(text):
             return {}
-        if found := _version_in(text):
-            version, build = found
+        if version_and_build := _version_in(text):
+            version, build = version_and_build
             builds = {number: release for number, (full, release) in BUILDS.items() if full.startswith(f"{version}.")}
             if len(builds) > 1 and build not in builds:
                 # Several releases share the version, and no server has this build.
@@ -39,4 +39,4 @@ def server_releases(texts: Iterable[str], table: NamesTable) -> dict[str, str]:
 def _version_in(text: str) -> tuple[str, int] | None:
     """Return the version and the build number, if a text has nothing else."""
     matches = (export.version_cells.fullmatch(text) for export in exports() if export.version_cells)
-    return next(((found[1], int(found[2])) for found in matches if found and (found[2] or "").isdecimal()), None)
+    return next(((match[1], int(match[2])) for match in matches if match and (match[2] or "").isdecimal()), None)

@@ -39,13 +39,13 @@ def save_sheet(path: Path, name: str | None, folder: Path) -> Sheet:
     if name is None and not filled:
         raise InventoryError("no sheet of the workbook has a header and rows", Place(str(path)), "export it again with its header")
     chosen = name or filled[0]
-    made = folder / f"{len(list(folder.iterdir()))}.sheet.csv"
+    csv_path = folder / f"{len(list(folder.iterdir()))}.sheet.csv"
     rows = _rows(sheets[chosen])
-    with made.open("w", encoding="utf-8", newline="") as text:
+    with csv_path.open("w", encoding="utf-8", newline="") as text:
         csv.writer(text, lineterminator="\n").writerows([_text(cell) for cell in row] for row in _padded(rows))
     rounded = frozenset(place for row in rows for place, cell in enumerate(row) if isinstance(cell, float) and str(cell).endswith(".1"))
     others = [title for title in titles if title != chosen and (title not in sheets or sheets[title].height > 1)]
-    return Sheet(made, chosen, tuple(others), rounded)
+    return Sheet(csv_path, chosen, tuple(others), rounded)
 
 
 def sheets_to_choose_from(path: Path) -> list[str]:

@@ -197,12 +197,12 @@ class _Duckdb(_File):
             "SELECT table_type FROM information_schema.tables "
             "WHERE table_catalog = current_database() AND lower(table_schema) = lower(?) AND lower(table_name) = lower(?)"
         )
-        found = connection.execute(query, [self.parts[0] if len(self.parts) == 2 else "main", self.parts[-1]]).fetchone()
-        if found is None:
+        existing = connection.execute(query, [self.parts[0] if len(self.parts) == 2 else "main", self.parts[-1]]).fetchone()
+        if existing is None:
             connection.execute(_create(self.name, self.columns))
             return
         there = {row[0]: row[1] for row in connection.execute(f"DESCRIBE {self.name}").fetchall()}
-        _check_same(there, self.columns, found == ("BASE TABLE",), self.place)
+        _check_same(there, self.columns, existing == ("BASE TABLE",), self.place)
         _check_empty(connection.execute(_any_row(self.name)).fetchone(), self.place)
 
     def insert(self, connection: Any, batches: Iterator[Any]) -> None:
@@ -233,12 +233,12 @@ class _Sqlite(_File):
             yield connection
 
     def prepare(self, connection: Any) -> None:
-        found = connection.execute("SELECT type FROM sqlite_master WHERE lower(name) = lower(?)", (self.parts[-1],)).fetchone()
-        if found is None:
+        existing = connection.execute("SELECT type FROM sqlite_master WHERE lower(name) = lower(?)", (self.parts[-1],)).fetchone()
+        if existing is None:
             connection.execute(_create(self.name, self.columns))
             return
         there = dict(connection.execute("SELECT name, upper(type) FROM pragma_table_info(?)", (self.parts[-1],)).fetchall())
-        _check_same(there, self.columns, found == ("table",), self.place)
+        _check_same(there, self.columns, existing == ("table",), self.place)
         _check_empty(connection.execute(_any_row(self.name)).fetchone(), self.place)
 
     def insert(self, connection: Any, batches: Iterator[Any]) -> None:
@@ -297,16 +297,16 @@ class _Postgresql:
     _committing = False
 
     def _prepare(self, connection: Any) -> None:
-        found = connection.execute("SELECT c.oid, c.relkind FROM pg_class c WHERE c.oid = to_regclass(%s)", (self.name,)).fetchone()
-        if found is None:
+        existing = connection.execute("SELECT c.oid, c.relkind FROM pg_class c WHERE c.oid = to_regclass(%s)", (self.name,)).fetchone()
+        if existing is None:
             connection.execute(_create(self.name, self.columns).encode())
             return
         query = (
             "SELECT attname, format_type(atttypid, atttypmod) FROM pg_attribute "
             "WHERE attrelid = %s AND attnum > 0 AND NOT attisdropped ORDER BY attnum"
         )
-        there = dict(connection.execute(query, (found[0],)).fetchall())
-        _check_same(there, self.columns, found[1] in ("r", "p", b"r", b"p"), self.place)
+        there = dict(connection.execute(query, (existing[0],)).fetchall())
+        _check_same(there, self.columns, existing[1] in ("r", "p", b"r", b"p"), self.place)
         # Prevent other sessions from adding rows between the check and the copy.
         connection.execute(f"LOCK TABLE {self.name} IN SHARE ROW EXCLUSIVE MODE".encode())
         _check_empty(connection.execute(_any_row(self.name).encode()).fetchone(), self.place)

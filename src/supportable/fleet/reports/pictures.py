@@ -100,7 +100,7 @@ def _column(levels: Mapping[str, int], whole: int, at: int, until: int) -> Itera
 
 
 def _marks(turns: Sequence[tuple[int, bool]]) -> tuple[Mark, ...]:
-    found = []
+    marks = []
     last_wide, last_narrow = -100_000, -100_000
     for place, (at, falls) in enumerate(turns, 1):
         rare = 2
@@ -108,8 +108,8 @@ def _marks(turns: Sequence[tuple[int, bool]]) -> tuple[Mark, ...]:
             rare, last_narrow, last_wide = 0, at, at
         elif at - last_wide >= 3_000:
             rare, last_wide = 1, at
-        found.append(Mark(number=place, at=written(at), falls=falls, rare=rare))
-    return tuple(found)
+        marks.append(Mark(number=place, at=written(at), falls=falls, rare=rare))
+    return tuple(marks)
 
 
 def _beside(levels: Mapping[str, int], whole: int) -> tuple[Label, ...]:

@@ -150,7 +150,7 @@ def beside(planned: FleetPlan) -> Iterator[str]:
 
 def by_day(jobs: Sequence[Job]) -> list[tuple[str, list[Job]]]:
     """Group jobs under headings with their due dates."""
-    return [(f"By {day_in_words(day)}" if day else "Now", list(own)) for day, own in groupby(jobs, key=lambda job: job.by)]
+    return [(f"By {day_in_words(day)}" if day else "Now", list(due)) for day, due in groupby(jobs, key=lambda job: job.by)]
 
 
 def why(job: Job) -> str:
@@ -178,11 +178,11 @@ def lists(planned: FleetPlan) -> list[tuple[str, Groups]]:
         for blocker in planned.blocked
     )
     waiting = tuple((f"{text} For example: {printable(key)}.", count) for text, count, key in planned.waiting)
-    found = (
+    sections = (
         ("Change needed now, but more information is needed to plan it", waiting),
         ("Blockers that no plan can fix", obstacles),
         ("Support still ends early: the policies cover no longer-lasting option", planned.short),
         ("Extended support", planned.offers),
         ("More information needed", planned.asks),
     )
-    return [section for section in found if section[1]]
+    return [section for section in sections if section[1]]

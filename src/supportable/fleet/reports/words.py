@@ -66,10 +66,10 @@ def total_causes(changes: Iterable[AttributedChange]) -> Shares:
 
 def kinds_of(moves: Iterable[LevelChange]) -> tuple[tuple[str, int], ...]:
     """Count deployments by kind of change, in order of first appearance."""
-    found: dict[str, int] = {}
+    counts: dict[str, int] = {}
     for move in moves:
-        found[move.kind] = found.get(move.kind, 0) + move.deployments
-    return tuple(found.items())
+        counts[move.kind] = counts.get(move.kind, 0) + move.deployments
+    return tuple(counts.items())
 
 
 def turn_words(turn: ChangeDate) -> str:
