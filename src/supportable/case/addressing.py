@@ -33,8 +33,8 @@ def view_for_command(case: CaseFile, command: Command) -> CaseFile:
     candidates = sorted(
         case.component_duties, key=lambda entry: (entry.component.id != case.component.id, entry.component == CLUSTER_SERVICE)
     )
-    found = next((entry.component for entry in candidates if fits(entry)), case.component)
-    return case if found.id == case.component.id else case.about(found)
+    addressed = next((entry.component for entry in candidates if fits(entry)), case.component)
+    return case if addressed.id == case.component.id else case.about(addressed)
 
 
 def check_component_is_named(case: CaseFile, event: Event) -> None:

@@ -40,7 +40,7 @@ def component_meant(named: Sequence[Component], reading: Reading, question: Ques
     vendor = select_policy(reading.deployment, question, issuer, packs)[0].issuer if named else ""
     for component in named:
         deployment = with_components(reading, [component.name]).deployment
-        if any(own.product == component.product for own in components_of(deployment, vendor)):
+        if any(present.product == component.product for present in components_of(deployment, vendor)):
             return component.name
     return ""
 
@@ -51,7 +51,7 @@ def with_advice(judgement: Judgement, words: str, demand: Demand, question: Ques
     try:
         reading, by_names = reading_of_words(without_demand(words), question), reading_of_words(description, question)
         # "Disable the agent" is read as a system without it.
-        is_read_whole = {component.id for component in named} <= {own.id for own in components_of(reading.deployment)}
+        is_read_whole = {component.id for component in named} <= {present.id for present in components_of(reading.deployment)}
         if not is_read_whole:
             reading = by_names
         elif stated_facts(reading.deployment) != stated_facts(by_names.deployment):

@@ -84,8 +84,10 @@ def vendor_answer(
     if overall is not None:
         stored["overall"] = {"status": str(overall.status), "headline": overall.headline, "conditions": list(overall.conditions)}
         stored["overall"]["stack"] = [row._asdict() for row in describe_stack(overall)]
-    if own := [waiver for waiver in waivers if not waiver.deployments or deployment.name in waiver.deployments]:
-        stored["waivers"] = [{name: getattr(waiver, name) for name in _STORED_WAIVER_FIELDS} | waiver.ending._asdict() for waiver in own]
+    if relevant := [waiver for waiver in waivers if not waiver.deployments or deployment.name in waiver.deployments]:
+        stored["waivers"] = [
+            {name: getattr(waiver, name) for name in _STORED_WAIVER_FIELDS} | waiver.ending._asdict() for waiver in relevant
+        ]
     return stored
 
 

@@ -65,9 +65,9 @@ def answer_lines(stored_answer: Mapping[str, Any], issuer: str, width: int) -> I
 
 def status_in_words(summary: Mapping[str, Any]) -> str:
     """Describe the support status for a case list, starting with the overall status if the vendor's differs."""
-    own, overall = summary.get("answer") or summary.get("level") or OPEN, summary.get("overall")
-    own_status = f"{issuer_name(str(summary.get('issuer', '')))}: {own.replace('-', ' ').replace(OPEN, 'undecided')}"
-    return f"{LABELS[overall].lower()}; {own_status}" if overall and overall != own else own_status
+    status, overall = summary.get("answer") or summary.get("level") or OPEN, summary.get("overall")
+    own_status = f"{issuer_name(str(summary.get('issuer', '')))}: {status.replace('-', ' ').replace(OPEN, 'undecided')}"
+    return f"{LABELS[overall].lower()}; {own_status}" if overall and overall != status else own_status
 
 
 def _fix_lines(found: Mapping[str, Any], width: int) -> Iterator[str]:
@@ -181,10 +181,10 @@ def by_urgency(rows: Iterable[Any], today: str) -> list[Any]:
     """Sort cases by urgency: open first, then overdue, then by priority and due date."""
 
     def urgency(row: Any) -> tuple[Any, ...]:
-        found, step = row.summary, row.summary.get("next") or {}
-        priority = found.get("priority") or "normal"
-        is_open = found.get("status") == "open"
-        return not is_open, not is_late(found, today), _URGENCY.index(priority), step.get("until") or "9999", row.case
+        summary, step = row.summary, row.summary.get("next") or {}
+        priority = summary.get("priority") or "normal"
+        is_open = summary.get("status") == "open"
+        return not is_open, not is_late(summary, today), _URGENCY.index(priority), step.get("until") or "9999", row.case
 
     return sorted(rows, key=urgency)
 

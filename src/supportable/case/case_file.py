@@ -82,21 +82,21 @@ class CaseFile(NamedTuple):
     def about(self, component: Component | str) -> CaseFile:
         """Return the view for a component given by id, product, vendor or kind. An empty string selects the current one."""
         if isinstance(component, str):
-            found = find_component(self.components, component) if component else self.component
-            if found is None:
+            matched = find_component(self.components, component) if component else self.component
+            if matched is None:
                 listed = "; ".join(describe_component(component) for component in self.components)
                 hint = f"its components: {listed}. To add one: `supportable case component {self.id} NAME`"
                 raise UsageError(f"case `{self.id}` has no component `{component}`", None, hint)
-            component = found
-        own = next((entry for entry in self.component_duties if entry.component.has_id(component.id)), None)
-        if own is None:
+            component = matched
+        selected = next((entry for entry in self.component_duties if entry.component.has_id(component.id)), None)
+        if selected is None:
             return self
-        return self._replace(duties=own.duties, earlier=own.earlier, ledger=ledger_of(self.log, own.component))
+        return self._replace(duties=selected.duties, earlier=selected.earlier, ledger=ledger_of(self.log, selected.component))
 
     def component_views(self) -> tuple[CaseFile, ...]:
         """Return a view for each component that is suspected or has entries, or just this view if there are none."""
         entries = entries_of(self.log)
-        named = {*suspects_in(entries), *(own.id for kind, body in entries if (own := component_of(kind, body)) is not None)}
+        named = {*suspects_in(entries), *(subject.id for kind, body in entries if (subject := component_of(kind, body)) is not None)}
         return tuple(self.about(component) for component in self.components if any(map(component.has_id, named))) or (self,)
 
     def next_acts(self, *, only_of_the_case: bool = False) -> tuple[PartyDuties, ...]:
@@ -128,10 +128,10 @@ class CaseFile(NamedTuple):
 
     def without_rule(self) -> tuple[ActionWithoutRule, ...]:
         """Return the actions for which no rule is known. One that concerns the whole case needs a rule for only one component."""
-        found: dict[int, list[ActionWithoutRule]] = {}
+        actions_by_number: dict[int, list[ActionWithoutRule]] = {}
         views = self.component_views()
         for view in views:
             for action in actions_without_rule(view.log, view.duties, view.earlier, view.component):
-                found.setdefault(action.number, []).append(action)
+                actions_by_number.setdefault(action.number, []).append(action)
         whole_case = {event.number for event in self.log if component_of(event.kind, event.body) is None}
-        return tuple(same[0] for number, same in sorted(found.items()) if number not in whole_case or len(same) == len(views))
+        return tuple(same[0] for number, same in sorted(actions_by_number.items()) if number not in whole_case or len(same) == len(views))

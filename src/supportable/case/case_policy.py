@@ -136,7 +136,7 @@ def duties_of(
     without = judge_deployment(without_component(deployment, component), (*policy.compiled, *makers))
     removed = {finding.clause.id: _TRUTHS[finding.code] for other in without for finding in other.findings}
     assumed = {name: truth_of(applies) for name, applies in (answer or {}).get("duties_assumed", {}).items()}
-    is_third_party = any(component.has_id(own.id) for own in components_of(deployment, policy.issuer))
+    is_third_party = any(component.has_id(present.id) for present in components_of(deployment, policy.issuer))
     duties = []
     for finding in findings:
         if (clause := duty_for(finding.clause, component)) is not None:
@@ -176,18 +176,18 @@ def stored_policy(store: Contents, opening: Mapping[str, Any], cache: Path | Non
     """Load the policy that a case was opened under, reading each pack once."""
     question = question_of(opening, Question(cache=cache))
     shipped = {folder.name: folder for folder in pack_folders()}
-    made = []
+    packs = []
     for entry in (*opening["packs"], *opening.get("other_packs", ())):
         folder = shipped.get(entry["id"])
         if folder is not None and sha256(copy_pack(folder)).hexdigest() == entry["digest"]:
-            made.append(opened_pack(folder, question))
+            packs.append(opened_pack(folder, question))
             continue
         stored = select(load_copy(store.content(entry["digest"])), question.documents, question.as_of, question.known)
         if folder is not None and any(clause.kind == "duty" for clause in stored.clauses):
             stored = with_installed_marks(stored, opened_pack(folder, question).pack)
-        made.append(compile_pack(stored))
-    own = len(opening["packs"])
-    return Policy(opening["issuer"], tuple(made[:own]), tuple(made[own:]))
+        packs.append(compile_pack(stored))
+    issuer_count = len(opening["packs"])
+    return Policy(opening["issuer"], tuple(packs[:issuer_count]), tuple(packs[issuer_count:]))
 
 
 def with_installed_marks(stored: Pack, installed: Pack) -> Pack:

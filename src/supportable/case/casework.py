@@ -151,7 +151,7 @@ def _folder_of(pack_id: str, folders: Mapping[str, Path]) -> Path:
 
 def _next_name(store: CaseStore, deployment: str) -> str:
     stem = re.sub(r"[^a-z0-9]+", "-", deployment.lower()).strip("-")[:60] or "case"
-    taken = [int(found[1]) for row in store.cases() if (found := re.fullmatch(rf"{re.escape(stem)}-(\d+)", row.case))]
+    taken = [int(match[1]) for row in store.cases() if (match := re.fullmatch(rf"{re.escape(stem)}-(\d+)", row.case))]
     return f"{stem}-{max(taken, default=0) + 1}"
 
 
@@ -231,7 +231,7 @@ def _with_log(store: Contents, case: CaseFile, log: tuple[Event, ...]) -> CaseFi
 
 
 def _case_of(store: Contents, log: tuple[Event, ...], policy: Policy) -> CaseFile:
-    case = _case_by(log, [_by_evidence(store, log[0].body, found, policy) for found in _evidence_of(log)], policy)
+    case = _case_by(log, [_by_evidence(store, log[0].body, evidence, policy) for evidence in _evidence_of(log)], policy)
     return case._replace(causes=causes_of(store, case.ledger))
 
 
@@ -241,10 +241,10 @@ def _case_by(log: tuple[Event, ...], judgements: Sequence[_CheckedEvidence], pol
     components = {CLUSTER_SERVICE.id: CLUSTER_SERVICE} | {component.id: component for component in components_in(entries_of(log))}
     by_component, as_of = [], log[0].body["as_of"]
     for component in components.values():
-        duties = [duties_of(found.verdict, found.deployment, policy, found.answer, component, as_of) for found in judgements]
+        duties = [duties_of(checked.verdict, checked.deployment, policy, checked.answer, component, as_of) for checked in judgements]
         if len(duties) > 1 and ledger_of(log, component).state.removal == "done":
-            duties = [duties_after_removal(own, duties[0]) for own in duties]
-        earlier = tuple((str(after["when"]), own) for own, after in zip(duties, _evidence_of(log)[1:], strict=False))
+            duties = [duties_after_removal(duty_set, duties[0]) for duty_set in duties]
+        earlier = tuple((str(after["when"]), duty_set) for duty_set, after in zip(duties, _evidence_of(log)[1:], strict=False))
         by_component.append(ComponentDuties(component, duties[-1], earlier))
     last, ledger = judgements[-1], ledger_of(log)
     case = CaseFile(
@@ -370,10 +370,10 @@ def verify_case(store: CaseStore, name: str, receipt: str, cache: Path | None) -
 def _receipt(text: str) -> tuple[int | None, str | None]:
     if not text:
         return None, None
-    found = re.fullmatch(r"([0-9]{1,9}):([0-9a-f]{64})", text.strip())
-    if found is None:
+    match = re.fullmatch(r"([0-9]{1,9}):([0-9a-f]{64})", text.strip())
+    if match is None:
         raise UsageError(f"`{text}` is not a receipt", None, "use NUMBER:DIGEST, as printed by `supportable case show`")
-    return int(found[1]), found[2]
+    return int(match[1]), match[2]
 
 
 def export_case(store: CaseStore, name: str) -> str:

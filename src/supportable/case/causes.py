@@ -31,17 +31,17 @@ def attribution_of(store: Contents, ledger: Ledger, *, case: str) -> Attribution
     parts = {name: _components(store, ledger, environment) for name, environment in ledger.environments.items()}
     subject, reference = (_only(ledger, role, case) for role in ("subject", "reference"))
     shared = parts[subject].keys() & parts[reference].keys()
-    found = differences(
+    differing = differences(
         {name: value for name, value in parts[subject].items() if name in shared},
         {name: value for name, value in parts[reference].items() if name in shared},
     )
     trials = [
         (configuration, attempt.outcome)
         for attempt in ledger.attempts
-        if (configuration := _configuration(found, parts[attempt.environment])) is not None
+        if (configuration := _configuration(differing, parts[attempt.environment])) is not None
         for _ in range(attempt.trials)
     ]
-    return Attribution(found, attribute(found, trials, ledger.goal))
+    return Attribution(differing, attribute(differing, trials, ledger.goal))
 
 
 def causes_of(store: Contents, ledger: Ledger) -> tuple[str, ...]:
@@ -85,13 +85,13 @@ def _components(store: Contents, ledger: Ledger, environment: Environment) -> Ma
 
 def components_of(deployment: Deployment) -> dict[str, str]:
     """Return the known values by field, as strings. Free text is omitted, as are node fields that differ between nodes."""
-    found = {name: str(fact.value) for name, fact in deployment.facts.items() if isinstance(fact, Known) and FIELDS[name].kind != "text"}
+    by_field = {name: str(fact.value) for name, fact in deployment.facts.items() if isinstance(fact, Known) and FIELDS[name].kind != "text"}
     items = deployment.listing("nodes").items
     for name in dict.fromkeys(name for item in items for name in item.facts if FIELDS[name].kind != "text"):
         values = {fact.value for item in items for fact in [item.fact(name)] if isinstance(fact, Known)}
         if len(values) == 1 and all(isinstance(item.fact(name), Known) for item in items):
-            found[name] = str(values.pop())
-    return found
+            by_field[name] = str(values.pop())
+    return by_field
 
 
 def _configuration(found: Sequence[Difference], parts: Mapping[str, str]) -> Configuration | None:

@@ -181,8 +181,8 @@ def _without_secrets(body: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def _entry_details(beside: EntryDetails) -> dict[str, Any]:
-    found = {"person": beside.person, "files": [list(entry) for entry in beside.files]}
-    return {name: value for name, value in found.items() if value}
+    details = {"person": beside.person, "files": [list(entry) for entry in beside.files]}
+    return {name: value for name, value in details.items() if value}
 
 
 def handle(
@@ -423,9 +423,9 @@ def _as_named(typed: str, known: Sequence[str]) -> str:
 
 def _check_act(party: str, act: str, duties: tuple[Duty, ...], component: Component) -> None:
     _one_of(party, PARTIES, "party")
-    own = acts_of(party, duties, component)
+    party_acts = acts_of(party, duties, component)
     # A referral to any vendor can be recorded, regardless of the components.
-    if act in own or (act in ACTS and refers_to_vendor(act) and party in ACTS[act].by):
+    if act in party_acts or (act in ACTS and refers_to_vendor(act) and party in ACTS[act].by):
         return
     if act in ACTS and party in ACTS[act].by:
         hint = "`supportable case component CASE` lists the components of the case or adds one"
@@ -435,9 +435,9 @@ def _check_act(party: str, act: str, duties: tuple[Duty, ...], component: Compon
         raise UsageError(
             f"only the {who} can {act_words(act, component)}, not the {party.replace('-', ' ')}",
             None,
-            f"actions of the {party.replace('-', ' ')}: {', '.join(own)}" if own else "specify another party",
+            f"actions of the {party.replace('-', ' ')}: {', '.join(party_acts)}" if party_acts else "specify another party",
         )
-    _one_of(act, own, f"known action of the {party.replace('-', ' ')}")
+    _one_of(act, party_acts, f"known action of the {party.replace('-', ' ')}")
 
 
 def _tried(log: Sequence[Event], command: Try) -> dict[str, Any]:

@@ -55,14 +55,14 @@ _FINISHED = ("must", "will-try", "should")
 
 def next_acts(state: State, duties: Iterable[Duty]) -> tuple[PartyDuties, ...]:
     """Return each party's duties by status, in the order of `PARTIES`."""
-    found = duty_statuses(duties, state)
-    made = []
+    statuses = duty_statuses(duties, state)
+    by_party = []
     for party in PARTIES:
-        own = [duty for duty in found if duty.clause.party == party]
-        if own:
-            sorted_by = {place: tuple(duty for duty in own if _status_group(duty) == place) for place in PartyDuties._fields[1:]}
-            made.append(PartyDuties(party, **sorted_by))
-    return tuple(made)
+        party_duties = [duty for duty in statuses if duty.clause.party == party]
+        if party_duties:
+            sorted_by = {place: tuple(duty for duty in party_duties if _status_group(duty) == place) for place in PartyDuties._fields[1:]}
+            by_party.append(PartyDuties(party, **sorted_by))
+    return tuple(by_party)
 
 
 def _status_group(duty: DutyStatus) -> str:
@@ -91,11 +91,11 @@ def conduct(
     Each action is checked against the evidence available at its time. Actions about other components are ignored. A duty is not met if it
     was still undone when the case closed without a solution, or when an agreed deadline passed (as of `today`, an ISO date).
     """
-    fold, found = LedgerBuilder(log[0], component), []
+    fold, problems = LedgerBuilder(log[0], component), []
     for done, then, state in _actions(log, fold, duties, earlier):
-        found += [ComplianceProblem(done.number, done.when, objection) for objection in _objections(then, state, done, component)]
-    found += _not_met(log, fold.ledger(), duties, today)
-    return tuple(objected._replace(objection=objected.objection._replace(component=component)) for objected in found)
+        problems += [ComplianceProblem(done.number, done.when, objection) for objection in _objections(then, state, done, component)]
+    problems += _not_met(log, fold.ledger(), duties, today)
+    return tuple(objected._replace(objection=objected.objection._replace(component=component)) for objected in problems)
 
 
 def actions_without_rule(
@@ -113,7 +113,7 @@ def _actions(
     """Feed the log to `fold`, and yield each action and closing with the duties and the state just before it."""
     for done in effective_events(log):
         if done.kind in ("acted", "closed") and fold.is_about(done):
-            yield done, next((own for until, own in earlier if done.when < until), duties), fold.state_now()
+            yield done, next((then for until, then in earlier if done.when < until), duties), fold.state_now()
         fold.take(done)
 
 

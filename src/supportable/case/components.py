@@ -72,15 +72,15 @@ def renamed(before: Sequence[Component], now: Sequence[Component]) -> list[Compo
 
 def components_in(entries: Iterable[tuple[str, Mapping[str, Any]]]) -> tuple[Component, ...]:
     """Return the components named in a case, with their latest names. The result is never empty."""
-    found: dict[str, Component] = {}
+    by_id: dict[str, Component] = {}
     for kind, body in entries:
         if kind == "opened" and "third_party" not in body:
-            found[CLUSTER_SERVICE.id] = CLUSTER_SERVICE
-        found |= {plain["id"]: component_from(plain) for plain in body.get("third_party", ())}
-        if (own := component_of(kind, body)) is not None:
-            found.setdefault(own.id, own)
-    inherited = {component.formerly for component in found.values()}
-    return tuple(component for component in found.values() if component.id not in inherited) or (CLUSTER_SERVICE,)
+            by_id[CLUSTER_SERVICE.id] = CLUSTER_SERVICE
+        by_id |= {plain["id"]: component_from(plain) for plain in body.get("third_party", ())}
+        if (named := component_of(kind, body)) is not None:
+            by_id.setdefault(named.id, named)
+    inherited = {component.formerly for component in by_id.values()}
+    return tuple(component for component in by_id.values() if component.id not in inherited) or (CLUSTER_SERVICE,)
 
 
 def suspects_in(entries: Iterable[tuple[str, Mapping[str, Any]]]) -> list[str]:
@@ -88,9 +88,9 @@ def suspects_in(entries: Iterable[tuple[str, Mapping[str, Any]]]) -> list[str]:
     suspects: dict[str, None] = {}
     for kind, body in entries:
         named = list(reversed(body.get("suspects", ())))
-        if body.get("what") == "attribution" and (own := component_of(kind, body)) is not None:
-            suspects.pop(own.id, None)
-            named = [own.id] if body["attribution"] in ("suspected", "shown") else []
+        if body.get("what") == "attribution" and (component := component_of(kind, body)) is not None:
+            suspects.pop(component.id, None)
+            named = [component.id] if body["attribution"] in ("suspected", "shown") else []
         for name in named:
             suspects.pop(name, None)
             suspects[name] = None
@@ -113,14 +113,14 @@ def default_component(entries: Sequence[tuple[str, Mapping[str, Any]]], componen
 
 def find_component(components: Sequence[Component], text: str) -> Component | None:
     """Find a component by id, product, vendor or kind. Raise `UsageError` if several match."""
-    found = [component for component in components if component.has_id(text)] or [
+    matches = [component for component in components if component.has_id(text)] or [
         component for component in components if is_called(component, text)
     ]
-    if len(found) > 1:
+    if len(matches) > 1:
         raise UsageError(
-            f"`{text}` matches several components", None, f"specify one of them: {', '.join(component.id for component in found)}"
+            f"`{text}` matches several components", None, f"specify one of them: {', '.join(component.id for component in matches)}"
         )
-    return found[0] if found else None
+    return matches[0] if matches else None
 
 
 def describe_component(component: Component) -> str:

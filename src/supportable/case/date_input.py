@@ -34,20 +34,20 @@ def parse_date(text: str, today: date, *, ahead: bool = True, expected: str = "d
     words = " ".join(text.lower().split())
     if words in _DAYS:
         return (today + timedelta(days=_DAYS[words])).isoformat()
-    if found := _IN.fullmatch(words):
-        return (today + timedelta(**{f"{found[2]}s": int(found[1])})).isoformat()
+    if match := _IN.fullmatch(words):
+        return (today + timedelta(**{f"{match[2]}s": int(match[1])})).isoformat()
     for number, name in enumerate(_WEEKDAYS):
         if words in (name, name[:3]):
             return (today + timedelta(days=(number - today.weekday()) % (7 if ahead else -7))).isoformat()
     try:
-        if found := _YEAR_FIRST.fullmatch(words):
-            return date(int(found[1]), int(found[2]), int(found[3])).isoformat()
-        if found := _NUMBERS.fullmatch(words):
-            return _by_numbers(text, int(found[1]), int(found[2]), int(found[3]))
-        if (found := _NAMED.fullmatch(words)) and (month := (found[2] or found[3])[:3]) in _MONTHS:
+        if match := _YEAR_FIRST.fullmatch(words):
+            return date(int(match[1]), int(match[2]), int(match[3])).isoformat()
+        if match := _NUMBERS.fullmatch(words):
+            return _by_numbers(text, int(match[1]), int(match[2]), int(match[3]))
+        if (match := _NAMED.fullmatch(words)) and (month := (match[2] or match[3])[:3]) in _MONTHS:
             number = _MONTHS.index(month) + 1
-            year = int(found[5] or today.year + (number < today.month - 6 if ahead else -(number > today.month + 6)))
-            return date(year, number, int(found[1] or found[4])).isoformat()
+            year = int(match[5] or today.year + (number < today.month - 6 if ahead else -(number > today.month + 6)))
+            return date(year, number, int(match[1] or match[4])).isoformat()
     except ValueError:
         pass  # such as the 31st of February
     raise UsageError(f"`{text}` is not a {expected}", None, _HINT)
@@ -72,8 +72,8 @@ def parse_time(text: str, now: datetime) -> str:
     except (ValueError, OverflowError, OSError):
         pass
     words = " ".join(text.lower().split())
-    if found := _AGO.fullmatch(words):
-        return _utc(now - timedelta(**{f"{found[2]}s": int(found[1]) if found[1].isdigit() else 1}), now)
+    if match := _AGO.fullmatch(words):
+        return _utc(now - timedelta(**{f"{match[2]}s": int(match[1]) if match[1].isdigit() else 1}), now)
     words = _HALF_DAY.sub(lambda half: f"{int(half[1]) % 12 + 12 * (half[3] == 'p')}:{half[2] or '00'}", words)
     clock = _TIME.search(words)
     named = words[: clock.start()] if clock else text

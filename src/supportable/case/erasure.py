@@ -40,8 +40,8 @@ def plan_erasure(log: Sequence[Event], numbers: Collection[int]) -> tuple[Remova
     efforts = {done.number: done.body["first"] for done in effective_events(log) if done.body.get("what") == "effort"}
     restated = {str(event.number): _erased_body(event, efforts) for event in whole}
     removal = Removal(texts=tuple(event.number for event in apart), bodies=tuple(event.number for event in whole), contents=files)
-    found = {"events": [event.number for event in (*apart, *whole)], "emptied": list(removal.bodies), "restated": restated}
-    return removal, found
+    erasure_body = {"events": [event.number for event in (*apart, *whole)], "emptied": list(removal.bodies), "restated": restated}
+    return removal, erasure_body
 
 
 def without_texts(log: Sequence[Event], removal: Removal) -> tuple[Event, ...]:

@@ -161,17 +161,17 @@ def check_log(
         place = places[position] if places else None
         # An emptied event retains only its digest, which its neighbours and receipts confirm.
         computed, number = event.digest if event.number in emptied and not event.body else _digest_or_empty(event), event.number
-        found: list[str] = []
+        faults: list[str] = []
         if not computed or event.digest != computed:
             # Ignore its content. Either digest may be the original, so accept both to avoid blaming the next event.
             number = due
-            found.append("was changed: its hash does not match its content")
+            faults.append("was changed: its hash does not match its content")
         else:
-            found.extend(f"was changed: its {name} does not match the recorded hash" for name in _modified_texts(event))
+            faults.extend(f"was changed: its {name} does not match the recorded hash" for name in _modified_texts(event))
             if number > due:
                 problems.append(Problem(f"{_numbers(due, number - 1)} missing before event {number} of case `{event.case}`", place))
-            found.extend(_sequence_problems(event, due, before, events[0].case))
-        problems.extend(Problem(f"event {number} of case `{event.case}` {what}", place) for what in found)
+            faults.extend(_sequence_problems(event, due, before, events[0].case))
+        problems.extend(Problem(f"event {number} of case `{event.case}` {what}", place) for what in faults)
         due, before = number + 1, {event.digest, computed}
     return problems + list(_against_receipt(events, head, count))
 
@@ -315,11 +315,11 @@ def _encodes(text: str) -> bool:
 
 
 def _without_duplicate_keys(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
-    made = dict(pairs)
-    if len(made) != len(pairs):
+    members = dict(pairs)
+    if len(members) != len(pairs):
         seen = [key for key, _ in pairs]
         raise ValueError(f"the key `{next(key for key in seen if seen.count(key) > 1)}` appears twice")
-    return made
+    return members
 
 
 def _no_constant(name: str) -> Any:

@@ -69,15 +69,15 @@ def judge_again(
     verdict = by_policy(known, policy)
     question, waivers = question_of(case.opening, today), waivers_of(case.answer, reading.waivers)
     answer = vendor_answer(verdict, question, policy.others, every=every_pack(policy, question), waivers=waivers)
-    found = evidence_fields(reading._replace(deployment=known), verdict, answer)
-    found["third_party"] = [component.plain() for component in renamed(case.components, components_of(known, policy.issuer))]
+    fields = evidence_fields(reading._replace(deployment=known), verdict, answer)
+    fields["third_party"] = [component.plain() for component in renamed(case.components, components_of(known, policy.issuer))]
     snapshot = canonical(plain_of(known))
-    after = add(store, case, Judge(found, by, when), at, {sha256(snapshot).hexdigest(): snapshot, **(contents or {})}, beside)
+    after = add(store, case, Judge(fields, by, when), at, {sha256(snapshot).hexdigest(): snapshot, **(contents or {})}, beside)
     remarks = (*replaced(case.deployment, known), *(f"not read: {file}: {reason}" for file, reason in reading.unread))
     known_ids = {component.id for component in case.components}
     remarks += tuple(f"third party: {describe_component(component)}" for component in after.components if component.id not in known_ids)
-    if answer is not None and (own := vendor_line(answer, policy.issuer)):
-        remarks = (own, *remarks)
+    if answer is not None and (vendor_remark := vendor_line(answer, policy.issuer)):
+        remarks = (vendor_remark, *remarks)
     changes = tuple(_changes(case, after))
     return after, EvidenceComparison(
         before=case_headline(case), after=case_headline(after), changes=changes, today=_today(after, today), remarks=remarks
@@ -191,7 +191,7 @@ def read_attachments(paths: Sequence[Path | str]) -> tuple[tuple[tuple[str, str]
 
 def files_of(case: CaseFile) -> Mapping[str, str]:
     """Return the digest of each attachment, keyed by event number and file name."""
-    found: dict[str, Any] = {}
+    digests: dict[str, Any] = {}
     for event in case.log:
-        found |= {f"{event.number}-{name}": digest for name, digest in event.body.get("files", ())}
-    return found
+        digests |= {f"{event.number}-{name}": digest for name, digest in event.body.get("files", ())}
+    return digests

@@ -84,10 +84,10 @@ def interval(decision: Decision) -> Interval:
 
 def grouped(found: Sequence[ComplianceProblem]) -> list[tuple[str, list[tuple[str, list[ComplianceProblem]]]]]:
     """Group objections by party and then by kind, preserving their order."""
-    made: dict[str, dict[str, list[ComplianceProblem]]] = {}
+    by_party: dict[str, dict[str, list[ComplianceProblem]]] = {}
     for objected in found:
-        made.setdefault(objected.objection.party, {}).setdefault(objected.objection.kind, []).append(objected)
-    return [(party, list(kinds.items())) for party, kinds in made.items()]
+        by_party.setdefault(objected.objection.party, {}).setdefault(objected.objection.kind, []).append(objected)
+    return [(party, list(kinds.items())) for party, kinds in by_party.items()]
 
 
 class Report:

@@ -211,12 +211,12 @@ class Report:
 
     def next_acts(self, case: CaseFile, nexts: Sequence[PartyDuties], party: str = "", _full: bool = True) -> str:
         """Return the status of every duty of every party."""
-        found = [
+        parties = [
             {"party": side.party, **{name: [duty_of(duty) for duty in getattr(side, name)] for name in PartyDuties._fields[1:]}}
             for side in nexts
             if party in ("", side.party)
         ]
-        return _document(case=case_of(case), next=found if case.ledger.state.is_open else [])
+        return _document(case=case_of(case), next=parties if case.ledger.state.is_open else [])
 
     def conduct(self, case: CaseFile, found: Sequence[ComplianceProblem], today: str) -> str:
         """Return the compliance problems."""
@@ -225,16 +225,16 @@ class Report:
 
     def rehearsal(self, rehearsed: RehearsalReport) -> str:
         """Return the possible outcomes of a case."""
-        found, related = rehearsed.rehearsal, relationships(rehearsed.deployment, rehearsed.verdict, rehearsed.as_of)
+        rehearsal, related = rehearsed.rehearsal, relationships(rehearsed.deployment, rehearsed.verdict, rehearsed.as_of)
         return _document(
             deployment=rehearsed.deployment.name,
             as_of=rehearsed.as_of,
             known=rehearsed.known,
             verdict=verdict_of(rehearsed.verdict),
             answer=rehearsed.answer,
-            component=found.exploration.component.plain(),
+            component=rehearsal.exploration.component.plain(),
             other_components=[component.plain() for component in rehearsed.other_components],
-            states=len(found.exploration.steps),
+            states=len(rehearsal.exploration.steps),
             asked=[
                 {
                     "act": request.act,
@@ -242,9 +242,9 @@ class Report:
                     "course": course_of(request.course or ()),
                     "clause": clause_of(request.clause),
                 }
-                for request in found.requests
+                for request in rehearsal.requests
             ],
-            ends=[{"end": end, "course": course_of(course)} for end, course in found.ends],
+            ends=[{"end": end, "course": course_of(course)} for end, course in rehearsal.ends],
             gaps=[
                 {
                     "kind": gap.kind,
@@ -252,13 +252,13 @@ class Report:
                     "course": course_of(gap.course),
                     "clauses": [clause_of(clause) for clause in gap.clauses],
                 }
-                for gap in found.gaps
+                for gap in rehearsal.gaps
             ],
-            worst=_worst(found.worst),
-            worst_if_duties_are_left_undone=_worst(found.neglectful),
+            worst=_worst(rehearsal.worst),
+            worst_if_duties_are_left_undone=_worst(rehearsal.neglectful),
             relationships=[vendor._asdict() for vendor in related.vendors],
             recommended=[{"outcome": finding.outcome, **(clause_of(finding.clause) or {})} for finding in related.recommended],
-            picture=[edge._asdict() for edge in picture(found.exploration)],
+            picture=[edge._asdict() for edge in picture(rehearsal.exploration)],
         )
 
     def reproduction(self, case: CaseFile, found: Sequence[tuple[Environment, Decision]]) -> str:

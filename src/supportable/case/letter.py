@@ -121,9 +121,9 @@ class _Draft(ABC):
 
     def reported(self, who: str) -> str:
         """Return the first sentence: the issue and the component, with its vendor unless the product name includes it."""
-        own = self.own
-        maker = f" (made by {own.maker})" if own.maker and own.maker.casefold() not in own.name.casefold() else ""
-        where = f" on a system that uses {own.name}{maker}" if own.product or own.maker else ""
+        component = self.own
+        maker = f" (made by {component.maker})" if component.maker and component.maker.casefold() not in component.name.casefold() else ""
+        where = f" on a system that uses {component.name}{maker}" if component.product or component.maker else ""
         return f"On {self.opened} {who} reported an issue{where}{self.quoted(self.case.opening['title'])}."
 
     def source(self) -> Source | None:
@@ -245,9 +245,9 @@ class _Request(_Draft):
         days, reported = self._reasons(), self.reported("you")
         if len(days) > 1:
             yield _paragraph(reported, "The findings so far:")
-            yield Part(tuple(f"{day}: {found}" for day, found in days), is_list=True)
+            yield Part(tuple(f"{day}: {text}" for day, text in days), is_list=True)
         else:
-            yield _paragraph(reported, *(found if day == self.opened else f"On {day} {found[0].lower()}{found[1:]}" for day, found in days))
+            yield _paragraph(reported, *(text if day == self.opened else f"On {day} {text[0].lower()}{text[1:]}" for day, text in days))
         request = "We are referring you to {maker}." if self.due.kind == REFERRAL else _REQUESTS.get(self.due.act, _REMOVE)
         yield _paragraph(*map(self.component.fill, (request, *self._next())))
         yield from self.citation()
@@ -255,9 +255,9 @@ class _Request(_Draft):
     def _reasons(self) -> list[tuple[str, str]]:
         """Return the findings grouped by date."""
         log = [done for done in effective_events(self.case.log) if is_about(done, self.case)]
-        found = dict(list(self._findings({done.number: done for done in log}))[: self.room.reasons])
-        by_day = groupby((done for done in log if done.number in found), key=lambda done: _day(done.when))
-        return [(day, " ".join(found[done.number] for done in same)) for day, same in by_day]
+        findings = dict(list(self._findings({done.number: done for done in log}))[: self.room.reasons])
+        by_day = groupby((done for done in log if done.number in findings), key=lambda done: _day(done.when))
+        return [(day, " ".join(findings[done.number] for done in same)) for day, same in by_day]
 
     def _findings(self, log: dict[int, DatedEvent]) -> Iterator[tuple[int, str]]:
         """Yield each finding with its event number, most important first."""

@@ -86,11 +86,11 @@ def letters_due(case: CaseFile, wanted: str = "") -> tuple[Due, ...]:
     log = effective_events(case.log)
     place = {done.number: number for number, done in enumerate(log, 1)}
     requests = (due for view in (case, *case.component_views()) for due in _requests(view, log, wanted))
-    found = [*_objections(case, log), *_questions(case, log), *requests]
+    letters = [*_objections(case, log), *_questions(case, log), *requests]
     # Among actions that are allowed but not recorded, the one with the most conditions became available last.
-    found.sort(key=lambda due: (-place[due.done.number], 0) if due.done else (0, -len(due.rule.clause.when) if due.rule else 0))
+    letters.sort(key=lambda due: (-place[due.done.number], 0) if due.done else (0, -len(due.rule.clause.when) if due.rule else 0))
     first: dict[tuple[str, str], Due] = {}
-    for due in found:
+    for due in letters:
         first.setdefault((due.kind, due.component.id), due)
     return tuple(first.values())
 

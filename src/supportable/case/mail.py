@@ -112,8 +112,8 @@ def _texts(message: Message) -> Iterator[str]:
 
 
 def _charset(message: Message) -> str:
-    found = re.search(r"(?i)charset=\"?([\w-]{1,40})", _header(message, "content-type"))
-    return found[1] if found else ""
+    match = re.search(r"(?i)charset=\"?([\w-]{1,40})", _header(message, "content-type"))
+    return match[1] if match else ""
 
 
 def _header(message: Message, name: str) -> str:

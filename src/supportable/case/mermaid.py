@@ -81,11 +81,11 @@ def _state(stage: str, shown: Diagram) -> str:
 
 
 def _group(name: str, shown: Diagram, indent: str) -> Iterator[str]:
-    own = members(name, shown.stages)
+    stages = members(name, shown.stages)
     yield f'{indent}state "{plain(shown.label(name))}" as {identifier(name)} {{'
     if name == "case":
         yield from _group("search", shown, indent + "    ")
-    for stage in own:
+    for stage in stages:
         if name == "search" or stage not in SEARCH:
             yield f"{indent}    {_state(stage, shown)}"
     yield f"{indent}}}"

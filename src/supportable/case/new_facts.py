@@ -23,10 +23,10 @@ from supportable.facts.third_party import component_kinds, component_named, comp
 def replaced(old: Deployment, new: Deployment) -> tuple[str, ...]:
     """Describe the known facts that new evidence changed, so that mistakes in it are noticed."""
     values = list(_changed(old.facts, new.facts, None))
-    for listing, found in new.listings.items():
+    for listing, listed in new.listings.items():
         before = {item_key(listing, item.name): item.facts for item in old.listing(listing).items}
         values += [
-            change for item in found.items for change in _changed(before.get(item_key(listing, item.name), {}), item.facts, item.name)
+            change for item in listed.items for change in _changed(before.get(item_key(listing, item.name), {}), item.facts, item.name)
         ]
     left = {item_key("nodes", item.name) for item in new.listing("nodes").items}
     gone = [item.name for item in old.listing("nodes").items if item_key("nodes", item.name) not in left]
@@ -61,12 +61,12 @@ def read_field_values(deployment: Deployment, facts: Sequence[str]) -> Reading:
 
 def component_given(name: str, kind: str = "", maker: str = "") -> Component:
     """Resolve a third-party product or kind. Raise `UsageError` if its kind is unknown."""
-    found = component_named(name, kind=kind, maker=maker)
-    if found is None:
+    component = component_named(name, kind=kind, maker=maker)
+    if component is None:
         kinds = ", ".join(known.id for known in component_kinds())
         problem = f"`{kind}` is not a kind of component" if kind else f"`{name}` is not a known product or kind of component"
         raise UsageError(problem, None, f"describe it with `--kind KIND --maker NAME`; kinds: {kinds}")
-    return found
+    return component
 
 
 def listing(deployment: Deployment, components: Sequence[Component]) -> Reading:
@@ -94,11 +94,11 @@ def suspect_ids(deployment: Deployment, issuer: str, suspects: Sequence[Componen
     """Return the ids of suspected components. Raise `UsageError` for one that is not third-party for this vendor."""
     ids = []
     for suspect in suspects:
-        found = _among(components_of(deployment, issuer), suspect)
-        if found is None:
+        component = _among(components_of(deployment, issuer), suspect)
+        if component is None:
             name = suspect if isinstance(suspect, str) else suspect.name
             raise UsageError(f"`{name}` is not a third-party component in a case with {issuer_name(issuer)}", None, "omit it")
-        ids.append(found.id)
+        ids.append(component.id)
     return list(dict.fromkeys(ids))
 
 

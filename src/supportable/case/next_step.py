@@ -152,11 +152,11 @@ def _reproduction(ledger: Ledger) -> Step | None:
     if shown.get("attribution", 0) > shown.get("without", 0):
         return None
     if state.without == "gone" and state.attribution != "shown":
-        found = f"the issue does not appear without {name}"
-        return _attribution(f"{found}: do you believe it is the cause?", "shown", found)
+        finding = f"the issue does not appear without {name}"
+        return _attribution(f"{finding}: do you believe it is the cause?", "shown", finding)
     if state.without == "appears" and state.attribution != "unrelated":
-        found = f"the issue also appears without {name}"
-        return _attribution(f"{found}: is it ruled out?", "unrelated", found)
+        finding = f"the issue also appears without {name}"
+        return _attribution(f"{finding}: is it ruled out?", "unrelated", finding)
     return None
 
 
@@ -215,10 +215,10 @@ def _by_trials(ledger: Ledger, causes: Sequence[str]) -> Step | None:
     tried = max((duty.number for duty in ledger.attempts), default=0)
     if not causes or ledger.state.attribution == "shown" or ledger.state.removal != "none" or ledger.shown.get("attribution", 0) > tried:
         return None
-    found = f"the trials point to {describe_causes(causes)}"
+    finding = f"the trials point to {describe_causes(causes)}"
     if CLUSTER_FIELD in causes and ledger.component.id == CLUSTER_SERVICE.id:
-        return _attribution(f"{found}: do you believe it is the cause?", "shown", found)
-    return _effort(f"{found}: does changing it help?") if ledger.shown.get("efforts", 0) < tried else None
+        return _attribution(f"{finding}: do you believe it is the cause?", "shown", finding)
+    return _effort(f"{finding}: does changing it help?") if ledger.shown.get("efforts", 0) < tried else None
 
 
 def _under_way(ledger: Ledger, duties: Sequence[Duty]) -> Step | None:

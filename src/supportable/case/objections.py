@@ -40,14 +40,14 @@ class Objection(NamedTuple):
 
 def objections(duties: Iterable[Duty], state: State, party: str, act: str, component: Component = CLUSTER_SERVICE) -> tuple[Objection, ...]:
     """Return the objections to `party` taking `act`. `state` is the state before the action."""
-    own = _duties_of(party, duties, state)
+    party_duties = _duties_of(party, duties, state)
     known = ACTS.get(act)
-    found = _prohibited(own, act)
+    raised = _prohibited(party_duties, act)
     if known is not None and known.denies:
-        found += _denied(own, state, act)
-    if known is not None and known.burdens and not found:
-        found += _unpermitted(own, state, act, component)
-    return tuple(objection._replace(component=component) for objection in found)
+        raised += _denied(party_duties, state, act)
+    if known is not None and known.burdens and not raised:
+        raised += _unpermitted(party_duties, state, act, component)
+    return tuple(objection._replace(component=component) for objection in raised)
 
 
 def has_no_rule(duties: Sequence[Duty], state: State, party: str, act: str, component: Component = CLUSTER_SERVICE) -> bool:
@@ -55,10 +55,10 @@ def has_no_rule(duties: Sequence[Duty], state: State, party: str, act: str, comp
     known = ACTS.get(act)
     if known is None or not known.burdens or objections(duties, state, party, act, component):
         return False
-    own = _duties_of(party, duties, state)
-    is_allowed = any(is_permission(duty, act) and duty.truth is TRUE and not duty.replaced for duty in own)
+    party_duties = _duties_of(party, duties, state)
+    is_allowed = any(is_permission(duty, act) and duty.truth is TRUE and not duty.replaced for duty in party_duties)
     is_help_not_owed = known.denies == HELP and state.related == "no"
-    return not (is_allowed or is_help_not_owed or _procedure(own, act))
+    return not (is_allowed or is_help_not_owed or _procedure(party_duties, act))
 
 
 def is_permission(duty: DutyStatus, act: str) -> bool:
@@ -94,17 +94,17 @@ def _party_words(duty: DutyStatus) -> str:
 
 
 def _prohibited(own: Sequence[DutyStatus], act: str) -> list[Objection]:
-    found = []
+    raised = []
     for duty in own:
         if not duty.is_quoted or duty.clause.act != act or duty.clause.modality not in _PROHIBITIONS:
             continue
         verb = "must" if duty.clause.modality == "must-not" else "should"
         rule = f"{_party_words(duty)} {verb} not {act_words(act, duty.component)}"
         if duty.truth is TRUE:
-            found.append(_objection(AGAINST, duty, act, rule))
+            raised.append(_objection(AGAINST, duty, act, rule))
         elif duty.truth is UNKNOWN:
-            found.append(_objection(NOT_SHOWN, duty, act, f"{rule}, if the rule applies: {_why_not_in_effect(duty)}"))
-    return found
+            raised.append(_objection(NOT_SHOWN, duty, act, f"{rule}, if the rule applies: {_why_not_in_effect(duty)}"))
+    return raised
 
 
 def _denied(own: Sequence[DutyStatus], state: State, act: str) -> list[Objection]:
@@ -112,12 +112,12 @@ def _denied(own: Sequence[DutyStatus], state: State, act: str) -> list[Objection
     broken = [_objection(AGAINST, duty, act, f"{_party_words(duty)} {duty.clause.says}") for duty in promises if duty.truth is TRUE]
     if broken:
         return broken
-    found = []
+    doubts = []
     for duty in promises:
         if duty.truth is UNKNOWN:
             why = f"{_party_words(duty)} {duty.clause.says}; the rule is not known to be in effect: {_why_not_in_effect(duty)}"
-            found.append(_objection(NOT_SHOWN, duty, act, why))
-    return found
+            doubts.append(_objection(NOT_SHOWN, duty, act, why))
+    return doubts
 
 
 def _unpermitted(own: Sequence[DutyStatus], state: State, act: str, component: Component) -> list[Objection]:

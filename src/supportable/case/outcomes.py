@@ -103,18 +103,20 @@ _CONTINUES = "continues troubleshooting after the removal that it requested (our
 
 def _implied_duties(duties: Sequence[Duty]) -> tuple[Duty, ...]:
     """Return the duties implied by a policy that ends help, or requests a removal, without saying what happens next."""
-    own = [duty for duty in duties if duty.clause.party == PROVIDER and duty.applies is not FALSE]
-    made = []
-    ending = next((duty for duty in own if duty.clause.act == HELP and "incompatibility-believed" in duty.clause.until), None)
-    if ending and not any(duty.clause.act == duty.component.referral and "incompatibility-believed" in duty.clause.when for duty in own):
+    provider_duties = [duty for duty in duties if duty.clause.party == PROVIDER and duty.applies is not FALSE]
+    implied = []
+    ending = next((duty for duty in provider_duties if duty.clause.act == HELP and "incompatibility-believed" in duty.clause.until), None)
+    if ending and not any(
+        duty.clause.act == duty.component.referral and "incompatibility-believed" in duty.clause.when for duty in provider_duties
+    ):
         says = (
             "may refer the customer to the component's vendor once its help has ended (our reading: the text does not mention a referral)"
         )
-        made.append(_after(ending, "may", ending.component.referral, ("incompatibility-believed",), says))
-    asking = next((duty for duty in own if duty.clause.act == "request-removal"), None)
-    if asking and not any("removal-done" in duty.clause.when for duty in own):
-        made.append(_after(asking, "must", HELP, ("removal-done", "issue-related-to-workload"), _CONTINUES))
-    return tuple(made)
+        implied.append(_after(ending, "may", ending.component.referral, ("incompatibility-believed",), says))
+    asking = next((duty for duty in provider_duties if duty.clause.act == "request-removal"), None)
+    if asking and not any("removal-done" in duty.clause.when for duty in provider_duties):
+        implied.append(_after(asking, "must", HELP, ("removal-done", "issue-related-to-workload"), _CONTINUES))
+    return tuple(implied)
 
 
 def _after(duty: Duty, modality: str, act: str, when: tuple[str, ...], says: str) -> Duty:

@@ -50,12 +50,12 @@ MAX_SUMMARY, MAX_DESCRIPTION = 500, 5000
 def members(packet: Packet, events: Sequence[Event]) -> Iterator[tuple[str, bytes]]:
     """Yield the files of a packet, with the manifest last. `events` are those that concern the recipient."""
     shown = in_order(events)
-    made = [
+    documents = [
         ("packet.html", render(packet, shown)),
         ("packet.json", _document(packet_of(packet, shown))),
         ("tsanet.json", _document(request_of(packet, shown))),
     ]
-    whole = [(name, text.encode()) for name, text in made]
+    whole = [(name, text.encode()) for name, text in documents]
     yield from whole
     listed = [
         {"name": name, "bytes": len(data), "sha256": sha256(data).hexdigest(), "to_fill": _to_fill(packet) if name == "tsanet.json" else []}
@@ -166,10 +166,10 @@ def _body(event: Event) -> dict[str, Any]:
 
 
 def _trial(environment: Any, decision: Any, packet: Packet) -> dict[str, Any]:
-    made = decision_of(environment, decision)
-    made["environment"] = {name: value for name, value in made["environment"].items() if name not in _NOT_IN_PACKETS}
+    trial = decision_of(environment, decision)
+    trial["environment"] = {name: value for name, value in trial["environment"].items() if name not in _NOT_IN_PACKETS}
     attempts = [attempt for attempt in packet.case.ledger.attempts if attempt.environment == environment.name]
-    made["attempts"] = [
+    trial["attempts"] = [
         {
             "event": attempt.number,
             "when": attempt.when,
@@ -182,9 +182,9 @@ def _trial(environment: Any, decision: Any, packet: Packet) -> dict[str, Any]:
         }
         for attempt in attempts
     ]
-    found = packet.environments.get(environment.name)
-    made["facts"] = _deployment(found.deployment)["facts"] if found is not None else []
-    return made
+    redacted = packet.environments.get(environment.name)
+    trial["facts"] = _deployment(redacted.deployment)["facts"] if redacted is not None else []
+    return trial
 
 
 def _rounded(value: Any) -> Any:
@@ -200,11 +200,11 @@ def reads(deployment: Deployment) -> Iterator[Read]:
     """Yield every recorded fact of a deployment, and the completeness of each list."""
     for name, fact in sorted(deployment.facts.items()):
         yield Read(name, None, fact)
-    for listing, found in sorted(deployment.listings.items()):
-        whole = Known(len(found.items), found.sources) if found.complete else Unknown(found.reason, found.sources)
+    for listing, listed in sorted(deployment.listings.items()):
+        whole = Known(len(listed.items), listed.sources) if listed.complete else Unknown(listed.reason, listed.sources)
         yield Read(listing, None, whole)
-        for name in dict.fromkeys(name for item in found.items for name in sorted(item.facts)):
-            yield from (Read(name, item.name, item.facts[name]) for item in found.items if name in item.facts)
+        for name in dict.fromkeys(name for item in listed.items for name in sorted(item.facts)):
+            yield from (Read(name, item.name, item.facts[name]) for item in listed.items if name in item.facts)
 
 
 def _deployment(deployment: Deployment) -> dict[str, Any]:
@@ -328,11 +328,11 @@ def _recipient(packet: Packet) -> str:
 
 def _efforts(events: Sequence[Event]) -> list[Mapping[str, Any]]:
     """Return the latest entry of each effort, in the order in which the efforts started."""
-    found: dict[str, Mapping[str, Any]] = {}
+    latest: dict[str, Mapping[str, Any]] = {}
     for event in events:
         if event.kind == "recorded" and event.body["what"] == "effort":
-            found[event.body["effort"]] = {**event.body, "number": event.number}
-    return list(found.values())
+            latest[event.body["effort"]] = {**event.body, "number": event.number}
+    return list(latest.values())
 
 
 def render(packet: Packet, events: Sequence[Event]) -> str:
@@ -345,8 +345,8 @@ def describe(packet: Packet, output: str, names: Mapping[str, int], form: str) -
     left_out = sum(packet.left_out.values())
     if form == "json":
         parts = {"events": packet.events_left_out, "facts": left_out, "fields": dict(packet.left_out)}
-        made = {"packet": output, "recipient": packet.recipient, "left_out": parts, "names_replaced": dict(sorted(names.items()))}
-        return _document({"schema": "supportable/packet-summary/1", "case": packet.case.id, **made, "to_fill": _to_fill(packet)})
+        summary = {"packet": output, "recipient": packet.recipient, "left_out": parts, "names_replaced": dict(sorted(names.items()))}
+        return _document({"schema": "supportable/packet-summary/1", "case": packet.case.id, **summary, "to_fill": _to_fill(packet)})
     replaced = ", ".join(counted(count, kind) for kind, count in sorted(names.items()))
     lines = [
         f"{output}: case {packet.case.id} for {_recipient(packet)}",

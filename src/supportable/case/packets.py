@@ -48,7 +48,7 @@ def packet(store: CaseStore, case: CaseFile, recipient: str, keep_names: bool, c
     redacted = _same_verdict(case, redaction, included, sides, policy)
     acts = frozenset((*ACTS, *(duty.clause.act for duty in case.duties)))
     log = tuple(redact_event(_only_about(event, case.component), redaction, acts) for event in case.log)
-    component = next((found for found in components_in(entries_of(log)) if found.id == case.component.id), case.component)
+    component = next((named for named in components_in(entries_of(log)) if named.id == case.component.id), case.component)
     verdict = _judged(redacted, policy)
     duties = duties_of(verdict, redacted.deployment, policy, case.answer, component, case.opening["as_of"])
     if case.earlier and case.ledger.state.removal == "done":
@@ -62,7 +62,7 @@ def packet(store: CaseStore, case: CaseFile, recipient: str, keep_names: bool, c
         for event in log
         if event.number not in gone and _is_about(event, component, recipient) and _concerns(event.kind, event.body, sides)
     )
-    made = Packet(
+    bare_packet = Packet(
         case=after,
         stored_id=case.id,
         recipient=recipient,
@@ -79,7 +79,7 @@ def packet(store: CaseStore, case: CaseFile, recipient: str, keep_names: bool, c
     # Imported late, because only building a packet needs the page templates.
     from supportable.case import packet_files
 
-    return made._replace(members=tuple(packet_files.members(made, shown)))
+    return bare_packet._replace(members=tuple(packet_files.members(bare_packet, shown)))
 
 
 _HINT = "this is a bug in supportable; `--keep-names` may work around it"
@@ -87,11 +87,11 @@ _HINT = "this is a bug in supportable; `--keep-names` may work around it"
 
 def _rules(case: CaseFile, policy: Policy) -> Rules:
     """Return the clauses whose facts a packet retains: those of the case's vendor, and the duties of the component's vendor."""
-    own = [
+    vendor_rules = [
         (clause, compiled.pack.matrices) for compiled in for_topics(policy.compiled, case.deployment) for clause in compiled.pack.clauses
     ]
     makers = [compiled.pack for compiled in policy.others if compiled.pack.issuer == case.component.issuer]
-    return [*own, *((clause, pack.matrices) for pack in makers for clause in pack.clauses if clause.party == case.component.party)]
+    return [*vendor_rules, *((clause, pack.matrices) for pack in makers for clause in pack.clauses if clause.party == case.component.party)]
 
 
 def _only_about(event: Event, component: Component) -> Event:
@@ -152,20 +152,20 @@ def refers(act: str, recipient: str) -> bool:
 
 def _referrals(case: CaseFile, recipient: str) -> list[Referral]:
     done = effective_events(case.log)
-    found = []
+    referrals = []
     for number, entry in enumerate(done):
         if entry.kind == "acted" and refers(entry.body["act"], recipient) and _is_about(case.log[entry.number - 1], case.component, ""):
             before = ledger_of((case.log[0], *(case.log[other.number - 1] for other in done[:number])), case.component).state
-            own = [
+            act_duties = [
                 duty
                 for duty in duty_statuses(case.duties, before)
                 if (duty.clause.party, duty.clause.act) == (entry.body["party"], entry.body["act"]) and duty.is_quoted
             ]
-            held = [duty for duty in own if duty.truth.name == "TRUE"]
+            held = [duty for duty in act_duties if duty.truth.name == "TRUE"]
             # Only a complete procedure is the reason for a referral even where its conditions are not known to be met.
-            procedure = [duty for duty in own if duty.complete]
-            found.append(Referral(entry, tuple(held or [duty for duty in procedure if duty.truth.name != "FALSE"] or procedure)))
-    return found
+            procedure = [duty for duty in act_duties if duty.complete]
+            referrals.append(Referral(entry, tuple(held or [duty for duty in procedure if duty.truth.name != "FALSE"] or procedure)))
+    return referrals
 
 
 def _possible(duties: Sequence[Duty], case: CaseFile, recipient: str) -> tuple[DutyStatus, ...]:

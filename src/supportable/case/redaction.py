@@ -86,23 +86,23 @@ def names_of(deployments: Sequence[Deployment], texts: Iterable[str], recipient:
     """
     literals = literals_of(rules)
     every = list(texts)
-    found: dict[str, tuple[str, str, str]] = {}
+    names: dict[str, tuple[str, str, str]] = {}
     for kind, name, group in chain.from_iterable(_named(deployment, recipient) for deployment in deployments):
         field = next((field for field, of_kind in NAMING.items() if of_kind == kind), "")
         if name.strip() and name not in literals.get(field, ()):
-            found.setdefault(name.casefold(), (kind, name, group))
-    hosts = [name for kind, name, _ in found.values() if kind == "node"]
+            names.setdefault(name.casefold(), (kind, name, group))
+    hosts = [name for kind, name, _ in names.values() if kind == "node"]
     for name in _domains_in(every, hosts):
-        found.setdefault(name.casefold(), ("domain", name, name.casefold()))
-    for kind, name, group in list(found.values()):
+        names.setdefault(name.casefold(), ("domain", name, name.casefold()))
+    for kind, name, group in list(names.values()):
         if kind == "domain":
             for label in name.split(".")[: -1 if "." in name else None]:
                 if len(label) > 2 and label.casefold() not in word_list("host_labels"):
-                    found.setdefault(label.casefold(), ("domain", label, group))
+                    names.setdefault(label.casefold(), ("domain", label, group))
     for text in every:
         for address in _PRIVATE.findall(text):
-            found.setdefault(address, ("address", address, address))
-    return _with_pseudonyms(list(found.values()))
+            names.setdefault(address, ("address", address, address))
+    return _with_pseudonyms(list(names.values()))
 
 
 def _with_pseudonyms(found: list[tuple[str, str, str]]) -> tuple[Renamed, ...]:
@@ -168,8 +168,8 @@ def _domains_in(texts: Iterable[str], hosts: Sequence[str]) -> Iterator[str]:
     pattern = _whole_words([host for host in hosts if _is_searchable(host)], r"((?:\.[^\W_][\w-]*)+)")
     for text in texts if pattern is not None else ():
         assert pattern is not None
-        for found in pattern.finditer(text):
-            labels = found[found.lastindex or 0].lstrip(".").split(".")
+        for match in pattern.finditer(text):
+            labels = match[match.lastindex or 0].lstrip(".").split(".")
             while labels and (labels[-1].casefold() in word_list("file_endings") or labels[-1].isdigit()):
                 labels.pop()
             if labels:
@@ -191,14 +191,14 @@ def _whole_words(names: Sequence[str], after: str = "") -> re.Pattern[str] | Non
 
 def literals_of(rules: Rules) -> dict[str, frozenset[Value | _Absent]]:
     """Return for each field the values that a clause or a table compares it with."""
-    found: dict[str, set[Value | _Absent]] = {}
+    literals: dict[str, set[Value | _Absent]] = {}
     for clause, matrices in rules:
         conditions = [part for whole in (clause.applies, clause.requires) if whole is not None for part in walk(whole)]
         cells = [cell for matrix in matrices for row in matrix.rows for cell in row.cells]
         for test in (*conditions, *cells):
             if isinstance(test, Is):
-                found.setdefault(test.field, set()).update(test.values)
-    return {field: frozenset(values) for field, values in found.items()}
+                literals.setdefault(test.field, set()).update(test.values)
+    return {field: frozenset(values) for field, values in literals.items()}
 
 
 def fields_to_include(rules: Rules, components: Iterable[str]) -> frozenset[str]:
@@ -245,16 +245,16 @@ class Redaction:
 
     def different(self, kind: str, original: str, replaced: str | None = None) -> str:
         """Return the redacted text, with a numeric suffix if another original of this kind has the same replacement."""
-        made = self._made.setdefault(kind, {})
-        if original not in made:
+        replacements = self._made.setdefault(kind, {})
+        if original not in replacements:
             taken = self._taken.setdefault(kind, {str(literal) for literal in self._literals.get(kind, ())})
             first = self.text(original) if replaced is None else replaced
             tried, number = first, 2
             while tried in taken:
                 tried, number = f"{first} ({number})", number + 1
             taken.add(tried)
-            made[original] = tried
-        return made[original]
+            replacements[original] = tried
+        return replacements[original]
 
     def item(self, listing: str, name: str) -> str:
         """Return the pseudonym of a list item."""

@@ -51,12 +51,12 @@ class Exploration(NamedTuple):
 
     def course(self, state: State) -> tuple[Transition, ...]:
         """Return a shortest path from the start to a state."""
-        found: list[Transition] = []
+        transitions: list[Transition] = []
         while state in self.before:
             earlier, move = self.before[state]
-            found.append(Transition(move, state))
+            transitions.append(Transition(move, state))
             state = earlier
-        return tuple(reversed(found))
+        return tuple(reversed(transitions))
 
     def first(self, wanted: Callable[[State], bool]) -> State | None:
         """Return the nearest matching state, or `None`. States are in breadth-first order."""
@@ -265,15 +265,15 @@ class Rehearsal(NamedTuple):
 
 def rehearse(duties: Sequence[Duty]) -> Rehearsal:
     """Explore a case with these duties and summarise the results."""
-    found = explore(duties)
+    exploration = explore(duties)
     burdens = [act for act, spec in ACTS.items() if spec.burdens and not spec.denies]
     ends: dict[str, State] = {}
-    for state in found.steps:
+    for state in exploration.steps:
         if not state.is_open:
-            ends.setdefault(end_of(state, found.component), state)
-    requests = tuple(_possible_request(found, duties, act) for act in burdens if _named(duties, act))
-    shortest = tuple((end, found.course(ends[end])) for end in ends_in_order(found.component) if end in ends)
-    return Rehearsal(found, requests, shortest, support_gaps(found, duties), *_worst(found, duties))
+            ends.setdefault(end_of(state, exploration.component), state)
+    requests = tuple(_possible_request(exploration, duties, act) for act in burdens if _named(duties, act))
+    shortest = tuple((end, exploration.course(ends[end])) for end in ends_in_order(exploration.component) if end in ends)
+    return Rehearsal(exploration, requests, shortest, support_gaps(exploration, duties), *_worst(exploration, duties))
 
 
 def _worst(found: Exploration, duties: Sequence[Duty]) -> tuple[WorstOutcome | None, WorstOutcome | None]:
@@ -285,18 +285,18 @@ def _worst(found: Exploration, duties: Sequence[Duty]) -> tuple[WorstOutcome | N
         dutiful = not left_undone(state, duties)
         if dutiful not in worst or end_rank(state) > end_rank(worst[dutiful]):
             worst[dutiful] = state
-    made = {
+    outcomes = {
         dutiful: WorstOutcome(end_of(state, found.component), found.course(state), left_undone(state, duties))
         for dutiful, state in worst.items()
     }
-    return made.get(True), made.get(False)
+    return outcomes.get(True), outcomes.get(False)
 
 
 def left_undone(state: State, duties: Sequence[Duty]) -> tuple[Clause, ...]:
     """Return the customer's duties that are in effect and unfulfilled."""
-    own = (duty for duty in duties if duty.clause.party == "customer" and duty.clause.modality in BINDING_MODALITIES)
+    binding = (duty for duty in duties if duty.clause.party == "customer" and duty.clause.modality in BINDING_MODALITIES)
     # A closed case has no duties, so evaluate them as if it were still open.
-    now = duty_statuses((duty for duty in own if duty.clause.when or duty.clause.until), state._replace(is_open=True))
+    now = duty_statuses((duty for duty in binding if duty.clause.when or duty.clause.until), state._replace(is_open=True))
     return tuple(duty.clause for duty in now if duty.truth is TRUE and not duty.done)
 
 
@@ -349,9 +349,9 @@ def _no_troubleshooter(found: Exploration, duties: Sequence[Duty], states: Seque
 
 def _no_liaison(found: Exploration, duties: Sequence[Duty], states: Sequence[State]) -> Gap | None:
     for state in states:
-        own = [duty for duty in duty_statuses(duties, state) if duty.truth is TRUE and duty.clause.act == "act-as-primary-liaison"]
-        refusing = tuple(duty.clause for duty in own if duty.clause.modality in ("must-not", "should-not"))
-        if refusing and len(refusing) == len(own):
+        liaison = [duty for duty in duty_statuses(duties, state) if duty.truth is TRUE and duty.clause.act == "act-as-primary-liaison"]
+        refusing = tuple(duty.clause for duty in liaison if duty.clause.modality in ("must-not", "should-not"))
+        if refusing and len(refusing) == len(liaison):
             why = "another vendor is involved, and no policy makes any party the primary liaison"
             return Gap(kind="no primary liaison", why=why, course=found.course(state), clauses=refusing)
     return None

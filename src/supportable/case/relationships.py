@@ -40,14 +40,14 @@ def is_third_party_cluster(deployment: Deployment) -> bool:
 
 def vendors_in(deployment: Deployment) -> tuple[str, ...]:
     """Return the vendors whose product is known to be in a deployment."""
-    found = [component.party for component in components_of(deployment) if component.party != "cluster-vendor"]
+    parties = [component.party for component in components_of(deployment) if component.party != "cluster-vendor"]
     if is_third_party_cluster(deployment):
-        found.append("cluster-vendor")
+        parties.append("cluster-vendor")
     if "hardware.vendor" in deployment.facts or "hardware.model" in deployment.facts:
-        found.append("hardware-vendor")
+        parties.append("hardware-vendor")
     if any(getattr(item.fact("nodes.virtual"), "value", None) is True for item in deployment.listing("nodes").items):
-        found.append("hypervisor-vendor")
-    return tuple(party for party in VENDORS if party in found)
+        parties.append("hypervisor-vendor")
+    return tuple(party for party in VENDORS if party in parties)
 
 
 def relationships(deployment: Deployment, verdict: Verdict, as_of: str) -> Relationships:

@@ -50,13 +50,13 @@ class Ruling(NamedTuple):
 def ruling_on(duties: Sequence[Duty], state: State, act: str, component: Component) -> Ruling:
     """Rule on an action of the provider. If a case in this state would object to the action, the result is "no" or "depends"."""
     statuses = duty_statuses(duties, state)
-    own = [duty for duty in statuses if duty.clause.party == PROVIDER]
+    provider_duties = [duty for duty in statuses if duty.clause.party == PROVIDER]
     held = objections(duties, state, PROVIDER, act, component)
-    objected = [(objection.kind, duty) for objection in held for duty in own if duty.clause == objection.clause]
+    objected = [(objection.kind, duty) for objection in held for duty in provider_duties if duty.clause == objection.clause]
     # A condition that a case has not recorded may well be met, so a permission alone never gives "no".
     breached = [duty for kind, duty in objected if kind == AGAINST and not is_permission(duty, act)]
     is_without_step = not breached and any(kind == NOT_PROVIDED for kind, _ in objected)
-    current = [duty for duty in own if is_permission(duty, act) and not duty.replaced]
+    current = [duty for duty in provider_duties if is_permission(duty, act) and not duty.replaced]
     permits = [duty for duty in current if duty.truth is TRUE]
     undecided = [duty for duty in current if duty.applies is UNKNOWN and not duty.lacking and not duty.ended]
     if breached:

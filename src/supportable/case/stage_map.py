@@ -126,11 +126,11 @@ class _Grid:
         if way.origin in frames:
             frame = frames[way.origin]
             return [(x, frame.y + frame.height), (x, y - _HIGH / 2)]
-        own = _ROUTES.get((way.origin, way.target))
+        route = _ROUTES.get((way.origin, way.target))
         column, row = _GRID[way.origin]
-        if own is None:
+        if route is None:
             return _straight(self.middle(way.origin), (x, y))
-        points = [(self.left + (column + across) * _COLUMN, self.y(row + down)) for across, down in own]
+        points = [(self.left + (column + across) * _COLUMN, self.y(row + down)) for across, down in route]
         # Snap both ends to their boxes, because collapsed rows distort the offsets.
         return [_edge(points[0], self.middle(way.origin)), *points[1:-1], _edge(points[-1], (x, y))]
 
@@ -191,14 +191,16 @@ def _box(stage: str, grid: _Grid, diagram: Diagram) -> Box:
 
 def _frames(diagram: Diagram, grid: _Grid) -> dict[str, Frame]:
     """Return a frame around each group. The inner frame is omitted if it would contain the same stages as the outer one."""
-    made: dict[str, Frame] = {}
+    frames: dict[str, Frame] = {}
     stages = diagram.stages
     if members("search", stages) != members("case", stages):
         # An arrow leaves a frame directly above its target.
         beside = [grid.middle(way.target)[0] for way in diagram.ways if way.origin == "search"]
-        made["search"] = _around(diagram.label("search"), [grid.middle(stage) for stage in members("search", stages)], beside, (6, 18, 27))
-    made["case"] = _around(diagram.label("case"), [grid.middle(stage) for stage in members("case", stages)], [], (13, 38, 32))
-    return dict(reversed(made.items()))
+        frames["search"] = _around(
+            diagram.label("search"), [grid.middle(stage) for stage in members("search", stages)], beside, (6, 18, 27)
+        )
+    frames["case"] = _around(diagram.label("case"), [grid.middle(stage) for stage in members("case", stages)], [], (13, 38, 32))
+    return dict(reversed(frames.items()))
 
 
 def _around(title: str, places: list[Point], beside: list[float], pad: tuple[float, float, float]) -> Frame:

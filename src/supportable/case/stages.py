@@ -95,16 +95,16 @@ def diagram(rehearsal: Rehearsal, mark: str = "request-removal", *, stage: str =
     entries: list[Entry] = []
     numbers: dict[tuple[str, str], list[int]] = {}
     by_clause: set[tuple[str, str]] = set()
-    for number, ((party, words, clause, kind), own) in enumerate(meanings.items(), 1):
-        entries.append(Entry(number=number, party=party, words=words, clause=clause, kind=kind, ways=_grouped(own, stages)))
+    for number, ((party, words, clause, kind), same_edges) in enumerate(meanings.items(), 1):
+        entries.append(Entry(number=number, party=party, words=words, clause=clause, kind=kind, ways=_grouped(same_edges, stages)))
         for way in entries[-1].ways:
             numbers.setdefault(way, []).append(number)
             if clause:
                 by_clause.add(way)
     steps = set(pairwise(marked))
     ways = tuple(
-        Connection(*pair, tuple(found), pair in by_clause, any((origin, pair[1]) in steps for origin in members(pair[0], stages)))
-        for pair, found in numbers.items()
+        Connection(*pair, tuple(labels), pair in by_clause, any((origin, pair[1]) in steps for origin in members(pair[0], stages)))
+        for pair, labels in numbers.items()
     )
     return Diagram(
         stages=stages,
@@ -123,12 +123,12 @@ def members(name: str, stages: Iterable[str]) -> tuple[str, ...]:
 
 def _grouped(edges: list[Edge], stages: tuple[str, ...]) -> tuple[tuple[str, str], ...]:
     """Return the stage pairs of some edges, merging those that leave every stage of a group."""
-    made: dict[tuple[str, str], None] = {}
+    pairs: dict[tuple[str, str], None] = {}
     for target in dict.fromkeys(edge.target for edge in edges):
         origins = dict.fromkeys(edge.origin for edge in edges if edge.target == target)
         for group in GROUPS:
-            own = members(group, stages)
-            if len(own) > 1 and target not in own and all(stage in origins for stage in own):
-                origins = {group: None, **{origin: None for origin in origins if origin not in own}}
-        made |= {(origin, target): None for origin in origins}
-    return tuple(made)
+            grouped = members(group, stages)
+            if len(grouped) > 1 and target not in grouped and all(stage in origins for stage in grouped):
+                origins = {group: None, **{origin: None for origin in origins if origin not in grouped}}
+        pairs |= {(origin, target): None for origin in origins}
+    return tuple(pairs)

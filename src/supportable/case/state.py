@@ -224,8 +224,8 @@ class LedgerBuilder:
             reply = reply._replace(number=reply.number or before.number, engineer=reply.engineer or before.engineer)
             self.arrivals.setdefault(before.event, done.number)
         if reply.answer == "information":
-            own = reply.party == self.component.party and self.component.maker
-            text = f"{self.component.maker if own else 'the ' + reply.party.replace('-', ' ')} the information it requested"
+            is_maker = reply.party == self.component.party and self.component.maker
+            text = f"{self.component.maker if is_maker else 'the ' + reply.party.replace('-', ' ')} the information it requested"
             text += f" ({done.body['text']})" if done.body["text"] else ""
             self.requests[done.number] = Request(
                 number=done.number, party="support-provider", text=text, until=reply.until, when=done.when, by=reply.party
@@ -329,12 +329,12 @@ class LedgerBuilder:
 
 
 def _efforts(outcomes: Iterable[str]) -> str:
-    found = set(outcomes)
-    if "resolved" in found:
+    distinct = set(outcomes)
+    if "resolved" in distinct:
         return "resolved"
-    if "pending" in found:
+    if "pending" in distinct:
         return "pending"
-    return "failed" if found else "none"
+    return "failed" if distinct else "none"
 
 
 def retracted_events(log: Iterable[Event]) -> frozenset[int]:

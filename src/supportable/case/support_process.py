@@ -116,9 +116,9 @@ def support_process(
     situation = situation_of(reading, question, packs, component=component, issuer=issuer)
     duties = [duty for duty in situation.duties if duty.applies is not FALSE and concerns_a_case(duty.clause)]
     duties.sort(key=lambda duty: (duty.applies is not TRUE, not duty.clause.components, bool(duty.replaced)))
-    found = (_obligation(duty, situation.sources.get(duty.clause.part_of or duty.clause.id), situation.issuer) for duty in duties)
+    obligations = (_obligation(duty, situation.sources.get(duty.clause.part_of or duty.clause.id), situation.issuer) for duty in duties)
     return SupportProcess(
-        situation.issuer, situation.component, tuple(dict.fromkeys(found)), situation.other_components, situation.headline
+        situation.issuer, situation.component, tuple(dict.fromkeys(obligations)), situation.other_components, situation.headline
     )
 
 

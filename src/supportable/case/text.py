@@ -173,14 +173,14 @@ def course_lines(course: Sequence[Transition], width: int, indent: int, componen
 
 
 def _relationships(rehearsed: RehearsalReport, width: int) -> Iterator[str]:
-    found = relationships(rehearsed.deployment, rehearsed.verdict, rehearsed.as_of)
+    related = relationships(rehearsed.deployment, rehearsed.verdict, rehearsed.as_of)
     packs = sources_of(rehearsed.verdict, *rehearsed.others)
-    for vendor in found.vendors:
+    for vendor in related.vendors:
         yield from wrap_lines(f"{party_name(vendor.party)}: {vendor.words}", width, 2, 4)
-    for finding in found.recommended:
+    for finding in related.recommended:
         yield from wrap_lines(f"recommended: {finding.clause.says} ({FOLLOWED.get(finding.outcome, finding.outcome)})", width, 2, 4)
         yield from _quotation(finding.clause, packs, width, 4)
-    if not found.recommended:
+    if not related.recommended:
         yield "  no rule recommends a support contract"
 
 
@@ -321,8 +321,8 @@ class Report:
         """Render the possible outcomes of a case."""
         width = self.width
         packs, issuer = sources_of(rehearsed.verdict, *rehearsed.others), rehearsed.verdict.issuer
-        found = rehearsed.rehearsal
-        component = found.exploration.component
+        rehearsal = rehearsed.rehearsal
+        component = rehearsal.exploration.component
         strict = f"{issuer_name(issuer)}: {answer(rehearsed.verdict)} ({rehearsed.verdict.label})"
         lines = [
             *wrap_lines(
@@ -344,7 +344,7 @@ class Report:
             "",
             "What the vendor may ask for",
         ]
-        for request in found.requests:
+        for request in rehearsal.requests:
             if request.course is None:
                 lines += wrap_lines(f"{printable(act_words(request.act, component))}: never", width, 2, 4)
             else:
@@ -352,20 +352,20 @@ class Report:
                 lines += course_lines(request.course, width, 4, component)
             if request.clause is not None:
                 lines += _quotation(request.clause, packs, width, 4)
-        if not found.requests:
+        if not rehearsal.requests:
             lines += wrap_lines("no rule allows any request to the customer", width, 2, 4)
         lines += ["", "Possible outcomes (best first)"]
-        for end, course in found.ends:
+        for end, course in rehearsal.ends:
             lines += wrap_lines(f"{end}, after {counted(len(course), 'step')}", width, 2, 4)
-        lines += _worst(found.worst, "does everything required of it", component, width)
-        lines += _worst(found.neglectful, "does not do everything required of it", component, width)
+        lines += _worst(rehearsal.worst, "does everything required of it", component, width)
+        lines += _worst(rehearsal.neglectful, "does not do everything required of it", component, width)
         lines += ["", "Gaps in responsibility"]
-        for gap in found.gaps:
+        for gap in rehearsal.gaps:
             lines += wrap_lines(printable(f"{GAP_TITLES.get(gap.kind, gap.kind)}: {gap.why}"), width, 2, 4)
             lines += course_lines(gap.course, width, 4, component)
             for clause in gap.clauses:
                 lines += _quotation(clause, packs, width, 4)
-        if not found.gaps:
+        if not rehearsal.gaps:
             lines.append("  none")
         lines += ["", "Support contracts", *_relationships(rehearsed, width)]
         return "\n".join(lines) + "\n"

@@ -158,8 +158,8 @@ def _state_parts(case: CaseFile) -> Iterator[tuple[str, str, str]]:
         basis = "" if name != "attribution" or state.attribution not in ("suspected", "shown") or state.basis else ", no basis stated"
         phrase = f"{fill(words[getattr(state, name)])}{basis}"
         if name == "attribution" and case.causes and state.attribution != "shown":
-            found = f"{describe_causes(case.causes)}, according to the trials"
-            phrase = found if state.attribution == "unknown" else f"{found}; recorded: {phrase}"
+            cause = f"{describe_causes(case.causes)}, according to the trials"
+            phrase = cause if state.attribution == "unknown" else f"{cause}; recorded: {phrase}"
         if phrase:
             yield name, printable(fill(what)), printable(phrase)
 

@@ -109,7 +109,7 @@ def verify_case(store: CaseStore, case: str, head: str | None = None, count: int
     if len(events) > stored_count and len(events) > store.head(case)[0]:
         problems.append(Problem(f"event {stored_count + 1} of case `{case}` was never acknowledged: the store counts {stored_count}"))
     if head is not None or count is not None:
-        problems.extend(found for found in check_log(events, head, count) if found not in problems)
+        problems.extend(problem for problem in check_log(events, head, count) if problem not in problems)
     for content in store.contents_of(case):
         try:
             store.content(content)
@@ -134,7 +134,7 @@ def addition(events: Sequence[Event], summary: Mapping[str, Any] | None, content
         if sha256(data).hexdigest() != digest:
             raise StoreError(f"the content `{digest}` cannot be saved: the data has a different digest")
     texts = [(event, canonical(texts_of(event))) for event in events if event.salt]
-    named = {found.decode() for body in (*bodies, *(text for _, text in texts)) for found in _DIGEST.findall(body)}
+    named = {mention.decode() for body in (*bodies, *(text for _, text in texts)) for mention in _DIGEST.findall(body)}
     return Addition(
         case=events[0].case,
         events=tuple(events),
