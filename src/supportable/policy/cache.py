@@ -150,8 +150,8 @@ class Cache:
         also = (_catalogue_stamp(), *vocabularies)
         key = (*map(str, folders), *built_from, variant, also)
         if key not in self._entries:
-            own = [folder + part for folder in map(str, map(Path.absolute, folders)) for part in _FOLDERS]
-            sources = [*PARSER, *own, *map(str, built_from)]
+            pack_paths = [folder + part for folder in map(str, map(Path.absolute, folders)) for part in _FOLDERS]
+            sources = [*PARSER, *pack_paths, *map(str, built_from)]
             self._entries[key] = Entries(self.folder, sources, also, variant=variant, seen=self._seen)
         return self._entries[key]
 

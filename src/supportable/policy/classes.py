@@ -41,9 +41,9 @@ class Classes(NamedTuple):
         >>> [made.of(number) for number in (0, 1, 2, 9)], made.truths[Order("workload.service_pack", "at_least", 2)]
         ([1, 1, 2, 2], (1, 0, 2))
         """
-        found = self.named.get(value)
-        if found is not None:
-            return found
+        named_class = self.named.get(value)
+        if named_class is not None:
+            return named_class
         key = FIELDS[self.field].order_key(value) if self.below else None
         if key is None:
             return self.unordered
@@ -67,7 +67,7 @@ def classes_read(conditions: Iterable[Condition], matrices: Mapping[str, Matrix]
             atoms.setdefault(column, {})
         for cell in (cell for row in matrix.rows for cell in row.cells if cell is not None):
             atoms[cell.field][cell] = None
-    return {field: classes_of(field, own) for field, own in atoms.items()}
+    return {field: classes_of(field, field_atoms) for field, field_atoms in atoms.items()}
 
 
 def classes_of(field: str, atoms: Iterable[Atom]) -> Classes:
@@ -92,7 +92,7 @@ def classes_of(field: str, atoms: Iterable[Atom]) -> Classes:
         if kind == "version":
             *below, (_, _, other) = _ranges(field, distinct_atoms, number)
         else:
-            named = {value: found for value, found in named.items() if found != other}
+            named = {value: code for value, code in named.items() if code != other}
     truths = {atom: tuple(truths[place] for truths in numbers) for place, atom in enumerate(distinct_atoms)}
     return Classes(
         field=field, size=len(numbers), absent=absent, named=named, unordered=unordered, below=tuple(below), other=other, truths=truths
@@ -138,10 +138,10 @@ def _ranges(field: str, atoms: tuple[Atom, ...], number: Callable[[Iterable[int]
                 return [1 if at is None else 2 * compare(operator, rank, at) for rank in ranks]
 
     truths = [along(atom) for atom in atoms]
-    found: list[tuple[Any, bool, int]] = []
+    ranges: list[tuple[Any, bool, int]] = []
     for rank in ranks:
         class_number = number(truth[rank] for truth in truths)
-        if found and found[-1][2] == class_number:
-            found.pop()
-        found.append((points[rank // 2] if rank < ranks[-1] else None, rank % 2 == 1, class_number))
-    return found
+        if ranges and ranges[-1][2] == class_number:
+            ranges.pop()
+        ranges.append((points[rank // 2] if rank < ranks[-1] else None, rank % 2 == 1, class_number))
+    return ranges

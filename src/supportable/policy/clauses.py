@@ -486,14 +486,14 @@ def fields_read(clause: Clause, matrices: tuple[Matrix, ...]) -> list[str]:
 
 def fields_in(condition: Condition | None, matrices: tuple[Matrix, ...]) -> tuple[str, ...]:
     """Return the fields and listings that a condition reads, in order and possibly repeated."""
-    found: list[str] = []
+    fields: list[str] = []
     for part in walk(condition) if condition is not None else ():
         if isinstance(part, (Is, Order, Present)):
-            found.append(part.field)
+            fields.append(part.field)
         elif isinstance(part, (Every, Some, Count)):
-            found.append(part.listing)
+            fields.append(part.listing)
         elif isinstance(part, Same):
-            found += (part.field, FIELDS[part.field].listing or "")
+            fields += (part.field, FIELDS[part.field].listing or "")
         elif isinstance(part, InMatrix):
-            found += (column for matrix in matrices if matrix.id == part.matrix for column in matrix.columns)
-    return tuple(found)
+            fields += (column for matrix in matrices if matrix.id == part.matrix for column in matrix.columns)
+    return tuple(fields)

@@ -309,10 +309,10 @@ class _Writer:
 
     def _fields_to_load(self, guard: _Guard) -> set[str]:
         """Return the fields that a guard's own clauses and conditions read, or that are read below more than one of them."""
-        own = {name for number in guard.clauses for name in self._fields_of(self.pack.clauses[number].requires)}
-        own |= {name for condition in guard.below for name in self._fields_of(condition)}
+        direct = {name for number in guard.clauses for name in self._fields_of(self.pack.clauses[number].requires)}
+        direct |= {name for condition in guard.below for name in self._fields_of(condition)}
         below = Counter(name for child in guard.below.values() for name in self._fields_below(child))
-        return own | {name for name, count in below.items() if count > 1}
+        return direct | {name for name, count in below.items() if count > 1}
 
     def _fields_below(self, guard: _Guard) -> set[str]:
         if guard.fields is None:
@@ -323,9 +323,9 @@ class _Writer:
         """Return the fields that a condition reads, without those of the items of a listing, which are loaded for each item."""
         match condition:
             case Is(field) | Order(field) | Present(field):
-                found = {field}
+                fields = {field}
             case InMatrix(name):
-                found = {column for table in self.pack.matrices if table.id == name for column in table.columns}
+                fields = {column for table in self.pack.matrices if table.id == name for column in table.columns}
             case All(parts) | Any(parts):
                 return {name for part in parts for name in self._fields_of(part, of_item)}
             case Not(part):
@@ -334,7 +334,7 @@ class _Writer:
                 return self._fields_of(condition.part, True)
             case _:
                 return set()
-        return {name for name in found if not of_item or FIELDS[name].listing is None}
+        return {name for name in fields if not of_item or FIELDS[name].listing is None}
 
     def _clause(self, number: int, clause: Clause, applied: str | None, depth: int) -> None:
         if clause.requires is None:

@@ -69,15 +69,15 @@ def evaluate(
             inner = parts_by(part, item)
             return Evaluation(negate(inner.truth), inner.reads)
         case Every(listing, part, if_empty):
-            found = deployment.listing(listing)
-            if found.complete and not found.items:
-                return Evaluation(if_empty, (Read(listing, None, Known(0, found.sources)),))
-            results = [parts_by(part, item) for item in found.items]
-            return _joined(all_of, [*results, completeness(listing, found, TRUE)])
+            listed = deployment.listing(listing)
+            if listed.complete and not listed.items:
+                return Evaluation(if_empty, (Read(listing, None, Known(0, listed.sources)),))
+            results = [parts_by(part, item) for item in listed.items]
+            return _joined(all_of, [*results, completeness(listing, listed, TRUE)])
         case Some(listing, part):
-            found = deployment.listing(listing)
-            results = [parts_by(part, item) for item in found.items]
-            return _joined(any_of, [*results, completeness(listing, found, FALSE)])
+            listed = deployment.listing(listing)
+            results = [parts_by(part, item) for item in listed.items]
+            return _joined(any_of, [*results, completeness(listing, listed, FALSE)])
         case Same(name):
             return _same(name, deployment)
         case Count(listing, operator, bound):
@@ -118,14 +118,14 @@ def completeness(listing: str, found: Listing, neutral: Truth) -> Evaluation:
 
 def _same(name: str, deployment: Deployment) -> Evaluation:
     listing = FIELDS[name].listing or ""
-    found = deployment.listing(listing)
-    reads = [Read(name, item.name, item.fact(name)) for item in found.items]
+    listed = deployment.listing(listing)
+    reads = [Read(name, item.name, item.fact(name)) for item in listed.items]
     keys = {_same_key(name, read.fact) for read in reads if not isinstance(read.fact, Unknown)}
     if len(keys) > 1:
         return Evaluation(FALSE, tuple(read for read in reads if not isinstance(read.fact, Unknown)))
     unknown = [read for read in reads if isinstance(read.fact, Unknown)]
-    whole = completeness(listing, found, TRUE)
-    if whole.truth is TRUE and len(found.items) < 2:
+    whole = completeness(listing, listed, TRUE)
+    if whole.truth is TRUE and len(listed.items) < 2:
         return Evaluation(TRUE, (*whole.reads, *(read for read in reads if not isinstance(read.fact, Unknown))))
     if unknown or whole.truth is UNKNOWN:
         return Evaluation(UNKNOWN, (*unknown, *(whole.reads if whole.truth is UNKNOWN else ())))

@@ -35,16 +35,16 @@ def _folders(extra: Sequence[Path | str]) -> list[Path]:
 
 def of_each(packs: Iterable[_Named], load: Callable[[_Named], _Loaded]) -> list[_Loaded]:
     """Apply `load` to each pack, named by its folder or number; raise `PackError` with the problems of all packs."""
-    found: list[_Loaded] = []
+    loaded: list[_Loaded] = []
     problems: list[Problem] = []
     for pack in packs:
         try:
-            found.append(load(pack))
+            loaded.append(load(pack))
         except PackError as error:
             problems.extend(error.problems)
     if problems:
         raise PackError(problems)
-    return found
+    return loaded
 
 
 def prepare(packs: Iterable[Pack], documents: Sequence[str] = (), as_of: str = NO_DATE, known: str = NO_DATE) -> list[Compiled]:
@@ -69,11 +69,11 @@ def compiled_packs(question: Question, about: Deployment | None = None, cache: C
         open_pack = partial(cache.compiled, folders[number], documents, as_of, known)
         return heads.skipped(number, open_pack) if heads and silent[number] else open_pack()
 
-    made = of_each(range(len(folders)), opened)
+    packs = of_each(range(len(folders)), opened)
     if facts and heads is None:
         cache.save_heads(folders, as_of, known)
-    check_documents(documents, [compiled.pack for compiled in made])
-    return [compiled for compiled in made if not documents or _own(documents, compiled.pack)]
+    check_documents(documents, [compiled.pack for compiled in packs])
+    return [compiled for compiled in packs if not documents or _own(documents, compiled.pack)]
 
 
 def opened_pack(folder: Path, question: Question) -> Compiled:

@@ -81,8 +81,8 @@ def revision_of(folder: Path) -> str:
 
 def revision_in(head: bytes) -> str:
     """Return the revision that a `pack.yaml` names."""
-    found = _REVISION.search(head)
-    return found[1].decode("utf-8", "replace").strip() if found else ""
+    match = _REVISION.search(head)
+    return match[1].decode("utf-8", "replace").strip() if match else ""
 
 
 def newer_than_shipped(files: Sequence[tuple[str, bytes]], name: str) -> list[Problem]:

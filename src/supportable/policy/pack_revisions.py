@@ -55,17 +55,17 @@ def _files(folder: Path, revision: str, text: str) -> list[tuple[str, bytes]]:
         raise UsageError(f"`{text}` cannot be read: git did not respond", None, hint) from None
     if done.returncode:
         raise UsageError(f"`{text}` cannot be read: no such revision in git", None, hint)
-    found: list[tuple[str, bytes]] = []
+    files: list[tuple[str, bytes]] = []
     with tarfile.open(fileobj=io.BytesIO(done.stdout)) as archive:
         for member in archive:
             path = Path(member.name)
             belongs = _place(path) is not None
             data = archive.extractfile(member) if belongs and member.isfile() else None
             if data is not None:
-                found.append((f"{folder.name}/{path.as_posix()}", data.read()))
-    if not found:
+                files.append((f"{folder.name}/{path.as_posix()}", data.read()))
+    if not files:
         raise UsageError(f"`{text}` cannot be read: there was no pack at that revision", None, hint)
-    return sorted(found, key=lambda file: (_place(Path(file[0].partition("/")[2])), file[0]))
+    return sorted(files, key=lambda file: (_place(Path(file[0].partition("/")[2])), file[0]))
 
 
 def _place(path: Path) -> int | None:

@@ -47,10 +47,10 @@ def load_upkeep(folder: Path, pack: Pack) -> Upkeep:
     if not path.is_file():
         return Upkeep()
     try:
-        tree, found = read_marked(path.read_bytes(), f"{folder.name}/{path.name}")
+        tree, yaml_problems = read_marked(path.read_bytes(), f"{folder.name}/{path.name}")
     except OSError as error:
         raise SupportableError(f"`{path}` cannot be read: {reason_of(error)}", None, "fix or remove the file") from None
-    problems = Problems(found)
+    problems = Problems(yaml_problems)
     upkeep = parse_upkeep(tree, pack, problems) if tree is not None else Upkeep()
     if problems:
         raise PackError(problems)
@@ -82,11 +82,11 @@ def parse_files(files: list[tuple[str, bytes]], name: str, examples: bool = True
     trees: list[tuple[str, Node]] = []
     for file, data in (pair for pair in files if not is_vocabulary(pair[0])):
         text = data if examples else _blanked(_EXAMPLES, data if asked else _blanked(_EXAMPLE_QUESTIONS, data))
-        tree, found = read_marked(text, file)
-        problems.extend(found)
+        tree, yaml_problems = read_marked(text, file)
+        problems.extend(yaml_problems)
         if tree is not None:
             trees.append((file, tree))
-        elif not found:
+        elif not yaml_problems:
             problems.append(Problem("the file is empty", Place(file), "write a mapping, or remove the file"))
     head = next((tree for file, tree in trees if file.endswith("/pack.yaml")), None)
     pack = None

@@ -318,12 +318,12 @@ def _clause(entry: Table, document: str, confidence: str, scope: Condition | Non
     applies, requires = entry.get("applies"), entry.get("requires")
     if applies is None and scope is None:
         problems.add("a clause needs `applies`", entry.place, "write the condition, here or for the whole document, or `applies: always`")
-    own = [scope] if scope is not None else []
-    own += [parse_condition(applies, problems)] if applies is not None else []
+    conditions = [scope] if scope is not None else []
+    conditions += [parse_condition(applies, problems)] if applies is not None else []
     return Clause(
         id=text_of(entry, "id", problems),
         kind=kind,
-        applies=own[0] if len(own) == 1 else All(tuple(own)),
+        applies=conditions[0] if len(conditions) == 1 else All(tuple(conditions)),
         requires=parse_condition(requires, problems) if requires is not None else None,
         caps=optional_text(entry, "caps"),
         says=text_of(entry, "says", problems),
@@ -436,13 +436,13 @@ def examples_of(entry: Table, problems: Problems) -> tuple[Example, ...]:
         problems.add("`examples` must be a mapping", written.place, "write `holds:`, `fails:` and `unknown:`, each a list of deployments")
         return ()
     known_keys(written, EXAMPLES, problems)
-    found: list[Example] = []
+    examples: list[Example] = []
     for kind, node in written.pairs:
         if not isinstance(node, Items):
             problems.add(f"`{kind.text}` must be a list of deployments", node.place, "write `- {field: value, ...}`")
             continue
-        found.extend(example_of(kind.text, item, problems) for item in node.items)
-    return tuple(found)
+        examples.extend(example_of(kind.text, item, problems) for item in node.items)
+    return tuple(examples)
 
 
 def example_of(kind: str, node: Node, problems: Problems) -> Example:

@@ -72,7 +72,7 @@ def parse_component_kinds(file: Table, problems: Problems) -> list[ComponentKind
 
 def parse_third_party_products(file: Table, problems: Problems) -> list[Product]:
     """Return the entries of `third_party_products`."""
-    found = []
+    products = []
     for entry in table_entries(file, "third_party_products", THIRD_PARTY_PRODUCT, problems):
         name, noun, maker, issuer = (optional_text(entry, key) or "" for key in ("name", "noun", "maker", "issuer"))
         aliases, kinds, shipped_by = (tuple(texts_of(entry, key, problems)) for key in ("aliases", "kinds", "shipped_by"))
@@ -84,8 +84,8 @@ def parse_third_party_products(file: Table, problems: Problems) -> list[Product]
         product = Product(_id(entry, problems), name, noun, aliases, kinds, maker, issuer, shipped_by, fact, when, implies)
         packages, modules, drivers, services, libraries = (tuple(map(str.casefold, texts_of(entry, key, problems))) for key in _IN_EVIDENCE)
         product = product._replace(packages=packages, modules=modules, drivers=drivers, services=services, libraries=libraries)
-        found.append(product._replace(source=optional_text(entry, "source") or ""))
-    return found
+        products.append(product._replace(source=optional_text(entry, "source") or ""))
+    return products
 
 
 def check_product_kinds(files: Iterable[Table], problems: Problems) -> None:

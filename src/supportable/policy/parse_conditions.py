@@ -118,15 +118,15 @@ def parse_scope(entry: Table, key: str, problems: Problems) -> Condition:
 
 def parse_topics(node: Node | None, problems: Problems) -> tuple[str, ...]:
     """Return the fields for a topic name or a list of them."""
-    found = []
+    topics = []
     for name in node.items if isinstance(node, Items) else [node] if node is not None else []:
         text = name.text if isinstance(name, Scalar) else ""
         if USES + text in TOPICS:
-            found.append(USES + text)
+            topics.append(USES + text)
         else:
             known = (topic.removeprefix(USES) for topic in TOPICS)
             problems.add(f"unknown topic `{text}`", name.place, near(text, known, "a vocabulary defines it under `topics:`"))
-    return tuple(found)
+    return tuple(topics)
 
 
 def _uses(node: Node, problems: Problems) -> Condition:
@@ -135,20 +135,20 @@ def _uses(node: Node, problems: Problems) -> Condition:
 
 
 def _values(field: str, nodes: list[Node], problems: Problems) -> tuple[Value | _Absent, ...]:
-    found: list[Value | _Absent] = []
+    values: list[Value | _Absent] = []
     for node in nodes:
         if not isinstance(node, Scalar):
             problems.add(f"`{field}` must be compared with plain values", node.place)
             continue
         try:
-            found.append(FIELDS[field].parse(node.text))
+            values.append(FIELDS[field].parse(node.text))
         except ValueError as error:
             problems.add(
                 str(error),
                 node.place,
                 near(node.text, FIELDS[field].values, f"values of `{field}`: {', '.join(FIELDS[field].values) or FIELDS[field].kind}"),
             )
-    return tuple(found)
+    return tuple(values)
 
 
 def _joined(make: Callable[[tuple[Condition, ...]], Condition]) -> Callable[[Node, Problems], Condition]:
@@ -184,13 +184,13 @@ def _quantified(node: Node, problems: Problems, word: str) -> tuple[str, Conditi
 
 
 def _every(node: Node, problems: Problems) -> Condition:
-    found = _quantified(node, problems, "every")
-    return Every(*found) if found else NEVER
+    quantified = _quantified(node, problems, "every")
+    return Every(*quantified) if quantified else NEVER
 
 
 def _some(node: Node, problems: Problems) -> Condition:
-    found = _quantified(node, problems, "some")
-    return Some(found[0], found[1]) if found else NEVER
+    quantified = _quantified(node, problems, "some")
+    return Some(quantified[0], quantified[1]) if quantified else NEVER
 
 
 def _same(node: Node, problems: Problems) -> Condition:

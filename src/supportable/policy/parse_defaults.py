@@ -97,11 +97,11 @@ def _range(field: str, node: Table, problems: Problems) -> Usual:
 
 def parse_fewest_nodes(file: Table, problems: Problems) -> list[NodeCount]:
     """Return the entries of `fewest_nodes`."""
-    found = []
+    counts = []
     for entry in table_entries(file, "fewest_nodes", NODE_COUNT, problems):
         field = field_of(entry, problems, "one_for_each") if entry.get("one_for_each") else ""
         if field and (FIELDS[field].kind != "integer" or FIELDS[field].listing):
             problems.add(f"`{field}` is not an integer field of the whole deployment", place_of(entry, "one_for_each"))
         nodes = number_of(entry, "nodes", problems) if required_scalar(entry, "nodes", problems) else 0
-        found.append(NodeCount(parse_scope(entry, "when", problems), nodes, field))
-    return found
+        counts.append(NodeCount(parse_scope(entry, "when", problems), nodes, field))
+    return counts

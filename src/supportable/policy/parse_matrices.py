@@ -105,15 +105,15 @@ def _row(entry: Table, columns: list[str], problems: Problems) -> tuple[Row, lis
 
 def dates_of(entry: Table, problems: Problems) -> Dates:
     """Parse the dates of an entry. Each is a whole day, and a period must not end before it begins."""
-    found: list[str | None] = []
+    days: list[str | None] = []
     for key in _DATE_KEYS:
         written = optional_text(entry, key)
         if written is not None and not is_date(written):
             problems.add(f"`{written}` is not a date", place_of(entry, key), "write YYYY-MM-DD, for example 2026-01-31")
             written = None
-        found.append(written)
-    since, until, published, withdrawn = found
+        days.append(written)
+    since, until, published, withdrawn = days
     for key, first, last in (("until", since, until), ("withdrawn", published, withdrawn)):
         if first is not None and last is not None and last < first:
             problems.add(f"`{last}` is before `{first}`", place_of(entry, key), "a period cannot end before it begins")
-    return Dates(since=since, until=until, published=published, withdrawn=withdrawn) if any(found) else UNDATED
+    return Dates(since=since, until=until, published=published, withdrawn=withdrawn) if any(days) else UNDATED

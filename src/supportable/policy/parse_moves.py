@@ -31,7 +31,7 @@ CHANGE: Keys = {**MOVE_KEYS, **_GIVEN}
 
 def parse_changes(file: Table, problems: Problems) -> list[FieldChange]:
     """Return the `change` of each field of a vocabulary file that has one."""
-    found = []
+    changes = []
     for name, field in mappings_of(file, "fields", Problems()):
         change = mapping_of(field, "change", problems)
         if change is None or name.text not in FIELDS:
@@ -40,23 +40,23 @@ def parse_changes(file: Table, problems: Problems) -> list[FieldChange]:
         usual = () if written is None else parse_value_list(name.text, written, "`usual`", problems)
         if change.get("given") is None:
             known_keys(change, CHANGE, problems)
-            found.append(FieldChange(name.text, parse_move(name, change, KINDS_OF_WORK, problems), usual=usual))
+            changes.append(FieldChange(name.text, parse_move(name, change, KINDS_OF_WORK, problems), usual=usual))
         else:
             known_keys(change, _GIVEN, problems)
-            found.append(FieldChange(name.text, None, text_of(change, "given", problems), usual))
-    return found
+            changes.append(FieldChange(name.text, None, text_of(change, "given", problems), usual))
+    return changes
 
 
 def parse_compatibility(file: Table, problems: Problems) -> list[Rule]:
     """Return the entries of `impossible` that have `unless`."""
-    found = []
+    rules = []
     for entry in tables_of(file, "impossible", Problems(), optional=True):
         when, unless = entry.get("when"), entry.get("unless")
         if when is not None and unless is not None:
             name = text_of(entry, "id", problems)
             applies, requires = (parse_rule_condition(name, node, problems) for node in (when, unless))
-            found.append(Rule(name, applies, requires, text_of(entry, "why", problems)))
-    return found
+            rules.append(Rule(name, applies, requires, text_of(entry, "why", problems)))
+    return rules
 
 
 def parse_rule_condition(rule: str, node: Node, problems: Problems) -> Condition:
@@ -96,10 +96,10 @@ def _successors(field: str, entry: Table, problems: Problems) -> tuple[tuple[str
     if written is None:
         return ()
     families = FIELDS[field].family_names
-    found = tuple((old.text, text_of(written, old.text, problems)) for old, _ in written.pairs)
-    for name in (name for pair in found for name in pair if name not in families):
+    successors = tuple((old.text, text_of(written, old.text, problems)) for old, _ in written.pairs)
+    for name in (name for pair in successors for name in pair if name not in families):
         problems.add(f"`{field}` has no family `{name}`", written.place, near(name, families, "write `{FAMILY: FAMILY}`"))
-    return found
+    return successors
 
 
 def parse_value_list(field: str, node: Node, what: str, problems: Problems) -> tuple[Value | _Absent, ...]:

@@ -40,16 +40,16 @@ _KEYS = {"topics": TOPIC, "phrases": PHRASE, "implied": IMPLIED, "pairs": PAIR}
 
 def parse_phrases(file: Table, problems: Problems) -> list[Indexed]:
     """Return the words of a file's topics, and its `phrases`."""
-    reader, found = _Reader(file, problems), []
+    reader, phrases = _Reader(file, problems), []
     for name, entry in mappings_of(file, "topics", Problems()):
         phrase, topic = reader.phrase(entry, "topics"), USES + name.text
         if phrase.say and topic in TOPICS:
-            found.append(_stating(topic, phrase, entry))
+            phrases.append(_stating(topic, phrase, entry))
     for entry in tables_of(file, "phrases", problems, optional=True):
-        found.append(reader.phrase(entry, "phrases"))
-        if not found[-1].say:
+        phrases.append(reader.phrase(entry, "phrases"))
+        if not phrases[-1].say:
             problems.add("a phrase needs `say`", entry.place, "write `say: [TEMPLATE]`")
-    return [_indexed(phrase, [keys_of(template) for template in phrase.say]) for phrase in found]
+    return [_indexed(phrase, [keys_of(template) for template in phrase.say]) for phrase in phrases]
 
 
 def _stating(topic: str, phrase: Phrase, entry: Table) -> Phrase:
@@ -73,12 +73,12 @@ def parse_pairs(file: Table, problems: Problems) -> list[Indexed]:
 def _entries(file: Table, key: str, problems: Problems) -> list[Indexed]:
     entries = tables_of(file, key, problems, optional=True)
     reader = _Reader(file, Problems()) if entries else None
-    found = [reader.reporting(problems).phrase(entry, key) for entry in entries] if reader else []
-    return [_indexed(phrase, [keys_of(template) for template in phrase.near[:1]]) for phrase in found]
+    phrases = [reader.reporting(problems).phrase(entry, key) for entry in entries] if reader else []
+    return [_indexed(phrase, [keys_of(template) for template in phrase.near[:1]]) for phrase in phrases]
 
 
 def _indexed(phrase: Phrase, keys: list[frozenset[str] | None]) -> Indexed:
-    return None if None in keys or not keys else frozenset(key for own in keys for key in own or ()), dumps(phrase)
+    return None if None in keys or not keys else frozenset(key for key_set in keys for key in key_set or ()), dumps(phrase)
 
 
 def _used(topics: list[str] | tuple[str, ...], sets: Settings | None) -> Settings:

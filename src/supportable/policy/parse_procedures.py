@@ -107,7 +107,7 @@ def parse_procedure_notes(file: Table, problems: Problems) -> list[Note]:
 
 def parse_numbered_releases(file: Table, problems: Problems) -> list[NumberedReleases]:
     """Return the entries of `numbered_releases`."""
-    found = []
+    numbered = []
     for entry in table_entries(file, "numbered_releases", NUMBERED_RELEASES, problems):
         check_placeholders(entry, "name", ("release",), problems)
         field, name = field_of(entry, problems), text_of(entry, "name", problems)
@@ -118,7 +118,7 @@ def parse_numbered_releases(file: Table, problems: Problems) -> list[NumberedRel
             )
         elif field:
             releases = (_release(row, field, name, problems) for row in table_entries(entry, "releases", _RELEASE, problems))
-            found.append(
+            numbered.append(
                 NumberedReleases(
                     field=field,
                     when=parse_scope(entry, "when", problems),
@@ -128,7 +128,7 @@ def parse_numbered_releases(file: Table, problems: Problems) -> list[NumberedRel
                     work=optional_text(entry, "work") or "",
                 )
             )
-    return found
+    return numbered
 
 
 def _release(row: Table, field: str, name: str, problems: Problems) -> Release | None:
@@ -142,11 +142,11 @@ def _release(row: Table, field: str, name: str, problems: Problems) -> Release |
 
 def parse_new_system_settings(file: Table, problems: Problems) -> list[Setting]:
     """Return a setting for each field that an entry of `new_system_settings` sets."""
-    found = []
+    settings = []
     for entry in table_entries(file, "new_system_settings", NEW_SYSTEM_SETTING, problems):
         after, how, source = parse_scope(entry, "after", problems), text_of(entry, "how", problems), _source(entry, problems)
         for field, value in facts_of(entry, "set", problems).items():
             if FIELDS[field].kind != "boolean" or FIELDS[field].listing != "nodes":
                 problems.add(f"`{field}` is not a node setting", place_of(entry, "set"), "use a node field that must be `true` or `false`")
-            found.append(Setting(after, field, value is True, how, source))
-    return found
+            settings.append(Setting(after, field, value is True, how, source))
+    return settings

@@ -36,14 +36,14 @@ ENDING: Keys = {"says": required(TEXT), "clauses": TEXTS}
 
 def parse_candidates(file: Table, problems: Problems) -> list[Candidates]:
     """Return the entries of `candidates`."""
-    found = []
+    candidates = []
     for entry in table_entries(file, "candidates", CANDIDATES, problems):
         field = field_of(entry, problems)
         values, families = names_of(entry, "values", field, problems), families_of(entry, field, problems)
         if field and (FIELDS[field].kind != "name" or not (values or families) or "none" in values):
             problems.add("candidates must be named values of a field", entry.place, "list them under `values` or `families`")
-        found.append(Candidates(field, parse_scope(entry, "when", problems), values, families, number_of(entry, "rank", problems)))
-    return found
+        candidates.append(Candidates(field, parse_scope(entry, "when", problems), values, families, number_of(entry, "rank", problems)))
+    return candidates
 
 
 def parse_cluster_services(file: Table, problems: Problems) -> list[ClusterService]:
@@ -60,11 +60,11 @@ def parse_cluster_services(file: Table, problems: Problems) -> list[ClusterServi
 
 def parse_other_systems(file: Table, problems: Problems) -> list[OtherSystem]:
     """Return the entries of `other_systems`; without `words` the name is looked for."""
-    found = []
+    systems = []
     for entry in table_entries(file, "other_systems", OTHER_SYSTEM, problems):
         name = text_of(entry, "name", problems)
-        found.append(OtherSystem(name, tuple(filter(None, texts_of(entry, "words", problems))) or (name,)))
-    return found
+        systems.append(OtherSystem(name, tuple(filter(None, texts_of(entry, "words", problems))) or (name,)))
+    return systems
 
 
 def parse_release_fields(file: Table, problems: Problems) -> list[ReleaseField]:
@@ -75,27 +75,27 @@ def parse_release_fields(file: Table, problems: Problems) -> list[ReleaseField]:
 
 def parse_layers(file: Table, problems: Problems) -> list[LayerField]:
     """Return the entries of `layers`."""
-    found = []
+    layers = []
     for entry in table_entries(file, "layers", LAYER, problems):
         layer = one_of(text_of(entry, "layer", problems), LAYERS, entry, "layer", problems)
         field, name = field_of(entry, problems), text_of(entry, "name", problems)
         for place in (place for place in placeholders_of(name) if place not in FIELDS):
             problems.add(f"`{{{place}}}` is not a known placeholder", entry.place, "use a field")
         fields = tuple(dict.fromkeys((field, *placeholders_of(name), *fields_of(entry, "also", problems))))
-        found.append(LayerField(layer, field, name, fields, optional_text(entry, "other") or ""))
-    return found
+        layers.append(LayerField(layer, field, name, fields, optional_text(entry, "other") or ""))
+    return layers
 
 
 def parse_makers(file: Table, problems: Problems) -> list[Maker]:
     """Return the entries of `makers`."""
-    found = []
+    makers = []
     for entry in table_entries(file, "makers", MAKER, problems):
         issuer, with_system = optional_text(entry, "issuer") or "", flag_of(entry, "with_system", problems)
         if bool(issuer) == with_system:
             problems.add("a maker needs either `issuer` or `with_system`", entry.place, "write `issuer: acme`, or `with_system: true`")
         name = optional_text(entry, "name") or ""
-        found.append(Maker(field_of(entry, problems), parse_scope(entry, "when", problems), issuer, with_system, name))
-    return found
+        makers.append(Maker(field_of(entry, problems), parse_scope(entry, "when", problems), issuer, with_system, name))
+    return makers
 
 
 def parse_minor_releases(file: Table, problems: Problems) -> list[MinorReleases]:
@@ -121,20 +121,20 @@ def _included_offers(entry: Table, problems: Problems) -> dict[str, str]:
 
 def parse_impossible(file: Table, problems: Problems) -> list[Condition]:
     """Return the conditions of `impossible` that have no exception. `parse_compatibility` reads the other entries."""
-    found = []
+    conditions = []
     for entry in table_entries(file, "impossible", IMPOSSIBLE, problems):
         if entry.get("when") is None:
             problems.add("`when` is missing", entry.place, "write the facts that cannot be combined")
         if entry.get("unless") is None:
-            found.append(parse_scope(entry, "when", problems))
-    return found
+            conditions.append(parse_scope(entry, "when", problems))
+    return conditions
 
 
 def parse_endings(file: Table, problems: Problems) -> list[Ending]:
     """Return the entries of `endings`."""
-    found = []
+    endings = []
     for entry in table_entries(file, "endings", ENDING, problems):
-        found.append(Ending(text_of(entry, "says", problems), tuple(texts_of(entry, "clauses", problems))))
-        for place in unknown_placeholders(found[-1].says):
+        endings.append(Ending(text_of(entry, "says", problems), tuple(texts_of(entry, "clauses", problems))))
+        for place in unknown_placeholders(endings[-1].says):
             problems.add(f"`{{{place}}}` is not a known placeholder", entry.place, "use a field")
-    return found
+    return endings

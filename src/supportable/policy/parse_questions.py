@@ -94,10 +94,10 @@ def _field_questions(file: Table, key: str, problems: Problems) -> list[FieldQue
 
 def parse_not_covered(file: Table, problems: Problems) -> list[NotCovered]:
     """Return the entries of `not_covered`."""
-    found = []
+    uncovered = []
     for entry in table_entries(file, "not_covered", NOT_COVERED, problems):
         field, node = field_of(entry, problems), entry.get("value")
         check_placeholders(entry, "text", ("value",), problems)
         value = value_of(field, node, problems) if field and node is not None else None
-        found.append(NotCovered(field, value, text_of(entry, "text", problems)))
-    return found
+        uncovered.append(NotCovered(field, value, text_of(entry, "text", problems)))
+    return uncovered

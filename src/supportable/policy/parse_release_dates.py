@@ -25,7 +25,7 @@ ROWS_FROM: Keys = {"document": ANY_TEXTS, "until": required(ANY_TEXTS), "after":
 
 def parse_release_dates(file: Table, problems: Problems) -> list[DatedRelease]:
     """Return the releases of a vocabulary file that have a date."""
-    found = []
+    releases = []
     for field, group, entry, written in (*_named_releases(file), *_numbered_releases(file)):
         documents = tuple(texts_of(group, "document", problems))
         if entry.get("ends") is not None and not documents:
@@ -34,8 +34,8 @@ def parse_release_dates(file: Table, problems: Problems) -> list[DatedRelease]:
         if value is not None and not isinstance(value, _Absent):
             row = optional_text(entry, "row") or optional_text(entry, "release") or written.text
             narrowed_by, out = _narrowed_by(entry, problems), _day(entry, OUT, problems) or ""
-            found.append(DatedRelease(documents, row, field, value, narrowed_by, out, _ends(entry, problems)))
-    return found
+            releases.append(DatedRelease(documents, row, field, value, narrowed_by, out, _ends(entry, problems)))
+    return releases
 
 
 # The parsers of the two tables report mistakes in their structure.

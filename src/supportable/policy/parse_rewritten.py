@@ -24,7 +24,7 @@ def parse_rewritten(file: Node, pack: Pack, problems: Problems) -> tuple[tuple[s
         return ()
     known_keys(file, REWRITTEN_FILE, problems)
     rules = {clause.id for clause in pack.clauses} | {rule.id for rule in pack.topic_rules}
-    found = []
+    rewritten = []
     for rule, written in entries.pairs:
         digests = tuple(texts_of(entries, rule.text, problems))
         if rule.text not in rules:
@@ -32,5 +32,5 @@ def parse_rewritten(file: Node, pack: Pack, problems: Problems) -> tuple[tuple[s
         if len(digests) < 2 or not all(map(_DIGEST.fullmatch, digests)):
             hint = "list the old and the new digest; `supportable explain CLAUSE` shows the current one"
             problems.add(f"`{rule.text}` needs at least two digests of twelve hexadecimal digits", written.place, hint)
-        found.append((rule.text, digests))
-    return tuple(found)
+        rewritten.append((rule.text, digests))
+    return tuple(rewritten)

@@ -29,7 +29,7 @@ SIGN: Keys = {
 
 def parse_signs(file: Table, problems: Problems) -> list[Sign]:
     """Return a sign for each kind of name that an entry of `signs` has."""
-    found = []
+    signs = []
     for entry in table_entries(file, "signs", SIGN, problems):
         kinds = [kind for kind in KINDS if entry.get(kind) is not None]
         if not kinds:
@@ -64,8 +64,8 @@ def parse_signs(file: Table, problems: Problems) -> list[Sign]:
             when=_when(entry, problems),
             numbers=_numbers(entry, problems),
         )
-        found += [sign._replace(kind=kind, names=tuple(name.casefold() for name in texts_of(entry, kind, problems))) for kind in kinds]
-    return found
+        signs += [sign._replace(kind=kind, names=tuple(name.casefold() for name in texts_of(entry, kind, problems))) for kind in kinds]
+    return signs
 
 
 def _parameters(entry: Table, problems: Problems) -> tuple[tuple[str, tuple[str, ...]], ...]:

@@ -22,8 +22,8 @@ _LAST = 10**9
 
 def parse_definitions(file: Table, problems: Problems) -> list[Definition]:
     """Return the definition of each topic of a file that has `means`, `includes` or `sets`."""
-    found = [_definition(topic, entry, problems) for topic, entry in _topics(file)]
-    return [definition for definition in found if definition.says or definition.includes]
+    definitions = [_definition(topic, entry, problems) for topic, entry in _topics(file)]
+    return [definition for definition in definitions if definition.says or definition.includes]
 
 
 def parse_rules_of_topics(file: Table) -> Iterator[Rule]:
@@ -39,8 +39,8 @@ def parse_rules_of_topics(file: Table) -> Iterator[Rule]:
             if isinstance(value, Own):
                 yield Rule(field, ABSENT, used, BY_TOPIC, False, topic, 0)
         for field, value in lasting_values(topic, entry, "implies"):
-            own = isinstance(value, Own)
-            yield Rule(field, ABSENT if isinstance(value, Own) else value, used, BY_TOPIC, True, topic if own else None, _LAST)
+            copies_value = isinstance(value, Own)
+            yield Rule(field, ABSENT if isinstance(value, Own) else value, used, BY_TOPIC, True, topic if copies_value else None, _LAST)
 
 
 def _holds_everywhere(topic: str, field: str, node: Node) -> bool:

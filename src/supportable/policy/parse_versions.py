@@ -20,14 +20,14 @@ KNOWN_RELEASES: Keys = {**_VERSIONS, "name": required(TEXT), "newest": required(
 
 def parse_current_builds(file: Table, problems: Problems) -> list[Versions]:
     """Return the entries of `current_builds`."""
-    found = []
+    builds = []
     for entry in table_entries(file, "current_builds", CURRENT_BUILDS, problems):
         shows = texts_of(entry, "shows", problems)
         if not shows:
             problems.add("`shows` is missing or empty", entry.place, "list the fields of the updates that these builds show to be current")
         fields = tuple(name for name in shows if is_field(name, place_of(entry, "shows"), problems))
-        found.append(_versions(entry, problems)._replace(shows=fields))
-    return found
+        builds.append(_versions(entry, problems)._replace(shows=fields))
+    return builds
 
 
 def parse_known_releases(file: Table, problems: Problems) -> list[Versions]:

@@ -178,38 +178,38 @@ def parse_vocabularies(packs: Sequence[Files], *, words: bool = True) -> list[Vo
     written = [_written(files, problems) for files in packs]
     owners: dict[tuple[str, str | None], Place] = {}
     with _restored_catalogue():
-        found = [_with_fields(pack, owners, problems) for pack in written]
-        extend_catalogue(found)
+        vocabularies = [_with_fields(pack, owners, problems) for pack in written]
+        extend_catalogue(vocabularies)
         values = [list(_values(pack, owners, problems)) for pack in written]
-        found = [
+        vocabularies = [
             vocabulary._replace(
-                families=tuple(value.family for value in own),
-                names=dumps([*_own_names(pack, vocabulary, problems), *(name for value in own for name in value.names)]),
+                families=tuple(value.family for value in pack_values),
+                names=dumps([*_own_names(pack, vocabulary, problems), *(name for value in pack_values for name in value.names)]),
                 topics=tuple(_fields(pack, "topics", parse_topic, owners, problems)),
             )
-            for vocabulary, pack, own in zip(found, written, values, strict=True)
+            for vocabulary, pack, pack_values in zip(vocabularies, written, values, strict=True)
         ]
-        extend_catalogue(found)
-        for vocabulary, pack, own in zip(found, written, values, strict=True):
-            _check_references(pack, vocabulary, own, problems)
+        extend_catalogue(vocabularies)
+        for vocabulary, pack, pack_values in zip(vocabularies, written, values, strict=True):
+            _check_references(pack, vocabulary, pack_values, problems)
         check_product_kinds((file for pack in written for file in pack.files), problems)
         platforms = _platforms(written)
-        found = [
+        vocabularies = [
             vocabulary._replace(tables=(*_tables(pack, platforms, problems), *(_word_tables(pack, problems) if words else ())))
-            for vocabulary, pack in zip(found, written, strict=True)
+            for vocabulary, pack in zip(vocabularies, written, strict=True)
         ]
     if problems:
         raise PackError(problems)
-    return found
+    return vocabularies
 
 
 def parse_word_tables(packs: Sequence[Files]) -> list[tuple[tuple[str, bytes], ...]]:
     """Return the `WORD_TABLES` of each pack, whose vocabulary is in the catalogue."""
     problems = Problems()
-    found = [tuple(_word_tables(_written(files, problems), problems)) for files in packs]
+    tables = [tuple(_word_tables(_written(files, problems), problems)) for files in packs]
     if problems:
         raise PackError(problems)
-    return found
+    return tables
 
 
 @contextmanager
@@ -231,8 +231,8 @@ def _written(files: Files, problems: Problems) -> _VocabularyFiles:
         if name.partition("/")[2] == "pack.yaml" and isinstance(head := read_marked(data, name)[0], Table):
             pack, issuer = optional_text(head, "pack") or pack, optional_text(head, "issuer") or ""
         elif is_vocabulary(name):
-            tree, found = read_marked(data, name)
-            problems.extend(found)
+            tree, yaml_problems = read_marked(data, name)
+            problems.extend(yaml_problems)
             if isinstance(tree, Table):
                 known_keys(tree, BASE_KEYS if pack == BASE.name and not issuer else KEYS, problems)
                 tables.append(tree)
@@ -246,10 +246,10 @@ _Owners = dict[tuple[str, str | None], Place]
 
 
 def _with_fields(pack: _VocabularyFiles, owners: _Owners, problems: Problems) -> Vocabulary:
-    found = Vocabulary(pack.pack, fields=tuple(_fields(pack, "fields", parse_field, owners, problems)))
+    vocabulary = Vocabulary(pack.pack, fields=tuple(_fields(pack, "fields", parse_field, owners, problems)))
     if pack.pack != BASE.name or pack.issuer:
-        return found
-    return found._replace(
+        return vocabulary
+    return vocabulary._replace(
         listings=tuple(listing for file in pack.files for listing in parse_listings(file, problems)),
         order=dumps({key: listed for file in pack.files for key, listed in parse_order(file, problems).items()}),
     )
@@ -292,7 +292,7 @@ def _check_references(pack: _VocabularyFiles, vocabulary: Vocabulary, values: li
 
 
 def _values(pack: _VocabularyFiles, owners: _Owners, problems: Problems) -> Iterator[Values]:
-    for family, names, entry in (found for file in pack.files for found in parse_values(file, problems)):
+    for family, names, entry in (parsed for file in pack.files for parsed in parse_values(file, problems)):
         for value in family.values:
             if (family.field, value) in owners or (value in FIELDS[family.field].values and owner_of(family.field, value) != pack.pack):
                 problems.add(
@@ -316,11 +316,11 @@ def _tables(pack: _VocabularyFiles, platforms: Mapping[str, Condition], problems
         yield "topic_fields", dumps(definitions)
     parsers = {**_INNER_TABLES, **{key: written.parse for key, written in TABLES.items()}}
     for key, parse in parsers.items():
-        if found := [entry for file in pack.files for entry in parse(file, problems)]:
-            yield key, dumps(found)
+        if entries := [entry for file in pack.files for entry in parse(file, problems)]:
+            yield key, dumps(entries)
 
 
 def _word_tables(pack: _VocabularyFiles, problems: Problems) -> Iterator[tuple[str, bytes]]:
     for key, written in WORD_TABLES.items():
-        if found := [entry for file in pack.files for entry in written.parse(file, problems)]:
-            yield key, dumps(found)
+        if entries := [entry for file in pack.files for entry in written.parse(file, problems)]:
+            yield key, dumps(entries)

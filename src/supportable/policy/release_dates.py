@@ -58,20 +58,20 @@ class RowsFrom(NamedTuple):
 @per_catalogue
 def dated_releases() -> tuple[DatedRelease, ...]:
     """Return the releases of all packs. Where two packs have the dates of one document, those of the later pack count."""
-    found: list[DatedRelease] = []
+    dated: list[DatedRelease] = []
     for releases in tables_of_all_revisions(RELEASE_DATES):
         replaced = {document for release in releases for document in release.documents}
-        found = [*(release for release in found if replaced.isdisjoint(release.documents)), *releases]
-    return tuple(found)
+        dated = [*(release for release in dated if replaced.isdisjoint(release.documents)), *releases]
+    return tuple(dated)
 
 
 def releases_of(documents: Iterable[str], own: Sequence[DatedRelease]) -> list[DatedRelease]:
     """Return the releases that these documents date: a pack's `own` if it has the document, and otherwise those of other packs."""
-    found: list[DatedRelease] = []
+    releases: list[DatedRelease] = []
     for document in documents:
         in_own = [release for release in own if document in release.documents]
-        found += in_own or [release for release in dated_releases() if document in release.documents]
-    return found
+        releases += in_own or [release for release in dated_releases() if document in release.documents]
+    return releases
 
 
 def rows_from(wanted: RowsFrom, releases: Iterable[DatedRelease], columns: Sequence[str]) -> Iterator[Row]:

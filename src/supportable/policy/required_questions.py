@@ -69,10 +69,10 @@ class NotCovered(NamedTuple):
 @per_catalogue
 def involved_issuers() -> Mapping[str, tuple[Condition, ...]]:
     """Return the condition under which each issuer is involved. By default, that is where one of its clauses definitely applies."""
-    found: dict[str, tuple[Condition, ...]] = {}
+    conditions: dict[str, tuple[Condition, ...]] = {}
     for entry in table("involved"):
-        found[entry.issuer] = (*found.get(entry.issuer, ()), *entry.alternatives)
-    return found
+        conditions[entry.issuer] = (*conditions.get(entry.issuer, ()), *entry.alternatives)
+    return conditions
 
 
 def required_questions() -> tuple[RequiredQuestion, ...]:

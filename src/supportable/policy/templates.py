@@ -47,8 +47,8 @@ def render_template(text: str, value: Callable[[str], str | None], *, capital: b
     missing = False
 
     def first(place: str) -> str | None:
-        found = (value(alternative) if _is_name(alternative, place) else alternative for alternative in place.split("|"))
-        return next((alternative for alternative in found if alternative is not None), None)
+        values = (value(alternative) if _is_name(alternative, place) else alternative for alternative in place.split("|"))
+        return next((alternative for alternative in values if alternative is not None), None)
 
     def part(found: re.Match[str]) -> str:
         return "" if any(first(place) is None for place in _PLACE.findall(found[1])) else found[1]

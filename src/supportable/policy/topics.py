@@ -112,8 +112,8 @@ def compiled_with_topics(packs: Iterable[Compiled], stated: Collection[str]) -> 
 def for_topics(packs: Iterable[Compiled], deployment: Deployment) -> Sequence[Compiled]:
     """Return compiled packs, each followed by a small one with its clauses about the topics of a deployment, if it has any."""
     stated = topics_of(deployment)
-    found = [compiled for compiled in packs if not is_about_topics(compiled.pack)]
-    return [pack for compiled in found for pack in (compiled, _compiled(compiled, stated)) if pack] if stated else found
+    general = [compiled for compiled in packs if not is_about_topics(compiled.pack)]
+    return [pack for compiled in general for pack in (compiled, _compiled(compiled, stated)) if pack] if stated else general
 
 
 def is_about_topics(pack: Pack) -> bool:

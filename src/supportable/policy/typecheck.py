@@ -161,9 +161,13 @@ def _check_condition(condition: Condition, listing: str | None, pack: Pack, plac
 
 
 def _check_scope(field: str, listing: str | None, place: Place) -> Iterator[Problem]:
-    own = FIELDS[field].listing
-    if own is not None and own != listing:
-        yield Problem(f"`{field}` belongs to each of the {own}", place, f"wrap it in `every: {{{own}: ...}}` or `some: {{{own}: ...}}`")
+    field_listing = FIELDS[field].listing
+    if field_listing is not None and field_listing != listing:
+        yield Problem(
+            f"`{field}` belongs to each of the {field_listing}",
+            place,
+            f"wrap it in `every: {{{field_listing}: ...}}` or `some: {{{field_listing}: ...}}`",
+        )
 
 
 def _check_matrices(pack: Pack, place: Place) -> Iterator[Problem]:

@@ -52,9 +52,9 @@ def updated_packs(folder: Path | None, named: Iterable[Path | str] = ()) -> tupl
     """Return the installed updates that are newer than the built-in packs and not replaced by a named pack."""
     if folder is None or not (folder := readable_folder(folder)).is_dir():
         return ()
-    own = {folder.resolve().name for folder in pack_folders(tuple(Path(path) for path in named)) if folder.parent != SHIPPED}
-    found = sorted(path for path in folder.iterdir() if (path / "pack.yaml").is_file())
-    return tuple(pack for pack in found if pack.name not in own and _is_newer(pack))
+    overridden = {folder.resolve().name for folder in pack_folders(tuple(Path(path) for path in named)) if folder.parent != SHIPPED}
+    installed = sorted(path for path in folder.iterdir() if (path / "pack.yaml").is_file())
+    return tuple(pack for pack in installed if pack.name not in overridden and _is_newer(pack))
 
 
 def _is_newer(folder: Path) -> bool:

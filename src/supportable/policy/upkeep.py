@@ -65,10 +65,10 @@ def source_of(document: Document, upkeep: Upkeep) -> DocumentSource | None:
     declared = next((source for source in upkeep.kept_in if source.document == document.id), None)
     if declared is not None:
         return declared
-    found = _ON_GITHUB.fullmatch(document.address)
-    if found is not None:
+    on_github = _ON_GITHUB.fullmatch(document.address)
+    if on_github is not None:
         return DocumentSource(
-            document=document.id, repository=found[1], path=found[3], commit=found[2] if _COMMIT.fullmatch(found[2]) else ""
+            document=document.id, repository=on_github[1], path=on_github[3], commit=on_github[2] if _COMMIT.fullmatch(on_github[2]) else ""
         )
     product = _LIFE_CYCLE.fullmatch(document.address)
     if product is not None:

@@ -57,13 +57,13 @@ def has_build(fields: Sequence[str], known: Known) -> bool:
 
 def is_shown_current(update: str, known: Known) -> bool:
     """Return whether a table knows the builds that are stated, and by all of them the update in this field is current."""
-    inside = [found for entry in table("current_builds") if update in entry.shows for _, found in entry.stated(known)]
+    inside = [in_range for entry in table("current_builds") if update in entry.shows for _, in_range in entry.stated(known)]
     return bool(inside) and all(inside)
 
 
 def unknown_releases(known: Known) -> Iterator[tuple[Versions, str]]:
     """Yield each entry of `known_releases` that does not know a stated version, with that version."""
-    return ((entry, version) for entry in table("known_releases") for version, found in entry.stated(known) if not found)
+    return ((entry, version) for entry in table("known_releases") for version, is_known in entry.stated(known) if not is_known)
 
 
 def fields_of_assumptions() -> set[str]:

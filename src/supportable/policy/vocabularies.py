@@ -92,11 +92,11 @@ def add_stored(*packs: Files) -> None:
 
 
 def _load(folders: Sequence[str], into: list[Vocabulary]) -> None:
-    found = _with_vocabulary(folders)
-    if not found:
+    pack_folders = _with_vocabulary(folders)
+    if not pack_folders:
         return
     added = into is not vocabulary.SHIPPED
-    entries = _entries(found, [shipped.digest for shipped in vocabulary.SHIPPED] if added else None)
+    entries = _entries(pack_folders, [shipped.digest for shipped in vocabulary.SHIPPED] if added else None)
     with vocabulary.LOCK:
         cached = entries.load("vocabulary")
         if cached is not None:
@@ -105,10 +105,10 @@ def _load(folders: Sequence[str], into: list[Vocabulary]) -> None:
             else:
                 vocabulary.start_with(*cached)
             return
-        parsed = _parsed([read_files(Path(folder), VOCABULARY_PARTS) for folder in found], words=added)
+        parsed = _parsed([read_files(Path(folder), VOCABULARY_PARTS) for folder in pack_folders], words=added)
         vocabulary.add(parsed, into)
-        made = () if added else vocabulary.catalogue()
-    entries.save("vocabulary", (parsed, made))
+        catalogue = () if added else vocabulary.catalogue()
+    entries.save("vocabulary", (parsed, catalogue))
 
 
 def _parsed(packs: Sequence[Files], *, words: bool = True) -> list[Vocabulary]:
@@ -122,7 +122,7 @@ def _parsed(packs: Sequence[Files], *, words: bool = True) -> list[Vocabulary]:
         named = [(files, files[0][0].partition("/")[0]) for files in packs]
         newer = [problem for files, name in named if name in faulty for problem in newer_than_shipped(files, name)]
         raise PackError([*newer, *error.problems]) from None
-    return [own._replace(digest=_digest(files)) for own, files in zip(parsed, packs, strict=True)]
+    return [loaded._replace(digest=_digest(files)) for loaded, files in zip(parsed, packs, strict=True)]
 
 
 def _digest(files: Files) -> str:
