@@ -88,8 +88,8 @@ def _ended_outside(outsiders: Sequence[Observation], context_for: ContextFor, *,
     for observation in outsiders:
         by_server.setdefault(str(observation.item), []).append(observation._replace(item=None))
     by_release: dict[str, list[str]] = {}
-    for server, own in by_server.items():
-        for release in {str(entry.value) for entry in own if entry.field == _RELEASE}:
+    for server, of_server in by_server.items():
+        for release in {str(entry.value) for entry in of_server if entry.field == _RELEASE}:
             by_release.setdefault(release, []).append(server)
     for release, servers in by_release.items():
         alone = assemble(servers[0], [entry for entry in by_server[servers[0]] if entry.field in (_PRODUCT, _RELEASE)])

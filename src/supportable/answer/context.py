@@ -61,11 +61,11 @@ class Context(NamedTuple):
         places = [self._place_of(outcome) for outcome in judged]
 
         def codes(deployment: Deployment) -> Iterator[int]:
-            listings, found = collapsed_listings(deployment), dict[Compiled, Sequence[int]]()
+            listings, codes_by_pack = collapsed_listings(deployment), dict[Compiled, Sequence[int]]()
             for compiled, place in places:
-                if compiled not in found:
-                    found[compiled] = _codes(compiled, deployment, listings)
-                yield found[compiled][place]
+                if compiled not in codes_by_pack:
+                    codes_by_pack[compiled] = _codes(compiled, deployment, listings)
+                yield codes_by_pack[compiled][place]
 
         return codes
 

@@ -76,7 +76,7 @@ def derived_defaults(known: Deployment) -> dict[str, Default]:
     for entry in _listed_if_derived():
         if any(fits(entry.when, values) for values in around):
             owned = (known.facts, *(node.facts for node in nodes))
-            facts = ((name, own[name]) for own in owned for name in entry.values if name in own)
+            facts = ((name, fact_set[name]) for fact_set in owned for name in entry.values if name in fact_set)
             by_field = {name: entry for name, fact in facts if is_derived(name, fact)} | by_field
     return by_field
 

@@ -14,7 +14,7 @@ def with_edition_ends(judged: list[Judged]) -> list[Judged]:
     of_editions = [outcome for outcome in judged if outcome.dated_edition and outcome.code in (TRUE, FALSE)]
     if not of_editions:
         return judged
-    return [outcome for outcome in judged if not any(_replaces(own, outcome) for own in of_editions)]
+    return [outcome for outcome in judged if not any(_replaces(of_edition, outcome) for of_edition in of_editions)]
 
 
 def _replaces(own: Judged, other: Judged) -> bool:

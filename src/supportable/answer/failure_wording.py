@@ -92,7 +92,7 @@ def _last_day(clause: Clause, pack: Pack, deployment: Deployment) -> str | None:
     for row in endings(clause, pack.matrices, deployment):
         days.setdefault((row.matrix, row.item), []).append(row.until)
     # For one node, the earliest matching row ends support; if rows lapse, the latest does.
-    ends = [max(found) if matrix in lapsing else min(found) for (matrix, _), found in days.items()]
+    ends = [max(dates) if matrix in lapsing else min(dates) for (matrix, _), dates in days.items()]
     return max(ends, default=None) or _last_of_all(clause, pack, deployment)
 
 

@@ -56,7 +56,7 @@ def failures(deployment: Deployment, failed: Iterable[Judged], judged: Sequence[
     # As everywhere in the answer, assume that the listed nodes are all the nodes.
     whole = offers and nodes.items and not nodes.complete
     named = deployment._replace(listings={**deployment.listings, "nodes": nodes._replace(complete=True)}) if whole else deployment
-    found, failed = [], list(failed)
+    unsorted, failed = [], list(failed)
     for outcome in failed:
         level = _level(outcome, failed)
         failure = Failure(outcome, level)
@@ -66,8 +66,8 @@ def failures(deployment: Deployment, failed: Iterable[Judged], judged: Sequence[
                 if bought is not FALSE:
                     included = bought is TRUE and bool(offer.included) and not _names_a_purchase(offer, named)
                     failure = Failure(judged=outcome, level=level, offer=offer, bought=bought is TRUE, included=included)
-        found.append(failure)
-    return sorted(found, key=lambda failure: (failure.level, not failure.judged.clause.failed))
+        unsorted.append(failure)
+    return sorted(unsorted, key=lambda failure: (failure.level, not failure.judged.clause.failed))
 
 
 def _level(failing: Judged, failed: Sequence[Judged]) -> Level:

@@ -179,7 +179,10 @@ class Inspection:
                 return [applying._replace(outcome=PASSED, text=f"Still covered by {failure.offered}.")]
             # The answer shows only one of the rules that have the same text.
             problems = [problem_of(failure, self._settled.evaluator)]
-        return [applying._replace(outcome=FAILED, text=own.text, status=own.status, fix=own.fix, unless=own.unless) for own in problems]
+        return [
+            applying._replace(outcome=FAILED, text=shown.text, status=shown.status, fix=shown.fix, unless=shown.unless)
+            for shown in problems
+        ]
 
     def _question(self, field: str) -> OpenQuestion:
         question = next((question for question in self._answer.questions if field in question.fields), None)

@@ -56,11 +56,11 @@ def with_life_cycle(answer: Answer, context: Context, *, as_of: str) -> Answer:
         return answer
     first, *others = releases
     text = f"{first.name} is in support until {_until(first)}" + "".join(f", {release.name} until {_until(release)}" for release in others)
-    ended = [found for node in known.listing("nodes").items if (found := fixes_ended(node.values, context, as_of=as_of))]
-    text += "".join(f", but {found.caveat}" for found in ended)
+    ended = [minor for node in known.listing("nodes").items if (minor := fixes_ended(node.values, context, as_of=as_of))]
+    text += "".join(f", but {minor.caveat}" for minor in ended)
     unknown = [*_unknown(known), *([] if alone else ["whether it is in a cluster" if is_machine(known) else "its cluster software"])]
     text += f"; {joined(unknown)} {'is' if len(unknown) == 1 else 'are'} not known" if unknown else ""
-    answer = answer._replace(life_cycle=text, life_cycle_gap=_gap(answer, known), remedies=tuple(found.remedy for found in ended))
+    answer = answer._replace(life_cycle=text, life_cycle_gap=_gap(answer, known), remedies=tuple(minor.remedy for minor in ended))
     return answer.with_end(first.day, first.name)
 
 

@@ -53,11 +53,11 @@ def with_minor_release(answer: Answer, context: Context, *, as_of: str) -> Answe
     if answer.status != SUPPORTED:
         return answer
     nodes = [node.values for node in context.known.listing("nodes").items if MINOR in node.values]
-    ended = [found for node in nodes if (found := fixes_ended(node, context, as_of=as_of))]
+    ended = [minor for node in nodes if (minor := fixes_ended(node, context, as_of=as_of))]
     return answer._replace(
-        caveats=(*answer.caveats, *dict.fromkeys(found.caveat for found in ended)),
-        remedies=(*answer.remedies, *dict.fromkeys(found.remedy for found in ended)),
-        without_fixes=tuple(dict.fromkeys(found.release for found in ended if found.for_good)),
+        caveats=(*answer.caveats, *dict.fromkeys(minor.caveat for minor in ended)),
+        remedies=(*answer.remedies, *dict.fromkeys(minor.remedy for minor in ended)),
+        without_fixes=tuple(dict.fromkeys(minor.release for minor in ended if minor.for_good)),
     )
 
 

@@ -145,8 +145,8 @@ def shipped_with_system(known: Deployment) -> set[str]:
 def _listed_as(field: str, known: Deployment) -> _Origin | None:
     """Return the name and vendor that the list of third-party components gives for the value `other`."""
     for item in known.listing(THIRD_PARTY).items:
-        if (found := listed(item.facts)) and found.component.product and found.implies.get(field) == OTHER:
-            return _Origin(found.component.maker, name=found.component.product)
+        if (entry := listed(item.facts)) and entry.component.product and entry.implies.get(field) == OTHER:
+            return _Origin(entry.component.maker, name=entry.component.product)
     return None
 
 
@@ -187,12 +187,12 @@ def component_products(known: Deployment) -> Iterator[Product]:
     """Yield the third-party components, except the kinds that have a layer of their own."""
     single = {kind.id for kind in component_kinds() if kind.single}
     facts = {product.id: product.fact for product in products()}
-    items = [(found, item) for item in known.listing(THIRD_PARTY).items if (found := listed(item.facts))]
+    items = [(entry, item) for item in known.listing(THIRD_PARTY).items if (entry := listed(item.facts))]
     for component in components_of(known):
         if component.kinds[0] in single:
             continue
         values = dict(facts.get(component.id, {}))
-        of_component = [(found, item) for found, item in items if found.component.id == component.id]
+        of_component = [(entry, item) for entry, item in items if entry.component.id == component.id]
         # The first source is the one that shows whether it is loaded.
         named_in = [fact for _, item in of_component for fact in (item.fact(LOADED), *item.facts.values())]
         sources = tuple(source for fact in named_in or map(known.fact, values) for source in fact.sources)

@@ -87,8 +87,8 @@ def _search(deployment: Deployment, group: Sequence[Waiting], context: Context) 
             unmet = _unmet(narrow_first, codes_of(longer), longer, values)
             if unmet is not None:
                 dead_ends.append({field: values[field] for field in unmet.fields if field in values})
-            elif (found := values if last else below(values, longer)) is not None:
-                return found
+            elif (solution := values if last else below(values, longer)) is not None:
+                return solution
         return None
 
     narrow_first = sorted(group, key=lambda member: len(member.fields))

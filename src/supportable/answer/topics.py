@@ -133,6 +133,6 @@ def _missing(judged: Judged, settled: WithDefaults) -> list[str]:
 def _question(topic: str, settled: WithDefaults) -> tuple[str, tuple[str, ...]]:
     """Return the question about a topic that no clause answers, and the fields that it is about."""
     field, value = FIELDS[topic], settled.deployment.values.get(topic, True)
-    if own := Placeholders("", settled.deployment).fill(field.question):
-        return own, (topic, *placeholders_of(field.question))
+    if field_question := Placeholders("", settled.deployment).fill(field.question):
+        return field_question, (topic, *placeholders_of(field.question))
     return f"Does support cover {field.meaning}{'' if value is True else f' ({name_of(topic, value)})'} here?", (topic,)
