@@ -87,7 +87,7 @@ def _has_other_point(engine: Answer, parsed: Parsed, found: Found, index: Index)
     if engine.status == SUPPORTED and engine.about != POINT and asking and all(_HOW_OR_WHY.match(sentence) for sentence in asking):
         return True
     # In a text of several sentences, what was set aside as another system may be the very one that is asked about.
-    if engine.status == SUPPORTED and asking != [parsed.text] and any(part in own for part in parsed.left_out for own in asking):
+    if engine.status == SUPPORTED and asking != [parsed.text] and any(part in question for part in parsed.left_out for question in asking):
         return True
     # A bare description may be asked which system it runs on. A question may not: that is rarely its point.
     if engine.status == OPEN and _asks_for_identity(engine):
@@ -158,14 +158,14 @@ def _ignores_part_of_question(engine: Answer, judgement: Judgement) -> bool:
 
 def unused_rule_asked(asked: Asked) -> Rule | None:
     """Return the closest rule if the engine did not use it, and it was found mostly through words that gave no fact."""
-    engine, parsed, found, index = asked.answer, asked.parsed, asked.found, asked.index
+    engine, parsed, searched, index = asked.answer, asked.parsed, asked.found, asked.index
     # A first match that only confirms the products is shown as a passed check anyway.
-    is_shown = any(check.in_stack and hit.rule.clause == check.clause for check in engine.fine for hit in found.hits[:1])
-    best = _best_for_the_products(found._replace(hits=found.hits[1:]) if is_shown else found)
+    is_shown = any(check.in_stack and hit.rule.clause == check.clause for check in engine.fine for hit in searched.hits[:1])
+    best = _best_for_the_products(searched._replace(hits=searched.hits[1:]) if is_shown else searched)
     if best is None or best.rule.clause in _rules_used(engine) or not any(map(asks, sentences_of(parsed.text))):
         return None
     accounted = set(words_of(" ".join(words.words for words in parsed.deployment.words))) | word_list("verdict")
-    left = [word for word in found.query.words if word not in accounted and word in words_of(parsed.text)]
+    left = [word for word in searched.query.words if word not in accounted and word in words_of(parsed.text)]
     return best.rule if index.scores(left).get(best.number, 0.0) > BEYOND * best.score else None
 
 
@@ -182,16 +182,16 @@ def _best_for_the_products(found: Found) -> Hit | None:
 
 def trusted_findings(asked: Asked) -> tuple[Problem, ...]:
     """Return the findings that remain valid although the text was only partly recognised."""
-    engine, parsed, found, index = asked.answer, asked.parsed, asked.found, asked.index
+    engine, parsed, searched, index = asked.answer, asked.parsed, asked.found, asked.index
     clauses = {clause.id: (clause, pack.pack) for pack in asked.compiled for clause in pack.pack.clauses}
     engine = engine._replace(findings=tuple(finding for finding in engine.findings if finding.clause in clauses))
-    if found.query.is_long_post:
+    if searched.query.is_long_post:
         unread = set(words_of(" ".join((*engine.not_understood, *parsed.passed_over))))
         return tuple(
-            finding for finding in engine.findings if _is_described(finding, *clauses[finding.clause], parsed, found.query, unread)
+            finding for finding in engine.findings if _is_described(finding, *clauses[finding.clause], parsed, searched.query, unread)
         )
     return tuple(
-        finding for finding in engine.findings if clauses[finding.clause][0].life_cycle or not _is_misread(finding, parsed, found, index)
+        finding for finding in engine.findings if clauses[finding.clause][0].life_cycle or not _is_misread(finding, parsed, searched, index)
     )
 
 

@@ -33,18 +33,18 @@ def of_alternatives(by_name: Mapping[str, Answer]) -> Answer:
     understood = tuple({part.words: part for answer in answers for part in answer.understood}.values())
     components = tuple({note.text: note for answer in answers for note in answer.third_party}.values())
     whole = first._replace(**parts, understood=understood, third_party=components, about=SEVERAL)
-    found = {answer.status for answer in answers}
-    if found == {SUPPORTED} and all(answer.about != POINT for answer in answers):
+    distinct_statuses = {answer.status for answer in answers}
+    if distinct_statuses == {SUPPORTED} and all(answer.about != POINT for answer in answers):
         return whole._replace(headline="")
-    if len({(answer.headline, answer.details) for answer in answers}) == 1 and len(found) == 1:
+    if len({(answer.headline, answer.details) for answer in answers}) == 1 and len(distinct_statuses) == 1:
         return whole
-    whole = whole._replace(more_conditions=whole.conditions if found == {SUPPORTED} else (), notes=())
-    if found.isdisjoint(_DECIDED):
+    whole = whole._replace(more_conditions=whole.conditions if distinct_statuses == {SUPPORTED} else (), notes=())
+    if distinct_statuses.isdisjoint(_DECIDED):
         notes = tuple(" ".join((as_sentence(f"With {name}: {answer.headline}"), *answer.notes)) for name, answer in by_name.items())
         return whole._replace(status=OPEN, headline=f"{MORE_INFORMATION} for {joined(list(by_name))}", notes=notes)
     statuses = _by_status(by_name, "with")
-    if len(found) == 1 or found == REFUSED:
-        return whole._replace(status=first.status if len(found) == 1 else LIMITED, headline=statuses[0].upper() + statuses[1:])
+    if len(distinct_statuses) == 1 or distinct_statuses == REFUSED:
+        return whole._replace(status=first.status if len(distinct_statuses) == 1 else LIMITED, headline=statuses[0].upper() + statuses[1:])
     return whole._replace(status=OPEN, headline=f"It depends: {statuses}", until=None, ends=None)
 
 
@@ -73,15 +73,15 @@ def of_candidates(field: str, by_name: Mapping[str, Answer], unanswered: Answer)
 
 def of_releases(field: str, by_release: Mapping[str, Answer], *, in_support: int) -> Answer:
     """Combine the answers for the compatible releases of a family, oldest first; `in_support` is how many were tried."""
-    newest, found = list(by_release)[-1], {answer.status for answer in by_release.values()}
-    if found <= REFUSED:
+    newest, statuses = list(by_release)[-1], {answer.status for answer in by_release.values()}
+    if statuses <= REFUSED:
         # Show the release whose first problem is shared by most releases.
         faults = Counter(clause for answer in by_release.values() for clause in {finding.clause for finding in answer.findings})
         release = max(reversed(list(by_release)), key=lambda release: faults[by_release[release].findings[0].clause])
         return _for_the_family(
             by_release[release], field, release, all_same=faults[by_release[release].findings[0].clause] == in_support > 1
         )
-    if found & REFUSED:
+    if statuses & REFUSED:
         on, what = ("on", "the operating system") if field == _SYSTEM else ("for", "the product's release")
         questions = (
             OpenQuestion(question_of(field), (field,), ""),
@@ -96,7 +96,7 @@ def of_releases(field: str, by_release: Mapping[str, Answer], *, in_support: int
         # A release that no document covers yet says nothing about the others.
         newest = min(reversed(list(by_release)), key=lambda release: len(by_release[release].not_covered))
     if len(good) in (0, in_support):
-        answer = _for_the_family(by_release[newest], field, newest, all_same=len(by_release) == in_support > 1 and len(found) == 1)
+        answer = _for_the_family(by_release[newest], field, newest, all_same=len(by_release) == in_support > 1 and len(statuses) == 1)
         text = f"a release of {family_name(field, family_of(newest, field))} in support"
         return answer._replace(assumed=(Assumption(text, (field,), None, ask=False, why="No release was named."), *answer.assumed))
     best = _for_the_family(by_release[good[-1]], field, good[-1], all_same=False) if len(good) > 1 else by_release[good[-1]]
@@ -114,7 +114,7 @@ def _by_status(by_name: Mapping[str, Answer], preposition: str) -> str:
     for name, answer in by_name.items():
         words = label_of(answer.status, answer.findings).lower() if answer.status in _DECIDED else "undecided"
         names.setdefault(words, []).append(name)
-    return "; ".join(f"{words} {preposition} {joined(own)}" for words, own in names.items())
+    return "; ".join(f"{words} {preposition} {joined(group)}" for words, group in names.items())
 
 
 def _release_choice(names: Sequence[str]) -> str:

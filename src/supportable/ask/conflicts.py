@@ -61,7 +61,7 @@ class Resolver:
             return
         cue, (first, last) = ranges[0]
         system = system._replace(doubtful=tuple(span for _, span in ranges[1:] if span[0] != first))
-        named = next((own for own in system.found if own.last == first), None)
+        named = next((stated for stated in system.found if stated.last == first), None)
         field = next((field for field in RELEASES if named and field in named.fields and len(named.fields) == 1), None)
         family = FIELDS[field].family(family_of(named.fields[field], field)) if named and field else ()
         place = family.index(str(named.fields[field])) if named and field else 0
@@ -148,7 +148,7 @@ class Resolver:
             return asked_about[0] if len(asked_about) == 1 else None
         targets = {last for _, last in self.read.cues.get(TOWARDS, ())}
         starts = {statement.last: statement.first for statement in self.read.found if field not in _stated(statement)}
-        return next((side for side in reversed(sides) if any(_follows(own.first, targets, starts) for own in side.statements)), None)
+        return next((side for side in reversed(sides) if any(_follows(stated.first, targets, starts) for stated in side.statements)), None)
 
 
 def _follows(place: int, ends: set[int], starts: dict[int, int]) -> bool:
@@ -207,10 +207,12 @@ def _without_contradiction(system: Resolved, field: str, sides: Sequence[_Side])
     # Among the fields of a cluster, "no" means that something is switched off.
     is_switch = field.startswith("cluster.") and FIELDS[field].kind == "boolean"
     denied = [side for side in sides if (is_switch and side.value is False) or any(statement.denied for statement in side.statements)]
-    if denied and all(own.last - own.first == 1 for side in sides if side is not denied[0] for own in side.statements):
+    if denied and all(said.last - said.first == 1 for side in sides if side is not denied[0] for said in side.statements):
         return _with_only_side(system, field, denied[0], sides)
     by_phrase = [side for side in sides if any(statement.phrase for statement in side.statements)]
-    with_release = [side for side in sides if field == _PRODUCT and any(RELEASES[0] in own.fields for own in side.statements)]
+    with_release = [side for side in sides if field == _PRODUCT and any(RELEASES[0] in said.fields for said in side.statements)]
     preferred = next(iter(with_release or by_phrase or (sides if field == _PRODUCT else ())), _Side(ABSENT, ()))
-    lost = [own for side in sides if side is not preferred for own in side.statements if not own.phrase or len(own.fields) == 1]
-    return _with_only_side(system, field, preferred, sides)._replace(doubtful=(*system.doubtful, *((own.first, own.last) for own in lost)))
+    lost = [said for side in sides if side is not preferred for said in side.statements if not said.phrase or len(said.fields) == 1]
+    return _with_only_side(system, field, preferred, sides)._replace(
+        doubtful=(*system.doubtful, *((said.first, said.last) for said in lost))
+    )

@@ -128,14 +128,14 @@ def vendor_in(text: str) -> str:
 
 def _teller_in(words: Sequence[str]) -> str | None:
     """Return the vendor whose name stands before a word of telling: "" if it is only called support, `None` if nobody tells."""
-    found = None
+    teller = None
     for place, word in enumerate(words):
         if "tell" in _lists_with(word):
             near = range(max(place - 4, 0), place)
             if named := [vendor for start in near if (vendor := _vendor_at(words, start))]:
                 return named[-1]
-            found = "" if any(_is_support(words, start) for start in near) else found
-    return found
+            teller = "" if any(_is_support(words, start) for start in near) else teller
+    return teller
 
 
 def _is_support(words: Sequence[str], place: int) -> bool:

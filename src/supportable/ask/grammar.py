@@ -110,7 +110,7 @@ class _Grammar:
         for noun in self.read.cues.get(OTHER_THING, ()):
             for statement in filter(_describes_a_machine, self._in_clause(noun)):
                 if noun in unread and statement.first >= noun[1] and self._places(noun[1], statement.first):
-                    yield from (_Doubt(own, noun) for own in self._run_from(statement) if _describes_a_machine(own))
+                    yield from (_Doubt(following, noun) for following in self._run_from(statement) if _describes_a_machine(following))
                 elif statement.last <= noun[0] and statement.phrase is None and "nodes.os.release" not in statement.fields:
                     is_compound = noun in unread and statement.last == noun[0]
                     if is_compound or ("workload.edition" in statement.fields and self._gives_role(statement.last, noun[0])):
@@ -140,7 +140,7 @@ class _Grammar:
     def _starts_clause(self, place: int) -> bool:
         if self.words[place] in _JOINING:
             # Between two statements the word joins a list, not two clauses.
-            ends, starts = {own.last for own in self.stating}, {own.first for own in self.stating}
+            ends, starts = {statement.last for statement in self.stating}, {statement.first for statement in self.stating}
             return not (place in ends and place + 1 in starts)
         return self.words[place] in _CLAUSE_ENDS or any(sign in self._gap_before(place) for sign in ":()")
 

@@ -42,7 +42,7 @@ def implied_by(
             left.remove(entry)
             facts = {field: value for field, value in facts_of(entry.sets or (), nodes=nodes).items() if not context.knows(field)}
             tried = {field for field, _ in entry.tries if not context.knows(field) and field not in candidates}
-            candidates |= {field: tuple(values for own, values in entry.tries if own == field) for field in sorted(tried)}
+            candidates |= {field: tuple(values for tried_field, values in entry.tries if tried_field == field) for field in sorted(tried)}
             if facts or tried or entry.alone is not None or not (entry.sets or entry.tries):
                 implications.append((entry, facts))
             if facts or tried:

@@ -38,7 +38,7 @@ def life_cycle(judgement: Judgement) -> Answer | None:
     releases = {field for field in stated if field.endswith(_RELEASES) and field not in _UPDATES}
     if len(releases) != 1 or len(_PRODUCTS & stated.keys()) > 1:
         return None
-    context, found = context_of(judgement), answer_of(judgement)
+    context, full_answer = context_of(judgement), answer_of(judgement)
     known = with_answers(context.known, {} if "workload.product" in stated else {"workload.product": "other"})
     known = known._replace(listings={**known.listings, "nodes": known.listing("nodes")._replace(complete=True)})
     dated = [
@@ -55,7 +55,7 @@ def life_cycle(judgement: Judgement) -> Answer | None:
     ):
         return None
     ends = {end.day: judged for judged in phases or holding if (end := last_day(judged.clause, matrices_of(judged), known)) is not None}
-    if found.findings or found.not_understood or not (ends or (holding and FIELDS[min(releases)].kind == "version")):
+    if full_answer.findings or full_answer.not_understood or not (ends or (holding and FIELDS[min(releases)].kind == "version")):
         return None
     day = min(ends, default=None)
     judged = ends[day] if day else holding[0]
@@ -63,7 +63,7 @@ def life_cycle(judgement: Judgement) -> Answer | None:
     what = next((f"has {FIELDS[topic].meaning}" for topic in topics_read(judged) if topic.startswith(USES)), "is in support")
     text = f"{name} {what} until {day_in_words(day)}" if day else f"{name} {what}, and no end date has been announced"
     check = PassedCheck(judged.pack.issuer, judged.clause.id, f"{text} ({judged.pack.document(judged.clause.citation.document).title}).")
-    answer = Answer(SUPPORTED, text, involved=(judged.pack.issuer,), fine=(check,), read_on=found.read_on, about=POINT)
+    answer = Answer(SUPPORTED, text, involved=(judged.pack.issuer,), fine=(check,), read_on=full_answer.read_on, about=POINT)
     return answer.with_end(day, name)
 
 
@@ -73,7 +73,7 @@ def longest_support(judgement: Judgement, field: str) -> str:
     bought = {offer: with_answers(judgement.deployment, {field: offer}) for offer in offers}
     packs = [compiled for verdict in judgement.verdicts for compiled in verdict.packs]
     by_offer = {offer: life_cycle(judgement._replace(deployment=known, verdicts=judge(known, packs))) for offer, known in bought.items()}
-    ends = [(found.until, f"With {name_of(field, offer)}, {found.headline}.") for offer, found in by_offer.items() if found and found.until]
+    ends = [(cycle.until, f"With {name_of(field, offer)}, {cycle.headline}.") for offer, cycle in by_offer.items() if cycle and cycle.until]
     return max(ends)[1] if ends else ""
 
 

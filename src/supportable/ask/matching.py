@@ -145,8 +145,8 @@ class Text:
             town = self._towns.get(place)
             if town and (slot == "town" or town != next(iter(self._towns.values()))):
                 yield match._replace(last=place + len(town), taken=(*match.taken, *range(place, place + len(town))))
-        elif place < len(self.tokens) and (found := self._name(slot, place) if "." in slot else self._amount(slot, place)):
-            yield Match(match.first, found[1], (*match.taken, *range(place, found[1])), (*match.slots, found[0]))
+        elif place < len(self.tokens) and (filled := self._name(slot, place) if "." in slot else self._amount(slot, place)):
+            yield Match(match.first, filled[1], (*match.taken, *range(place, filled[1])), (*match.slots, filled[0]))
 
     def _name(self, slot: str, place: int) -> tuple[Slot, int] | None:
         name, (field, _, wanted) = self.name_at.get(place), slot.partition("=")

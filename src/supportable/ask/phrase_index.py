@@ -56,8 +56,8 @@ _stored = per_catalogue(StoredPhrases)
 
 def phrases_for(key: str, stems: Collection[str] | None = None) -> list[Phrase]:
     """Return the entries of a table that may match a text with these stems; without stems, all."""
-    if stems is not None and not ADDED and (found := _stored().matching(key, stems)) is not None:
-        return found
+    if stems is not None and not ADDED and (phrases := _stored().matching(key, stems)) is not None:
+        return phrases
     load_shipped_words()
     return [_phrase(data) for keys, data in table(key) if keys is None or stems is None or not keys.isdisjoint(stems)]
 

@@ -100,7 +100,7 @@ def parse(words: str, today: str = "", *, unreleased: Collection[str] = ()) -> P
     )
     cut = (f"everything after {TEXT_MAX:,} characters",) if words[TEXT_MAX:].strip() else ()
     resolved = [with_grammar(read, system) for system in resolver.systems()]
-    systems = [_system(own, labelled, cut, unreleased) for system in resolved for own, labelled in _by_family(read, system)]
+    systems = [_system(narrowed, labelled, cut, unreleased) for system in resolved for narrowed, labelled in _by_family(read, system)]
     left_out = tuple(read.written(*span) for span in (*read.skipped, *resolved[0].left_out))
     passed_over = systems[0][1].passed_over
     count, counting, _ = _count(resolved[0].found)
@@ -120,7 +120,7 @@ def deployment_of_words(words: str) -> Deployment:
 def _by_family(read: Statements, system: Resolved) -> Iterator[tuple[Statements, Resolved]]:
     """Yield a system for each of several operating systems that are named without a release, so that each gets its answer."""
     families = read.families.get(_SYSTEM, ())
-    if len(families) < 2 or any(_SYSTEM in facts for own in system.found for facts in (own.fields, own.implied, *own.differ)):
+    if len(families) < 2 or any(_SYSTEM in facts for said in system.found for facts in (said.fields, said.implied, *said.differ)):
         yield read, system
         return
     for family in families:
@@ -173,10 +173,10 @@ def _system(read: Statements, system: Resolved, cut: tuple[str, ...], unreleased
 def _with_components(seen: Sequence[_ReadItem], components: Mapping[str, Found]) -> list[_ReadItem]:
     """Add the third-party components to the observations, described by their kind instead of the facts they imply."""
     kept = [part for part in seen if not (isinstance(part, Interpretation) and part.words in components)]
-    for words, found in components.items():
+    for words, entry in components.items():
         source = Source(USER_INPUT, None, words)
-        text = found.component.noun if words.casefold() == found.item.casefold() else f"{found.item} ({found.component.noun})"
-        kept += [*found.observations(source), Interpretation(words, text, tuple(found.implies.items()), source)]
+        text = entry.component.noun if words.casefold() == entry.item.casefold() else f"{entry.item} ({entry.component.noun})"
+        kept += [*entry.observations(source), Interpretation(words, text, tuple(entry.implies.items()), source)]
     return kept
 
 

@@ -65,11 +65,11 @@ def reply(
     judgement = judge_question(parsed, compiled, question=question, given=given if rule is None else {})
     vendors = {pack.pack.issuer for pack in compiled} if issuers else ()
     try:
-        found = search(index, words, question, limit=HITS_MAX, issuers=vendors)
+        searched = search(index, words, question, limit=HITS_MAX, issuers=vendors)
     except NoFullTextSearchError:
-        found = Found(query_of(words), (), ())
+        searched = Found(query_of(words), (), ())
     compiled = list(for_topics(compiled, parsed.deployment))
-    asked = Asked(parsed, judgement, judgement.answer or Answer(OPEN, ""), found, compiled, index, question)
+    asked = Asked(parsed, judgement, judgement.answer or Answer(OPEN, ""), searched, compiled, index, question)
     chosen = _chosen(asked)
     answer = chosen.shown()
     if answer.about != ONE_SYSTEM:
@@ -78,7 +78,7 @@ def reply(
     if rule is not None:
         clause = _clause_id(rule, answer)
         answer = answer._replace(passages=tuple(_rules((clause,), asked)))
-        judgement = judge_rule(clause, parsed, answer, query=found.query, compiled=compiled, question=question, given=given)
+        judgement = judge_rule(clause, parsed, answer, query=searched.query, compiled=compiled, question=question, given=given)
         return _with_unsigned(judgement, compiled)
     judgement = judgement._replace(answer=answer)
     return _with_unsigned(with_asked_rule(judgement) if isinstance(chosen, Verdict) else judgement, compiled)
@@ -111,10 +111,10 @@ def _chosen(asked: Asked) -> Reply:
 
 def _fails_on_what_is_asked(asked: Asked, failures: Sequence[Problem]) -> bool:
     """Return whether a short question fails a rule that is also a top search result. Its unrecognised words do not undo that."""
-    answer, found = asked.answer, asked.found
-    if found.query.is_long_post or answer.status not in (NOT_SUPPORTED, LIMITED) or failures != answer.findings:
+    answer, searched = asked.answer, asked.found
+    if searched.query.is_long_post or answer.status not in (NOT_SUPPORTED, LIMITED) or failures != answer.findings:
         return False
-    return answer.findings[0].rule in {rule.clause for rule in found.rules[:LEADING]}
+    return answer.findings[0].rule in {rule.clause for rule in searched.rules[:LEADING]}
 
 
 def _verdict(asked: Asked) -> Verdict:
@@ -130,29 +130,29 @@ def _verdict(asked: Asked) -> Verdict:
 
 
 def _closest_rules(asked: Asked, doubt: Doubt | None, failures: tuple[Problem, ...]) -> ClosestRules:
-    found = asked.found
-    is_about_system = not found.query.is_long_post and not found.documents
+    searched = asked.found
+    is_about_system = not searched.query.is_long_post and not searched.documents
     allowing = _rules(_allowing_topics(asked.answer, asked.compiled)[:1], asked) if is_about_system else []
-    passages = _first_of(found.rules[: LEADING - 1], allowing, found.rules)
-    others = rules_of_documents(asked.index, found.documents, found.query, asked.question)
+    passages = _first_of(searched.rules[: LEADING - 1], allowing, searched.rules)
+    others = rules_of_documents(asked.index, searched.documents, searched.query, asked.question)
     more_rules = tuple(rule for rule in others if rule not in passages)
     is_question = any(map(asks, sentences_of(asked.parsed.text)))
     # Whoever names a document wants its rules, and needs no reason for the missing verdict.
-    return ClosestRules(asked.answer, None if found.documents else doubt, failures, passages, more_rules, is_question)
+    return ClosestRules(asked.answer, None if searched.documents else doubt, failures, passages, more_rules, is_question)
 
 
 def _procedure(asked: Asked, document: str, failures: tuple[Problem, ...], *, is_recognised: bool) -> Procedure:
-    found = asked.found
-    of_document = [hit for hit in found.hits if hit.entry.document == document]
+    searched = asked.found
+    of_document = [hit for hit in searched.hits if hit.entry.document == document]
     # The best matches of all are never lost, whichever policy they are from.
-    best = found.hits[: LEADING - 1]
+    best = searched.hits[: LEADING - 1]
     vendor = of_document[0].rule.issuer
-    if issuer_name(vendor).casefold() in found.query.text.casefold():
+    if issuer_name(vendor).casefold() in searched.query.text.casefold():
         # But a question about this vendor's support is not answered with another's procedure.
         best = tuple(hit for hit in best if hit.rule.issuer == vendor or hit.rule.stance != PROCESS)
-    passages = _first_of([hit.rule for hit in found.hits if hit in of_document or hit in best])
-    whole = rules_of_documents(asked.index, (document,), found.query, asked.question)
-    remaining = tuple(rule for rule in whole if (rule.stance == PROCESS or document in found.documents) and rule not in passages)
+    passages = _first_of([hit.rule for hit in searched.hits if hit in of_document or hit in best])
+    whole = rules_of_documents(asked.index, (document,), searched.query, asked.question)
+    remaining = tuple(rule for rule in whole if (rule.stance == PROCESS or document in searched.documents) and rule not in passages)
     return Procedure(asked.answer, is_recognised, failures, of_document[0].entry.procedure, passages, remaining)
 
 

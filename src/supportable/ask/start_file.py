@@ -70,8 +70,8 @@ def start_file(
         for value in [deployment.values[topic]]
     ]
     lines += ["uses:", *(f"  - {topic.removesuffix(': yes')}" for topic in used)] if used else []
-    components = [found for item in deployment.listing(THIRD_PARTY).items if (found := listed(item.facts))]
-    lines += [f"{THIRD_PARTY}:", *(f"  - {_component(found)}" for found in components)] if components else []
+    components = [entry for item in deployment.listing(THIRD_PARTY).items if (entry := listed(item.facts))]
+    lines += [f"{THIRD_PARTY}:", *(f"  - {_component(entry)}" for entry in components)] if components else []
     # A list in a file counts as complete unless it is marked partial.
     is_partial = partial and not deployment.listing("nodes").complete
     if is_partial:
@@ -99,20 +99,20 @@ def _without_what_follows(deployment: Deployment) -> Deployment:
     """Remove the facts that are derived again when the file is read, except those in `ALWAYS_WRITTEN`."""
     facts, nodes = dict(deployment.facts), [dict(node.facts) for node in deployment.listing("nodes").items]
     for field in dict.fromkeys(rule.field for rule in rules() if not rule.usual and rule.field not in ALWAYS_WRITTEN):
-        for own in nodes if FIELDS[field].listing is not None else [facts]:
-            if field in own:
-                fact = own.pop(field)
+        for owner in nodes if FIELDS[field].listing is not None else [facts]:
+            if field in owner:
+                fact = owner.pop(field)
                 whole, every = dict(facts), [dict(node) for node in nodes]
                 conclude(whole, every)
-                again = whole.get(field) if own is facts else every[next(at for at, node in enumerate(nodes) if node is own)].get(field)
+                again = whole.get(field) if owner is facts else every[next(at for at, node in enumerate(nodes) if node is owner)].get(field)
                 if again is None or values_of({field: again}) != values_of({field: fact}):
-                    own[field] = fact
-    components = [found for item in deployment.listing(THIRD_PARTY).items if (found := listed(item.facts)) and not found.kind.single]
-    for field, value in {pair for found in components for pair in found.implies.items()}:
-        for own in (own for own in (facts, *nodes) if values_of(own).get(field) == value):
-            del own[field]
+                    owner[field] = fact
+    components = [entry for item in deployment.listing(THIRD_PARTY).items if (entry := listed(item.facts)) and not entry.kind.single]
+    for field, value in {pair for entry in components for pair in entry.implies.items()}:
+        for owner in (owner for owner in (facts, *nodes) if values_of(owner).get(field) == value):
+            del owner[field]
     listing = deployment.listing("nodes")
-    items = tuple(Item(node.name, own, values_of(own)) for node, own in zip(listing.items, nodes, strict=True))
+    items = tuple(Item(node.name, owner, values_of(owner)) for node, owner in zip(listing.items, nodes, strict=True))
     return deployment_of(deployment.name, facts, {**deployment.listings, "nodes": listing._replace(items=items)})
 
 

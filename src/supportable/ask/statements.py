@@ -100,20 +100,20 @@ def _has_own_meaning(alias: Name, read: Statements) -> bool:
     if any(first < alias.last and alias.first < last for first, last in (*read.doubtful, *read.skipped)):
         return True
     product = {**alias.implied, **alias.meanings[0]}
-    for own in (own for own in read.found if own.first < alias.last and alias.first < own.last):
-        if own.component or own.denied or own.differ:
+    for statement in (statement for statement in read.found if statement.first < alias.last and alias.first < statement.last):
+        if statement.component or statement.denied or statement.differ:
             return True
-        if own.phrase is None:
+        if statement.phrase is None:
             continue
-        hides_it = own.phrase.sets == () and own.first <= alias.first and alias.last <= own.last
-        if hides_it or not own.fields.items() <= product.items():
+        hides_it = statement.phrase.sets == () and statement.first <= alias.first and alias.last <= statement.last
+        if hides_it or not statement.fields.items() <= product.items():
             return True
     return False
 
 
 def _is_read_better(one: Statements, other: Statements) -> bool:
     """Return whether one reading gives more fields than another, fewer conflicts or fewer words left over, and is worse in none."""
-    gains = [own - others for own, others in zip(_merits(one), _merits(other), strict=True)]
+    gains = [merit - others for merit, others in zip(_merits(one), _merits(other), strict=True)]
     return min(gains) >= 0 and max(gains) > 0
 
 
@@ -159,7 +159,7 @@ def _statements(typed: str) -> Statements:
     loose -= {place for _, match in chosen for place in match.taken}
     explained = {place for phrase, match in chosen if not _is_small_talk(phrase) for place in match.taken}
     explained = explained.union(*(context.accounted_for(phrase) for phrase, _ in chosen))
-    explained |= {place for own in statements if own.denied or own.phrase is None for place in range(own.first, own.last)}
+    explained |= {place for stated in statements if stated.denied or stated.phrase is None for place in range(stated.first, stated.last)}
     marking = [spans for cue, spans in cues.items() if cue not in (DENIES_NEXT, DENIES_PREVIOUS, *DOUBTS)]
     accounted = (hidden - loose) | explained | {place for spans in marking for span in spans for place in range(*span)}
     unread = (*names.left, *((text.tokens[place].start, text.tokens[place].end) for place in loose))

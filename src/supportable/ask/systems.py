@@ -121,7 +121,9 @@ class Engine:
                 break
         # Ignore systems that the product does not run on, if any other remains.
         fitting = {
-            release: answer for release, answer in by_release.items() if self.pairings.isdisjoint(own.clause for own in answer.findings)
+            release: answer
+            for release, answer in by_release.items()
+            if self.pairings.isdisjoint(problem.clause for problem in answer.findings)
         }
         whole = of_releases(field, (fitting if field == SYSTEM else by_release) or by_release, in_support=len(by_release))
         is_paired = any(check.clause in self.pairings for answer in by_release.values() for check in answer.fine)

@@ -58,13 +58,13 @@ def time_asked(text: str, today: str) -> Time | None:
     """
     sentences = sentences_of(text)
     for sentence in [sentence for sentence in sentences if asks(sentence)] or sentences[-1:]:
-        for found in (*_NAMED.finditer(sentence), *_AHEAD.finditer(sentence)):
-            before = sentence[: found.start()]
+        for match in (*_NAMED.finditer(sentence), *_AHEAD.finditer(sentence)):
+            before = sentence[: match.start()]
             # An invalid date stays unrecognised.
             with suppress(ValueError):
-                day = (_future_date if "unit" in found.re.groupindex else _named)(found, date.fromisoformat(today), before=before)
+                day = (_future_date if "unit" in match.re.groupindex else _named)(match, date.fromisoformat(today), before=before)
                 if day is not None and (_THEN.match(before) or not _DATING.search(before)):
-                    return Time(found[0], day.isoformat())
+                    return Time(match[0], day.isoformat())
     is_past = any(asks(sentence) and _THEN.search(sentence) for sentence in sentences) or not _OF_NOW.search(text)
     return _mentioned_time(sentences, today) if is_past else None
 
@@ -72,10 +72,10 @@ def time_asked(text: str, today: str) -> Time | None:
 def _mentioned_time(sentences: Sequence[str], today: str) -> Time | None:
     """Return the only past date or month that is mentioned, if the question asks whether something was supported."""
     mentions = [
-        found
+        when
         for sentence in sentences
-        for found in _MENTIONED.finditer(sentence)
-        if found["iso"] or (found["month"] and found["year"]) or re.fullmatch(r"(?i)(?:back )?in 20\d\d,", sentence[: found.end() + 1])
+        for when in _MENTIONED.finditer(sentence)
+        if when["iso"] or (when["month"] and when["year"]) or re.fullmatch(r"(?i)(?:back )?in 20\d\d,", sentence[: when.end() + 1])
     ]
     if len(sentences) == 1 and not _THEN.match(sentences[0]):
         mentions = [match for match in mentions if not _DATING.search(match.string, 0, match.start())]

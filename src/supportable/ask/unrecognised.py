@@ -91,7 +91,7 @@ def _strictness(read: Statements, system: Resolved) -> dict[Span, _Strictness]:
     text, sentences = read.words, sentence_places(read.words)
     asking = [span for span in sentences if asks(text[slice(*span)])] or sentences
     question = " ".join(text[slice(*span)] for span in asking)
-    inside = [own for own in system.found if any(start <= read.text.tokens[own.first].start < end for start, end in asking)]
+    inside = [stated for stated in system.found if any(start <= read.text.tokens[stated.first].start < end for start, end in asking)]
     question_fields = {field for statement in inside for field in statement.fields}
     has_a_point, points_back = (
         any(field not in IDENTIFYING_FIELDS and not field.endswith(("edition", "nodes")) for field in question_fields),

@@ -18,6 +18,6 @@ def vendors_addressed(text: str) -> dict[tuple[int, int], str]:
     >>> vendors_addressed("Does Red Hat support this, and does RHEL allow it?")
     {(5, 12): 'red-hat'}
     """
-    names = [(found.start(group), found[group]) for found in _ADDRESSED.finditer(text) for group in (1, 2) if found[group]]
+    names = [(match.start(group), match[group]) for match in _ADDRESSED.finditer(text) for group in (1, 2) if match[group]]
     called = {(start, start + len(words)): issuer_called(words) for start, name in names for words in (name, name.split()[0])}
     return {span: issuer for span, issuer in called.items() if issuer in table()["issuer"]}

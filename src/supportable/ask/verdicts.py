@@ -95,7 +95,7 @@ def _answer_for_systems(systems: Sequence[System], parsed: Parsed, engine: Engin
     by_label = {system.label: _answer_for_system(system, parsed, engine) for system in systems}
     if len(by_label) == 1:
         return by_label[systems[0].label]
-    families = dict.fromkeys(family for system in systems if len(own := system.candidates.get(SYSTEM, ())) == 1 for family in own)
+    families = dict.fromkeys(family for system in systems if len(options := system.candidates.get(SYSTEM, ())) == 1 for family in options)
     return engine.headed(on_families(of_alternatives(by_label), [family[-1] for family in families]))
 
 
