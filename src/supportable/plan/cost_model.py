@@ -27,7 +27,7 @@ class Price(NamedTuple):
     licence: int = 0
 
     def plus(self, other: Price) -> Price:
-        return Price(*(own + added for own, added in zip(self, other, strict=True)))
+        return Price(*(amount + added for amount, added in zip(self, other, strict=True)))
 
     def times(self, number: int) -> Price:
         return Price(*(points * number for points in self))

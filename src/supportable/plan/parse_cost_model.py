@@ -69,7 +69,7 @@ def parse_changing(tree: Node, under: Model, problems: Problems) -> Model:
 
 def _released(tree: Table, under: Model, problems: Problems) -> dict[str, dict[Value, str]]:
     """Return the release dates on top of the base model's, for every ordered field that has the release."""
-    found = {field: dict(days) for field, days in under.released.items()}
+    dates_by_field = {field: dict(days) for field, days in under.released.items()}
     for value, day in _pairs(tree, "released", problems):
         fields = [field.name for field in FIELDS.values() if field.ordered and value.text in field.values]
         if not fields:
@@ -77,8 +77,8 @@ def _released(tree: Table, under: Model, problems: Problems) -> dict[str, dict[V
             problems.add(f"unknown release `{value.text}`", value.place, near(value.text, known, _FIELDS_HINT))
         elif released := date_of(day, f"`{value.text}` has no valid date", "write its release date as YYYY-MM-DD", problems):
             for field in fields:
-                found.setdefault(field, {})[value.text] = released
-    return found
+                dates_by_field.setdefault(field, {})[value.text] = released
+    return dates_by_field
 
 
 def _usual(tree: Table, problems: Problems) -> dict[str, tuple[Value | _Absent, ...]]:

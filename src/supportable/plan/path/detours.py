@@ -43,11 +43,11 @@ def _with_stations(tasks: Tasks, unit: Task) -> Task:
     values = [
         value for value in tasks.space.requirement_set.values(unit.field) if all(_between(tasks, slot, value, aim) for slot, aim in slots)
     ]
-    found = []
+    candidates = []
     for value in values:
         station, left = _station(tasks, unit, [slot for slot, _ in slots], value)
-        found.append((left, value, station))
-    chosen = sorted(found, key=lambda candidate: candidate[0])[:STATIONS_MAX]
+        candidates.append((left, value, station))
+    chosen = sorted(candidates, key=lambda candidate: candidate[0])[:STATIONS_MAX]
     order = {value: number for number, value in enumerate(values)}
     in_order = sorted(chosen, key=lambda candidate: _rank(unit.field, candidate[1], order))
     return unit._replace(stations=(*(station for _, _, station in in_order), unit.stations[-1]))
@@ -112,14 +112,14 @@ def _unmet_count(tasks: Tasks, held: Mapping[FactRef, Current]) -> int:
 
 def _passing(tasks: Tasks, number: int) -> Iterable[Task]:
     """Yield temporary tasks for fields that could be updated before other work resets them."""
-    found: dict[str, set[int]] = {}
+    reset_by: dict[str, set[int]] = {}
     for unit in tasks.units:
         for field in unit.move.resets:
             field_move = tasks.space.move(field)
             if field_move is not None and FIELDS[field].comparable and tasks.space.requirement_set.values(field):
-                found.setdefault(field, set()).add(unit.number)
+                reset_by.setdefault(field, set()).add(unit.number)
     ranked: list[tuple[int, str, set[int], list[Mapping[str | None, Effects]]]] = []
-    for field, by in found.items():
+    for field, by in reset_by.items():
         slots = [slot for slot in tasks.space.slots_of([field]) if tasks.base_value(slot) is not None]
         values = list(_passed_values(tasks, field, slots))
         if values:
@@ -147,7 +147,7 @@ def _passed_values(tasks: Tasks, field: str, slots: list[FactRef]) -> Iterable[t
     move = tasks.space.move(field)
     assert move is not None
     on_nodes = FIELDS[field].listing == "nodes"
-    found = []
+    candidates = []
     for value in tasks.space.requirement_set.values(field):
         fitting = [slot for slot in slots if _passable(tasks, slot, value)]
         if fitting:
@@ -157,9 +157,9 @@ def _passed_values(tasks: Tasks, field: str, slots: list[FactRef]) -> Iterable[t
                 item_values.update(tasks.reset_by(slot))
                 item_values[slot] = value
             flat = {slot: effect for effects in held.values() for slot, effect in effects.items()}
-            found.append((_unmet_count(tasks, flat), value, held))
-    order = {value: number for number, (_, value, _) in enumerate(found)}
-    least = sorted(found, key=lambda candidate: candidate[0])[:2]
+            candidates.append((_unmet_count(tasks, flat), value, held))
+    order = {value: number for number, (_, value, _) in enumerate(candidates)}
+    least = sorted(candidates, key=lambda candidate: candidate[0])[:2]
     yield from ((left, held) for left, value, held in sorted(least, key=lambda candidate: _rank(field, candidate[1], order)))
 
 

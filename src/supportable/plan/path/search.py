@@ -210,8 +210,8 @@ class Search:
             return
         inside = [(nested, after, spent) for nested, after, spent in self._wholes(away, RolloutOptions()) if nested.whole]
         for rolls in self._settings(away):
-            found = list(self._rolls(away, rolls))[:1]
-            inside += found
+            first_roll = list(self._rolls(away, rolls))[:1]
+            inside += first_roll
         for nested, after, spent in inside:
             back = self.after(moved_to(after, None, action.old), action)
             seen = self._seen(back)

@@ -204,10 +204,10 @@ class Tasks:
         fields = [field for field in self._relevant_fields if field in FIELDS and FIELDS[field].listing == "nodes"]
         grouped: dict[object, list[str]] = {}
         for item in self.base.listing("nodes").items:
-            own: dict[str, object] = {}
+            distinctions: dict[str, object] = {}
             for field in fields:
                 value = item.values.get(field)
-                own[field] = None if value is None else self.full_requirement_set.apart(field, value)
+                distinctions[field] = None if value is None else self.full_requirement_set.apart(field, value)
             work = [
                 (unit.number, at, field, value)
                 for unit in self.units
@@ -215,7 +215,7 @@ class Tasks:
                 for (field, owner), value in {**station.get(item.name, {}), **station.get(None, {})}.items()
                 if owner == item.name
             ]
-            grouped.setdefault((tuple(sorted(own.items(), key=lambda pair: pair[0])), tuple(work)), []).append(item.name)
+            grouped.setdefault((tuple(sorted(distinctions.items(), key=lambda pair: pair[0])), tuple(work)), []).append(item.name)
         return tuple(map(tuple, grouped.values()))
 
     def effects(self, unit: Task, station: int, name: str | None) -> Effects:
