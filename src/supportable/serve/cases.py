@@ -178,10 +178,10 @@ def add_entry(call: Call, receipts: Sequence[str] | None) -> CaseFile:
         raise Refusal(422, "nothing was removed", "removal cannot be undone: set `sure` to true, and attach no files")
     with call.cases() as store, call.at_most_once():
         if kind == "forget":
-            removal, found = erasure.plan_erasure(case.log, ())
+            removal, erased = erasure.plan_erasure(case.log, ())
             replies.save_notice(call.database, call.who.tenant, case.id, receipt="", lines=())
             return casework.forget(
-                store, case, Erase(found=found, why=call["text"], by=by, when=at), at, removal, EntryDetails(call.who.person)
+                store, case, Erase(found=erased, why=call["text"], by=by, when=at), at, removal, EntryDetails(call.who.person)
             )
         if reading is None:
             return _cached(call, casework.add_all(store, case, [entries.command_of(call.given, when)], at, contents, beside))
@@ -236,10 +236,10 @@ def packet(call: Call) -> Response:
     case = load(call)
     to = call["to"] or case.component.party
     with call.cases() as store:
-        made = packets.packet(store, case, to, call["keep_names"], call.console.question().cache)
-    maker = f" ({made.case.component.maker})" if made.case.component.party == to and made.case.component.maker else ""
+        handover = packets.packet(store, case, to, call["keep_names"], call.console.question().cache)
+    maker = f" ({handover.case.component.maker})" if handover.case.component.party == to and handover.case.component.maker else ""
     what = f"packet for the {to.replace('-', ' ')}{maker}{', with names' if call['keep_names'] else ''}"
-    return _logged_download(call, archive(made.members), what=what, name=f"{made.case.id}-packet.zip")
+    return _logged_download(call, archive(handover.members), what=what, name=f"{handover.case.id}-packet.zip")
 
 
 def export(call: Call) -> Response:

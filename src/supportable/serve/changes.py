@@ -47,9 +47,9 @@ def fact_label(field: str, *, in_group: bool = False) -> str:
     >>> fact_label("workload.edition"), fact_label("workload.edition", in_group=True), fact_label("cluster.fencing_enabled")
     ('application, edition', 'edition', 'fencing')
     """
-    own, group = label(field), field.rpartition(".")[0]
+    field_label, group = label(field), field.rpartition(".")[0]
     plain = field not in FIELDS or group in ("cluster", "nodes", "uses") or (in_group and "." not in group)
-    return own if plain or label(group).casefold() in own.casefold() else f"{label(group)}, {own}"
+    return field_label if plain or label(group).casefold() in field_label.casefold() else f"{label(group)}, {field_label}"
 
 
 def is_derived(fact: Fact | None) -> bool:
@@ -61,24 +61,24 @@ def is_derived(fact: Fact | None) -> bool:
 def changes_between(old: Knowledge, new: Knowledge) -> list[Change]:
     """Return the changes that matter to a user, ignoring sources and inferred facts."""
     before, after = old.reading.deployment, new.reading.deployment
-    found = [Change("name", before.name, after.name)] if before.name != after.name else []
-    found += _facts_changed(before.facts, after.facts)
+    changes = [Change("name", before.name, after.name)] if before.name != after.name else []
+    changes += _facts_changed(before.facts, after.facts)
     for name in {**before.listings, **after.listings}:
-        found += _listing_changed(name, before.listing(name), after.listing(name))
-    changed = {change.field for change in found}
+        changes += _listing_changed(name, before.listing(name), after.listing(name))
+    changed = {change.field for change in changes}
     for fields, others, words in (
         (new.marked_unknown, old.marked_unknown, ("unanswered", "marked as unknown")),
         (old.marked_unknown, new.marked_unknown, ("marked as unknown", "unanswered")),
     ):
-        found += [Change(fact_label(field), *words, field) for field in fields if field not in others and field not in changed]
+        changes += [Change(fact_label(field), *words, field) for field in fields if field not in others and field not in changed]
     waivers = [{waiver.clause: waiver for waiver in known.reading.waivers} for known in (old, new)]
     for clause, waiver in (waivers[0] | waivers[1]).items():
         pair = [side[clause]._replace(source=waiver.source) if clause in side else None for side in waivers]
         if pair[0] != pair[1]:
             was, now = (f"{side.reference}, until {side.ending.last_day}" if side else "none" for side in pair)
-            found.append(Change(f"waiver by {issuer_name(waiver.issuer)}", was, now))
+            changes.append(Change(f"waiver by {issuer_name(waiver.issuer)}", was, now))
     left = {words.words for words in after.words}
-    return found + [
+    return changes + [
         Change(f"“{words.words}”", "not recognised", "removed") for words in before.words if not words.fields and words.words not in left
     ]
 
@@ -153,12 +153,14 @@ def _knowledge(state: _State, like: Knowledge) -> Knowledge:
         if key[0] in ("item", "of item"):
             items.setdefault(key[1], {}).setdefault(key[2], {}).update(dict.fromkeys(key[3:], value))
     listings = {
-        name: state.get(("listing", name), Listing())._replace(items=tuple(Item(item, own, values_of(own)) for item, own in owned.items()))
+        name: state.get(("listing", name), Listing())._replace(
+            items=tuple(Item(item, facts, values_of(facts)) for item, facts in owned.items())
+        )
         for name, owned in items.items()
     }
-    made = deployment_of(state["name",], {field: state["fact", field] for field in members("fact")}, listings, members("unattributed"))
+    rebuilt = deployment_of(state["name",], {field: state["fact", field] for field in members("fact")}, listings, members("unattributed"))
     reading = like.reading._replace(
-        deployment=derived_again(made)._replace(words=members("words")),
+        deployment=derived_again(rebuilt)._replace(words=members("words")),
         read=members("read"),
         unread=members("unread"),
         waivers=tuple({waiver.clause: waiver for waiver in reversed(members("waivers"))}.values()),

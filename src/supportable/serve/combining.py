@@ -45,15 +45,15 @@ def own_part(known: Knowledge) -> Knowledge:
 
 def combined(known: Knowledge, live: Live) -> Knowledge:
     """Return what people added to a reading, on top of the live sources."""
-    own = own_part(known)
+    by_people = own_part(known)
     if not any(live):
-        return _with_deployment(own, derived_again(own.reading.deployment)._replace(words=own.reading.deployment.words))
+        return _with_deployment(by_people, derived_again(by_people.reading.deployment)._replace(words=by_people.reading.deployment.words))
     below = _without_cleared(_merged_sources(live), known)
     if below.reading.deployment.facts or len(below.reading.deployment.listing("nodes").items) > 1:
-        own = _with_deployment(own, without_assumed(own.reading.deployment))
+        by_people = _with_deployment(by_people, without_assumed(by_people.reading.deployment))
     # A node that people only counted takes the name that a source gives it.
-    own = _with_deployment(own, matched(own.reading.deployment, below.reading.deployment, fewer=True))
-    return on_top(own, below)
+    by_people = _with_deployment(by_people, matched(by_people.reading.deployment, below.reading.deployment, fewer=True))
+    return on_top(by_people, below)
 
 
 def on_top(upper: Knowledge, lower: Knowledge) -> Knowledge:
@@ -158,7 +158,7 @@ def without_sources(known: Knowledge, is_gone: Callable[[Source], bool]) -> Know
         words=tuple(words for words in old.words if not is_gone(words.source)),
         unattributed=tuple(observation for observation in old.unattributed if not is_gone(observation.source)),
     )
-    own = reading._replace(
+    remaining = reading._replace(
         deployment=deployment,
         read=tuple(entry for entry in reading.read if not is_gone(Source(entry[0]))),
         unread=tuple(entry for entry in reading.unread if not is_gone(Source(entry.file))),
@@ -169,7 +169,7 @@ def without_sources(known: Knowledge, is_gone: Callable[[Source], bool]) -> Know
             outsiders=tuple(entry for entry in reading.asides.outsiders if not is_gone(entry.source)),
         ),
     )
-    return known._replace(reading=own)
+    return known._replace(reading=remaining)
 
 
 def every_fact(deployment: Deployment) -> Iterator[tuple[tuple[str, str, str], Fact]]:
@@ -197,9 +197,9 @@ def _merged_sources(live: Live) -> Knowledge:
 def _as_part_of(row: Knowledge, nodes: tuple[Item, ...]) -> Knowledge:
     """Return a row in terms of all nodes that the sources name. An export without a column for the cluster has a row for each machine."""
     deployment = matched(row.reading.deployment, deployment_of("", {}, {"nodes": Listing(nodes)}), fewer=True)
-    own = deployment.listing("nodes").items
-    if len(own) == 1 and len(nodes) > 1:
-        deployment = deployment._replace(listings={**deployment.listings, "nodes": Listing(own)})
+    row_nodes = deployment.listing("nodes").items
+    if len(row_nodes) == 1 and len(nodes) > 1:
+        deployment = deployment._replace(listings={**deployment.listings, "nodes": Listing(row_nodes)})
     return _with_deployment(row, deployment)
 
 
@@ -245,10 +245,10 @@ def _keys(name: str, listing: Listing) -> set[str]:
 
 
 def _facts_by_item(deployment: Deployment) -> dict[tuple[str, str], _Facts]:
-    found: dict[tuple[str, str], _Facts] = {("", ""): stated_facts(deployment.facts)}
+    by_item: dict[tuple[str, str], _Facts] = {("", ""): stated_facts(deployment.facts)}
     for name, listing in deployment.listings.items():
-        found |= {(name, item_key(name, item.name)): stated_facts(item.facts) for item in listing.items}
-    return found
+        by_item |= {(name, item_key(name, item.name)): stated_facts(item.facts) for item in listing.items}
+    return by_item
 
 
 def _with_chosen_facts(deployment: Deployment, choose: _Choice) -> Deployment:

@@ -21,11 +21,11 @@ def kinds() -> dict[str, str]:
 
 def new_component(given: Mapping[str, Any]) -> Component:
     """Return the component that `entries.NEW_COMPONENT` describes."""
-    found = component_named(given["product"], kind=given["component_kind"], maker=given["maker"])
-    if found is None:
+    component = component_named(given["product"], kind=given["component_kind"], maker=given["maker"])
+    if component is None:
         problem = f"`{given['product']}` is not a known product" if given["product"] else "no component was specified"
         raise Refusal(422, problem, f"choose its kind (`component_kind`): {', '.join(kinds())}")
-    return found
+    return component
 
 
 def suspects(given: Mapping[str, Any]) -> tuple[Component | str, ...]:

@@ -31,26 +31,26 @@ def text(parent: Table, key: str, problems: Problems, default: str | None = None
     """Return the text of a key, which is required unless there is a default."""
     if default is not None and parent.get(key) is None:
         return default
-    found = required_scalar(parent, key, problems)
-    return found.text.strip() if found else ""
+    scalar = required_scalar(parent, key, problems)
+    return scalar.text.strip() if scalar else ""
 
 
 def texts(parent: Table, key: str, problems: Problems) -> tuple[str, ...] | None:
     """Return the texts of a list, or `None` if the key is absent. An empty list is a problem: it could be read as "all" or as "none"."""
     if (node := parent.get(key)) is None:
         return None
-    found = tuple(" ".join(item.text.split()) if isinstance(item, Scalar) else "" for item in items(node))
-    if not found or not all(found):
+    values = tuple(" ".join(item.text.split()) if isinstance(item, Scalar) else "" for item in items(node))
+    if not values or not all(values):
         problems.add(f"`{key}` is empty or has an item that is not text", node.place, f"write `{key}: [first, second]`, or remove the key")
-    return found
+    return values
 
 
 def url(parent: Table, key: str, problems: Problems) -> str:
     """Return a URL that is safe to send secrets to: HTTPS, or HTTP on this machine."""
-    found = text(parent, key, problems)
-    if found and (why := address_problem(found)):
+    address = text(parent, key, problems)
+    if address and (why := address_problem(address)):
         problems.add(f"`{key}` {why}", place_of(parent, key), "write a URL such as https://host.example.com")
-    return found
+    return address
 
 
 def secret(parent: Table, key: str, problems: Problems, *, shortest: int = 1) -> str:
@@ -59,12 +59,12 @@ def secret(parent: Table, key: str, problems: Problems, *, shortest: int = 1) ->
     if not name:
         return ""
     try:
-        found = secret_text((Path(place.file).parent / name).read_bytes())
+        content = secret_text((Path(place.file).parent / name).read_bytes())
     except (OSError, ValueError) as error:
         why = reason_of(error) if isinstance(error, OSError) else "its name is not valid"
         problems.add(f"the file of `{key}` cannot be read: {why}", place, "give the path of a file that holds only the secret")
         return ""
-    if len(found) < shortest or re.search(r"[\0-\x1f\ufffd]", found):
+    if len(content) < shortest or re.search(r"[\0-\x1f\ufffd]", content):
         wanted = f"one line of at least {shortest} characters" if shortest > 1 else "one line of text"
         problems.add(f"the file of `{key}` must hold {wanted}", place, "put only the secret into it")
-    return found
+    return content

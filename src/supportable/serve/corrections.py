@@ -34,18 +34,18 @@ def corrected(known: Knowledge, field: str, answers: Answers, *, item: str) -> K
     stated = {name: value for name, value in answers.items() if value is not None}
     chosen = [item] if item in names else names
     if not stated:
-        made = derived_again(_without(old, field, chosen))
+        new = derived_again(_without(old, field, chosen))
         known = known._replace(marked_unknown=tuple(dict.fromkeys((*known.marked_unknown, *answers))))
     elif listing is None or (listing == "nodes" and not (item and names)):
         known = answered(known, stated)
-        made = known.reading.deployment
+        new = known.reading.deployment
     elif not chosen:
         raise UsageError(f"`{listing}` has no items", None, "add one in the deployment file first")
     else:
-        made = with_newer(old, _with_item_facts(listing, chosen, stated))
+        new = with_newer(old, _with_item_facts(listing, chosen, stated))
         known = known._replace(marked_unknown=tuple(name for name in known.marked_unknown if name not in stated))
     words = tuple(words for words in words_left(old, stated) if not any(name in answers for name, _ in words.fields))
-    return known._replace(reading=known.reading._replace(deployment=made._replace(words=words)))
+    return known._replace(reading=known.reading._replace(deployment=new._replace(words=words)))
 
 
 def _with_item_facts(listing: str, items: list[str], stated: Answers) -> Deployment:

@@ -135,10 +135,10 @@ class DeploymentAnswers:
 
     def _judge(self, known: str, *, question: Question, memory: SharedCache) -> Result:
         """Return the result for a deployment's stored facts."""
-        made = with_packs(knowledge_from_json(known).reading, self._advisor.packs(question), question)
-        answer, context_for = answer_among_many(made, question, memory)
-        summary = summary_of(answer, made.deployment, _endings(made.deployment, context_for))
-        return self._result(summary, made.deployment, made.waiver_statuses, question.as_of)
+        prepared = with_packs(knowledge_from_json(known).reading, self._advisor.packs(question), question)
+        answer, context_for = answer_among_many(prepared, question, memory)
+        summary = summary_of(answer, prepared.deployment, _endings(prepared.deployment, context_for))
+        return self._result(summary, prepared.deployment, prepared.waiver_statuses, question.as_of)
 
     def _problem(self, source: Source, error: Exception) -> Problem:
         if isinstance(error, SupportableError):

@@ -235,12 +235,12 @@ def delete(call: Call, deployment: str = "") -> None:
 
 def current_statuses(call: Call, deployments: Sequence[str]) -> list[DeploymentStatus]:
     """Return the current status of deployments, skipping any that were deleted meanwhile."""
-    found = []
+    statuses = []
     for deployment in deployments:
         if rows := history(call, deployment):
             key = (call.who.tenant, deployment, *rows[0], clock.today())
-            found.append(call.console.statuses.get(key, partial(_current_status, call, deployment, rows)))
-    return found
+            statuses.append(call.console.statuses.get(key, partial(_current_status, call, deployment, rows)))
+    return statuses
 
 
 def _current_status(call: Call, deployment: str, rows: Sequence[Row]) -> DeploymentStatus:

@@ -136,20 +136,20 @@ def party_of(given: Mapping[str, Any]) -> str:
 def command_of(given: Mapping[str, Any], when: str) -> Command:
     """Return the command for an entry that depends only on its own inputs."""
     kind, by = given["kind"], party_of(given)
-    own = {field.name: given[field.name] for field in KINDS[kind]}
+    inputs = {field.name: given[field.name] for field in KINDS[kind]}
     match kind:
         case "act":
-            return Perform(when=when, **own)
+            return Perform(when=when, **inputs)
         case "ask":
-            return Ask(by=by, when=when, **own)
+            return Ask(by=by, when=when, **inputs)
         case "arrived":
-            return Arrive(by=by, when=when, **own)
+            return Arrive(by=by, when=when, **inputs)
         case "reply":
-            return Reply(when=when, **own)
+            return Reply(when=when, **inputs)
         case "close":
-            return Close(by=by, when=when, **own)
+            return Close(by=by, when=when, **inputs)
         case "correct":
-            return Correct(event=own["event"], why=own["text"], by=by, when=when)
+            return Correct(event=inputs["event"], why=inputs["text"], by=by, when=when)
         case "reopen":
-            return Reopen(why=own["text"], by=by, when=when)
-    return Record(what=kind, by=by, when=when, details=own)
+            return Reopen(why=inputs["text"], by=by, when=when)
+    return Record(what=kind, by=by, when=when, details=inputs)

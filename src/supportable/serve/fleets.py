@@ -86,8 +86,8 @@ def load(call: Call, fleet: str = "") -> Fleet:
 def _inspect_uploads(call: Call, sheet: str | None) -> dict[str, Any]:
     """Inspect the uploaded files, and return their columns and the proposed mapping."""
     start, export, clusters = call.console.readers.start, call.given.get("export"), call.given.get("clusters")
-    found = start(partial(fleet_tasks.inspect_export, export.path, sheet)).result() if export else {}
-    return found | ({"clusters": list(start(partial(fleet_tasks.inspect_export, clusters.path)).result()["columns"])} if clusters else {})
+    profile = start(partial(fleet_tasks.inspect_export, export.path, sheet)).result() if export else {}
+    return profile | ({"clusters": list(start(partial(fleet_tasks.inspect_export, clusters.path)).result()["columns"])} if clusters else {})
 
 
 def _sheet(mapping: str) -> str | None:
@@ -198,16 +198,16 @@ def _check_files(files: Mapping[str, tuple[str, str]], mapping: str) -> None:
 
 def _changed(call: Call, fleet: str, *, mapping: str, roles: Sequence[str], inspection: Mapping[str, Any]) -> Fleet:
     """Complete a change whose new files, those of `roles`, are stored."""
-    found, key = load(call, fleet), (call.who.tenant, fleet)
-    _check_files(found.files, mapping)
+    saved, key = load(call, fleet), (call.who.tenant, fleet)
+    _check_files(saved.files, mapping)
     if "export" in roles:
         call.database.write("UPDATE fleets SET at = ?, person = ? WHERE tenant = ? AND id = ?", clock.now(), call.who.person, *key)
-    if roles or found.mapping != (mapping or found.mapping):
-        profile = json.dumps({**found.profile, **inspection})
-        call.database.write("UPDATE fleets SET mapping = ?, looks = ? WHERE tenant = ? AND id = ?", mapping or found.mapping, profile, *key)
+    if roles or saved.mapping != (mapping or saved.mapping):
+        profile = json.dumps({**saved.profile, **inspection})
+        call.database.write("UPDATE fleets SET mapping = ?, looks = ? WHERE tenant = ? AND id = ?", mapping or saved.mapping, profile, *key)
         _recheck(call, fleet)
     sent = [*roles, "mapping"] if mapping else roles
-    call.audit(audit.CHANGE, f"Fleet “{found.name}”: saved its {' and '.join(sent)}")
+    call.audit(audit.CHANGE, f"Fleet “{saved.name}”: saved its {' and '.join(sent)}")
     return load(call, fleet)
 
 

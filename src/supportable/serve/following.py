@@ -29,16 +29,16 @@ class Task(NamedTuple):
 
 def tasks(database: Database, heard_before: str) -> list[Task]:
     """Return what is to do. Reports that arrived before `heard_before` are overdue."""
-    found = []
+    due = []
     for tenant, deployment in joined.behind_their_rows(database):
         follow = partial(live_sources.follow_rows, deployment=deployment)
-        found.append(Task(tenant, follow, partial(_release_rows, database, tenant, deployment)))
+        due.append(Task(tenant, follow, partial(_release_rows, database, tenant, deployment)))
     for tenant, row in joined.waiting(database):
-        found.append(Task(tenant, partial(joining.join_waiting, system=row), partial(joined.stop_waiting, database, tenant, row)))
+        due.append(Task(tenant, partial(joining.join_waiting, system=row), partial(joined.stop_waiting, database, tenant, row)))
     for tenant, deployment in reports.wrongly_marked(database, heard_before):
         mark = partial(live_sources.mark_overdue, deployment=deployment, heard_before=heard_before)
-        found.append(Task(tenant, mark, partial(reports.mark_overdue, database, tenant, deployment, heard_before)))
-    return found
+        due.append(Task(tenant, mark, partial(reports.mark_overdue, database, tenant, deployment, heard_before)))
+    return due
 
 
 def perform(task: Task, readings: Readings) -> None:

@@ -171,8 +171,8 @@ def edited(old: Knowledge, written: Knowledge, *, text: str) -> Knowledge:
         **before.listings,
         **{name: listing for name, listing in {**after.listings, "nodes": nodes}.items() if listing.items or listing.complete},
     }
-    made = deployment_of(before.name, _sourced(before.facts, after.facts), listings, before.unattributed)
-    return old._replace(reading=old.reading._replace(deployment=made._replace(words=words)))
+    deployment = deployment_of(before.name, _sourced(before.facts, after.facts), listings, before.unattributed)
+    return old._replace(reading=old.reading._replace(deployment=deployment._replace(words=words)))
 
 
 def _sourced(old: Mapping[str, Fact], new: Mapping[str, Fact]) -> dict[str, Fact]:

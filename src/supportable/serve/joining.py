@@ -76,13 +76,13 @@ def join_deployment(readings: Readings, deployment: str, other: str) -> SavedDep
     lower, upper = sides if _last_added(readings, deployment) <= _last_added(readings, other) else sides[::-1]
     upper = combining.making_room(upper, lower.reading.deployment)
     lower = combining.making_room(lower, upper.reading.deployment)
-    own = combining.on_top(combining.own_part(upper), combining.own_part(lower))
+    by_people = combining.on_top(combining.own_part(upper), combining.own_part(lower))
     moved = _sources_of(readings, other)
     _move(readings, moved, of=other, to=deployment)
     system, owner = system_of(tenant, other), listed_owner(sources.deployment(database, tenant, other).owner)
     joined.add(database, tenant, Joined(system, deployment, "", other, owner, json.dumps(moved), step=stored.number + 1))
     joined.forget_apart(database, tenant, system, [system_of(tenant, deployment)])
-    return readings.write(with_live(readings, stored, own), how=How.JOINED)
+    return readings.write(with_live(readings, stored, by_people), how=How.JOINED)
 
 
 def _giving_way_to_reports(readings: Readings, known: Knowledge, deployment: str) -> Knowledge:
@@ -148,11 +148,11 @@ def split_reports(readings: Readings, deployment: str) -> SavedDeployment:
 
 def _write_rest(readings: Readings, stored: SavedDeployment, steps: Iterable[int]) -> SavedDeployment:
     """Write what a split leaves: the other live sources, and what people added as it would be without some steps."""
-    own = combining.own_part(stored.known)
+    by_people = combining.own_part(stored.known)
     for number in sorted(steps, reverse=True):
         before, after = (combining.own_part(readings.load(stored.id, step).known) for step in (number - 1, number))
-        own = combining.own_part(reverted(own, before=before, after=after))
-    rest = with_live(readings, stored, own)
+        by_people = combining.own_part(reverted(by_people, before=before, after=after))
+    rest = with_live(readings, stored, by_people)
     if not (has_facts(rest.known.reading.deployment) or joined.parts_of(readings.database, readings.tenant, stored.id)):
         raise Refusal(409, f"“{stored.name}” has no other source", "to remove the deployment, delete it under Settings")
     return readings.write(rest, how=How.SPLIT)

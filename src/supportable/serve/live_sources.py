@@ -69,9 +69,9 @@ def refresh(readings: Readings, stored: SavedDeployment, known: Knowledge, *, ho
 
 def _origins(known: Knowledge) -> set[tuple[object, Origin]]:
     deployment = known.reading.deployment
-    found: set[tuple[object, Origin]] = {((words.words, words.warning), origin_of(words.source)) for words in deployment.words}
-    found |= {(name, origin_of(source)) for name, listing in deployment.listings.items() for source in listing.sources}
-    return found | {(place, origin_of(source)) for place, fact in combining.every_fact(deployment) for source in fact.sources}
+    origins: set[tuple[object, Origin]] = {((words.words, words.warning), origin_of(words.source)) for words in deployment.words}
+    origins |= {(name, origin_of(source)) for name, listing in deployment.listings.items() for source in listing.sources}
+    return origins | {(place, origin_of(source)) for place, fact in combining.every_fact(deployment) for source in fact.sources}
 
 
 def current_row(readings: Readings, part: Joined) -> Joined | None:
@@ -80,12 +80,12 @@ def current_row(readings: Readings, part: Joined) -> Joined | None:
         SELECT u.name AS export, r.seen_at, s.owner, s.facts FROM fleet_files u
         LEFT JOIN sources r ON r.tenant = u.tenant AND r.fleet = u.fleet LEFT JOIN systems s ON s.tenant = u.tenant AND s.id = ?
         WHERE u.tenant = ? AND u.fleet = ? AND u.role = 'export'"""
-    found = readings.database.row(query, part.system, readings.tenant, part.fleet)
-    if found is None:
+    row = readings.database.row(query, part.system, readings.tenant, part.fleet)
+    if row is None:
         return None
-    if found["facts"] is None:
+    if row["facts"] is None:
         return part._replace(missing=True)
-    return part._replace(owner=found["owner"], facts=found["facts"], export=found["export"], seen_at=found["seen_at"], missing=False)
+    return part._replace(owner=row["owner"], facts=row["facts"], export=row["export"], seen_at=row["seen_at"], missing=False)
 
 
 def follow_rows(readings: Readings, deployment: str) -> None:
@@ -145,8 +145,8 @@ def _is_used_by_people(readings: Readings, deployment: str) -> bool:
 
 def fleet_name(readings: Readings, fleet: str) -> str:
     """Return the name of a fleet, or its id if it was just deleted."""
-    found = readings.database.row("SELECT name FROM fleets WHERE tenant = ? AND id = ?", readings.tenant, fleet)
-    return str(found[0]) if found else fleet
+    row = readings.database.row("SELECT name FROM fleets WHERE tenant = ? AND id = ?", readings.tenant, fleet)
+    return str(row[0]) if row else fleet
 
 
 def mark_overdue(readings: Readings, deployment: str, heard_before: str) -> None:

@@ -43,22 +43,22 @@ def _shares_nodes_in_its_fleet(database: Database, tenant: str, row: Named) -> b
 
 def _certain(database: Database, tenant: str, system: Named) -> list[Named]:
     """Return the listed systems that one certainly is, unless somebody said otherwise."""
-    apart, found = joined.kept_apart_from(database, tenant, system.id), {}
+    apart, same_by_id = joined.kept_apart_from(database, tenant, system.id), {}
     for _, other in names.certain_pairs([system], _with_its_nodes(database, tenant, system)):
         listed = listed_as(database, tenant, other)
         is_ambiguous = bool(listed.fleet) and _shares_nodes_in_its_fleet(database, tenant, listed)
         if listed.owner == system.owner and not is_ambiguous and apart.isdisjoint((other.id, listed.id)):
-            found[listed.id] = listed
-    return list(found.values())
+            same_by_id[listed.id] = listed
+    return list(same_by_id.values())
 
 
 def partner_of_row(database: Database, tenant: str, row: Named) -> Named | None:
     """Return the system that a row certainly belongs to: the only such deployment, or else a row of another fleet."""
     if _shares_nodes_in_its_fleet(database, tenant, row):
         return None
-    found = _certain(database, tenant, row)
-    deployments = [system for system in found if system.deployment]
-    return None if len(deployments) > 1 else next(iter(deployments or found), None)
+    certain = _certain(database, tenant, row)
+    deployments = [system for system in certain if system.deployment]
+    return None if len(deployments) > 1 else next(iter(deployments or certain), None)
 
 
 def system_of_report(database: Database, tenant: str, owner: str, node: str, identity: Identity) -> Named | None:
@@ -70,10 +70,10 @@ def system_of_report(database: Database, tenant: str, owner: str, node: str, ide
             reported[system.id] = list(reports.of_deployment(database, tenant, system.deployment))
             if node in reported[system.id]:
                 return system
-    found = _certain(database, tenant, reporter)
-    deployments = [system for system in found if system.deployment]
+    certain = _certain(database, tenant, reporter)
+    deployments = [system for system in certain if system.deployment]
     deployments = [system for system in deployments if reported.get(system.id)] or deployments
-    return None if len(deployments) > 1 else next(iter(deployments or found), None)
+    return None if len(deployments) > 1 else next(iter(deployments or certain), None)
 
 
 def offers(database: Database, tenant: str, system: Named, is_visible: Callable[[str], bool]) -> Iterator[Offer]:
@@ -91,8 +91,8 @@ def offers(database: Database, tenant: str, system: Named, is_visible: Callable[
         if is_same_source or other.id in apart or not is_visible(other.owner) or not can_be_joined(system, other):
             continue
         same_name = not _folded(own_names).isdisjoint(_folded((other.name, other.identity.cluster)))
-        if (found := likeness(identity, other.identity, same_name=same_name)) and not joined.of_system(database, tenant, other.id):
-            yield Offer(other, found.why)
+        if (alike := likeness(identity, other.identity, same_name=same_name)) and not joined.of_system(database, tenant, other.id):
+            yield Offer(other, alike.why)
 
 
 def _folded(texts: Iterable[str]) -> set[str]:

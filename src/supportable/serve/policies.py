@@ -127,9 +127,9 @@ def phrases_of(cycle: LifeCycle) -> dict[str, list[str]]:
 
 def releases_found(policies: Policies, words: str) -> list[tuple[LifeCycle, list[Release]]]:
     """Return the life cycles, each with the releases that match a search. An empty search matches all."""
-    groups, found = _search_groups(words), []
+    groups, matching = _search_groups(words), []
     for cycle in policies.life_cycles:
         phrases = phrases_of(cycle)
         if releases := [release for release in cycle.releases if _fits(groups, phrases[release.name])]:
-            found.append((cycle, releases))
-    return found
+            matching.append((cycle, releases))
+    return matching

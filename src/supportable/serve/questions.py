@@ -103,11 +103,14 @@ def answers_to_undo(answers: Answers) -> Iterator[tuple[str, Answers]]:
     left = list(answers)
     while left:
         together = {left[0]} | {name for entry in choices_of(left[0]) for option in entry.options for name in option.facts}
-        own = [name for name in left if name in together]
+        undone = [name for name in left if name in together]
         left = [name for name in left if name not in together]
         labels = [
             f"{fact_label(name)}: {name_of(name, value) if name in FIELDS else value}"
-            for name in own
+            for name in undone
             if (value := answers[name]) is not None
         ]
-        yield "; ".join(labels) or f"{fact_label(own[0])}: not known", {name: value for name, value in answers.items() if name not in own}
+        yield (
+            "; ".join(labels) or f"{fact_label(undone[0])}: not known",
+            {name: value for name, value in answers.items() if name not in undone},
+        )

@@ -20,10 +20,10 @@ class Refusal(SupportableError):
 
 def with_problems(status: int, problems: Iterable[Problem]) -> Refusal:
     """Return a refusal with several problems."""
-    found = tuple(problems)
-    made = Refusal(status, found[0].message)
-    made.problems = found
-    return made
+    all_problems = tuple(problems)
+    refusal = Refusal(status, all_problems[0].message)
+    refusal.problems = all_problems
+    return refusal
 
 
 def not_found(what: str) -> Refusal:

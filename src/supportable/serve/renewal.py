@@ -141,14 +141,14 @@ class Renewal:
             # Without this, an upload that no check has seen yet would seem to have no systems.
             self._changed.wait_for(lambda: not (self._woken or self._checking) or bool(self._waiting_deployments or self._following), 1)
             waiting = "on another server" if self._elsewhere else "waiting for other fleets"
-            found = [
+            work = [
                 *((source, job.progress.text or "starting", ()) for source, job in self._jobs.items() if not job.has_failed),
                 *((source, waiting, ()) for source in self._waiting_fleets),
                 *((source, "", problems) for source, problems in self._failed.items()),
             ]
             left = self._following + sum(source.tenant == tenant for source in self._waiting_deployments)
-        own = [Pending(source.fleet, progress, problems) for source, progress, problems in found if source.tenant == tenant]
-        return [*own, Pending("", f"{left} left")] if left else own
+        fleets = [Pending(source.fleet, progress, problems) for source, progress, problems in work if source.tenant == tenant]
+        return [*fleets, Pending("", f"{left} left")] if left else fleets
 
     def readings(self, database: Database, tenant: str) -> Readings:
         """Return the deployments of a tenant, to write in the server's own name."""

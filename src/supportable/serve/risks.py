@@ -56,10 +56,10 @@ def find_system(call: Call, system: str) -> System:
     visibility.check_visible(call.database, call.who, "system", system)
     if part := joined.of_system(call.database, call.who.tenant, system):
         system = system_id(Source(call.who.tenant, deployment=part.deployment), "")
-    found = list(selection.systems(call.database, systems.selected(call, {})._replace(ids=(system,)), limit=1))
-    if not found:
+    rows = list(selection.systems(call.database, systems.selected(call, {})._replace(ids=(system,)), limit=1))
+    if not rows:
         raise not_found("system")
-    return found[0]
+    return rows[0]
 
 
 def accept(call: Call, *, problem: str, system: str, owner: str) -> Risk:
@@ -80,10 +80,10 @@ def accept(call: Call, *, problem: str, system: str, owner: str) -> Risk:
         hint = "copy the text of a current problem; the counts of systems list them"
         raise with_problems(422, [Problem("no selected system has this problem", Place("/problem"), hint)])
     decision = {field.name: call[field.name] for field in DECISION}
-    made = Acceptance(token_hex(8), finding.risk, finding.status, system, owner, call.who.person, at=clock.now(), **decision)
-    acceptances.add(call.database, call.who.tenant, made, deployment=one.deployment if one else "")
-    risk = _risk(call, made)
-    call.audit(audit.CHANGE, f"Accepted a risk for {_scope(risk)} until {made.until} ({made.ticket or made.reason}): {made.problem}")
+    added = Acceptance(token_hex(8), finding.risk, finding.status, system, owner, call.who.person, at=clock.now(), **decision)
+    acceptances.add(call.database, call.who.tenant, added, deployment=one.deployment if one else "")
+    risk = _risk(call, added)
+    call.audit(audit.CHANGE, f"Accepted a risk for {_scope(risk)} until {added.until} ({added.ticket or added.reason}): {added.problem}")
     return risk
 
 
@@ -103,7 +103,9 @@ def listed(call: Call) -> list[Risk]:
     """Return the accepted risks that concern the sender's systems, those that end first at the top."""
     visible = call.who.owners
     risks = (
-        _risk(call, own) for own in acceptances.listed(call.database, call.who.tenant) if visible is None or own.owner in ("", *visible)
+        _risk(call, entry)
+        for entry in acceptances.listed(call.database, call.who.tenant)
+        if visible is None or entry.owner in ("", *visible)
     )
     # An acceptance for all owners may name a problem that only somebody else has.
     return [risk for risk in risks if visible is None or risk.acceptance.owner or risk.systems]
@@ -112,14 +114,14 @@ def listed(call: Call) -> list[Risk]:
 def withdraw(call: Call) -> None:
     """Delete the requested acceptance. If it was in effect, its problem counts again, and that is announced."""
     call.database.begin()
-    found = acceptances.with_id(call.database, call.who.tenant, call.part("risk"))
-    if found is None:
+    acceptance = acceptances.with_id(call.database, call.who.tenant, call.part("risk"))
+    if acceptance is None:
         raise not_found("risk")
-    risk = _risk(call, found)
-    acceptances.remove(call.database, call.who.tenant, found.id)
+    risk = _risk(call, acceptance)
+    acceptances.remove(call.database, call.who.tenant, acceptance.id)
     if call.console.settings.notifications is not None and not risk.has_ended:
-        record_returned(call.database, call.who.tenant, found, withdrawn_by=call.who.person)
-    call.audit(audit.DELETION, f"Withdrew the acceptance of a risk for {_scope(risk)}: {found.problem}")
+        record_returned(call.database, call.who.tenant, acceptance, withdrawn_by=call.who.person)
+    call.audit(audit.DELETION, f"Withdrew the acceptance of a risk for {_scope(risk)}: {acceptance.problem}")
 
 
 def of_answer(call: Call, system: str, answer: Answer) -> SystemRisks:
@@ -127,7 +129,7 @@ def of_answer(call: Call, system: str, answer: Answer) -> SystemRisks:
     current, accepted = acceptances.of_system(call.database, call.who.tenant, system), {}
     risks = {finding.text: finding_of(finding).risk for finding in answer.findings}
     for finding in answer.findings:
-        fitting = [own for own in current if own.problem == risks[finding.text] and own.status in (finding.status, NOT_SUPPORTED)]
+        fitting = [entry for entry in current if entry.problem == risks[finding.text] and entry.status in (finding.status, NOT_SUPPORTED)]
         if fitting:
             accepted[finding.text] = fitting[-1]
     return SystemRisks(system, risks, accepted)

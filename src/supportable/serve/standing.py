@@ -126,8 +126,8 @@ def weekly(days: Sequence[str], today: str) -> list[str]:
     (['2027-01-13'], [])
     """
     limits = (clock.add_days(today, -7 * weeks) for weeks in range(1, WEEKS + 1))
-    found = {max((day for day in days if day <= limit), default="") for limit in limits}
-    return sorted(found - {""}) or [day for day in days[:1] if day < today]
+    last_days = {max((day for day in days if day <= limit), default="") for limit in limits}
+    return sorted(last_days - {""}) or [day for day in days[:1] if day < today]
 
 
 def record_today(database: Database, settings: Settings) -> None:

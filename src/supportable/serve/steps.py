@@ -45,12 +45,12 @@ class Match(NamedTuple):
 def with_changes(call: Call, stored: SavedDeployment, rows: Sequence[Row]) -> list[Step]:
     """Return rows of the history, each with what it changed."""
     known = cache(lambda number: deployments.load(call, stored.id, number=number).known)
-    found = []
+    steps = []
     for row in rows:
         after, before = known(row["number"]), known(max(1, row["number"] - 1))
         has_effect = not is_same(reverted(stored.known, before=before, after=after), stored.known)
-        found.append(Step(row, changes_between(before, after), has_effect and row["how"] not in _NOT_UNDONE))
-    return found
+        steps.append(Step(row, changes_between(before, after), has_effect and row["how"] not in _NOT_UNDONE))
+    return steps
 
 
 def active_answers(call: Call, stored: SavedDeployment, rows: Sequence[Row]) -> Iterator[Step]:
@@ -106,7 +106,7 @@ def matches(call: Call, stored: SavedDeployment) -> list[Match]:
     listed = deployments.names(call) if rows else {}
     others = (deployments.load(call, row["id"]) for row in rows if row["id"] in listed)
     alike = ((other, likeness(identity, identity_of(other.known.reading.deployment))) for other in others)
-    return [Match(other.id, other.name, found.why) for other, found in alike if found][:3]
+    return [Match(other.id, other.name, similarity.why) for other, similarity in alike if similarity][:3]
 
 
 def merge(call: Call) -> SavedDeployment:

@@ -54,11 +54,11 @@ class SystemSource(NamedTuple):
 def named(call: Call, system: str) -> Named:
     """Return a system that the sender may act on, or the deployment that it is joined into."""
     visibility.check_visible(call.database, call.who, "system", system)
-    found = names.with_id(call.database, call.who.tenant, system)
-    if found is None:
+    requested = names.with_id(call.database, call.who.tenant, system)
+    if requested is None:
         raise not_found("system")
-    listed = matching.listed_as(call.database, call.who.tenant, found)
-    return listed if visibility.sees_owner(call.who, listed.owner) else found
+    listed = matching.listed_as(call.database, call.who.tenant, requested)
+    return listed if visibility.sees_owner(call.who, listed.owner) else requested
 
 
 def sources_of_row(call: Call, row: Named | System) -> list[SystemSource]:
@@ -79,25 +79,25 @@ def sources_of(call: Call, stored: SavedDeployment) -> list[SystemSource]:
     database, tenant = call.database, call.who.tenant
     by_people = [step for step in deployments.history(call, stored.id) if step["how"] not in tuple(How)]
     has_own = any(combining.every_fact(combining.own_part(stored.known).reading.deployment))
-    found = [SystemSource(PEOPLE, "", step["person"], step["at"]) for step in by_people[:1] if has_own]
+    sources = [SystemSource(PEOPLE, "", step["person"], step["at"]) for step in by_people[:1] if has_own]
     reported = reports.of_deployment(database, tenant, stored.id)
     for node in sorted({*reported, *node_names(stored.known.reading.deployment)} if reported else ()):
         heard_at, overdue = (reported[node].heard_at, reported[node].overdue) if node in reported else ("", False)
-        found.append(SystemSource(REPORT, REPORTS, node, heard_at, overdue, origin=Origin(report_folder(node))))
+        sources.append(SystemSource(REPORT, REPORTS, node, heard_at, overdue, origin=Origin(report_folder(node))))
     for part in joined.parts_of(database, tenant, stored.id):
         if part.fleet:
-            found.append(_of_row(call, part))
+            sources.append(_of_row(call, part))
         else:
             last = deployments.history(call, part.name)[0]
-            found.append(SystemSource(DEPLOYMENT, part.system, last["name"], last["at"]))
-    return found
+            sources.append(SystemSource(DEPLOYMENT, part.system, last["name"], last["at"]))
+    return sources
 
 
 def sources_of_facts(call: Call, stored: SavedDeployment, groups: Mapping[str, Sequence[FactRow]]) -> dict[_Key, list[SystemSource]]:
     """Return the sources of each row of facts by its field and items; for what people added, who did so and when."""
     live = {source.origin: source for source in sources_of(call, stored) if source.kind in (EXPORT, REPORT)}
     facts, added = dict(combining.every_fact(stored.known.reading.deployment)), _added_by(call, stored)
-    found = {}
+    sources_by_row = {}
     for row in chain.from_iterable(groups.values()):
         listing = stored.known.reading.deployment.listing(row.field)
         cited = [((row.field, "", ""), source) for source in listing.sources]
@@ -106,8 +106,8 @@ def sources_of_facts(call: Call, stored: SavedDeployment, groups: Mapping[str, S
             cited += [(place, source) for place, fact in facts.items() if place[0] == row.field for source in fact.sources]
         cited += [(place, source) for place in _places(stored, row) if place in facts for source in facts[place].sources]
         sources = (live.get(origin_of(source)) if is_live(source) else added.get(place) for place, source in cited)
-        found[row.field, row.items] = list(dict.fromkeys(filter(None, sources)))
-    return found
+        sources_by_row[row.field, row.items] = list(dict.fromkeys(filter(None, sources)))
+    return sources_by_row
 
 
 def _places(stored: SavedDeployment, row: FactRow) -> list[tuple[str, str, str]]:
@@ -126,7 +126,7 @@ def _added_by(call: Call, stored: SavedDeployment) -> dict[tuple[str, str, str],
         lists = {(name, "", ""): listing.sources for name, listing in deployment.listings.items()}
         return {**dict(combining.every_fact(deployment)), **lists}
 
-    found: dict[tuple[str, str, str], SystemSource] = {}
+    sources: dict[tuple[str, str, str], SystemSource] = {}
     steps, current = (
         (step for step in deployments.history(call, stored.id) if step["how"] not in _ADDING_NOTHING),
         facts_after(stored.number),
@@ -134,16 +134,16 @@ def _added_by(call: Call, stored: SavedDeployment) -> dict[tuple[str, str, str],
     for step in islice(steps, _STEPS_SEARCHED):
         before, after = facts_after(step["number"] - 1) if step["number"] > 1 else {}, facts_after(step["number"])
         source = SystemSource(PEOPLE, "", step["person"], step["at"], detail=step["how"])
-        found = {place: source for place, fact in current.items() if before.get(place) != fact == after.get(place)} | found
-    return found
+        sources = {place: source for place, fact in current.items() if before.get(place) != fact == after.get(place)} | sources
+    return sources
 
 
 def offers_for(call: Call, system: str) -> list[Offer]:
     """Return the other systems that one probably is."""
-    found = names.with_id(call.database, call.who.tenant, system)
-    if found is None or joined.of_system(call.database, call.who.tenant, system):
+    requested = names.with_id(call.database, call.who.tenant, system)
+    if requested is None or joined.of_system(call.database, call.who.tenant, system):
         return []
-    return list(islice(matching.offers(call.database, call.who.tenant, found, partial(visibility.sees_owner, call.who)), OFFERS_MAX))
+    return list(islice(matching.offers(call.database, call.who.tenant, requested, partial(visibility.sees_owner, call.who)), OFFERS_MAX))
 
 
 def kept_apart(call: Call, system: str) -> list[Named]:

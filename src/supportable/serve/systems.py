@@ -124,24 +124,26 @@ def days_of(ends: str) -> tuple[str, str]:
 
 def pending(call: Call, fleet: str = "", *, wait: bool = True) -> list[Pending]:
     """Return the running and failed checks, for everything or one fleet. Waits a few seconds for work that has just started."""
-    found = call.console.renewal.pending(call.who.tenant, wait_s=WAIT_S if wait else 0, database=call.database)
+    checks = call.console.renewal.pending(call.who.tenant, wait_s=WAIT_S if wait else 0, database=call.database)
     for export in held.by_fleet(call.database, call.who.tenant).values():
         problem = Problem(f"{export.name} was not imported: {export.message}", None, "confirm or discard it, or send another export")
-        found.append(Pending(export.fleet, "", (problem,), is_held=True))
+        checks.append(Pending(export.fleet, "", (problem,), is_held=True))
     if call.who.owners is None:
-        return [work for work in found if fleet in ("", work.fleet)]
+        return [work for work in checks if fleet in ("", work.fleet)]
     # Progress and errors would reveal other owners' fleets and deployments.
-    running = [Pending("", "in progress")] if any(not work.problems for work in found) else []
-    failed = {work.fleet for work in found if work.fleet and work.problems and fleet in ("", work.fleet)}
-    own = sorted(failed.intersection(selection.by_fleet(call.database, selected(call, {})))) if failed else []
-    return running + [Pending(name, "", (Problem("its latest export could not be used", None, "ask whoever sends it"),)) for name in own]
+    running = [Pending("", "in progress")] if any(not work.problems for work in checks) else []
+    failed = {work.fleet for work in checks if work.fleet and work.problems and fleet in ("", work.fleet)}
+    visible = sorted(failed.intersection(selection.by_fleet(call.database, selected(call, {})))) if failed else []
+    return running + [
+        Pending(name, "", (Problem("its latest export could not be used", None, "ask whoever sends it"),)) for name in visible
+    ]
 
 
 def page_of(call: Call, chosen: Selection, limit: int) -> tuple[list[System], str]:
     """Return the systems after the request's cursor, and the cursor of the next page, if any."""
     after = from_cursor(call["after"], len(ORDERS[chosen.sort].columns))
-    found = list(selection.systems(call.database, chosen, after=after, limit=limit + 1))
-    return found[:limit], encode_texts(*found[limit - 1].place) if found[limit:] else ""
+    rows = list(selection.systems(call.database, chosen, after=after, limit=limit + 1))
+    return rows[:limit], encode_texts(*rows[limit - 1].place) if rows[limit:] else ""
 
 
 def from_cursor(text: str, length: int) -> list[str]:
@@ -160,10 +162,10 @@ def load(call: Call) -> System:
     """Return the requested system; for a deployment that is joined into another, that one."""
     part = joined.of_system(call.database, call.who.tenant, call.part("system"))
     system = system_of(call.who.tenant, part.deployment) if part and not part.fleet else call.part("system")
-    found = list(selection.systems(call.database, selected(call, {})._replace(ids=(system,), every_row=True), limit=1))
-    if not found:
+    rows = list(selection.systems(call.database, selected(call, {})._replace(ids=(system,), every_row=True), limit=1))
+    if not rows:
         raise not_found("system")
-    return found[0]
+    return rows[0]
 
 
 def knowledge_of(call: Call, system: System) -> Knowledge:
@@ -186,15 +188,15 @@ def plan(call: Call, system: System) -> tasks.Report | None:
 def saved_as(call: Call, system: System) -> str:
     """Return the id of the system's own deployment or of the one that it is joined into, or an empty string."""
     part = joined.of_system(call.database, call.who.tenant, system.id)
-    found = part.deployment if part else system.deployment
-    return found if sees_deployment(call.database, call.who, found) else ""
+    deployment = part.deployment if part else system.deployment
+    return deployment if sees_deployment(call.database, call.who, deployment) else ""
 
 
 def save_as_deployment(call: Call, system: System) -> str:
     """Make a fleet row the source of a deployment, unless it already is, and return the deployment's id."""
     call.database.begin()
-    if found := saved_as(call, system):
-        return found
+    if deployment := saved_as(call, system):
+        return deployment
     if joined.of_system(call.database, call.who.tenant, system.id):
         raise Refusal(409, "this system is already part of a deployment of another owner", "ask an administrator")
     if (row := names.with_id(call.database, call.who.tenant, system.id)) is None:

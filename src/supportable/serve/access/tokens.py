@@ -46,13 +46,13 @@ def create(database: Database, who: Who, *, may: str, name: str, days: int, depl
 
 def _destination(database: Database, who: Who, deployment: str, owner: str) -> Scope:
     query = "SELECT id, owner FROM deployments WHERE tenant = ? AND (name = ? OR id = ?) ORDER BY name != ?"
-    for found, present_owner in database.rows(query, who.tenant, deployment, deployment, deployment):
+    for deployment_id, present_owner in database.rows(query, who.tenant, deployment, deployment, deployment):
         if visibility.sees_owner(who, present_owner):
             if owner not in ("", present_owner):
                 raise Refusal(
                     409, f"the deployment “{deployment}” already exists with another owner", "leave the owner out, or use another name"
                 )
-            return Scope(deployment=found)
+            return Scope(deployment=deployment_id)
     return Scope(visibility.owner_to_assign(who, owner), new_deployment=deployment)
 
 

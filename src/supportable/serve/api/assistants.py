@@ -30,8 +30,8 @@ _MESSAGE = Input("message", "Message", "file", required=True)
 
 def _brief(call: Call, system: System) -> Reply:
     page, ending = own_origin(call.request, call.console.settings) + systems.path_of(system), next(iter(system.summary.endings), None)
-    found = {"id": system.id, "name": system.name, "owner": system.owner, "status": system.summary.status}
-    return {**found, "headline": system.summary.headline, "next_end": ending and f"{ending.day}: {ending.text}", "page": page}
+    basics = {"id": system.id, "name": system.name, "owner": system.owner, "status": system.summary.status}
+    return {**basics, "headline": system.summary.headline, "next_end": ending and f"{ending.day}: {ending.text}", "page": page}
 
 
 def find_systems(call: Call, limit: int = 0, **filters: str) -> Reply:
@@ -39,21 +39,21 @@ def find_systems(call: Call, limit: int = 0, **filters: str) -> Reply:
     inputs = check_inputs({**filters, "name": filters.get("name") and f"*{filters['name']}"}, systems.FILTER, strict=False)
     chosen = systems.selected(call, inputs)
     statuses = selection.statuses(call.database, chosen)
-    found = [_brief(call, system) for system in selection.systems(call.database, chosen, limit=limit or SYSTEMS_SHOWN)]
+    briefs = [_brief(call, system) for system in selection.systems(call.database, chosen, limit=limit or SYSTEMS_SHOWN)]
     note = "Answers are being updated; these may be out of date." if systems.pending(call, wait=False) else ""
-    reply = {"count": sum(statuses.values()), "statuses": statuses, "note": note, "systems": found}
+    reply = {"count": sum(statuses.values()), "statuses": statuses, "note": note, "systems": briefs}
     return truncated_to_fit(reply, room=None if limit else REPLY_BYTES_MAX, how="pass limit")
 
 
 def get_system(call: Call, system: str, full: bool = False) -> Reply:
     """Return today's answer for a system."""
     chosen = systems.selected(call, {})._replace(ids=(system,), every_row=True)
-    found = next(iter(list(selection.systems(call.database, chosen, limit=1))), None)
-    if found is None:
+    row = next(iter(list(selection.systems(call.database, chosen, limit=1))), None)
+    if row is None:
         raise not_found("system")
-    advice = deployments.advice_for(call, systems.knowledge_of(call, found))
+    advice = deployments.advice_for(call, systems.knowledge_of(call, row))
     return truncated_to_fit(
-        {**_brief(call, found), **answer_reply(advice, full=full)}, first=("findings",), room=None if full else REPLY_BYTES_MAX
+        {**_brief(call, row), **answer_reply(advice, full=full)}, first=("findings",), room=None if full else REPLY_BYTES_MAX
     )
 
 
@@ -62,8 +62,8 @@ _TOOLS: Mapping[str, Callable[..., Reply]] = {"find_systems": find_systems, "get
 
 @cache
 def _descriptions() -> Mapping[str, Any]:
-    found: Mapping[str, Any] = yaml.safe_load(Path(__file__).with_name("system_tools.yaml").read_text(encoding="utf-8"))
-    return found
+    descriptions: Mapping[str, Any] = yaml.safe_load(Path(__file__).with_name("system_tools.yaml").read_text(encoding="utf-8"))
+    return descriptions
 
 
 def _run(call: Call, tool: Callable[..., Reply], /, **arguments: Any) -> Reply:

@@ -39,8 +39,8 @@ def _recorded(call: Call, case: CaseFile) -> Response:
 
 def list_cases(call: Call) -> Response:
     """List cases with their owners and next steps."""
-    found = cases.listed(call, owner=call["owner"], is_open=call["open"], late=call["late"], ticket=call["ticket"])
-    rows = {row.case: {"id": row.case, **row.summary} for row in found}
+    matching = cases.listed(call, owner=call["owner"], is_open=call["open"], late=call["late"], ticket=call["ticket"])
+    rows = {row.case: {"id": row.case, **row.summary} for row in matching}
     return page(call, rows, items=lambda ids: map(rows.get, ids))
 
 

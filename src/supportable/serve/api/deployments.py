@@ -117,8 +117,8 @@ def delete_deployment(call: Call) -> Response:
 def _after(call: Call, write: Callable[[Call], SavedDeployment]) -> Response:
     before = deployments.load(call).number
     stored = write(call)
-    made = steps.with_changes(call, stored, deployments.history(call, stored.id)[:1]) if stored.number > before else []
-    changes = [change._asdict() for step in made for change in step.changes]
+    new_steps = steps.with_changes(call, stored, deployments.history(call, stored.id)[:1]) if stored.number > before else []
+    changes = [change._asdict() for step in new_steps for change in step.changes]
     return reply({**_deployment_json(call, stored), "changes": changes}, 201, headers=location(call, "deployments", stored.id))
 
 

@@ -70,13 +70,13 @@ def _ages(call: Call) -> Iterator[Metric]:
 
 
 def _accepted(call: Call) -> Counter[tuple[str, str]]:
-    found = Counter[tuple[str, str]]()
+    totals = Counter[tuple[str, str]]()
     if counts := acceptances.accepted_counts(call.database, call.who.tenant, call.who.owners):
         rows = call.database.rows("SELECT id, status FROM answers WHERE tenant = ?", call.who.tenant)
         statuses = {row["id"]: row["status"] for row in rows}
         for (owner, answer), count in counts.items():
-            found[owner, statuses.get(answer, "")] += count
-    return found
+            totals[owner, statuses.get(answer, "")] += count
+    return totals
 
 
 def _collect(call: Call) -> Iterator[Metric]:

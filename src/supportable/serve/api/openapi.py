@@ -86,20 +86,20 @@ def description() -> dict[str, Any]:
 
 def _schemas() -> dict[str, Any]:
     here = Path(__file__).parent
-    found: dict[str, Any] = yaml.safe_load((here / "schemas.yaml").read_text(encoding="utf-8").replace('"#', f'"{_SCHEMAS}'))
+    schemas: dict[str, Any] = yaml.safe_load((here / "schemas.yaml").read_text(encoding="utf-8").replace('"#', f'"{_SCHEMAS}'))
     for name, file in _SHIPPED.items():
         schema = json.loads((here.parents[1] / file).read_text(encoding="utf-8").replace('"#/$defs/', f'"{_SCHEMAS}{name}.'))
-        found |= {f"{name}.{part}": definition for part, definition in schema.get("$defs", {}).items()}
-        found[name] = {key: value for key, value in schema.items() if key not in ("$id", "$schema", "$defs")}
-    found["Answers"]["propertyNames"] = {"anyOf": [{"enum": [*FIELDS, *LISTINGS]}, {"pattern": f"^{re.escape(USES)}"}]}
+        schemas |= {f"{name}.{part}": definition for part, definition in schema.get("$defs", {}).items()}
+        schemas[name] = {key: value for key, value in schema.items() if key not in ("$id", "$schema", "$defs")}
+    schemas["Answers"]["propertyNames"] = {"anyOf": [{"enum": [*FIELDS, *LISTINGS]}, {"pattern": f"^{re.escape(USES)}"}]}
     about = "The structure of a deployment file. It lists identifiers; common names, such as `RHEL 9.6` for `os`, are also accepted."
-    return found | {"Facts": {"description": about, **facts_schema()}}
+    return schemas | {"Facts": {"description": about, **facts_schema()}}
 
 
 @cache
 def _notes() -> dict[str, dict[str, Any]]:
-    found: dict[str, dict[str, Any]] = yaml.safe_load((Path(__file__).parent / "operations.yaml").read_text(encoding="utf-8"))
-    return found
+    notes: dict[str, dict[str, Any]] = yaml.safe_load((Path(__file__).parent / "operations.yaml").read_text(encoding="utf-8"))
+    return notes
 
 
 def _operation(route: Route) -> dict[str, Any]:
@@ -159,13 +159,13 @@ def _bodies(route: Route, notes: Mapping[str, Any]) -> dict[str, Any]:
         for kind, more in route.kinds.items()
     ] or [list(route.inputs)]
     files = [field for form in forms for field in form if field.kind in ("file", "files")]
-    found = (
+    by_media = (
         {}
         if any(file.required for file in files)
         else {MEDIA["json"]: [_object([field for field in form if field not in files], notes) for form in forms]}
     )
-    found |= {"multipart/form-data": [_object(form, notes) for form in forms]} if files else {}
-    bodies = {media: {"schema": {"oneOf": schemas} if route.kinds else schemas[0]} for media, schemas in found.items()}
+    by_media |= {"multipart/form-data": [_object(form, notes) for form in forms]} if files else {}
+    bodies = {media: {"schema": {"oneOf": schemas} if route.kinds else schemas[0]} for media, schemas in by_media.items()}
     if MEDIA["json"] in bodies and "example" in notes:
         bodies[MEDIA["json"]]["example"] = notes["example"]
     return bodies
@@ -173,7 +173,7 @@ def _bodies(route: Route, notes: Mapping[str, Any]) -> dict[str, Any]:
 
 def _object(inputs: Sequence[Input], notes: Mapping[str, Any]) -> dict[str, Any]:
     required = [field.name for field in inputs if field.required]
-    made = {
+    schema = {
         "type": "object",
         "properties": {field.name: _input(field) for field in inputs},
         "required": required,
@@ -185,7 +185,7 @@ def _object(inputs: Sequence[Input], notes: Mapping[str, Any]) -> dict[str, Any]
         if field.name in notes.get("any_of", ())
     ]
     pairs = {"dependentRequired": {FIELD.name: [VALUE.name], VALUE.name: [FIELD.name]}} if FIELD in inputs else {}
-    return {**made, **pairs, **({"oneOf" if notes.get("only_one") else "anyOf": needed} if needed else {})}
+    return {**schema, **pairs, **({"oneOf" if notes.get("only_one") else "anyOf": needed} if needed else {})}
 
 
 def _filled(field: Input) -> dict[str, Any]:

@@ -19,8 +19,8 @@ def _risk_json(risk: Risk) -> dict[str, Any]:
 
 def list_risks(call: Call) -> Response:
     """List the accepted risks, including those whose date has passed."""
-    found = {risk.acceptance.id: risk for risk in risks.listed(call)}
-    return page(call, found, items=lambda ids: [_risk_json(found[risk]) for risk in ids])
+    risks_by_id = {risk.acceptance.id: risk for risk in risks.listed(call)}
+    return page(call, risks_by_id, items=lambda ids: [_risk_json(risks_by_id[risk]) for risk in ids])
 
 
 def accept_risk(call: Call) -> Response:

@@ -36,11 +36,11 @@ def matches_json(call: Call, system: str) -> list[dict[str, Any]]:
 def _sources(call: Call, requested: str) -> Response:
     system = system_sources.named(call, requested)
     if system.deployment:
-        found = system_sources.sources_of(call, deployments.load(call, system.deployment))
+        sources = system_sources.sources_of(call, deployments.load(call, system.deployment))
     else:
-        found = system_sources.sources_of_row(call, system)
+        sources = system_sources.sources_of_row(call, system)
     about = {"system": system.id, "deployment": system.deployment or None}
-    return reply({**about, "sources": list(map(source_json, found)), "matches": matches_json(call, system.id)})
+    return reply({**about, "sources": list(map(source_json, sources)), "matches": matches_json(call, system.id)})
 
 
 def list_sources(call: Call) -> Response:

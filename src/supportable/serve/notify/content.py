@@ -117,7 +117,7 @@ def payload_of(kind: str, found: Sequence[StoredEvent], origin: str) -> Payload:
 def digest_of(found: Sequence[StoredEvent], origin: str, beginning: Payload) -> Payload:
     """Return the weekly digest: the `beginning` of `digest.py`, if there is one, and a section for each kind of event."""
     by_kind = {kind: [stored for stored in found if stored.event.kind == kind] for kind in events.KINDS}
-    sections = [{"type": kind, **_section(kind, own, origin)} for kind, own in by_kind.items() if own]
+    sections = [{"type": kind, **_section(kind, of_kind, origin)} for kind, of_kind in by_kind.items() if of_kind]
     summary = beginning["headline"].rstrip(".") if beginning else ", ".join(section["subject"] for section in sections)
     return {
         "type": DIGEST,

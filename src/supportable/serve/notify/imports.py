@@ -45,14 +45,14 @@ def scan_exports(database: Database, overdue_after: timedelta) -> None:
 
 def record_failures(database: Database, stale: Mapping[StoredFleet, Basis], failures: Mapping[Source, tuple[Problem, ...]]) -> None:
     """Record the fleets that could not be checked, once for each export and mapping, and commit. Call it when no check is running."""
-    found = _Found()
+    events_by_key = _Found()
     for fleet, basis in stale.items():
         if fleet.tenant == LOCAL:
             problem = failures[fleet.source][0]
             lines = (f"{sentence(problem.message)}.", "Correct the mapping, or upload another export.")
             event = Event(IMPORT_FAILED, "", "", "the export could not be checked", lines, "/mapping", {"reason": "check-failed"})
-            found |= _for_everybody(database, fleet.id, basis.facts + basis.mapping, event)
-    announce_once(database, _UNCHECKED, found)
+            events_by_key |= _for_everybody(database, fleet.id, basis.facts + basis.mapping, event)
+    announce_once(database, _UNCHECKED, events_by_key)
     database.commit()
 
 
@@ -67,12 +67,12 @@ def _for_everybody(database: Database, fleet: str, state: str, event: Event) -> 
         return {}  # deleted meanwhile
     event = event._replace(name=f"Fleet {names[0]}", details={"fleet": fleet, **event.details})
     lines = (*event.lines[:-1], *_out_of_date(sum(owners.values())), event.lines[-1])
-    found: _Found = {(fleet, state): event._replace(lines=lines, path=f"/fleets/{quote(fleet, safe='')}{event.path}")}
+    by_key: _Found = {(fleet, state): event._replace(lines=lines, path=f"/fleets/{quote(fleet, safe='')}{event.path}")}
     for owner, count in owners.items():
         path = f"/systems?{urlencode({'fleet': fleet, 'owner': owner})}"
         lines = (*_out_of_date(count), "Ask whoever sends this export.")
-        found[fleet, state, owner] = event._replace(owner=owner, lines=lines, path=path, details={"fleet": fleet}, only_for_limited=True)
-    return found
+        by_key[fleet, state, owner] = event._replace(owner=owner, lines=lines, path=path, details={"fleet": fleet}, only_for_limited=True)
+    return by_key
 
 
 def _out_of_date(count: int) -> list[str]:

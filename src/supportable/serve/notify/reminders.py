@@ -33,14 +33,14 @@ def record_reminders(database: Database, today: str, stage: str, source: str = "
     """Record the reminders that are due, for one source or for all, in the caller's transaction."""
     values = (LOCAL, END, today, clock.add_days(today, max(REMINDER_DAYS)))
     rows = database.rows(f"{_DUE} AND a.source = ?", *values, source) if source else database.rows(_DUE, *values)
-    found: dict[tuple[str, str, str], tuple[int, Event]] = {}
+    reminders: dict[tuple[str, str, str], tuple[int, Event]] = {}
     for source_id, system, name, owner, day, deployment, text, last_days, last_owner in rows:
         left = (date.fromisoformat(day) - date.fromisoformat(today)).days
         days = min(limit for limit in REMINDER_DAYS if left <= limit)
         repeated = last_days is not None and last_days <= days
         if repeated and last_owner == owner:
             continue
-        earlier, when = found.get((source_id, system, day)), f"in {counted(left, 'day')}" if left else "today"
+        earlier, when = reminders.get((source_id, system, day)), f"in {counted(left, 'day')}" if left else "today"
         event = Event(
             kind=SUPPORT_ENDING,
             name=name,
@@ -53,14 +53,14 @@ def record_reminders(database: Database, today: str, stage: str, source: str = "
             rank=left,
             already_notified=last_owner if repeated else "",
         )
-        found[source_id, system, day] = (days, event)
-    if found:
+        reminders[source_id, system, day] = (days, event)
+    if reminders:
         database.write_each(
             """INSERT INTO outbox_reminders VALUES (?, ?, ?, ?, ?, ?)
             ON CONFLICT (tenant, source, system, day) DO UPDATE SET days = excluded.days, owner = excluded.owner""",
-            ((LOCAL, *key, days, event.owner) for key, (days, event) in found.items()),
+            ((LOCAL, *key, days, event.owner) for key, (days, event) in reminders.items()),
         )
-        events.record(database, (event for _, event in found.values()), stage)
+        events.record(database, (event for _, event in reminders.values()), stage)
 
 
 def finish_pass(database: Database, today: str) -> None:

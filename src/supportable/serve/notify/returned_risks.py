@@ -19,9 +19,9 @@ def scan_acceptances(database: Database) -> None:
     announced: set[tuple[str, str]] = set()
     for acceptance in acceptances.take_ended(database, LOCAL):
         # A system's own acceptance and one for all systems may end on the same day.
-        found = [event for event in _returned(database, acceptance, "") if (event.system, acceptance.problem) not in announced]
-        announced |= {(event.system, acceptance.problem) for event in found}
-        events.record(database, found)
+        new_events = [event for event in _returned(database, acceptance, "") if (event.system, acceptance.problem) not in announced]
+        announced |= {(event.system, acceptance.problem) for event in new_events}
+        events.record(database, new_events)
 
 
 def record_returned(database: Database, tenant: str, acceptance: Acceptance, *, withdrawn_by: str) -> None:

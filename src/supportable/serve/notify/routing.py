@@ -49,8 +49,8 @@ def route(database: Database, settings: Settings, origin: str) -> None:
     immediate = _shares([recipient for recipient in notifications.recipients if not recipient.weekly], ready)
     for channel, target, audience, share in (*immediate, *_personal_shares(database, settings, ready, immediate)):
         for kind in events.KINDS:
-            if found := [stored for stored in share if stored.event.kind == kind]:
-                outbox.add(database, channel, target, audience, content.payload_of(kind, found, origin))
+            if of_kind := [stored for stored in share if stored.event.kind == kind]:
+                outbox.add(database, channel, target, audience, content.payload_of(kind, of_kind, origin))
     events.advance(database, READY, FOR_DIGEST if weekly else None)
     if (last := events.mark(database, _LAST_DIGEST)) < week:
         events.set_mark(database, _LAST_DIGEST, week)
@@ -145,13 +145,13 @@ def _personal_shares(database: Database, settings: Settings, ready: Sequence[Sto
     for stored in ready:
         if stored.event.person:
             by_person.setdefault(stored.event.person.casefold(), []).append(stored)
-    for name, own in by_person.items():
-        found = by_name(database, settings, name)
-        if found is None or settings.notifications is None or not settings.notifications.allows_personal(found[0].email):
+    for name, personal in by_person.items():
+        account = by_name(database, settings, name)
+        if account is None or settings.notifications is None or not settings.notifications.allows_personal(account[0].email):
             continue
-        person, who = found
+        person, who = account
         listed = {id(stored) for channel, target, _, share in others if target.lower() == person.email.lower() for stored in share}
-        share = [stored for stored in own if id(stored) not in listed and sees_case(database, who, stored.event.case)]
+        share = [stored for stored in personal if id(stored) not in listed and sees_case(database, who, stored.event.case)]
         yield MAIL, person.email, Audience(person=person.name), share
 
 
@@ -160,8 +160,8 @@ def recipient_of(database: Database, settings: Settings, message: Message) -> Re
     notifications = settings.notifications
     assert notifications is not None
     if message.audience.person:
-        found = by_name(database, settings, message.audience.person)
-        if found is not None and found[0].email == message.target and notifications.allows_personal(message.target):
+        account = by_name(database, settings, message.audience.person)
+        if account is not None and account[0].email == message.target and notifications.allows_personal(message.target):
             return Recipient(MAIL, message.target)
         raise Undelivered("this person no longer has access, or this address is no longer allowed", permanent=True)
     entries = [entry for entry in notifications.recipients if (entry.channel, entry.target) == (message.channel, message.target)]

@@ -133,7 +133,7 @@ def scan_cases(database: Database, store: CaseStore) -> None:
     """
     rows, cursors, since = casework.listed(store), events.marks(database, CASE_ASSIGNED), events.mark(database, _ENABLED)
     changed = [row for row in rows if row.number > int(cursors.get(row.case, 0)) and row.last_at >= since]
-    handovers = [found for row in changed for found in _handovers(store, row, int(cursors.get(row.case, 0)), since)]
+    handovers = [handover for row in changed for handover in _handovers(store, row, int(cursors.get(row.case, 0)), since)]
     database.begin()
     if events.marks(database, CASE_ASSIGNED) != cursors:
         return

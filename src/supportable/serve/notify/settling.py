@@ -57,17 +57,17 @@ def announce(database: Database, source: Source, transitions: Sequence[Transitio
     only = "" if source.fleet else transitions[0].system
     hidden = _systems_in(database, "joined_systems", only) | _systems_in(database, "waiting_joins", only)
     unsettled = _systems_in(database, "unsettled", only)
-    found: list[Event | None] = []
+    new_events: list[Event | None] = []
     for transition in transitions:
         system, cause = transition.system, transition.causes[-1]
         if cause.kind == POLICY and system not in hidden:
-            found += moved_date_events(transition)
+            new_events += moved_date_events(transition)
         is_new_deployment = bool(source.deployment) and transition.before is None
         if not (cause.may_pass or is_new_deployment or system in hidden or system in unsettled):
-            found.append(change_event(transition))
+            new_events.append(change_event(transition))
         elif transition.change is not None or cause.kind == POLICY:
             _wait(database, transition, _unsettled(database, system))
-    events.record(database, filter(None, found), stage)
+    events.record(database, filter(None, new_events), stage)
 
 
 def _systems_in(database: Database, table: Literal["joined_systems", "waiting_joins", "unsettled"], only: str) -> set[str]:
@@ -111,7 +111,7 @@ def any_settled(database: Database, settling_time: timedelta) -> bool:
 def release(database: Database, settling_time: timedelta) -> None:
     """Record the events for the answers that have settled, in the caller's transaction."""
     settled = database.rows(f"{_SETTLED} ORDER BY u.since, u.system", LOCAL, clock.now(-settling_time))
-    found = []
+    new_events = []
     for system, name, deployment, summary, owner, run, joined_into in settled:
         waiting = _unsettled(database, system)
         assert waiting is not None
@@ -120,9 +120,9 @@ def release(database: Database, settling_time: timedelta) -> None:
             before = with_node_names(of_part, current)
         transition = Transition(system, name, deployment, before, current, waiting.owner, owner, waiting.causes, run)
         if joined_into is None and not _completes_arrival(database, transition):
-            found.append(change_event(transition))
+            new_events.append(change_event(transition))
     database.write_each("DELETE FROM unsettled WHERE tenant = ? AND system = ?", ((LOCAL, row[0]) for row in settled))
-    events.record(database, filter(None, found))
+    events.record(database, filter(None, new_events))
 
 
 def _announced_of_parts(database: Database, deployment: str) -> Summary | None:

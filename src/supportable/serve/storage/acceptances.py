@@ -91,7 +91,7 @@ def any_accepted(database: Database, tenant: str) -> bool:
 
 def accepted_until(database: Database, tenant: str, ids: Sequence[str]) -> dict[str, str]:
     """Return, for those of some systems whose problems are all accepted, the last day on which that holds."""
-    found: dict[str, str] = {}
+    last_days: dict[str, str] = {}
     condition, *values = _all_accepted("s.id")
     for start in range(0, len(ids) if any_accepted(database, tenant) else 0, _IDS_AT_ONCE):
         part = ids[start : start + _IDS_AT_ONCE]
@@ -100,8 +100,8 @@ def accepted_until(database: Database, tenant: str, ids: Sequence[str]) -> dict[
             WHERE s.tenant = ? AND s.id IN ({", ".join("?" * len(part))}) AND a.tenant = s.tenant AND a.id = s.answer AND {condition}
             AND {_PROBLEMS} AND {_COVERS.format(system="s.id")} GROUP BY s.id, p.term"""
         for system, until in database.rows(query, tenant, *part, *values):
-            found[system] = min(until, found.get(system, until))
-    return found
+            last_days[system] = min(until, last_days.get(system, until))
+    return last_days
 
 
 def accepted_counts(database: Database, tenant: str, owners: Sequence[str] | None) -> dict[tuple[str, str], int]:

@@ -174,7 +174,7 @@ def stored_summary(database: Database, source: Source) -> Summary:
 def _add_answers(database: Database, source: Source, answers: Mapping[str, Summary]) -> None:
     rows = ((source.tenant, name, source.id, source.fleet, summary.status, summary_to_json(summary)) for name, summary in answers.items())
     database.write_each("INSERT INTO answers VALUES (?, ?, ?, ?, ?, 0, 0, ?)", rows)
-    terms = ((source.tenant, *found, name) for name, summary in answers.items() for found in sorted(summary.terms()))
+    terms = ((source.tenant, *term, name) for name, summary in answers.items() for term in sorted(summary.terms()))
     database.write_each("INSERT INTO answer_terms VALUES (?, ?, ?, ?, ?)", terms)
 
 
@@ -227,13 +227,13 @@ def _steps(before: Basis | None, after: Basis, *, old: _Rows, new: _Rows, summar
             was = reworded(was, now)
         return was, now, cause, change_of(was, now)
 
-    found = []
+    steps = []
     for system, row in {**old, **new}.items():
         earlier, later = old.get(system, _NO_ROW), new.get(system, _NO_ROW)
         if earlier.answer != later.answer:
             same_row = bool(row.facts) and earlier.facts == later.facts
-            found.append(_Step(system, row, earlier.owner or row.owner, *compared(earlier.answer, later.answer, same_row)))
-    return found
+            steps.append(_Step(system, row, earlier.owner or row.owner, *compared(earlier.answer, later.answer, same_row)))
+    return steps
 
 
 def _record_changes(database: Database, source: Source, run: str, steps: Iterable[_Step]) -> None:

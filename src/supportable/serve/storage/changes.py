@@ -63,11 +63,11 @@ def changes(database: Database, chosen: Selection, *, after: str = "", limit: in
 
 def runs(database: Database, chosen: Selection, *, limit: int) -> list[Run]:
     """Return the newest runs."""
-    found: list[Run] = []
-    while len(found) < limit and (first := changes(database, chosen, after=f"{found[-1].first.run}:" if found else "", limit=1)):
+    newest: list[Run] = []
+    while len(newest) < limit and (first := changes(database, chosen, after=f"{newest[-1].first.run}:" if newest else "", limit=1)):
         where = _where(chosen._replace(run=first[0].run))
         counts = {
             row[0]: row[1] for row in database.rows(f"SELECT c.kind, count(*) FROM changes c WHERE {where} GROUP BY 1", *where.values)
         }
-        found.append(Run(first[0], {kind: counts[kind] for kind in KINDS if kind in counts}))
-    return found
+        newest.append(Run(first[0], {kind: counts[kind] for kind in KINDS if kind in counts}))
+    return newest

@@ -19,8 +19,8 @@ def by_status(database: Database, chosen: Selection, *, maximum: int = 0) -> dic
     limit = f"LIMIT {maximum:d}" if maximum and chosen.common_name else ""
     rows = f"SELECT {group} AS own_group, a.status, {weight} AS systems FROM {tables} WHERE {where} {limit}"
     query = f"SELECT own_group, status, sum(systems) FROM ({rows}) counted GROUP BY 1, 2"
-    found = {(name, status): count for name, status, count in database.rows(query, *values, *where.values)}
-    return {name: {status: found[name, status] for status in STATUSES if (name, status) in found} for name in Group}
+    counts = {(name, status): count for name, status, count in database.rows(query, *values, *where.values)}
+    return {name: {status: counts[name, status] for status in STATUSES if (name, status) in counts} for name in Group}
 
 
 def by_owner(database: Database, chosen: Selection) -> dict[str, dict[Group, int]]:
@@ -28,11 +28,11 @@ def by_owner(database: Database, chosen: Selection) -> dict[str, dict[Group, int
     tables, where, weight = counted(chosen, by_owner=True)
     group, values = group_of(chosen.tenant, chosen.cutoffs)
     query = f"SELECT {group}, s.owner, sum({weight}) FROM {tables} WHERE {where} GROUP BY 1, 2"
-    found: dict[str, dict[Group, int]] = {}
+    counts: dict[str, dict[Group, int]] = {}
     for name, owner, count in database.rows(query, *values, *where.values):
-        found.setdefault(owner, dict.fromkeys(Group, 0))[Group(name)] = count
-    urgent_first = sorted(found, key=lambda owner: ([-count for count in found[owner].values()], owner))
-    return {owner: found[owner] for owner in urgent_first}
+        counts.setdefault(owner, dict.fromkeys(Group, 0))[Group(name)] = count
+    urgent_first = sorted(counts, key=lambda owner: ([-count for count in counts[owner].values()], owner))
+    return {owner: counts[owner] for owner in urgent_first}
 
 
 def digest(database: Database, chosen: Selection) -> str:

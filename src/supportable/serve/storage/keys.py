@@ -121,8 +121,8 @@ def tokens_of(database: Database, tenant: str, *, account: str | None = None) ->
 
 def token_with_id(database: Database, tenant: str, token: str) -> Key | None:
     """Return a valid token by its id."""
-    found = _valid(database, TOKEN, "digest BETWEEN ? AND ? AND tenant = ?", token, token + "f" * 48, tenant)
-    return next((key for key in found if key.id == token), None)
+    candidates = _valid(database, TOKEN, "digest BETWEEN ? AND ? AND tenant = ?", token, token + "f" * 48, tenant)
+    return next((key for key in candidates if key.id == token), None)
 
 
 def tokens_of_node(database: Database, tenant: str, scope: Scope) -> list[Key]:

@@ -65,15 +65,15 @@ def with_name(database: Database, tenant: str, name: str) -> list[Named]:
 def having(database: Database, tenant: str, kind: str, names: Collection[str], *, owner: str = "") -> list[Named]:
     """Return the systems, of all owners or of one, that have a node or a cluster with one of these names."""
     wanted = sorted({name.casefold()[:NAME_MAX] for name in names})
-    found: dict[str, Named] = {}
+    systems_by_id: dict[str, Named] = {}
     for start in range(0, len(wanted), _ASKED_AT_ONCE):
         some = wanted[start : start + _ASKED_AT_ONCE]
         query = f"""
             SELECT {_COLUMNS} FROM system_names n CROSS JOIN systems s CROSS JOIN answers a CROSS JOIN sources r
             WHERE n.tenant = ? AND n.kind = ? AND n.name IN ({", ".join("?" * len(some))})
             AND s.tenant = n.tenant AND s.id = n.system AND ? IN ('', s.owner) AND {_WITH_SOURCE}"""
-        found |= {system.id: system for system in _named(database.rows(query, tenant, kind, *some, owner))}
-    return [found[system] for system in sorted(found)]
+        systems_by_id |= {system.id: system for system in _named(database.rows(query, tenant, kind, *some, owner))}
+    return [systems_by_id[system] for system in sorted(systems_by_id)]
 
 
 def sharing_a_name(database: Database, tenant: str) -> list[Named]:
@@ -102,5 +102,5 @@ def certain_pairs(systems: Iterable[Named], others: Iterable[Named]) -> Iterator
         groups = (by_node.get((system.owner, node), []) for node in system.identity.nodes)
         candidates = {other.id: other for group in groups if len(group) < _COMMON_FROM for other in group if other.id != system.id}
         for other in candidates.values():
-            if (found := likeness(system.identity, other.identity)) and found.certain:
+            if (similarity := likeness(system.identity, other.identity)) and similarity.certain:
                 yield system, other

@@ -206,8 +206,11 @@ def _node_name(chosen: Selection) -> Where:
 
 def _ids_with_name(chosen: Selection) -> tuple[str, list[object]]:
     """Return a query for the systems that have the name or a node with it, and its values. A system may be listed twice."""
-    own, node = _own_name(chosen), _node_name(chosen)
-    return f"SELECT s.id FROM systems s WHERE {own} UNION ALL SELECT n.system FROM system_names n WHERE {node}", own.values + node.values
+    system, node = _own_name(chosen), _node_name(chosen)
+    return (
+        f"SELECT s.id FROM systems s WHERE {system} UNION ALL SELECT n.system FROM system_names n WHERE {node}",
+        system.values + node.values,
+    )
 
 
 def _named(where: Where, chosen: Selection) -> Where:
@@ -215,10 +218,10 @@ def _named(where: Where, chosen: Selection) -> Where:
     if not chosen.name:
         return where
     if chosen.common_name:
-        own, node = _own_name(chosen), _node_name(chosen)
+        system, node = _own_name(chosen), _node_name(chosen)
         if chosen.names_no_node:
-            return where.add(str(own), *own.values)
-        return where.add(f"({own} OR s.id IN (SELECT n.system FROM system_names n WHERE {node}))", *own.values, *node.values)
+            return where.add(str(system), *system.values)
+        return where.add(f"({system} OR s.id IN (SELECT n.system FROM system_names n WHERE {node}))", *system.values, *node.values)
     query, values = _ids_with_name(chosen)
     return where.add(f"s.tenant = ? AND s.id IN ({query})", chosen.tenant, *values)
 
@@ -276,10 +279,10 @@ def counted(chosen: Selection, *, by_owner: bool = False) -> tuple[str, Where, s
 
 
 def _tallies(rows: Iterable[Sequence[Any]]) -> list[Tally]:
-    found: dict[tuple[str, str], dict[str, int]] = {}
+    counts_by_key: dict[tuple[str, str], dict[str, int]] = {}
     for day, text, status, count in rows:
-        found.setdefault((day, text), {})[status] = count
-    tallies = (Tally(*key, {status: own[status] for status in STATUSES if status in own}) for key, own in found.items())
+        counts_by_key.setdefault((day, text), {})[status] = count
+    tallies = (Tally(*key, {status: counts[status] for status in STATUSES if status in counts}) for key, counts in counts_by_key.items())
     return sorted(tallies, key=lambda tally: (tally.day, -tally.total, tally.text))
 
 
@@ -289,8 +292,8 @@ def statuses(database: Database, chosen: Selection, *, maximum: int = 0) -> dict
     rows = f"SELECT a.status, {weight} AS systems FROM {tables} WHERE {where}" + (
         f" LIMIT {maximum:d}" if maximum and chosen.common_name else ""
     )
-    found = _tallies(database.rows(f"SELECT '', '', status, sum(systems) FROM ({rows}) counted GROUP BY status", *where.values))
-    return found[0].statuses if found else {}
+    tallies = _tallies(database.rows(f"SELECT '', '', status, sum(systems) FROM ({rows}) counted GROUP BY status", *where.values))
+    return tallies[0].statuses if tallies else {}
 
 
 def by_term(database: Database, chosen: Selection, kind: str) -> list[Tally]:
@@ -363,7 +366,7 @@ def systems(database: Database, chosen: Selection, *, after: Sequence[str] = (),
         SELECT s.id, s.name, s.owner, a.fleet, coalesce(f.name, ''), coalesce(r.deployment, ''), r.day, r.policy,
             a.summary, s.facts, r.seen_at, r.seen_by, {", ".join(order.columns)}
         FROM {tables} LEFT JOIN fleets f ON f.tenant = r.tenant AND f.id = r.fleet WHERE {where} {order.clause}"""
-    parsed, own = lru_cache(1)(summary_from_json), System._fields.index("place")
+    parsed, place_at = lru_cache(1)(summary_from_json), System._fields.index("place")
     for row in (database.rows if limit else database.each)(query, *where.values):
-        *about, text, facts, seen_at, seen_by = row[:own]
-        yield System._make((*about, parsed(text), facts, seen_at, seen_by, tuple(row[own:])))
+        *about, text, facts, seen_at, seen_by = row[:place_at]
+        yield System._make((*about, parsed(text), facts, seen_at, seen_by, tuple(row[place_at:])))

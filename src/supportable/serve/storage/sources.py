@@ -87,11 +87,12 @@ def fleets(database: Database, address: Path | str) -> list[StoredFleet]:
     query = """
         SELECT f.tenant, f.id, f.mapping, u.role, u.name, u.digest FROM fleets f
         JOIN fleet_files u ON u.tenant = f.tenant AND u.fleet = f.id ORDER BY f.tenant, f.id, u.role"""
-    found: dict[tuple[str, str, str], dict[str, tuple[str, str]]] = {}
+    files_by_fleet: dict[tuple[str, str, str], dict[str, tuple[str, str]]] = {}
     for tenant, name, mapping, role, file, digest in database.rows(query):
-        found.setdefault((tenant, name, mapping), {})[role] = (file, digest)
+        files_by_fleet.setdefault((tenant, name, mapping), {})[role] = (file, digest)
     return [
-        StoredFleet(address, tenant, name, own["export"][0], tuple(own.values()), mapping) for (tenant, name, mapping), own in found.items()
+        StoredFleet(address, tenant, name, files["export"][0], tuple(files.values()), mapping)
+        for (tenant, name, mapping), files in files_by_fleet.items()
     ]
 
 

@@ -187,10 +187,10 @@ def summary_of(answer: Answer, deployment: Deployment, endings: Iterable[Ending]
 
 def with_end_of_answer(endings: Iterable[Ending], answer: Answer) -> tuple[Ending, ...]:
     """Return the end-of-support dates, and the date until which the answer is valid if that is another one; the earliest first."""
-    found = set(endings)
-    if answer.until and answer.ends and answer.status != NOT_SUPPORTED and answer.until not in {ending.day for ending in found}:
-        found.add(Ending(answer.until, answer.ends))
-    return tuple(sorted(found))
+    distinct = set(endings)
+    if answer.until and answer.ends and answer.status != NOT_SUPPORTED and answer.until not in {ending.day for ending in distinct}:
+        distinct.add(Ending(answer.until, answer.ends))
+    return tuple(sorted(distinct))
 
 
 def _names(deployment: Deployment, field: str) -> list[str]:
@@ -233,7 +233,7 @@ def change_of(before: Summary | None, after: Summary | None) -> tuple[str, str] 
     """Return how an answer changed and why, as `fleet diff` reports it. Conditions that appear or disappear count too."""
     if before is None or after is None:
         return ("new", after.headline) if after else ("gone", before.headline) if before else None
-    found = change_between(before.as_answer(), after.as_answer())
-    if found is None and before.status != after.status:
+    change = change_between(before.as_answer(), after.as_answer())
+    if change is None and before.status != after.status:
         return {CONDITIONAL: "worse", ENDED: "worse", OPEN: "open"}.get(after.status, "better"), after.headline
-    return found
+    return change

@@ -56,8 +56,8 @@ def _proposed(call: Call, mail: MailFacts) -> dict[str, str]:
     except SupportableError:
         # The user has yet to name the system.
         component = next((named.name for named in mail.components), "")
-    found = {"demand": mail.proposed_demand or "", "words": mail.system, "component": component, "issuer": mail.issuer}
-    return {**found, "ticket": mail.ticket, "sent": min(mail.sent, clock.now()), "issue": mail.subject}
+    values = {"demand": mail.proposed_demand or "", "words": mail.system, "component": component, "issuer": mail.issuer}
+    return {**values, "ticket": mail.ticket, "sent": min(mail.sent, clock.now()), "issue": mail.subject}
 
 
 def _advise(call: Call) -> Response:

@@ -78,7 +78,7 @@ def _deployment_page(call: Call, deployment: str = "") -> Response:
         steps_of_all += deployments.history(call, part.name) if not part.fleet else ()
     called, since = {row["name"] for row in steps_of_all}, min(row["at"] for row in steps_of_all)
     # A case refers to its deployment by name. One opened before this deployment was saved is about another with that name.
-    own = [case_row for case_row in cases.listed(call) if case_row.summary.get("deployment") in called and case_row.first_at >= since]
+    related = [case_row for case_row in cases.listed(call) if case_row.summary.get("deployment") in called and case_row.first_at >= since]
     values = answer_values(call.console.advisor, deployments.advice_for(call, stored.known), _target(stored))
     values |= {"answers": list(steps.active_answers(call, stored, history)), "matches": steps.matches(call, stored), "merging": _MERGING}
     system = system_of(call.who.tenant, stored.id)
@@ -90,7 +90,7 @@ def _deployment_page(call: Call, deployment: str = "") -> Response:
     return show(
         call,
         "deployment",
-        cases=own,
+        cases=related,
         owner=deployments.owner_of(call, stored.id),
         folder=_folder(stored),
         **values,

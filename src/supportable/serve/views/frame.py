@@ -39,15 +39,15 @@ _STATIC = {"console.css": "text/css", "htmx.min.js": "text/javascript", "search.
 
 @cache
 def _templates() -> Environment:
-    made = environment()
-    made.filters |= {"local": local_time, "day_of": day_of, "party": provider_name, "act": act_words}
-    made.filters["moment"] = lambda moment: "{}, {}".format(day_in_words(day_of(moment)), local_time(moment).partition(" ")[2])
-    made.globals |= {"address": address, "once": token_hex, "stamp": _stamp, "modals": MODAL, "rows_a_page": ROWS}
-    made.filters |= {"csp_hash": csp_hash, "days_left": days_left, "system_path": path_of}
-    made.globals |= {"system_statuses": STATUSES, "system_tones": STATUS_TONES, "no_owner": NO_OWNER, "soon_days": SOON_DAYS}
-    made.globals["system_groups"] = tuple(Group)
-    made.globals |= {"change_tones": {"worse": "unsupported", "open": "open", "better": "full", "new": "silent", "gone": "silent"}}
-    return made
+    jinja = environment()
+    jinja.filters |= {"local": local_time, "day_of": day_of, "party": provider_name, "act": act_words}
+    jinja.filters["moment"] = lambda moment: "{}, {}".format(day_in_words(day_of(moment)), local_time(moment).partition(" ")[2])
+    jinja.globals |= {"address": address, "once": token_hex, "stamp": _stamp, "modals": MODAL, "rows_a_page": ROWS}
+    jinja.filters |= {"csp_hash": csp_hash, "days_left": days_left, "system_path": path_of}
+    jinja.globals |= {"system_statuses": STATUSES, "system_tones": STATUS_TONES, "no_owner": NO_OWNER, "soon_days": SOON_DAYS}
+    jinja.globals["system_groups"] = tuple(Group)
+    jinja.globals |= {"change_tones": {"worse": "unsupported", "open": "open", "better": "full", "new": "silent", "gone": "silent"}}
+    return jinja
 
 
 def render(template: str, /, **values: Any) -> str:

@@ -90,7 +90,7 @@ def _read(text: str) -> dict[str, Any]:
 def settings_of(fleet: Fleet) -> list[Setting]:
     """Return all fields of the form, each with its current value in the mapping."""
     mapping, columns = _read(fleet.mapping), fleet.profile["columns"]
-    found = [
+    settings = [
         *_rows(mapping, columns),
         *_clusters(mapping, fleet),
         *_offers(mapping, fleet.profile["proposed"]),
@@ -98,7 +98,7 @@ def settings_of(fleet: Fleet) -> list[Setting]:
         *_columns(mapping, columns),
         *_another(columns),
     ]
-    return [setting._replace(input=setting.input._replace(name=f"m{number}")) for number, setting in enumerate(found)]
+    return [setting._replace(input=setting.input._replace(name=f"m{number}")) for number, setting in enumerate(settings)]
 
 
 def preview_of(fleet: Fleet) -> Mapping[str, Any] | None:
@@ -157,11 +157,11 @@ def _offers(mapping: Mapping[str, Any], proposed: str) -> Iterator[Setting]:
 
 def _names(mapping: Mapping[str, Any], proposed: str) -> Iterator[Setting]:
     """Yield the custom names of the mapping, preceded by those that only a newer export contains."""
-    new, own = (
+    new, current = (
         {(table, name): meant for table, names in (source.get("names") or {}).items() for name, meant in (names or {}).items()}
         for source in (_read(proposed), mapping)
     )
-    for (table, name), meant in (dict.fromkeys(new, "") | own).items():
+    for (table, name), meant in (dict.fromkeys(new, "") | current).items():
         if isinstance(meant, str):
             field = Input("", f"“{name}” is", default=str(meant), help=_TABLES.get(table, table))
             yield Setting(input=field, part="names", keys=("names", table, name))
@@ -179,9 +179,9 @@ def _columns(mapping: Mapping[str, Any], columns: Mapping[str, list[str]]) -> It
             now = {"names": now["names"]} if "names" in now else now.get("field", now)
         elsewhere = "From a second sheet." if name.startswith(joined_sheet) else "The export has no such column."
         about = " · ".join(columns[name]) or "empty" if name in columns else elsewhere
-        own = {field: fields[field] for field in _fields_for(str(name), now, fields) if field not in options}
-        own |= {topic: (f"uses: {label(topic)}", topic) for topic in _topics_for(str(name), now)}
-        field, puts = _chosen(str(name), now, options=options | own, about=about)
+        suggested = {field: fields[field] for field in _fields_for(str(name), now, fields) if field not in options}
+        suggested |= {topic: (f"uses: {label(topic)}", topic) for topic in _topics_for(str(name), now)}
+        field, puts = _chosen(str(name), now, options=options | suggested, about=about)
         yield Setting(input=field, part="used" if name in used else "unused", keys=("columns", name), puts=puts)
 
 

@@ -128,16 +128,16 @@ def status_summary(call: Call, filters: Mapping[str, str], *, ends: int) -> dict
 
 def overview(call: Call) -> dict[str, Any]:
     """Return the values below the question box of the home page, without waiting for running checks."""
-    found = {**progress(call, wait=False), **status_summary(call, {}, ends=6)}
+    values = {**progress(call, wait=False), **status_summary(call, {}, ends=6)}
     chosen = systems.selected(call, {})
     today = standing.standing_of(call.database, chosen.tenant, chosen.owners, chosen.cutoffs)
     owners, more_owners = urgent_owners(call, chosen)
-    found |= {"standing": today, "weeks": weeks(today), "owners": owners, "more_owners": more_owners}
+    values |= {"standing": today, "weeks": weeks(today), "owners": owners, "more_owners": more_owners}
     wrong = selection.by_term(call.database, systems.selected(call, {"group": Group.ACT_NOW}), PROBLEM)
     every = brief.by_urgency(cases.listed(call, is_open=True), clock.today())
     # Cases without an owner are in everybody's list.
     mine = [row for row in every if str(row.summary.get("owner", "")).casefold() in ("", call.who.person.casefold())]
-    return {**found, "problems": wrong, "cases": mine, "today": clock.today()}
+    return {**values, "problems": wrong, "cases": mine, "today": clock.today()}
 
 
 def _owners(call: Call) -> Response:

@@ -33,13 +33,13 @@ def _anchor(cycle: LifeCycle) -> str:
 def _all(call: Call) -> Response:
     policies, words = call.console.policies, call["words"]
     answer = call.console.advisor.ask(words).answer if WHICH in parse(words).cues else None
-    found: dict[str, object] = {
+    values: dict[str, object] = {
         "tables": rows_found(policies, words) if words else [],
         "rules": call.console.advisor.search(words) if words else (),
     }
-    found |= {"cycles": releases_found(policies, words) if words else [], "today": clock.today(), "anchor": _anchor}
+    values |= {"cycles": releases_found(policies, words) if words else [], "today": clock.today(), "anchor": _anchor}
     listed = answer if answer is not None and answer.status == SUPPORTED else None
-    return show(call, "policies", policies=policies, words=words, answer=listed, link=_in_console, **found)
+    return show(call, "policies", policies=policies, words=words, answer=listed, link=_in_console, **values)
 
 
 def _policy_page(call: Call) -> Response:

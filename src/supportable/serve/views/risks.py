@@ -21,8 +21,8 @@ _THIS_SYSTEM, _ALL, _OF_OWNER = "system", "all", "owner "
 
 
 def _list(call: Call) -> Response:
-    found = sorted(risks.listed(call), key=lambda risk: risk.has_ended)
-    return show(call, "risks", risks=found, page=call.given.get("page", 1))
+    active_first = sorted(risks.listed(call), key=lambda risk: risk.has_ended)
+    return show(call, "risks", risks=active_first, page=call.given.get("page", 1))
 
 
 def _form(call: Call) -> Response:

@@ -78,9 +78,9 @@ def _deployments(call: Call) -> Response:
     values = overview.progress(call)
     chosen = systems.selected_deployments(call)
     rows = list(selection.systems(call.database, chosen, limit=ROWS, skip=(call["page"] - 1) * ROWS))
-    found = sum(selection.statuses(call.database, chosen).values())
+    total = sum(selection.statuses(call.database, chosen).values())
     counts = selection.statuses(call.database, systems.selected(call, {"kept": True}))
-    return show(call, "deployments", rows=rows, found=found, counts=counts, chosen=chosen, narrow=_NARROW, given=call.given, **values)
+    return show(call, "deployments", rows=rows, found=total, counts=counts, chosen=chosen, narrow=_NARROW, given=call.given, **values)
 
 
 def _system_page(call: Call) -> Response:
@@ -90,8 +90,8 @@ def _system_page(call: Call) -> Response:
     known = systems.knowledge_of(call, system)
     values = answer_values(call.console.advisor, deployments.advice_for(call, known))
     values["risks"] = risks.of_answer(call, system.id, values["advice"].answer)
-    own = systems.selected(call, {"fleet": system.fleet})._replace(ids=(system.id,))
-    history = changes.changes(call.database, own, limit=overview.SHOWN)
+    chosen = systems.selected(call, {"fleet": system.fleet})._replace(ids=(system.id,))
+    history = changes.changes(call.database, chosen, limit=overview.SHOWN)
     about: dict[str, Any] = {
         "export": known.reading.read[0][0],
         "history": history,

@@ -29,7 +29,7 @@ _REPORT = re.compile(r"(?s)<style>(.*?)</style>.*?<body[^>]*>(.*?)<header>(.*?)<
 
 def environment(compiled: BytecodeCache | None = None) -> Environment:
     """Return an environment with all that the templates of an answer need, except `address`, which makes their links."""
-    made = Environment(
+    jinja = Environment(
         loader=FileSystemLoader(Path(__file__).parents[2]),
         autoescape=True,
         undefined=StrictUndefined,
@@ -39,13 +39,13 @@ def environment(compiled: BytecodeCache | None = None) -> Environment:
         auto_reload=False,
         bytecode_cache=compiled,
     )
-    made.filters |= FILTERS
-    made.filters |= {"pieces": pieces, "sentence": sentence, "counted": counted, "json": json.dumps, "label": label}
-    made.filters |= {"day": _day, "issuer": issuer_name, "age": age_in_words}
-    made.globals |= {"statuses": LABELS, "tones": TONES, "shown_status": shown_status, "few": FEW, "confidences": CONFIDENCE_WORDS}
-    made.globals |= {"issuer_name": issuer_name, "day_in_words": day_in_words, "silence_in_words": describe_missing_documents}
-    made.globals |= {"stack_in_words": describe_stack, "not_judged_in_words": describe_not_judged, **TEMPLATE_NAMES}
-    return made
+    jinja.filters |= FILTERS
+    jinja.filters |= {"pieces": pieces, "sentence": sentence, "counted": counted, "json": json.dumps, "label": label}
+    jinja.filters |= {"day": _day, "issuer": issuer_name, "age": age_in_words}
+    jinja.globals |= {"statuses": LABELS, "tones": TONES, "shown_status": shown_status, "few": FEW, "confidences": CONFIDENCE_WORDS}
+    jinja.globals |= {"issuer_name": issuer_name, "day_in_words": day_in_words, "silence_in_words": describe_missing_documents}
+    jinja.globals |= {"stack_in_words": describe_stack, "not_judged_in_words": describe_not_judged, **TEMPLATE_NAMES}
+    return jinja
 
 
 def _day(day: str) -> str:
@@ -58,7 +58,7 @@ def report_parts(report: str) -> tuple[Markup, dict[str, Markup]]:
 
     A report is a standalone page that escapes all its content, so its own tags reliably delimit its parts.
     """
-    found = _REPORT.search(report)
-    assert found is not None
-    style, patterns, head, body = map(Markup, found.groups())
+    match = _REPORT.search(report)
+    assert match is not None
+    style, patterns, head, body = map(Markup, match.groups())
     return style, {"patterns": patterns, "head": head, "body": body}

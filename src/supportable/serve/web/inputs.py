@@ -60,11 +60,11 @@ def labelled(values: Sequence[str]) -> dict[str, str]:
 
 def check_inputs(sent: Mapping[str, Any], inputs: Sequence[Input], *, strict: bool) -> dict[str, Any]:
     """Return a validated value for each input; `strict` rejects unknown names."""
-    found: dict[str, Any] = {}
+    values: dict[str, Any] = {}
     problems = []
     for field in inputs:
         try:
-            found[field.name] = _value(sent.get(field.name), field)
+            values[field.name] = _value(sent.get(field.name), field)
         except UsageError as error:
             problems.append(Problem(f"{field.label}: {error.message}", Place(f"/{field.name}"), error.hint))
     names = [field.name for field in inputs]
@@ -74,7 +74,7 @@ def check_inputs(sent: Mapping[str, Any], inputs: Sequence[Input], *, strict: bo
         problems.append(Problem(f"unknown parameter `{name}`", Place("/" + name.replace("~", "~0").replace("/", "~1")), hint))
     if problems:
         raise with_problems(422, problems)
-    return found
+    return values
 
 
 def _value(sent: Any, field: Input) -> Any:
@@ -120,13 +120,13 @@ def _flag(sent: Any, _input: Input) -> bool:
 def object_of(sent: Any) -> dict[str, Any]:
     """Return a JSON object, given as one or as text."""
     try:
-        found = json.loads(sent) if isinstance(sent, str | bytes) else sent
+        parsed = json.loads(sent) if isinstance(sent, str | bytes) else sent
     except (ValueError, RecursionError) as error:
         raise UsageError(f"invalid JSON: {error}", None, "send one JSON object in UTF-8") from None
-    if not isinstance(found, dict):
+    if not isinstance(parsed, dict):
         raise UsageError("expected a JSON object", None, 'write {"name": value}')
-    _check_plain(found, DEPTH_MAX)
-    return found
+    _check_plain(parsed, DEPTH_MAX)
+    return parsed
 
 
 def _check_plain(value: Any, depth: int) -> None:

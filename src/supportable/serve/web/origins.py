@@ -57,8 +57,8 @@ def check_origin(request: Request, settings: Settings) -> None:
     if not is_public and not _LOOPBACK.fullmatch(host):
         hint = f"open {settings.url}; a proxy must pass the Host header on" if public else "open it as 127.0.0.1 or localhost"
         raise Refusal(400, "the console does not answer under this name", hint)
-    own = own_origin(request, settings)
-    foreign = headers.get("sec-fetch-site", "none") not in ("same-origin", "none") or headers.get("origin", own) != own
+    expected = own_origin(request, settings)
+    foreign = headers.get("sec-fetch-site", "none") not in ("same-origin", "none") or headers.get("origin", expected) != expected
     followed = request.method == "GET" and (headers.get("sec-fetch-mode"), headers.get("sec-fetch-dest")) == ("navigate", "document")
     if foreign and not followed:
         raise Refusal(403, "requests from other sites are refused", "use the pages of the console, or call the API from a program")

@@ -17,4 +17,4 @@ class Router:
 
     def at(self, path: str) -> dict[str, tuple[Route, dict[str, str]]]:
         """Return, by method, each route at a path with the still encoded values of its parameters."""
-        return {route.method: (route, found.groupdict()) for pattern, route in self._routes if (found := pattern.match(path))}
+        return {route.method: (route, match.groupdict()) for pattern, route in self._routes if (match := pattern.match(path))}

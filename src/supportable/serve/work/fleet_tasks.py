@@ -71,8 +71,8 @@ def report(fleet: StoredFleet, question: Question, *, kind: str, until: str) -> 
         rows = Path("+answers.csv")  # no upload can have this name
         judging.check_fleet(fleet_question, None, report_progress, cache, answers=f"spreadsheet:{rows}")
         return {"csv": rows.read_bytes().decode()}
-    found = judging.check_fleet(fleet_question._replace(plans_max=PLANS_MAX), None, report_progress, cache)
-    return {form: judging.render(found, form, 80) for form in ("html", "json")}
+    checked = judging.check_fleet(fleet_question._replace(plans_max=PLANS_MAX), None, report_progress, cache)
+    return {form: judging.render(checked, form, 80) for form in ("html", "json")}
 
 
 def write_fleet_files(fleet: StoredFleet, question: Question, uploads: Mapping[str, Path] | None = None) -> judging.FleetQuestion:

@@ -37,10 +37,10 @@ def read_bundle(path: Path) -> tuple[str, str, str]:
 
 def _manifest(data: bytes) -> Manifest:
     members = open_files([("bundle", data)], UNPACKED_MAX)
-    found = [member.data for member in members if isinstance(member, Member) and member.name.endswith(f"/{MANIFEST}")]
-    if len(found) != 1:
+    manifests = [member.data for member in members if isinstance(member, Member) and member.name.endswith(f"/{MANIFEST}")]
+    if len(manifests) != 1:
         raise Refusal(422, "this is not the bundle of one node", _HINT)
     try:
-        return parse_manifest(found[0])
+        return parse_manifest(manifests[0])
     except (ValueError, RecursionError) as error:
         raise Refusal(422, f"the bundle's manifest cannot be read: {error}", _HINT) from None

@@ -79,13 +79,13 @@ def plan_selection(address: Path | str, chosen: Selection, question: Question) -
     for plan, group in zip(plans, groups, strict=True):
         for line in dict.fromkeys(_lines_of(plan)):
             lines.setdefault(line, []).extend(group)
-    ids = ([member.id for member in own] for own in lines.values())
+    ids = ([member.id for member in of_line] for of_line in lines.values())
     with open_database(address) as database:
         database.buffer_large_write()
-        store_sets(database, chosen.tenant, {set_id(own): own for own in ids})
+        store_sets(database, chosen.tenant, {set_id(of_line): of_line for of_line in ids})
         database.commit()
-    found = [Configuration(plan, len(group), [group[0].name], {}) for plan, group in zip(plans, groups, strict=True)]
-    return {"json": json.dumps({**_summary(found, planning.until), **_sections(found, lines)})}
+    configurations = [Configuration(plan, len(group), [group[0].name], {}) for plan, group in zip(plans, groups, strict=True)]
+    return {"json": json.dumps({**_summary(configurations, planning.until), **_sections(configurations, lines)})}
 
 
 def _members(address: Path | str, chosen: Selection) -> list[_Member]:

@@ -73,8 +73,8 @@ def timeline(reading: Reading, question: Question) -> Report:
     """Return the timeline of a deployment."""
     from supportable.timeline import make
 
-    found = make.timeline_of(reading, question)
-    return {form: make.render(found, form) for form in ("html", "json")}
+    history = make.timeline_of(reading, question)
+    return {form: make.render(history, form) for form in ("html", "json")}
 
 
 def rehearsal(store: str, case: str, *, component: str, cache: Path | None) -> Report:
