@@ -62,26 +62,26 @@ def save_bundle(place: str, members: Members, folder: str, when: float) -> None:
 
 
 def _tar(members: Members, when: float) -> bytes:
-    made = BytesIO()
+    buffer = BytesIO()
     with (
-        gzip.GzipFile("", "wb", fileobj=made, mtime=when) as packed,
+        gzip.GzipFile("", "wb", fileobj=buffer, mtime=when) as packed,
         tarfile.open(fileobj=packed, mode="w", format=tarfile.PAX_FORMAT) as tar,
     ):
         for name, data in members:
             info = tarfile.TarInfo(name)
             info.size, info.mtime, info.mode = len(data), int(when), 0o600
             tar.addfile(info, BytesIO(data))
-    return made.getvalue()
+    return buffer.getvalue()
 
 
 def _zip(members: Members, when: float) -> bytes:
-    made = BytesIO()
-    with ZipFile(made, "w", ZIP_DEFLATED) as file:
+    buffer = BytesIO()
+    with ZipFile(buffer, "w", ZIP_DEFLATED) as file:
         for name, data in members:
             info = ZipInfo(name, time.gmtime(max(when, 315_532_800))[:6])
             info.create_system, info.external_attr, info.compress_type = 3, 0o600 << 16, ZIP_DEFLATED
             file.writestr(info, data)
-    return made.getvalue()
+    return buffer.getvalue()
 
 
 def _save_folder(path: Path, members: Members) -> None:

@@ -45,9 +45,9 @@ def collect(
     `when` and `stamp` are the same time, as seconds and as text. Databases are queried only with `login`.
     """
     check_bundle_path(place)
-    found = list(fetch(items, collection_context(environment, limit_s, root, login=login), lambda: False, on_progress))
+    fetched = list(fetch(items, collection_context(environment, limit_s, root, login=login), lambda: False, on_progress))
     texts: dict[str, str] = {}
-    for result in found:
+    for result in fetched:
         texts[result.item] = texts.get(result.item, "") + (result.data or b"").decode("utf-8", "replace")
     manifest = Manifest(
         tool=f"supportable {version('supportable')}",
@@ -55,11 +55,11 @@ def collect(
         host=host,
         node=node_name(texts, host),
         when=stamp,
-        items=tuple(result.entry for result in found),
+        items=tuple(result.entry for result in fetched),
     )
-    members = [(result.entry.name, result.data) for result in found if result.data is not None]
+    members = [(result.entry.name, result.data) for result in fetched if result.data is not None]
     save_bundle(place, [(MANIFEST, written(manifest).encode()), *members], host, when)
-    return Collection(manifest, place, any(result.cluster and result.data is not None for result in found))
+    return Collection(manifest, place, any(result.cluster and result.data is not None for result in fetched))
 
 
 def item_descriptions(items: Sequence[Item] = ITEMS) -> tuple[ItemToCollect, ...]:

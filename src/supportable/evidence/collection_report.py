@@ -49,12 +49,12 @@ def render(manifest: Manifest, place: str, cluster: bool, is_root: bool, width: 
 
 def _failures(entries: Sequence[CollectedItem], width: int) -> Iterator[str]:
     for outcome, what in _HINTS.items():
-        found = [entry for entry in entries if entry.outcome == outcome]
-        if not found:
+        failed = [entry for entry in entries if entry.outcome == outcome]
+        if not failed:
             continue
         heading = {"timed-out": "Timed out", "not-permitted": "Permission denied", "too-large": "Too large"}
         yield from ("", heading.get(outcome, "Not collected"))
-        for entry in found:
+        for entry in failed:
             yield from wrap_lines(f"{entry.name}: {printable(entry.reason)}", width, 2, 4)
         yield from wrap_lines(f"hint: {what}", width, 2, 4)
 

@@ -24,8 +24,8 @@ def compared(found: Sequence[Found], outsiders: Sequence[Observation]) -> Iterat
     if has_several_builds and (build := _differing_build(found, observations)):
         yield from shown_by("settings", [Named("members", build.source, {"builds": "different"})])
     if oldest := _oldest_outside(observations, outsiders):
-        own = [entry for entry in outsiders if entry.item in {server.item for server in oldest} and entry.field == _UPDATE]
-        updates = [int(entry.value) for entry in own if isinstance(entry.value, int)]
+        of_oldest = [entry for entry in outsiders if entry.item in {server.item for server in oldest} and entry.field == _UPDATE]
+        updates = [int(entry.value) for entry in of_oldest if isinstance(entry.value, int)]
         update = str(min(updates)) if len(updates) == len(oldest) else ""
         yield from shown_by("settings", [Named("older-server", oldest[0].source, {"release": str(oldest[0].value), "update": update})])
 
@@ -37,7 +37,7 @@ def _differing_build(found: Sequence[Found], observations: list[Observation]) ->
     for entry in attributed(observations, lists, bundles)[0]:
         if entry.field == _BUILD and entry.item:
             by_node.setdefault(item_key("nodes", entry.item), []).append(entry)
-    builds = [own[0] for own in by_node.values() if len({entry.value for entry in own}) == 1]
+    builds = [of_node[0] for of_node in by_node.values() if len({entry.value for entry in of_node}) == 1]
     return next((build for build in builds if build.value != builds[0].value), None)
 
 

@@ -86,12 +86,12 @@ def _single_spaced(evidence: Evidence, seen: FileResult) -> FileResult:
     def original(line: int) -> int:
         return closer[1][min(line, len(closer[1])) - 1]
 
-    found = [
+    findings = [
         _moved(entry, evidence.name, original(entry.source.line) - entry.source.line) if entry.source.line else entry
         for entry in again.found
     ]
     reason = again.reason and re.sub(r"(?:^|(?<=; ))line ([0-9]+): ", lambda cited: f"line {original(int(cited[1]))}: ", again.reason)
-    return FileResult(again.known, found, reason)
+    return FileResult(again.known, findings, reason)
 
 
 def _read_later_output(evidence: Evidence) -> FileResult | None:
@@ -106,8 +106,8 @@ def _read_later_output(evidence: Evidence) -> FileResult | None:
         rest = unwrapped(Evidence(evidence.name, data.split(b"\n", above)[-1]))
         reader = _reader_of(rest)
         if reader is not None and reader.name not in NEVER_QUOTED and (above == below_log or _reads_whole_output(reader)):
-            found, reason = _observe(reader, rest, above)
-            return FileResult((reader.name,), [_moved(entry, evidence.name, above) for entry in found], reason)
+            findings, reason = _observe(reader, rest, above)
+            return FileResult((reader.name,), [_moved(entry, evidence.name, above) for entry in findings], reason)
     return None
 
 
@@ -136,8 +136,8 @@ def _read_text(evidence: Evidence) -> FileResult:
         return seen
     if known is None:
         return FileResult((), [], _unknown(evidence))
-    found, reason = _observe(known, evidence)
-    return FileResult((known.name,), found, reason)
+    findings, reason = _observe(known, evidence)
+    return FileResult((known.name,), findings, reason)
 
 
 def _read_pasted(evidence: Evidence, *, known: bool) -> FileResult | None:
@@ -189,7 +189,7 @@ def _unknown(evidence: Evidence) -> str:
 
 def _in_parts(evidence: Evidence, inside: Sequence[Part]) -> FileResult:
     known: dict[str, None] = {}
-    found: list[Found] = []
+    findings: list[Found] = []
     reasons: list[str] = []
     for part in inside:
         inner = Evidence(part.name, part.data)
@@ -198,12 +198,12 @@ def _in_parts(evidence: Evidence, inside: Sequence[Part]) -> FileResult:
             continue
         known[reader.name] = None
         seen, reason = _observe(reader, inner)
-        found.extend(_moved(entry, evidence.name, part.lines_before) for entry in seen)
+        findings.extend(_moved(entry, evidence.name, part.lines_before) for entry in seen)
         if reason is not None:
             reasons.append(f"{part.shown}: {reason}")
     if not known:
         return FileResult((), [], "none of its sections has a recognised format")
-    return FileResult(tuple(known), found, "; ".join(reasons) or None)
+    return FileResult(tuple(known), findings, "; ".join(reasons) or None)
 
 
 def _in_outputs(evidence: Evidence, several: Sequence[Output]) -> FileResult:
@@ -212,14 +212,14 @@ def _in_outputs(evidence: Evidence, several: Sequence[Output]) -> FileResult:
     from supportable.evidence.wrapped_outputs import in_context, why_unread
 
     known: dict[str, None] = {}
-    found: list[Found] = []
+    findings: list[Found] = []
     reasons: list[str] = []
     lines, commands = 0, dict[str, None]()
     for output, inner, reader in _with_readers(several):
         if changes_cluster(output.command):
             # These commands print nothing if they succeed. Without a host in its prompt, a command may be only a proposal.
             succeeded = bool(output.machine) and not output.data.strip()
-            found = after_change(found, output.command, Source(evidence.name, output.lines_before), succeeded=succeeded)
+            findings = after_change(findings, output.command, Source(evidence.name, output.lines_before), succeeded=succeeded)
         if not output.data.strip() or _MISSING_FILE.fullmatch(output.data.strip()):
             continue
         if reader is None or reader.name in NEVER_QUOTED:
@@ -232,9 +232,9 @@ def _in_outputs(evidence: Evidence, several: Sequence[Output]) -> FileResult:
         known[reader.name] = None
         seen, reason = _observe(reader, inner, output.lines_before)
         seen, limits = in_context(output, seen, reason)
-        found.extend(_moved(entry, evidence.name, output.lines_before) for entry in seen)
+        findings.extend(_moved(entry, evidence.name, output.lines_before) for entry in seen)
         reasons += limits
-    if found and not known:
+    if findings and not known:
         known["pacemaker-option-lines"] = None
     if not known and not commands:
         return FileResult((), [], "; ".join(reasons) or "none of the output in it has a recognised format")
@@ -245,7 +245,7 @@ def _in_outputs(evidence: Evidence, several: Sequence[Output]) -> FileResult:
         programs = (next((word for word in command.split() if "=" not in word), "") for command in commands)
         shown = [f"`{program[:60]}`" for program in dict.fromkeys(programs)][:5]
         reasons.append(f"{lines}{' other' * bool(known)} line{'s' * (lines != 1)} not read, after {', '.join(shown)}{field_hint(commands)}")
-    return FileResult(tuple(known), found, "; ".join(reasons) or None)
+    return FileResult(tuple(known), findings, "; ".join(reasons) or None)
 
 
 def _with_readers(several: Sequence[Output]) -> Iterator[tuple[Output, Evidence, Reader | None]]:
@@ -284,20 +284,20 @@ def _name_of_reader(output: Output) -> str | None:
 
 def _observe(known: Reader, evidence: Evidence, lines_before: int = 0) -> tuple[list[Found], str | None]:
     """Return the reader's findings and, if it failed, the reason. Findings before the failure are kept."""
-    found: list[Found] = []
+    findings: list[Found] = []
     try:
         for entry in known.read(evidence):
-            found.append(entry)
+            findings.append(entry)
     except WrittenEvidenceError:
         raise
     except EvidenceError as error:
         where = f"line {error.place.line + lines_before}: " if error.place and error.place.line else ""
-        return found, where + error.message
+        return findings, where + error.message
     except (MemoryError, RecursionError):
-        return found, "it is too large or too deeply nested to be read"
+        return findings, "it is too large or too deeply nested to be read"
     except Exception as error:  # a failure in one file must not stop the others
-        return found, f"its reader failed ({type(error).__name__}); please report this as a bug"
-    return found, None
+        return findings, f"its reader failed ({type(error).__name__}); please report this as a bug"
+    return findings, None
 
 
 def read_oversized(file: Unopened) -> tuple[list[Found], str]:

@@ -21,12 +21,12 @@ def render(
     top = [name for name in FIELDS if FIELDS[name].listing is None]
     lines += _known(deployment.facts, [*top, *topics_in(deployment.facts)], "")
     for listing in LISTINGS:
-        found = deployment.listing(listing)
-        if not found.items and not found.sources:
+        members = deployment.listing(listing)
+        if not members.items and not members.sources:
             continue
-        state = "complete" if found.complete else f"incomplete: {printable(found.reason)}"
-        lines += ["", *wrap_lines(f"{listing}: {len(found.items)}, {state}", width, 0, 2)]
-        for item in found.items:
+        state = "complete" if members.complete else f"incomplete: {printable(members.reason)}"
+        lines += ["", *wrap_lines(f"{listing}: {len(members.items)}, {state}", width, 0, 2)]
+        for item in members.items:
             lines.append(f"  {printable(item.name)}")
             lines += _known(item.facts, [name for name in FIELDS if FIELDS[name].listing == listing], "    ") or ["    no further facts"]
     lines += ["", "Unknown facts and how to find them"]
@@ -34,14 +34,14 @@ def render(
         if isinstance(deployment.fact(name), Unknown):
             lines += _gap(name, deployment.fact(name), width)
     for listing, kind in LISTINGS.items():
-        found = deployment.listing(listing)
-        if not found.complete:
+        members = deployment.listing(listing)
+        if not members.complete:
             lines += wrap_lines(f"the complete list of {listing}: {kind.collect}", width, 2, 4)
         for name in (name for name in FIELDS if FIELDS[name].listing == listing):
-            lacking = [item.name for item in found.items if isinstance(item.fact(name), Unknown)]
+            lacking = [item.name for item in members.items if isinstance(item.fact(name), Unknown)]
             if lacking:
                 lines += wrap_lines(f"{name} of {', '.join(map(printable, lacking))}: {collect(name)}", width, 2, 4)
-            for item in found.items:
+            for item in members.items:
                 fact = item.fact(name)
                 if isinstance(fact, Unknown) and fact.sources:
                     text = f"{printable(item.name)}: {printable(fact.reason)}"
@@ -87,8 +87,8 @@ def render_json(deployment: Deployment, read: tuple[tuple[str, str], ...], unrea
         "deployment": deployment.name,
         "facts": facts,
         "listings": {
-            name: {"complete": found.complete, "items": [item.name for item in found.items], "reason": found.reason}
-            for name, found in deployment.listings.items()
+            name: {"complete": members.complete, "items": [item.name for item in members.items], "reason": members.reason}
+            for name, members in deployment.listings.items()
         },
         "read": [{"file": file, "reader": reader} for file, reader in read],
         "unread": [{"file": skipped.file, "reason": skipped.reason} for skipped in unread],

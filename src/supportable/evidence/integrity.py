@@ -77,16 +77,16 @@ def mismatches(manifest: Collected, digests: dict[str, str]) -> dict[str, str]:
     """
     inside, file = _inside(manifest), manifest.source.file
     named = {f"{inside}{name}": digest for name, digest in manifest.file_hashes}
-    found: dict[str, str] = {}
+    reasons: dict[str, str] = {}
     for name, digest in named.items():
         if name not in digests:
-            found[name] = f"listed in `{file}`, but missing from the bundle or could not be opened"
+            reasons[name] = f"listed in `{file}`, but missing from the bundle or could not be opened"
         elif digests[name] != digest:
-            found[name] = f"modified after collection: its hash does not match `{file}`, so it was not read"
+            reasons[name] = f"modified after collection: its hash does not match `{file}`, so it was not read"
     for name in digests:
         if name not in named and name.startswith(tuple(f"{inside}{folder}" for folder in FOLDERS)):
-            found[name] = f"added after collection: it is not listed in `{file}`, so it was not read"
-    return found
+            reasons[name] = f"added after collection: it is not listed in `{file}`, so it was not read"
+    return reasons
 
 
 def _inside(manifest: Collected) -> str:

@@ -54,13 +54,13 @@ def with_member_names(found: list[Found]) -> list[Found]:
     machines = _machines(found)
     listed = {item_key("nodes", name) for entry in found if type(entry) is Listed and entry.listing == "nodes" for name in entry.names}
     named = {entry.item for entry in found if type(entry) is Observation and entry.field.startswith("nodes")}
-    own = {str(alias.value): alias.item or machines.get(alias.source.file, THIS_MACHINE) for alias in aliases}
+    hosts = {str(alias.value): alias.item or machines.get(alias.source.file, THIS_MACHINE) for alias in aliases}
     collected = {entry.machine for entry in found if type(entry) is Collected}
     # Several members on one machine keep their names.
     renamed = {
         member: name
-        for member, name in own.items()
-        if name and name in named | collected and item_key("nodes", name) not in listed and list(own.values()).count(name) == 1
+        for member, name in hosts.items()
+        if name and name in named | collected and item_key("nodes", name) not in listed and list(hosts.values()).count(name) == 1
     }
 
     def rename(entry: Found) -> Found:

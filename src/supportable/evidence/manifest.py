@@ -148,17 +148,17 @@ def lacking(file: str, manifest: Manifest) -> tuple[tuple[str, str], ...]:
     """Return (file, reason) for each failed or incomplete item, and one entry for all items not found on the machine."""
     folder = file.rpartition("/")[0]
     inside = f"{folder}/" if folder else ""
-    found = [
+    gaps = [
         (f"{inside}{item.name}", f"not collected: {item.reason or item.outcome}")
         for item in manifest.items
         if item.outcome not in OUTCOMES[:2]
     ]
-    found += [
+    gaps += [
         (f"{inside}{item.name}", f"incomplete, so missing entries are treated as unknown: {item.reason}")
         for item in manifest.collected_items
         if item.reason
     ]
     absent = list(dict.fromkeys(item.how for item in manifest.ended("not-here")))
     if absent:
-        found.append((file, f"not found on the machine: {', '.join(absent)}"))
-    return tuple(found)
+        gaps.append((file, f"not found on the machine: {', '.join(absent)}"))
+    return tuple(gaps)

@@ -15,10 +15,10 @@ def merged(parts: Sequence[Deployment]) -> Deployment:
     """Return one deployment with the facts of all. Where they differ, the fact is unknown and cites each of them."""
     if len(parts) == 1:
         return parts[0]
-    found = [entry for part in parts for entry in _observations(part)]
-    if comparisons := list(compared(found, ())):
-        found = [entry for entry in resolve_hints([*found, *comparisons]) if isinstance(entry, Observation | Listed)]
-    whole = assemble("", found)
+    findings = [entry for part in parts for entry in _observations(part)]
+    if comparisons := list(compared(findings, ())):
+        findings = [entry for entry in resolve_hints([*findings, *comparisons]) if isinstance(entry, Observation | Listed)]
+    whole = assemble("", findings)
     for part in parts:
         whole = _with_doubts_of(part, whole)
     derived_again = with_newer(whole, deployment_of("", {}))
@@ -55,12 +55,12 @@ def _with_doubts_of(part: Deployment, whole: Deployment) -> Deployment:
     """Return the whole with what one part could not settle: another part's value does not settle it either."""
     listings = dict(whole.listings)
     for name, listing in whole.listings.items():
-        own = part.listing(name)
-        doubts = {item_key(name, item.name): _doubts(item.facts) for item in own.items}
+        of_part = part.listing(name)
+        doubts = {item_key(name, item.name): _doubts(item.facts) for item in of_part.items}
         items = []
         for item in listing.items:
             facts = {**item.facts, **doubts.get(item_key(name, item.name), {})}
             items.append(Item(item.name, facts, values_of(facts)))
-        is_contradicted = bool(own.sources) and not own.complete
-        listings[name] = (own if is_contradicted else listing)._replace(items=tuple(items))
+        is_contradicted = bool(of_part.sources) and not of_part.complete
+        listings[name] = (of_part if is_contradicted else listing)._replace(items=tuple(items))
     return deployment_of(whole.name, {**whole.facts, **_doubts(part.facts)}, listings)

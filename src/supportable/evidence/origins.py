@@ -51,11 +51,11 @@ def origins(name: str, observations: Iterable[Observation | Listed | Collected |
     seen = list(observations)
     deployment = assemble("", seen)
     listed = [entry for entry in seen if isinstance(entry, Listed)]
-    found = [entry for entry in seen if isinstance(entry, Observation)]
-    named, left = attributed(found, listed, [entry for entry in seen if isinstance(entry, Collected)])
+    observed = [entry for entry in seen if isinstance(entry, Observation)]
+    named, left = attributed(observed, listed, [entry for entry in seen if isinstance(entry, Collected)])
     unattributed = {id(observation) for observation in left}
     owners = iter(named)
-    owned = [(observation, next(owners).item) for observation in found if id(observation) not in unattributed]
+    owned = [(observation, next(owners).item) for observation in observed if id(observation) not in unattributed]
     listing_name = name if name in LISTINGS else FIELDS[name].listing
     matching = [(observation, item) for observation, item in owned if observation.field == name]
     stray = tuple(observation for observation in left if observation.field == name)
@@ -68,7 +68,7 @@ def origins(name: str, observations: Iterable[Observation | Listed | Collected |
             stray=(),
         )
     listing = deployment.listing(listing_name)
-    made = []
+    item_origins = []
     for item in listing.items:
         item_observations = tuple(
             observation
@@ -76,10 +76,10 @@ def origins(name: str, observations: Iterable[Observation | Listed | Collected |
             if owner is not None and item_key(listing_name, owner) == item_key(listing_name, item.name)
         )
         fact = Known(item.name, tuple(observation.source for observation in item_observations)) if name in LISTINGS else item.fact(name)
-        made.append(_origin(name, item.name, fact, item_observations, stray))
+        item_origins.append(_origin(name, item.name, fact, item_observations, stray))
     return Origins(
         field=name,
-        origins=tuple(made),
+        origins=tuple(item_origins),
         listing=listing,
         listed=tuple(entry for entry in listed if entry.listing == listing_name),
         stray=stray,

@@ -42,14 +42,14 @@ def values_from(deployment: Deployment) -> dict[str, object]:
     >>> values_from(deployment_from({"cluster": {"stonith": False}, "nodes": [{"name": "a", "hypervisor": "none"}]}))["cluster"]
     {'fencing_enabled': False}
     """
-    found: dict[str, object] = {"deployment": deployment.name}
-    _put(found, "", deployment.values)
+    values: dict[str, object] = {"deployment": deployment.name}
+    _put(values, "", deployment.values)
     for name, listing in deployment.listings.items():
         items: list[dict[str, object]] = [{"name": member.name} for member in listing.items]
         for item, member in zip(items, listing.items, strict=True):
             _put(item, f"{name}.", member.values)
-        found[name] = items if listing.complete else {"partial": True, "items": items}
-    return found
+        values[name] = items if listing.complete else {"partial": True, "items": items}
+    return values
 
 
 def _put(into: dict[str, object], prefix: str, values: Values) -> None:
@@ -86,27 +86,27 @@ def with_answers(deployment: Deployment, answers: Answers) -> Deployment:
         items = [{"name": node_name, **{field.removeprefix("nodes."): value for field, value in of_nodes.items()}} for node_name in names]
         whole["nodes"] = {"partial": True, "items": items}
     try:
-        found = _entries_of(whole)
+        entries = _entries_of(whole)
     except DeploymentFileError as error:
         # Report an invalid answer once, not once per node. The message already names the field.
         raise DeploymentFileError(dict.fromkeys(problem._replace(place=None) for problem in error.problems)) from None
     facts, owned = dict(deployment.facts), {item_key("nodes", node.name): node for node in nodes.items}
-    for item, by_field in _by_item(found):
-        made: dict[str, Fact] = {field: fact_of(many) for field, many in by_field.items()}
+    for item, by_field in _by_item(entries):
+        new_facts: dict[str, Fact] = {field: fact_of(many) for field, many in by_field.items()}
         if item is None:
-            facts |= made
+            facts |= new_facts
             continue
         before = owned.get(item_key("nodes", item), Item(item, {}, {}))
-        own = {**before.facts, **made}
-        owned[item_key("nodes", item)] = Item(before.name, own, values_of(own))
+        node_facts = {**before.facts, **new_facts}
+        owned[item_key("nodes", item)] = Item(before.name, node_facts, values_of(node_facts))
     listings = dict(deployment.listings)
     if owned:
         listings["nodes"] = nodes._replace(items=tuple(owned.values()))
-    for entry in found:
+    for entry in entries:
         if isinstance(entry, Listed) and entry.listing != "nodes" and not entry.names:
             listings[entry.listing] = Listing((), True, "", (entry.source,))
-    words = tuple(entry for entry in found if isinstance(entry, Interpretation))
-    answered = {entry.field for entry in found if isinstance(entry, Observation)}
+    words = tuple(entry for entry in entries if isinstance(entry, Interpretation))
+    answered = {entry.field for entry in entries if isinstance(entry, Observation)}
     merged = without_outdated(deployment_of(deployment.name, facts, listings, deployment.unattributed), newer=answered, before=deployment)
     return derive(merged)._replace(words=words_left(deployment, answered) + words)
 
@@ -137,10 +137,10 @@ def _entries_of(values: Mapping[str, object]) -> list[Entry]:
     tree = _node(values, "", problems)
     if not isinstance(tree, Table):
         problems.append(Problem("a deployment must be a mapping", Place("/"), "specify the fields by name, such as `cluster`"))
-    found = list(open_reader("deployment_file").observe(tree, problems)) if not problems else []
+    entries = list(open_reader("deployment_file").observe(tree, problems)) if not problems else []
     if problems:
         raise DeploymentFileError(problems)
-    return [entry._replace(source=Source(USER_INPUT, None, _shown(entry))) for entry in found]
+    return [entry._replace(source=Source(USER_INPUT, None, _shown(entry))) for entry in entries]
 
 
 def _shown(entry: Entry) -> str:

@@ -107,15 +107,15 @@ def _gather(bundles: Iterable[Callable[[], Iterable[Member | Unopened]]], otherw
         verifier, before = ManifestVerifier(opened), (len(everything), len(read), len(unread))
         for member in opened():
             if not isinstance(member, Member):
-                found, reason = read_oversized(member)
-                everything.extend(found)
+                findings, reason = read_oversized(member)
+                everything.extend(findings)
                 unread.append(Unread(member.name, reason))
                 continue
             evidence = unwrapped(Evidence(member.name, member.data))
-            known, found, fault = result = read_file(evidence)
+            known, findings, fault = result = read_file(evidence)
             remarks += _remarks(evidence, result, len(remarks))
-            verifier.see(member, found)
-            everything.extend(found)
+            verifier.see(member, findings)
+            everything.extend(findings)
             if fault is not None:
                 unread.append(Unread(member.name, fault))
             else:

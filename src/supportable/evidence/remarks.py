@@ -75,4 +75,4 @@ def _first_words() -> frozenset[str]:
     """Return the letters with which the names of systems, applications and cluster software begin."""
     spellings = (spelling for field in _NAMED_FIELDS for name in names_in(field).values() for spelling in name.spellings)
     beginnings = (re.match("[a-z]{2,}", spelling.casefold()) for spelling in spellings)
-    return frozenset(found[0] for found in beginnings if found)
+    return frozenset(match[0] for match in beginnings if match)

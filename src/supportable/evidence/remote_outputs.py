@@ -65,7 +65,7 @@ def _piece(output: Output, lines: Sequence[_Line], command: str) -> Output:
 
 
 def _pieces(output: Output, lines: Sequence[_Line], command: str) -> list[Output]:
-    return [_piece(output, list(own), command) for _, own in groupby(lines, key=lambda line: line.host)]
+    return [_piece(output, list(host_lines), command) for _, host_lines in groupby(lines, key=lambda line: line.host)]
 
 
 def _of_ansible(output: Output) -> list[Output]:
@@ -78,15 +78,15 @@ def _of_ansible(output: Output) -> list[Output]:
     pieces = [output._replace(data="\n".join(above).encode(), command="")] if not output.command and any(above) else []
     for (start, header), end in zip(headers, [*(at for at, _ in headers[1:]), len(lines)], strict=True):
         host, below = header["host"], lines[start + 1 : end]
-        own = [_Line(at, host, line) for at, line in enumerate(_printed_by_host(below), start + 1)]
+        host_lines = [_Line(at, host, line) for at, line in enumerate(_printed_by_host(below), start + 1)]
         if header["result"] is not None:
-            pieces.append(_piece(output, [_Line(start, host, header["result"].strip()), *own], command or "ansible"))
+            pieces.append(_piece(output, [_Line(start, host, header["result"].strip()), *host_lines], command or "ansible"))
         elif header["line"] is not None:
             pieces.append(_piece(output, [_Line(start, host, header["line"].partition(" (stderr) ")[0])], command))
-        elif own:
+        elif host_lines:
             # A command that failed may have stopped early, and Ansible adds its own words to the last line.
-            own = [line._replace(text=line.text.removesuffix("non-zero return code")) for line in own]
-            piece = _piece(output, own, command)
+            host_lines = [line._replace(text=line.text.removesuffix("non-zero return code")) for line in host_lines]
+            piece = _piece(output, host_lines, command)
             pieces.append(piece if header["code"] == "0" else piece._replace(doubt=Doubt.END))
         command = _ansible_command(below) or command
     return pieces
@@ -108,8 +108,8 @@ def _printed_by_host(lines: list[str]) -> list[str]:
 
 def _of_parallel_shell(output: Output, command: str) -> list[Output]:
     lines = [(at, _PREFIXED.fullmatch(line), line) for at, line in enumerate(_lines(output)) if line]
-    own = [_Line(at, found["host"], found["text"]) if found else _Line(at, None, line) for at, found, line in lines]
-    pieces = _pieces(output, own, command)
+    host_lines = [_Line(at, match["host"], match["text"]) if match else _Line(at, None, line) for at, match, line in lines]
+    pieces = _pieces(output, host_lines, command)
     is_interleaved = len(pieces) > len({piece.machine for piece in pieces})
     return [piece._replace(doubt=piece.doubt or Doubt.END) for piece in pieces] if is_interleaved else pieces
 
@@ -132,14 +132,14 @@ def _of_loop(output: Output) -> list[Output]:
     values = _values(loop["values"])
     echo = next((text for text in re.findall(r"\becho ([^;&]+)", before) if variable.search(text)), None)
     if echo is not None:
-        own = list(_after_headings(lines, _heading(echo, variable, values)))
+        host_lines = list(_after_headings(lines, _heading(echo, variable, values)))
     elif names_itself and values:
         hosts = "|".join(re.escape(variable.sub(value, target).partition(".")[0]) for value in values)
-        own = list(_after_headings(lines, re.compile(rf"(?P<value>{hosts})(?:\.{_HOST})?(?P<text>)")))
-        return _pieces(output, own, command)
+        host_lines = list(_after_headings(lines, re.compile(rf"(?P<value>{hosts})(?:\.{_HOST})?(?P<text>)")))
+        return _pieces(output, host_lines, command)
     else:
-        own = _one_line_each(lines, values)
-    named = [line._replace(host=line.host and variable.sub(line.host, target)) for line in own]
+        host_lines = _one_line_each(lines, values)
+    named = [line._replace(host=line.host and variable.sub(line.host, target)) for line in host_lines]
     return _pieces(output, [line if "$" not in (line.host or "") else line._replace(host=None) for line in named], command)
 
 
@@ -193,12 +193,12 @@ def _after_headings(lines: Sequence[_Line], heading: re.Pattern[str] | None) -> 
     value: str | None = None
     met: set[str] = set()
     for line in lines:
-        found = heading.fullmatch(line.text) if heading else None
-        if found and found["value"] not in met:
-            value = found["value"]
+        match = heading.fullmatch(line.text) if heading else None
+        if match and match["value"] not in met:
+            value = match["value"]
             met.add(value)
-            if found["text"]:
-                yield _Line(line.at, value, found["text"])
+            if match["text"]:
+                yield _Line(line.at, value, match["text"])
         else:
             yield line._replace(host=value)
 

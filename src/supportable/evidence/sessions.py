@@ -133,17 +133,17 @@ def over_ssh(command: str) -> tuple[str, str] | None:
     >>> over_ssh("ssh -q -o BatchMode=yes root@n2 'uname -a'"), over_ssh("ssh n2")
     (('n2', 'uname -a'), None)
     """
-    found = _SSH.fullmatch(command)
-    if found is None:
+    match = _SSH.fullmatch(command)
+    if match is None:
         return None
-    return found[1].replace('"', "").rpartition("@")[2], found[2].strip("\"'").removeprefix("sudo ")
+    return match[1].replace('"', "").rpartition("@")[2], match[2].strip("\"'").removeprefix("sudo ")
 
 
 def outputs(evidence: Evidence, within: int = 8192) -> tuple[Output, ...] | None:
     """Split a text into outputs, or return `None` if there is no prompt or fence `within` its first bytes."""
     if _MARK.search(evidence.data, 0, within) is None:
         return None
-    data, found = evidence.data, []
+    data, pieces = evidence.data, []
     lines, counted, start = 0, 0, 0
     command, machine, fenced, margin = "", THIS_MACHINE, False, b""
     for mark in [*_MARK.finditer(data), None]:
@@ -152,9 +152,9 @@ def outputs(evidence: Evidence, within: int = 8192) -> tuple[Output, ...] | None
         if text.strip() or changes_cluster(command) or len(command) > _TYPED_MAX:
             # Text outside fences is prose, so the file name must not be used to recognise it.
             name = _named(evidence.name if command or fenced else f"{evidence.name}/", command)
-            found.append(Output(name=name, data=text, lines_before=lines, command=command, machine=machine))
+            pieces.append(Output(name=name, data=text, lines_before=lines, command=command, machine=machine))
         if rest.strip():
-            found.append(Output(name=f"{evidence.name}/", data=rest, lines_before=lines + text.count(b"\n")))
+            pieces.append(Output(name=f"{evidence.name}/", data=rest, lines_before=lines + text.count(b"\n")))
         if mark is None:
             break
         start = mark.end()
@@ -166,7 +166,7 @@ def outputs(evidence: Evidence, within: int = 8192) -> tuple[Output, ...] | None
         host = (mark["a"] or mark["b"] or mark["c"] or mark["d"] or mark["e"] or b"").decode("utf-8", "replace")
         host, command = over_ssh(typed) or (host, typed)
         machine = machine_name(host)
-    return tuple(found)
+    return tuple(pieces)
 
 
 def split_output(output: Output, starts: list[int]) -> Iterator[Output]:

@@ -305,7 +305,7 @@ def _extension(stream: _UncompressedTar | _Packed, info: tarfile.TarInfo) -> dic
 
 def _pax(body: bytes) -> dict[str, str]:
     """Read records of the form `<length> <key>=<value>\\n`, where the length counts itself (POSIX pax, "Extended Header")."""
-    found: dict[str, str] = {}
+    records: dict[str, str] = {}
     at = 0
     while at < len(body) and body[at]:
         space = body.index(b" ", at, at + 20)
@@ -313,9 +313,9 @@ def _pax(body: bytes) -> dict[str, str]:
         if not space < end <= len(body):
             raise ValueError
         key, _, value = body[space + 1 : end - 1].partition(b"=")
-        found[key.decode("utf-8", "surrogateescape")] = value.decode("utf-8", "surrogateescape")
+        records[key.decode("utf-8", "surrogateescape")] = value.decode("utf-8", "surrogateescape")
         at = end
-    return found
+    return records
 
 
 def _exactly(stream: _UncompressedTar | _Packed, count: int) -> bytes:

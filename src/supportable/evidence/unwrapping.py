@@ -136,17 +136,17 @@ def _without_quotation(data: bytes) -> bytes:
     """Remove email quote marks and the line that introduces the quote. A few such lines do not count as a quote."""
     lines = data.split(b"\n")
     marks = [_QUOTED.match(line) for line in lines]
-    quoted = [found[0].count(b">") for found in marks if found is not None]
-    others = [line.rstrip() for line, found in zip(lines, marks, strict=True) if found is None and line.strip()]
+    quoted = [match[0].count(b">") for match in marks if match is not None]
+    others = [line.rstrip() for line, match in zip(lines, marks, strict=True) if match is None and line.strip()]
     few = len(quoted) < len(others) or (len(quoted) < 3 and not all(line.endswith(b":") for line in others))
     if not quoted or (few and not any(line.endswith(b" wrote:") for line in others)):
         return data
-    first = next(at for at, found in enumerate(marks) if found is not None)
+    first = next(at for at, match in enumerate(marks) if match is not None)
     above = [at for at in range(first) if lines[at].strip()]
     if above and lines[above[-1]].rstrip().endswith(b":"):
         lines[above[-1]] = b""
     mark = re.compile(rb"(?:> ?){%d}" % min(quoted))
-    return b"\n".join(mark.sub(b"", line, count=1) if found is not None else line for line, found in zip(lines, marks, strict=True))
+    return b"\n".join(mark.sub(b"", line, count=1) if match is not None else line for line, match in zip(lines, marks, strict=True))
 
 
 def without_times(evidence: Evidence) -> Evidence:
@@ -175,10 +175,10 @@ def _has_time(line: bytes) -> bool:
 
 def _without(prefix: Callable[[bytes], re.Match[bytes] | None], lines: list[bytes]) -> list[bytes] | None:
     """Return the lines without a prefix, or `None` unless every non-empty line has it."""
-    found = list(map(prefix, lines))
-    if any(match is None and line.strip() for match, line in zip(found, lines, strict=True)):
+    matches = list(map(prefix, lines))
+    if any(match is None and line.strip() for match, line in zip(matches, lines, strict=True)):
         return None
-    return [line if match is None else line[match.end() :] for match, line in zip(found, lines, strict=True)]
+    return [line if match is None else line[match.end() :] for match, line in zip(matches, lines, strict=True)]
 
 
 def lines_of_log(data: bytes) -> int:
@@ -189,14 +189,14 @@ def lines_of_log(data: bytes) -> int:
 def _without_numbers(data: bytes) -> bytes:
     """Remove line numbers, if every non-empty line has one and they are consecutive."""
     lines = data.split(b"\n")
-    found = [_NUMBER.match(line) for line in lines]
-    numbers = [int(match[1]) - at for at, match in enumerate(found) if match is not None]
+    matches = [_NUMBER.match(line) for line in lines]
+    numbers = [int(match[1]) - at for at, match in enumerate(matches) if match is not None]
     # One or two numbers may be data, unless they are formatted as by `cat -n` or `nl`.
     if len(numbers) < 3 and re.match(rb" {2,8}1(?:\t|  )\s{0,80}\S", data) is None:
         return data
-    if len(set(numbers)) != 1 or any(match is None and line.strip() for match, line in zip(found, lines, strict=True)):
+    if len(set(numbers)) != 1 or any(match is None and line.strip() for match, line in zip(matches, lines, strict=True)):
         return data
-    return b"\n".join(line[match.end() :] if match is not None else line for match, line in zip(found, lines, strict=True))
+    return b"\n".join(line[match.end() :] if match is not None else line for match, line in zip(matches, lines, strict=True))
 
 
 def _without_indentation(data: bytes) -> bytes:

@@ -20,10 +20,12 @@ def why(name: str, paths: Sequence[Path | str], form: str, width: int) -> str:
         near = nearest(name, known)
         hint = f"did you mean `{near}`? All fields: `supportable facts --fields`" if near else "all fields: `supportable facts --fields`"
         raise UsageError(f"unknown field `{name}`", None, hint)
-    found = gather(paths) if paths else Gathered(name="", observations=(), read=(), unread=())
-    result = origins(name, found.observations + found.unrecognised)
+    inputs = gather(paths) if paths else Gathered(name="", observations=(), read=(), unread=())
+    result = origins(name, inputs.observations + inputs.unrecognised)
     return (
-        report.render(result, found.read, found.unread, width) if form == "text" else report.render_json(result, found.read, found.unread)
+        report.render(result, inputs.read, inputs.unread, width)
+        if form == "text"
+        else report.render_json(result, inputs.read, inputs.unread)
     )
 
 
@@ -31,10 +33,10 @@ def facts_text(paths: Sequence[Path | str], form: str, width: int) -> str:
     """Return every fact of a deployment."""
     from supportable.evidence import facts_report
 
-    found = read_evidence(paths)
+    reading = read_evidence(paths)
     if form == "text":
-        return facts_report.render(found.deployment, found.read, found.unread, width, found.silent)
-    return facts_report.render_json(found.deployment, found.read, found.unread)
+        return facts_report.render(reading.deployment, reading.read, reading.unread, width, reading.silent)
+    return facts_report.render_json(reading.deployment, reading.read, reading.unread)
 
 
 def fields_text(words: Sequence[str], form: str, width: int) -> str:

@@ -17,12 +17,12 @@ _JOINED = f"{LOST_BREAKS}, so lists, counts and missing settings are treated as 
 
 def without_wrapping(output: Output, reader_of: Callable[[Output], str | None]) -> Iterator[Output]:
     """Yield the outputs inside an output. `reader_of` names the reader that recognises one; text that none does stays as it is."""
-    for own in _by_machine(output):
-        if len(own.data) > PASTED_BYTES_MAX:
-            yield own
+    for part in _by_machine(output):
+        if len(part.data) > PASTED_BYTES_MAX:
+            yield part
             continue
-        blocks = [block for block in uncommented(own) if (reader := reader_of(block)) and is_output(reader, block.command)]
-        for block in blocks or [own]:
+        blocks = [block for block in uncommented(part) if (reader := reader_of(block)) and is_output(reader, block.command)]
+        for block in blocks or [part]:
             pieces = with_breaks(block)
             is_restored = any(piece.was_one_line and reader_of(piece) for piece in pieces)
             yield from pieces if is_restored else [block]

@@ -79,9 +79,9 @@ def _prefer_added_values(
     for name, senses in values.items():
         if len(senses) < 2:
             continue
-        own = {sense for sense in senses if owner_of(*sense) in own_packs}
-        fields = {field for field, _ in own}
-        hidden = {sense for sense in senses if sense[0] in fields} - own
+        added = {sense for sense in senses if owner_of(*sense) in own_packs}
+        fields = {field for field, _ in added}
+        hidden = {sense for sense in senses if sense[0] in fields} - added
         if not hidden:
             continue
         values[name] = tuple(sense for sense in senses if sense not in hidden)
@@ -92,13 +92,13 @@ def _prefer_added_values(
 
 def _earlier(series: Iterable[Sense]) -> dict[Sense, dict[str, str]]:
     """Return, for each series, the values with `numbers` whose identifier has its prefix and no longer one, by number."""
-    found: dict[Sense, dict[str, str]] = {sense: {} for sense in series}
-    for field in dict.fromkeys(field for field, _ in found):
+    earlier: dict[Sense, dict[str, str]] = {sense: {} for sense in series}
+    for field in dict.fromkeys(field for field, _ in earlier):
         for name in (name for name in table()[field].values() if name.numbers):
-            patterns = [pattern for own, pattern in found if own == field and name.value.startswith(pattern.removesuffix(SERIES))]
+            patterns = [pattern for owner, pattern in earlier if owner == field and name.value.startswith(pattern.removesuffix(SERIES))]
             if patterns:
-                found[field, max(patterns, key=len)].update((joined(number), name.value) for number in name.numbers)
-    return found
+                earlier[field, max(patterns, key=len)].update((joined(number), name.value) for number in name.numbers)
+    return earlier
 
 
 ON_ADDITION.append(index.cache_clear)
@@ -117,11 +117,11 @@ def _releases(
         # A value for the releases before a series has its prefix, but is none of its releases.
         earlier = {name.value for name in table()[field].values() if name.numbers}
         for value in (value for value in FIELDS[field].values if value not in earlier):
-            found = next((candidate for candidate in series if candidate[0] == field and value.startswith(candidate[1][:-1])), None)
-            if found is not None:
-                releases[found][value[len(found[1]) - 1 :].replace("-", "")] = value
-                also.setdefault((field, value), tuple(pair for pair in also.get(found, ()) if pair[1][0] != SERIES))
-                releases[found].update((name, value) for name in names.get((field, value), ()) if len(values.get(name, ())) == 1)
+            its_series = next((candidate for candidate in series if candidate[0] == field and value.startswith(candidate[1][:-1])), None)
+            if its_series is not None:
+                releases[its_series][value[len(its_series[1]) - 1 :].replace("-", "")] = value
+                also.setdefault((field, value), tuple(pair for pair in also.get(its_series, ()) if pair[1][0] != SERIES))
+                releases[its_series].update((name, value) for name in names.get((field, value), ()) if len(values.get(name, ())) == 1)
     for sense in series:
         for owner in also.get(sense, ()):
             for name in names.get(owner, ()):

@@ -82,8 +82,8 @@ def _called(prefix: str, key: str) -> str | None:
     inside = [name for name in meant if name.startswith(prefix)]
     # A bare `product` is the workload's.
     ending = [name for name in FIELDS if name.rpartition(".")[2].replace("_", "") == together and not name.startswith(_ITEMS)]
-    found: list[str] = [name for name in inside if name.count(".") == prefix.count(".")] or inside or ending or meant
-    return next((name for name in found if all(_stands_for(name, other) for other in found)), None)
+    candidates: list[str] = [name for name in inside if name.count(".") == prefix.count(".")] or inside or ending or meant
+    return next((name for name in candidates if all(_stands_for(name, other) for other in candidates)), None)
 
 
 def _stands_for(name: str, other: str) -> bool:

@@ -51,13 +51,13 @@ class ParsedText(NamedTuple):
     @property
     def fields(self) -> dict[str, Value | _Absent]:
         """All field values in the text. Stated values take precedence over implied ones."""
-        found: dict[str, Value | _Absent] = {}
+        values: dict[str, Value | _Absent] = {}
         for mention in self.mentions:
-            found.update(mention.fields)
+            values.update(mention.fields)
         for mention in self.mentions:
             for field, value in mention.implied.items():
-                found.setdefault(field, value)
-        return found
+                values.setdefault(field, value)
+        return values
 
     @property
     def not_understood(self) -> tuple[str, ...]:
@@ -70,16 +70,16 @@ def read_text(text: str, field: str | None, known: Mapping[str, Value | _Absent]
     names = index()
     base = names.same.get(field, field) if field else None
     if field and base and joined(text) not in {release for sense in _series_of(names, field, known) for release in names.releases[sense]}:
-        own = single_value(text, FIELDS[field], names)
-        if own is not None:
-            mentions = NameMention(start=0, end=len(text), fields={field: own[0]}, implied=own[1] if field == base else {})
+        single = single_value(text, FIELDS[field], names)
+        if single is not None:
+            mentions = NameMention(start=0, end=len(text), fields={field: single[0]}, implied=single[1] if field == base else {})
             return ParsedText(text, (mentions,))
-    found = atoms(text)
-    result = _read(text, found, names, base, known, prose)
+    text_atoms = atoms(text)
+    result = _read(text, text_atoms, names, base, known, prose)
     if result.left and typos:
         from supportable.evidence.names.typos import correct_typos
 
-        for words, corrected in correct_typos(found, result.left, names):
+        for words, corrected in correct_typos(text_atoms, result.left, names):
             again = _read(text, corrected, names, base, known, prose)
             if len(again.left) < len(result.left) and (again.fields or again.questions):
                 result = again._replace(corrections=words)
@@ -140,36 +140,36 @@ def _series_of(names: Index, field: str | None, known: Mapping[str, Value | _Abs
 
 def _without_qualified(pieces: list[Piece]) -> list[Piece]:
     """Mark pieces that are qualified by words such as `or later` as unrecognised."""
-    found: list[Piece] = []
+    marked: list[Piece] = []
     opened = False
     for piece in pieces:
         if piece.kind == "after":
-            last = next((earlier for earlier in reversed(found) if earlier.kind in ("release", "numbered")), None)
-            while last is not None and found and found[-1].kind in ("release", "numbered", "silent"):
-                before = found.pop()
+            last = next((earlier for earlier in reversed(marked) if earlier.kind in ("release", "numbered")), None)
+            while last is not None and marked and marked[-1].kind in ("release", "numbered", "silent"):
+                before = marked.pop()
                 if before.kind == last.kind and before.about == last.about:
-                    found.append(before._replace(kind="open"))
-                    if before.kind == "release" or len(found) < 2 or found[-2].about != last.about:
+                    marked.append(before._replace(kind="open"))
+                    if before.kind == "release" or len(marked) < 2 or marked[-2].about != last.about:
                         break
-                    found.pop()
-            found.append(piece._replace(kind="silent"))
+                    marked.pop()
+            marked.append(piece._replace(kind="silent"))
         elif piece.kind == "before":
             opened = True
-            found.append(piece._replace(kind="open"))
+            marked.append(piece._replace(kind="open"))
         else:
-            found.append(piece._replace(kind="open") if opened and piece.kind in ("release", "numbered", "name", "head") else piece)
+            marked.append(piece._replace(kind="open") if opened and piece.kind in ("release", "numbered", "name", "head") else piece)
             opened = opened and piece.kind == "silent"
-    return found
+    return marked
 
 
 def _subjects(pieces: Sequence[Piece], field: str | None) -> list[str]:
     """Return each piece's field group, taken from the preceding pieces or else from the following ones."""
-    own = [_group(piece) for piece in pieces]
+    groups = [_group(piece) for piece in pieces]
     outer = field.rpartition(".")[0] if field else ""
     subjects, last = [], ""
-    for number, group in enumerate(own):
+    for number, group in enumerate(groups):
         last = group or last
-        subjects.append(last or next((later for later in own[number:] if later), outer))
+        subjects.append(last or next((later for later in groups[number:] if later), outer))
     return subjects
 
 
@@ -269,10 +269,10 @@ def _without_conflicts(mentions: Iterable[NameMention]) -> tuple[list[NameMentio
 
 def _runs(text: str, left: Iterable[tuple[int, int]]) -> tuple[tuple[int, int], ...]:
     """Merge adjacent unrecognised words, so that `Contoso Mail Suite` is reported once."""
-    found: list[tuple[int, int]] = []
+    spans: list[tuple[int, int]] = []
     for start, end in left:
-        if found and not text[found[-1][1] : start].strip(" -./"):
-            found[-1] = (found[-1][0], end)
+        if spans and not text[spans[-1][1] : start].strip(" -./"):
+            spans[-1] = (spans[-1][0], end)
         else:
-            found.append((start, end))
-    return tuple(found)
+            spans.append((start, end))
+    return tuple(spans)

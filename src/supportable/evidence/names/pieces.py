@@ -73,16 +73,16 @@ class Segmenter:
 
     def pieces(self) -> list[Piece]:
         """Return the pieces, which cover all atoms."""
-        found: list[Piece] = []
+        pieces: list[Piece] = []
         at = 0
         while at < len(self.atoms):
             piece = self._piece(at)
             if piece.kind in ("head", "release"):
                 if piece.kind == "release":
                     # `Windows Server Standard 2019`: the system has its release now.
-                    found = [
+                    pieces = [
                         earlier._replace(kind="silent") if earlier.kind == "head" and earlier.about == piece.about else earlier
-                        for earlier in found
+                        for earlier in pieces
                     ]
                 self.series = piece.about
             elif piece.kind == "name" and any(name in ("workload.product", "workload.release") for name in piece.meanings[0].fields):
@@ -94,12 +94,12 @@ class Segmenter:
                 self.series = ()
             if piece.kind == "release" and len(piece.meanings) > 1:
                 # `Windows Server 2016, Windows Server 2019 and Windows Server 2022` is one list.
-                while found and (found[-1].kind, found[-1].about) == (piece.kind, piece.about):
-                    before = found.pop()
+                while pieces and (pieces[-1].kind, pieces[-1].about) == (piece.kind, piece.about):
+                    before = pieces.pop()
                     piece = piece._replace(first=before.first, meanings=(*before.meanings, *piece.meanings))
-            found.append(piece)
+            pieces.append(piece)
             at = piece.last
-        return found
+        return pieces
 
     def _attached(self, piece: Piece) -> bool:
         return piece.kind == "name" and all(field in ATTACHED for meaning in piece.meanings for field in meaning.fields)
@@ -139,38 +139,38 @@ class Segmenter:
 
     def _heads(self, at: int) -> list[tuple[int, tuple[Sense, ...]]]:
         """Return the heads that start here, longest first. A single letter is a head only if the number follows immediately."""
-        found = []
+        heads = []
         for last in self._ends(at):
             senses = self.index.heads.get(self._text(at, last))
             alone = last - at == 1 and len(self.atoms[at].text) == 1
             if senses and not (alone and (last == len(self.atoms) or self.atoms[last].start > self.atoms[at].end)):
-                found.append((last, senses))
-        return found
+                heads.append((last, senses))
+        return heads
 
     def _release(self, at: int) -> Piece | None:
         for last, series in self._heads(at):
             for sense in series:
-                found = self._release_of(sense, at, last)
-                if found is not None:
-                    return found
+                piece = self._release_of(sense, at, last)
+                if piece is not None:
+                    return piece
         return None
 
     def _lone_release(self, at: int) -> Piece | None:
         """Match a release whose product appeared earlier: `SQL Server Enterprise 2019`."""
         for sense in self.series:
-            found = self._release_of(sense, at, at)
-            if found is not None:
-                return found
+            piece = self._release_of(sense, at, at)
+            if piece is not None:
+                return piece
         return None
 
     def _release_of(self, sense: Sense, first: int, at: int) -> Piece | None:
         meanings: list[Meaning] = []
         last = at
         while True:
-            found = self._one_release(sense, at, is_named=first < at)
-            if found is None:
+            release = self._one_release(sense, at, is_named=first < at)
+            if release is None:
                 break
-            meaning, last = found
+            meaning, last = release
             meanings.append(meaning)
             at = self._connected(last)
             if at == last or self.prose:

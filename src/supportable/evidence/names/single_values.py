@@ -22,9 +22,9 @@ def single_value(text: str, field: Field, names: Index) -> SingleValue | None:
     written = text.strip()
     together = joined(written)
     if field.kind == "boolean":
-        found = _own_name(together, field, names)
+        named = _own_name(together, field, names)
         truth = "no" if names.words["absent"].get(together) == "none" else names.words["truth"].get(together)
-        return found or (None if truth is None else (truth == "yes", {}))
+        return named or (None if truth is None else (truth == "yes", {}))
     if field.kind == "name":
         return _own_name(together, field, names) or ((ABSENT, {}) if names.words["absent"].get(together) == "none" else None)
     if together in names.words["absent"] and field.kind != "text":
@@ -54,8 +54,8 @@ def is_truth_word(text: str) -> bool:
 
 def _own_name(together: str, field: Field, names: Index) -> SingleValue | None:
     base = names.same.get(field.name, field.name)
-    own = [sense for sense in names.values.get(together, ()) if sense[0] in (base, field.name)]
-    senses = [sense for sense in own if field.kind == "boolean" or sense[1] in (*field.values, "none")]
+    of_field = [sense for sense in names.values.get(together, ()) if sense[0] in (base, field.name)]
+    senses = [sense for sense in of_field if field.kind == "boolean" or sense[1] in (*field.values, "none")]
     if len({value for _, value in senses}) > 1:
         # Several releases share the name.
         return None

@@ -65,13 +65,13 @@ def table() -> Mapping[str, Mapping[str, Name]]:
     >>> table()["nodes.os.release"]["ubuntu-*"].short
     'Ubuntu *'
     """
-    found: dict[str, dict[str, Name]] = {ISSUER: {}}
+    by_field: dict[str, dict[str, Name]] = {ISSUER: {}}
     for name in all_names():
-        own = found.setdefault(name.field, {})
-        first = own.setdefault(name.value, name)
+        by_value = by_field.setdefault(name.field, {})
+        first = by_value.setdefault(name.value, name)
         if first is not name:
-            own[name.value] = first._replace(aliases=tuple(dict.fromkeys((*first.aliases, *name.aliases))))
-    return found
+            by_value[name.value] = first._replace(aliases=tuple(dict.fromkeys((*first.aliases, *name.aliases))))
+    return by_field
 
 
 def names_in(field: str) -> Mapping[str, Name]:
@@ -87,12 +87,12 @@ def names_of(field: str, value: str) -> Names:
     >>> names_of("nodes.os.release", "rhel-9").full
     'Red Hat Enterprise Linux 9'
     """
-    own = names_in(field)
-    if value in own:
-        return Names(own[value].short, own[value].full)
-    series = [key for key in own if key.endswith(SERIES) and value.startswith(key[:-1])]
+    by_value = names_in(field)
+    if value in by_value:
+        return Names(by_value[value].short, by_value[value].full)
+    series = [key for key in by_value if key.endswith(SERIES) and value.startswith(key[:-1])]
     if series:
-        return Names(*own[max(series, key=len)].of_release(value))
+        return Names(*by_value[max(series, key=len)].of_release(value))
     plain = value.replace("-", " ") if field in FIELDS and FIELDS[field].kind == "name" else value
     return Names(plain, plain)
 

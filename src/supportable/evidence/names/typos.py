@@ -63,6 +63,6 @@ def typo_variants(text: str) -> Iterator[str]:
 @per_catalogue
 def _vocabulary() -> frozenset[str]:
     """Return all known words that are long enough for typo correction."""
-    names = (" ".join((name.field, name.value, *name.spellings)) for own in table().values() for name in own.values())
+    names = (" ".join((name.field, name.value, *name.spellings)) for by_value in table().values() for name in by_value.values())
     text = " ".join(map(plain, (*names, list_text("names/words.yaml"))))
     return frozenset(word for word in re.findall(r"[a-z]+", text) if len(word) >= _SWAPPED_ONLY)

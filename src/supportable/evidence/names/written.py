@@ -122,12 +122,12 @@ def read_values(texts: Sequence[str], field: str) -> WrittenValue:
 
 def _for_first_that_fits(text: str, field: str, known: Mapping[str, Value]) -> WrittenValue:
     """Read a text for the field, or else for the first of its `or_else` fields that accounts for all of it."""
-    own = _for_field(text, field, known)
+    direct = _for_field(text, field, known)
     # Another field's whole name is better than a part: a vSAN is no SAN.
     is_named_elsewhere = not _is_whole_value(text, field) and any(_is_whole_value(text, other) for other in FIELDS[field].or_else)
-    if not own.unread and not own.has_typo and not is_named_elsewhere:
-        return own
-    if field == "workload.product" and not own.facts:
+    if not direct.unread and not direct.has_typo and not is_named_elsewhere:
+        return direct
+    if field == "workload.product" and not direct.facts:
         # As the application, a protocol means the server for it: "NFS". In a sentence it is more often the storage.
         served = _for_field(f"{text} server", field, known)
         if field in served.stated and not served.unread and not served.has_typo:
@@ -136,7 +136,7 @@ def _for_first_that_fits(text: str, field: str, known: Mapping[str, Value]) -> W
         value = _for_other_field(text, other)
         if other in value.facts and not value.unread and not value.has_typo:
             return value
-    return own
+    return direct
 
 
 def _for_other_field(text: str, field: str) -> WrittenValue:
@@ -209,14 +209,14 @@ def _special_cases(mention: NameMention, parsed: ParsedText) -> list[str]:
 def _sorted_by_subject(parsed: ParsedText, field: str) -> tuple[list[NameMention], list[NameMention]]:
     """Return the names in a text that count, and those that are about something else than the field."""
     subject = _subject(field)
-    own = [mention for mention in parsed.mentions if any(_subject(name) == subject for name in (*mention.fields, *mention.implied))]
-    own += [mention for mention in parsed.mentions if not mention.fields and not mention.implied]
-    others = [mention for mention in parsed.mentions if mention not in own]
+    on_subject = [mention for mention in parsed.mentions if any(_subject(name) == subject for name in (*mention.fields, *mention.implied))]
+    on_subject += [mention for mention in parsed.mentions if not mention.fields and not mention.implied]
+    others = [mention for mention in parsed.mentions if mention not in on_subject]
     if field in PRODUCT_FIELDS and not parsed.left and not field.startswith(_PLATFORM):
         # "SQL Server 2022 on RHEL 9" is a description, and every word of it is accounted for. "KVM on RHEL 7" is not: it names the host.
         return list(parsed.mentions), []
-    if field in PRODUCT_FIELDS or any(field in mention.fields or field in mention.implied for mention in own):
-        return own, others
+    if field in PRODUCT_FIELDS or any(field in mention.fields or field in mention.implied for mention in on_subject):
+        return on_subject, others
     return [], list(parsed.mentions)
 
 

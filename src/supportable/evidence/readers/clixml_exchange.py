@@ -123,7 +123,7 @@ def is_setup_file(file: PowerShellObject) -> bool:
 
 def server_name(server: PowerShellObject) -> str:
     """Return the server name of a `Get-ExchangeServer` or `Get-MailboxServer` object."""
-    return machine_name(*(found.text for found in (server.get("Name"), server.get("Fqdn")) if found is not None))
+    return machine_name(*(name.text for name in (server.get("Name"), server.get("Fqdn")) if name is not None))
 
 
 def _version(server: PowerShellObject, place: str) -> Iterator[Observation]:
@@ -138,9 +138,9 @@ def _version(server: PowerShellObject, place: str) -> Iterator[Observation]:
 
 def _build_of(version: PowerShellObject) -> ExchangeBuild | None:
     """Parse the version from its text, or else from its numeric properties."""
-    found = exchange_build(version.text or "")
-    if found is not None:
-        return found
+    build = exchange_build(version.text or "")
+    if build is not None:
+        return build
     parts = [version.get(name) for name in ("Major", "Minor", "Build", "Revision")]
     return exchange_build(".".join(str(part.number) if part is not None else "" for part in parts))
 

@@ -106,9 +106,9 @@ class PowerShellObject:
 
     def word(self, name: str) -> str:
         """Return a property as text (for an object, its name), or an empty string if it is missing or empty."""
-        found = self.get(name)
-        inner = found.get("Name") if found is not None else None
-        return (found.text if found is not None else None) or (inner.text if inner is not None else None) or ""
+        value = self.get(name)
+        inner = value.get("Name") if value is not None else None
+        return (value.text if value is not None else None) or (inner.text if inner is not None else None) or ""
 
     @property
     def names(self) -> list[str]:
@@ -134,9 +134,9 @@ class PowerShellObject:
         for box in self.element.children:
             if box.tag in _LISTS:
                 for child in box.children:
-                    found = self._resolved(child)
-                    if found is not None:
-                        yield found
+                    member = self._resolved(child)
+                    if member is not None:
+                        yield member
 
     def _resolved(self, element: Element) -> PowerShellObject | None:
         if element.tag == "Ref":

@@ -37,7 +37,7 @@ _ON_EVERY_WINDOWS = {"eventlog", "rpcss"}
 
 def named_machine(ps_object: PowerShellObject, *names: str) -> str:
     """Return the host name from the first of these WMI properties that has one."""
-    return machine_name(*(found.text for found in map(ps_object.get, (*names, "PSComputerName", "__SERVER")) if found is not None))
+    return machine_name(*(value.text for value in map(ps_object.get, (*names, "PSComputerName", "__SERVER")) if value is not None))
 
 
 def operating_system(system: PowerShellObject, command: str, machine: str) -> Iterator[Observation]:
@@ -134,10 +134,10 @@ def services(listed: Iterable[PowerShellObject]) -> Iterator[Observation]:
     for service in listed:
         name = service.get("MachineName") or service.get("SystemName")
         by_machine.setdefault(machine_name(name.text if name is not None else None), []).append(service)
-    for machine, found in by_machine.items():
+    for machine, of_machine in by_machine.items():
         names: set[str] = set()
         known = stopped = False
-        for service in found:
+        for service in of_machine:
             name, status = service.get("Name") or service.get("ServiceName"), service.get("State") or service.get("Status")
             stopped = stopped or service_state(service) == "Stopped"
             names.add((name.text or "").casefold() if name is not None else "")
@@ -155,8 +155,8 @@ def services(listed: Iterable[PowerShellObject]) -> Iterator[Observation]:
                 yield observed("cluster.service", product, status, f"Get-Service {shown}.Status")
         # A list of only running services, or with an unnamed service, does not prove that there is no cluster service.
         if not known and stopped and "" not in names and len(names) > _FULL_LIST_OVER and names >= _ON_EVERY_WINDOWS:
-            place = f"Get-Service: none of {len(found)} services is a known cluster service"
-            yield observed("cluster.service", ABSENT, found[0], place)
+            place = f"Get-Service: none of {len(of_machine)} services is a known cluster service"
+            yield observed("cluster.service", ABSENT, of_machine[0], place)
 
 
 def service_state(service: PowerShellObject) -> str:
@@ -168,8 +168,8 @@ def service_state(service: PowerShellObject) -> str:
 def _cluster_product(service: PowerShellObject) -> str | None:
     """Return the cluster product of a service, matching its name or display name."""
     for name in ("Name", "ServiceName", "DisplayName"):
-        found = service.get(name)
-        product = cluster_product(found.text or "") if found is not None else None
+        value = service.get(name)
+        product = cluster_product(value.text or "") if value is not None else None
         if product is not None:
             return product
     return None
@@ -201,8 +201,8 @@ def device_guard(guard: PowerShellObject) -> Iterator[Observation]:
 def forest(settings: PowerShellObject) -> Iterator[Observation]:
     """Yield the functional level of a forest, which is called `Windows2016Forest` (Get-ADForest, ForestMode)."""
     mode = settings.get("ForestMode")
-    found = re.fullmatch(r"Windows(20[0-9]{2})(R2)?Forest", (mode.text if mode is not None else None) or "")
-    release = f"windows-server-{found[1]}{'-r2' if found[2] else ''}" if found is not None else ""
+    match = re.fullmatch(r"Windows(20[0-9]{2})(R2)?Forest", (mode.text if mode is not None else None) or "")
+    release = f"windows-server-{match[1]}{'-r2' if match[2] else ''}" if match is not None else ""
     if mode is not None and release in FIELDS["directory.forest_functional_level"].values:
         yield observed("directory.forest_functional_level", release, mode, "Get-ADForest.ForestMode")
 
@@ -210,5 +210,5 @@ def forest(settings: PowerShellObject) -> Iterator[Observation]:
 def _queried_server(feature: PowerShellObject) -> str:
     """Return the queried machine, which appears only in each feature's class metadata."""
     metadata = feature.at("ServerComponentDescriptor", "__ClassMetadata")
-    names = [found.text for entry in metadata.items() if (found := entry.get("ServerName")) is not None] if metadata is not None else []
+    names = [name.text for entry in metadata.items() if (name := entry.get("ServerName")) is not None] if metadata is not None else []
     return machine_name(*names)

@@ -38,8 +38,8 @@ def read(evidence: Evidence) -> Iterator[Observation]:
     if "resource" in lines[opened - 1][1]:
         return
     for number, line in lines[opened:]:
-        found = _NODE.fullmatch(line.strip())
-        if found is not None and (name := machine_name(found[1])):
+        match = _NODE.fullmatch(line.strip())
+        if match is not None and (name := machine_name(match[1])):
             yield Observation(field="nodes", value=name, source=Source(evidence.name, number, "cluster node"), item=name)
 
 

@@ -41,9 +41,9 @@ def read(evidence: Evidence) -> Iterator[Found]:
     keys: _Keys = {}
     lines = numbered(lines_of(evidence, _AGAIN))
     for number, line in lines:
-        found = _KEY.fullmatch(line.strip())
-        if found is not None:
-            keys.setdefault(found[1], (found[3].strip(), number))
+        match = _KEY.fullmatch(line.strip())
+        if match is not None:
+            keys.setdefault(match[1], (match[3].strip(), number))
     first = min((line for _, line in keys.values()), default=1)
     yield Observation("cluster.stack", "corosync", Source(evidence.name, first, "corosync keys"))
     for field, key in (("cluster.name", "totem.cluster_name"), ("cluster.transport", "totem.transport")):
@@ -88,9 +88,9 @@ def _links(keys: _Keys, file: str, *, whole: bool) -> Iterator[Observation]:
     addresses: dict[str, set[str]] = {}
     where = 0
     for key, (_, line) in keys.items():
-        found = _NODE.fullmatch(key)
-        if found is not None and found[2] != "name":
-            addresses.setdefault(found[1], set()).add(found[2])
+        match = _NODE.fullmatch(key)
+        if match is not None and match[2] != "name":
+            addresses.setdefault(match[1], set()).add(match[2])
             where = where or line
     if whole and addresses and len({frozenset(links) for links in addresses.values()}) == 1:
         yield Observation("cluster.links", len(next(iter(addresses.values()))), Source(file, where, "nodelist.node"))

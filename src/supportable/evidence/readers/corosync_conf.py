@@ -78,9 +78,9 @@ def read(evidence: Evidence) -> Iterator[Found]:
     yield Observation("cluster.stack", "corosync", Source(evidence.name, config.opened.get("totem", first), "totem"))
     for name, key in (("cluster.name", "totem.cluster_name"), ("cluster.transport", "totem.transport")):
         text, line = config.values.get(key, ("", 0))
-        found = plain_words(text)
-        if found is not None and (FIELDS[name].kind == "text" or found in FIELDS[name].values):
-            yield Observation(name, found, Source(evidence.name, line, key))
+        words = plain_words(text)
+        if words is not None and (FIELDS[name].kind == "text" or words in FIELDS[name].values):
+            yield Observation(name, words, Source(evidence.name, line, key))
     votes = config.values.get("quorum.provider", ("", 0))[0] == "corosync_votequorum"
     for key, name in _NUMBERS.items():
         text, line = config.values.get(key, ("", 0))

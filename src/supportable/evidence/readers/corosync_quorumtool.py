@@ -83,8 +83,8 @@ def _line_facts(section: str, title: str, text: str, source: Source) -> Iterator
     # `pvecm` of Proxmox VE puts this section above those of corosync (pve-docs, pvecm.adoc).
     if section == "Cluster information" and title == "Config Version":
         yield from _proxmox_host(source)
-    if section == "Cluster information" and title in _OF_THE_CLUSTER and (found := value(_OF_THE_CLUSTER[title], text)) is not None:
-        yield Observation(_OF_THE_CLUSTER[title], found, source)
+    if section == "Cluster information" and title in _OF_THE_CLUSTER and (parsed := value(_OF_THE_CLUSTER[title], text)) is not None:
+        yield Observation(_OF_THE_CLUSTER[title], parsed, source)
     if section == "Quorum information" and title == "Quorate" and text in ("Yes", "No"):
         yield Observation("cluster.have_quorum", text == "Yes", source)
     if section == "Quorum information" and title == "Quorum provider" and text.startswith("corosync"):

@@ -114,7 +114,7 @@ def read(evidence: Evidence) -> Iterator[Found]:
     has_xml = any(definition.text.startswith("xml") for definition in definitions)
     yield from resource_facts(resources, whole=all_resources and not has_xml)
     yield from _relations(definitions, resources, file)
-    members = [found for definition in definitions if (found := _NODE.fullmatch(definition.text)) is not None]
+    members = [match for definition in definitions if (match := _NODE.fullmatch(definition.text)) is not None]
     names = tuple(dict.fromkeys(machine_name(member[1]) for member in members if member[2] in (None, ":member", ":normal")))
     if all_resources:
         yield fencing_devices(resources, Source(file, resources[0].source.line if resources else 1, "primitives of class stonith"))
@@ -138,24 +138,24 @@ def _above_the_nodes(definitions: list[_Definition]) -> int:
 
 def _resources(definitions: list[_Definition], file: str) -> Iterator[Resource]:
     """Yield the primitives and bundles. A primitive inherits from its template, its group and its clone."""
-    named = [(found, definition.line) for definition in definitions if (found := _AGENT.fullmatch(definition.text)) is not None]
-    templates = {f"@{found[2]}": found for found, _ in named if found[1] == "rsc_template"}
+    named = [(match, definition.line) for definition in definitions if (match := _AGENT.fullmatch(definition.text)) is not None]
+    templates = {f"@{match[2]}": match for match, _ in named if match[1] == "rsc_template"}
     parents = _parents(definitions)
-    for found, line in named:
-        if found[1] == "primitive":
-            template = templates.get(found[3], found)
-            pairs = pairs_in(template[4]) | pairs_in(found[4])
-            around = [parents[found[2]]] if found[2] in parents else []
+    for match, line in named:
+        if match[1] == "primitive":
+            template = templates.get(match[3], match)
+            pairs = pairs_in(template[4]) | pairs_in(match[4])
+            around = [parents[match[2]]] if match[2] in parents else []
             around += [parents[parent.name] for parent in around if parent.name in parents]
             yield Resource(
-                found[2],
+                match[2],
                 agent_name(template[3]),
                 Source(file, line),
                 pairs,
                 disabled=is_stopped(pairs, *(parent.settings for parent in around)),
                 parents=tuple(parent.name for parent in around),
                 cloned=any(parent.kind != "group" for parent in around),
-                operations=_operations(found[4]) + (() if template is found else _operations(template[4])),
+                operations=_operations(match[4]) + (() if template is match else _operations(template[4])),
             )
     for definition in definitions:
         if definition.text.startswith("bundle "):
@@ -179,9 +179,9 @@ def _parents(definitions: list[_Definition]) -> dict[str, _Parent]:
     """Return the group or clone that each resource is in."""
     parents: dict[str, _Parent] = {}
     for definition in definitions:
-        if found := _PARENT.fullmatch(definition.text):
-            children = _AFTER_CHILDREN.split(found[3], maxsplit=1)[0].split()
-            parents.update(dict.fromkeys(children, _Parent(found[1], found[2], pairs_in(found[3]))))
+        if match := _PARENT.fullmatch(definition.text):
+            children = _AFTER_CHILDREN.split(match[3], maxsplit=1)[0].split()
+            parents.update(dict.fromkeys(children, _Parent(match[1], match[2], pairs_in(match[3]))))
     return parents
 
 

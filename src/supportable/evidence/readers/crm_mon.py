@@ -71,9 +71,9 @@ def _result(root: Element, evidence: Evidence) -> Iterator[Found]:
 def _attribute(name: str, element: Element | None, attribute: str, file: str) -> Iterator[Observation]:
     if element is None or element.get(attribute) is None:
         return
-    found = value(name, element.get(attribute))
-    if found is not None:
-        yield Observation(name, found, Source(file, element.line, f"{element.tag} {attribute}"))
+    parsed = value(name, element.get(attribute))
+    if parsed is not None:
+        yield Observation(name, parsed, Source(file, element.line, f"{element.tag} {attribute}"))
 
 
 def _members(nodes: Element, configured: str | None, file: str) -> Iterator[Listed]:

@@ -70,8 +70,8 @@ def _machine(lines: list[str], file: str) -> Iterator[Observation | Unrecognised
         elif words.startswith("Kernel release: "):
             yield from running_kernel(words.removeprefix("Kernel release: "), Source(file, number, "Kernel release"))
         elif words.removeprefix("Architecture: ") in ARCHITECTURES and words.startswith("Architecture: "):
-            found = ARCHITECTURES[words.removeprefix("Architecture: ")]
-            yield _machine_observation("nodes.os.architecture", found, Source(file, number, "Architecture"))
+            architecture = ARCHITECTURES[words.removeprefix("Architecture: ")]
+            yield _machine_observation("nodes.os.architecture", architecture, Source(file, number, "Architecture"))
     if not whole:
         raise UnreadableEvidence("it ends before the list of packages", Place(file, len(lines)), "create the report again")
 

@@ -97,9 +97,9 @@ def servers_in(lines: Sequence[str], file: str) -> list[Server]:
     servers = []
     for word, form, place, facts in _LINES:
         line, counted = 1, 0
-        for found in re.finditer(form, text, re.MULTILINE) if word in text else ():
-            line, counted = line + text.count("\n", counted, found.start()), found.start()
-            servers.append(server_of(facts(found, Source(file, line, place))))
+        for match in re.finditer(form, text, re.MULTILINE) if word in text else ():
+            line, counted = line + text.count("\n", counted, match.start()), match.start()
+            servers.append(server_of(facts(match, Source(file, line, place))))
     if not servers and (client := _MARIADB_CLIENT.search(text) or _MARIADB_PROMPT.search(text)):
         source = Source(file, text.count("\n", 0, client.start()) + 1, "the client")
         servers.append(server_of(product_facts("mariadb", client.groupdict().get("version", ""), source, exact=False)))

@@ -25,14 +25,14 @@ def record_components(entries: Sequence[Node], facts: WrittenFacts) -> tuple[str
     for entry in entries:
         before = len(facts.problems)
         texts = _texts(entry, facts.problems)
-        found = _component(texts, entry.place, facts.problems) if len(facts.problems) == before else None
-        if found is None:
+        component = _component(texts, entry.place, facts.problems) if len(facts.problems) == before else None
+        if component is None:
             continue
-        name = texts["name"].text if {"name", "product"} <= texts.keys() else found.item
+        name = texts["name"].text if {"name", "product"} <= texts.keys() else component.item
         if first := next((place for known, place in places.items() if known.casefold() == name.casefold()), None):
             facts.problems.append(Problem(f"`{name}` appears twice in `{THIRD_PARTY}`", entry.place, f"it first appears at {first}"))
         places[name] = entry.place
-        for observation in found.observations(Source(entry.place.file, entry.place.line, THIRD_PARTY), name):
+        for observation in component.observations(Source(entry.place.file, entry.place.line, THIRD_PARTY), name):
             facts.add(observation)
         if "loaded" in texts:
             _record_loaded(texts["loaded"], name, facts)
@@ -56,16 +56,16 @@ def record_products(text: str, field: str, line: Line, facts: WrittenFacts) -> s
 
     rest = text
     for start, end, product in reversed(products_in(text)):
-        found = of_product(product)
-        if field not in found.implies and field not in _DESCRIBING:
+        component = of_product(product)
+        if field not in component.implies and field not in _DESCRIBING:
             continue
         words = text[start:end]
-        stated = {name: value for name, value in found.implies.items() if name == field or name in product.fact}
+        stated = {name: value for name, value in component.implies.items() if name == field or name in product.fact}
         for name, value in stated.items():
             facts.record(name, None, value, line._replace(words=words))
-        for observation in () if product.fact else found.observations(line.source):
+        for observation in () if product.fact else component.observations(line.source):
             facts.add(observation)
-        facts.add(Interpretation(words, describe_values(stated or found.implies), tuple(found.implies.items()), line.source))
+        facts.add(Interpretation(words, describe_values(stated or component.implies), tuple(component.implies.items()), line.source))
         rest = rest[:start] + rest[end:]
     return rest if rest == text or any(map(str.isalnum, rest)) else None
 
@@ -91,8 +91,8 @@ def _component(texts: dict[str, Scalar], place: Place, problems: list[Problem]) 
     product, kind, maker = (
         texts[key].text if key in texts else "" for key in ("product" if "product" in texts else "name", "kind", "maker")
     )
-    if found := named(product, kind, maker):
-        return found
+    if component := named(product, kind, maker):
+        return component
     kinds = f"kinds: {', '.join(known.id for known in component_kinds())}"
     if kind and kind_named(kind) is None:
         problems.append(Problem(f"`{kind}` is not a kind of third-party component", texts["kind"].place, kinds))

@@ -49,8 +49,8 @@ def recognises(evidence: Evidence) -> bool:
 
 def read(evidence: Evidence) -> list[Observation | Listed | Interpretation]:
     """Return the observations of one deployment file; raise `DeploymentFileError` with all problems."""
-    tree, found = _parsed(evidence)
-    problems = list(found)
+    tree, syntax_problems = _parsed(evidence)
+    problems = list(syntax_problems)
     observations: list[Observation | Listed | Interpretation] = []
     if tree is not None and not isinstance(tree, Table):
         problems.append(Problem("a deployment file must be a mapping", tree.place, "start with `deployment: NAME`"))
@@ -259,9 +259,9 @@ class _File:
         complete = True
         items = node
         if isinstance(node, Table):
-            partial, found = node.get("partial"), node.get("items")
+            partial, inner = node.get("partial"), node.get("items")
             unknown = [key for key, _ in node.pairs if key.text not in ("partial", "items")]
-            if unknown or not isinstance(found, Items) or not isinstance(partial, Scalar) or partial.text not in ("true", "false"):
+            if unknown or not isinstance(inner, Items) or not isinstance(partial, Scalar) or partial.text not in ("true", "false"):
                 where = (unknown[0] if unknown else node).place
                 self.add_problem(
                     f"`{listing}` must be a list, or `partial: true` with `items:`",
@@ -269,7 +269,7 @@ class _File:
                     f"write `{listing}:` with one `- name: ...` per item",
                 )
                 return
-            complete, items = partial.text == "false", found
+            complete, items = partial.text == "false", inner
         if isinstance(items, Scalar) and items.text in ("none", "[]"):
             self.facts.add(Listed(listing, (), _source(items.place, listing)))
             return
@@ -374,7 +374,7 @@ def _texts(node: Node) -> list[str] | None:
 def _values_hint(field: Field) -> str:
     """Return what a key takes, including the values of the fields that it may also stand for."""
     named = [FIELDS[name] for name in field.or_else if FIELDS[name].values and name not in PRODUCT_FIELDS]
-    lists = [f"values of `{own.name}`: {', '.join(own.values) or own.kind}" for own in (field, *named)]
+    lists = [f"values of `{option.name}`: {', '.join(option.values) or option.kind}" for option in (field, *named)]
     return "; ".join(lists)
 
 

@@ -36,9 +36,9 @@ def read(evidence: Evidence) -> Iterator[Observation]:
     for number, line in unbroken(lines, _BEGINS):
         if line and not line[0].isspace() and ":" not in line:
             section = line.strip()
-        found = _PAIR.fullmatch(line)
-        if found is not None:
-            values.setdefault((section, found[1]), SourcedText(found[2].strip(), Source(evidence.name, number, f"{section}, {found[1]}")))
+        pair = _PAIR.fullmatch(line)
+        if pair is not None:
+            values.setdefault((section, pair[1]), SourcedText(pair[2].strip(), Source(evidence.name, number, f"{section}, {pair[1]}")))
     vendor, model, version = (values.get(("System Information", title)) for title in ("Manufacturer", "Product Name", "Version"))
     if vendor is None and model is None:
         raise UnreadableEvidence("it has no System Information", Place(evidence.name, len(lines)), _AGAIN)

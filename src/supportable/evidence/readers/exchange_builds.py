@@ -109,8 +109,8 @@ def exchange_build(text: str) -> ExchangeBuild | None:
     >>> exchange_build("Version 15.1 (Build 31531.3)") is None
     True
     """
-    found = _DOTTED.fullmatch(text.strip()) or _DISPLAYED.fullmatch(text.strip())
-    if found is None:
+    match = _DOTTED.fullmatch(text.strip()) or _DISPLAYED.fullmatch(text.strip())
+    if match is None:
         return None
-    made = ExchangeBuild(*map(int, found.groups()))
-    return None if made.build >= _SERIAL_NUMBERS_FROM else made
+    version = ExchangeBuild(*map(int, match.groups()))
+    return None if version.build >= _SERIAL_NUMBERS_FROM else version

@@ -47,16 +47,16 @@ def database_copies(ps_objects: Sequence[PowerShellObject]) -> Iterator[Observat
         servers.setdefault(copy.server.casefold(), []).append(copy)
     if not _belong_to_one_group(copies):
         return
-    yield from (observed("nodes", own[0].server, own[0].seen, _COMMAND, own[0].server) for own in servers.values())
+    yield from (observed("nodes", held[0].server, held[0].seen, _COMMAND, held[0].server) for held in servers.values())
     if None in named or not (len(counts) > 1 or first.file.rpartition("/")[2].startswith(_ALL_DATABASES)):
         return
     # A database without its active copy shows that some servers were left out.
     if len(servers) > 1 and {copy.database for copy in copies if copy.status in _ACTIVE} == counts.keys():
         yield observed("workload.database_copies", max(counts.values()), first, _COMMAND)
         yield observed("workload.fewest_database_copies", min(counts.values()), first, _COMMAND)
-    for own in servers.values():
-        if all(copy.status in (*_MOUNTED, "Dismounted") for copy in own):
-            yield observed("nodes.mounted_databases", sum(copy.status in _MOUNTED for copy in own), own[0].seen, _COMMAND, own[0].server)
+    for held in servers.values():
+        if all(copy.status in (*_MOUNTED, "Dismounted") for copy in held):
+            yield observed("nodes.mounted_databases", sum(copy.status in _MOUNTED for copy in held), held[0].seen, _COMMAND, held[0].server)
 
 
 def _copy(ps_object: PowerShellObject) -> _Copy | None:

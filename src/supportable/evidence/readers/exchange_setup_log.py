@@ -129,31 +129,31 @@ def _runs(lines: list[str]) -> list[_Run]:
         run = runs[-1]
         if _STARTING.fullmatch(words):
             runs.append(_Run())
-        elif found := _VERSION.fullmatch(words):
+        elif match := _VERSION.fullmatch(words):
             if run.version is not None:
                 runs.append(_Run())
-            build = exchange_build(found[1])
+            build = exchange_build(match[1])
             runs[-1].version = (build, number) if build is not None else None
-        elif found := _MODE.fullmatch(words):
-            run.mode = found[1].casefold()
+        elif match := _MODE.fullmatch(words):
+            run.mode = match[1].casefold()
         elif _PREPARES.fullmatch(words):
             run.prepares = True
-        elif found := _SERVER_NAME.fullmatch(words):
-            run.server, run.server_line = machine_name(found[1]), number
-        elif found := _SYSTEM.fullmatch(words):
-            run.system = (found[1], found[2], found[3] or "0", number)
-        elif found := _ROLES.fullmatch(words):
-            run.roles = (frozenset(found[1].split()), number)
-        elif found := _INSTALLED.fullmatch(words):
-            build = exchange_build(found[1])
+        elif match := _SERVER_NAME.fullmatch(words):
+            run.server, run.server_line = machine_name(match[1]), number
+        elif match := _SYSTEM.fullmatch(words):
+            run.system = (match[1], match[2], match[3] or "0", number)
+        elif match := _ROLES.fullmatch(words):
+            run.roles = (frozenset(match[1].split()), number)
+        elif match := _INSTALLED.fullmatch(words):
+            build = exchange_build(match[1])
             run.installed = (build, number) if build is not None else run.installed
         elif _COMPLETED.fullmatch(words):
             run.completed = number
         elif words.startswith("Evaluated"):
             # Email wraps this long line, so also try it joined with the next two.
-            found = _EVALUATED.match(words) or _EVALUATED.match(" ".join([words, *map(str.strip, lines[number : number + 2])]))
-            if found is not None and found[1] in _SETTINGS:
-                run.settings[found[1]] = (found[2], number)
+            match = _EVALUATED.match(words) or _EVALUATED.match(" ".join([words, *map(str.strip, lines[number : number + 2])]))
+            if match is not None and match[1] in _SETTINGS:
+                run.settings[match[1]] = (match[2], number)
     return runs
 
 

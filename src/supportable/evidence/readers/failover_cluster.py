@@ -138,8 +138,8 @@ def _quorum(quorum: PowerShellObject) -> Iterator[Observation]:
 def _witness_type(quorum: PowerShellObject) -> str:
     """Return the witness's resource type, inferring it from the name if only that was printed."""
     witness, name = quorum.get("QuorumResource"), quorum.word("QuorumResource")
-    own = witness.word("ResourceType") if witness is not None else ""
-    return own or next((kind for form, kind in _DEFAULT_NAMES if form.fullmatch(name)), "")
+    stated = witness.word("ResourceType") if witness is not None else ""
+    return stated or next((kind for form, kind in _DEFAULT_NAMES if form.fullmatch(name)), "")
 
 
 def _resource(resource: PowerShellObject) -> Iterator[Observation]:
@@ -161,7 +161,7 @@ def _resource_signs(resources: Sequence[PowerShellObject]) -> Iterator[Found]:
     types: dict[str, set[str]] = {}
     for resource, group in zip(resources, groups, strict=True):
         types.setdefault(group, set()).add(resource.word("ResourceType"))
-    group_types = {group: ",".join(sorted(own)) for group, own in types.items() if group}
+    group_types = {group: ",".join(sorted(kinds)) for group, kinds in types.items() if group}
     named = []
     for resource, group in zip(resources, groups, strict=True):
         parameters = {"name": resource.word("Name"), "state": resource.word("State"), "@group-types": group_types.get(group, "")}
@@ -175,7 +175,7 @@ def _resource_signs(resources: Sequence[PowerShellObject]) -> Iterator[Found]:
 
 def _failback(groups: Sequence[PowerShellObject]) -> Iterator[Observation]:
     """Yield whether any group fails back automatically. "No" requires an unfiltered list, indicated by the core cluster group."""
-    given = [found for group in groups if (found := group.get("AutoFailbackType")) is not None]
+    given = [value for group in groups if (value := group.get("AutoFailbackType")) is not None]
     returning = [setting for setting in given if setting.text == "1"]
     if returning:
         yield observed("cluster.failback", True, returning[0], "Get-ClusterGroup AutoFailbackType")

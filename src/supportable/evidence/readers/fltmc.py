@@ -40,8 +40,8 @@ def read(evidence: Evidence) -> Iterator[Found]:
             continue
         source = Source(evidence.name, number, f"filter driver {row['name']}")
         yield from shown_by("driver", [(row["name"], source)])
-        if found := component_with(Trace.DRIVER, row["name"], foreign=True):
-            yield from loaded(found, source)
+        if component := component_with(Trace.DRIVER, row["name"], foreign=True):
+            yield from loaded(component, source)
 
 
 READER = Reader(name="fltmc", reads="the filter drivers of Windows: `fltmc filters`", recognises=recognises, read=read)

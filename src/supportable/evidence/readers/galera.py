@@ -66,8 +66,8 @@ def _configured_nodes(row: Row, file: str) -> Iterator[Observation | Listed]:
     """
     cell = row["wsrepclusteraddress"]
     hosts = _hosts([address.strip() for address in cell.text.removeprefix("gcomm://").partition("?")[0].split(",")])
-    own = [row[title].text.partition(":")[0] for title in ("wsrepnodeaddress", "wsrepnodename") if title in row]
-    among = any(host.partition(":")[0] in own for host in hosts)
+    local_names = [row[title].text.partition(":")[0] for title in ("wsrepnodeaddress", "wsrepnodename") if title in row]
+    among = any(host.partition(":")[0] in local_names for host in hosts)
     whole = len(set(hosts)) == len(hosts) > 1 and (among or ("wsrepnodeaddress" not in row and len(hosts) > 2))
     yield from nodes_named(hosts, Source(file, cell.line, "wsrep_cluster_address"), whole=whole)
 

@@ -49,9 +49,9 @@ def read(evidence: Evidence) -> Iterator[Found]:
     for number, line in enumerate(lines, 1):
         if (number < len(lines) and re.fullmatch(r"-{5,80}", lines[number].strip())) or line.strip() in (_EXCHANGE, _SYSTEM, _HARDWARE):
             section, headed = line.strip(), True
-        found = _PAIR.fullmatch(line)
-        if found is not None and (headed or found[1] != "Name" or "Generation Time:" in "".join(lines[number : number + 1])):
-            values.setdefault((section, found[1]), SourcedText(found[2].strip(), Source(evidence.name, number, f"{section}, {found[1]}")))
+        pair = _PAIR.fullmatch(line)
+        if pair is not None and (headed or pair[1] != "Name" or "Generation Time:" in "".join(lines[number : number + 1])):
+            values.setdefault((section, pair[1]), SourcedText(pair[2].strip(), Source(evidence.name, number, f"{section}, {pair[1]}")))
     name = values.get((_EXCHANGE, "Name"))
     machine = machine_name(name.text) if name is not None else THIS_MACHINE
     if name is not None and machine:

@@ -34,9 +34,9 @@ def read(evidence: Evidence) -> Iterator[Observation | Unrecognised]:
     """Yield the facts about the machine."""
     values: dict[str, SourcedText] = {}
     for number, line in unbroken(lines_of(evidence, "run `hostnamectl` again and save its output"), _BEGINS):
-        found = _PAIR.fullmatch(line)
-        if found is not None:
-            values.setdefault(found[1], SourcedText(found[2].strip(), Source(evidence.name, number, found[1])))
+        pair = _PAIR.fullmatch(line)
+        if pair is not None:
+            values.setdefault(pair[1], SourcedText(pair[2].strip(), Source(evidence.name, number, pair[1])))
     name = values.get("Static hostname")
     machine = machine_name(name.text) if name is not None else THIS_MACHINE
     if name is not None and machine:

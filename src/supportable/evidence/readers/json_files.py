@@ -75,14 +75,14 @@ def at(node: Node | None, *path: str) -> Node | None:
 
 def scalar(node: Node | None, *path: str) -> Scalar | None:
     """Return the scalar at this key path, or `None` for a mapping, a list, `null` or a missing key."""
-    found = at(node, *path)
-    return found if isinstance(found, Scalar) and (found.quoted or found.text != "null") else None
+    value = at(node, *path)
+    return value if isinstance(value, Scalar) and (value.quoted or value.text != "null") else None
 
 
 def is_null(node: Node | None, *path: str) -> bool:
     """Whether the key path exists and its value is `null`."""
-    found = at(node, *path)
-    return isinstance(found, Scalar) and not found.quoted and found.text == "null"
+    value = at(node, *path)
+    return isinstance(value, Scalar) and not value.quoted and value.text == "null"
 
 
 def rows(node: Node) -> list[Table]:

@@ -60,9 +60,9 @@ def read(evidence: Evidence) -> Iterator[Found]:
         raise UnreadableEvidence(message, Place(evidence.name, modules[-1].source.line), f"{_AGAIN}, in one file for each node")
     from_outside = []
     for module in modules:
-        if found := component_with(Trace.MODULE, module.name, foreign=not _FOREIGN.isdisjoint(module.taints)):
-            yield from loaded(found, module.source)
-            from_outside += [module] if is_from_outside(found) else []
+        if component := component_with(Trace.MODULE, module.name, foreign=not _FOREIGN.isdisjoint(module.taints)):
+            yield from loaded(component, module.source)
+            from_outside += [module] if is_from_outside(component) else []
     yield from shown_by("module", [(module.name, module.source) for module in modules])
     yield from shown_by("settings", _weakest_flag(modules, from_outside))
 

@@ -50,13 +50,13 @@ def read(evidence: Evidence) -> Iterator[Observation | Listed]:
     names: list[str] = []
     whole = False
     for number, line in enumerate(lines[opened:], opened + 1):
-        found = _MACHINE.fullmatch(line.strip())
-        if found is None and line.strip():
+        match = _MACHINE.fullmatch(line.strip())
+        if match is None and line.strip():
             # A heading after the machines shows that the list is not truncated.
             whole = understanding.of([(number, line)], _AFTER)
             break
-        if found is not None:
-            names.append(machine_name(found[1]))
+        if match is not None:
+            names.append(machine_name(match[1]))
     yield from nodes_named(names, Source(evidence.name, opened, "known machines"), whole=whole)
     understanding.settle()
 

@@ -63,9 +63,9 @@ def release_of(identity: str, version: str, source: Source, item: str, *, called
         return
     name = f"{identity} {version if identity == 'ubuntu' else numbers[1]}"
     longer = " ".join([*called.lower().split()[:2], numbers[1]])
-    found = list(observed_by_name("linux-releases", longer if named("linux-releases", longer) else name, source, item))
-    yield from found
-    if not found:
+    observations = list(observed_by_name("linux-releases", longer if named("linux-releases", longer) else name, source, item))
+    yield from observations
+    if not observations:
         return
     if numbers[2] is not None and identity in _WITH_MINOR_RELEASES:
         yield Observation(field="nodes.os.minor_release", value=int(numbers[2]), source=source, item=item)

@@ -40,8 +40,8 @@ def read(evidence: Evidence) -> Iterator[Observation]:
     lines = numbered(line.strip() for line in lines_of(evidence, _AGAIN))
     modules: dict[str, Source] = {}
     for number, line in unbroken((line for _, line in lines), _LINE_START):
-        found = _ROW.fullmatch(line) or _OF_ONE_DISK.fullmatch(line)
-        if found and (name := plain_words(found["module"])):
+        match = _ROW.fullmatch(line) or _OF_ONE_DISK.fullmatch(line)
+        if match and (name := plain_words(match["module"])):
             modules.setdefault(name, Source(evidence.name, number, f"multipath module {name}"))
     for name, source in modules.items():
         yield from _component(name, source)

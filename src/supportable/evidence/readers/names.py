@@ -40,15 +40,15 @@ def named(table: str, text: str) -> Name | None:
 
 def observed_by_name(table: str, text: str, source: Source, item: str | None) -> Iterator[Observation]:
     """Yield the observations for a name. `item` is ignored for deployment-level fields."""
-    found = named(table, text)
-    for field, value in found.values.items() if found else ():
+    entry = named(table, text)
+    for field, value in entry.values.items() if entry else ():
         yield Observation(
             field=field,
             value=value,
             source=source,
             item=item if FIELDS[field].listing else None,
             written=" ".join(text.split()),
-            named_by=found.source if found else None,
+            named_by=entry.source if entry else None,
         )
 
 
@@ -58,20 +58,20 @@ def _table(table: str) -> dict[str, Name]:
     entries = tree.get("entries") if isinstance(tree, Table) else None
     sources = tree.get("sources") if isinstance(tree, Table) else None
     titles = {key.text: _word(source, "title") for key, source in sources.pairs} if isinstance(sources, Table) else {}
-    found: dict[str, Name] = {}
+    names: dict[str, Name] = {}
     for entry in entries.items if isinstance(entries, Items) else []:
         if isinstance(entry, Table):
             values = {
                 key.text: _value(key.text, node.text) for key, node in entry.pairs if key.text not in _ENTRY and isinstance(node, Scalar)
             }
             citation = f"names/{table}.yaml: {titles.get(_word(entry, 'source'), '')}, {_word(entry, 'place')}"
-            found[fold(_word(entry, "name"))] = Name(values, citation)
-    return found
+            names[fold(_word(entry, "name"))] = Name(values, citation)
+    return names
 
 
 def _word(node: object, key: str) -> str:
-    found = node.get(key) if isinstance(node, Table) else None
-    return found.text if isinstance(found, Scalar) else ""
+    value = node.get(key) if isinstance(node, Table) else None
+    return value.text if isinstance(value, Scalar) else ""
 
 
 def _value(field: str, text: str) -> Value:

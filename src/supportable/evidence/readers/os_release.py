@@ -31,9 +31,9 @@ def read(evidence: Evidence) -> Iterator[Observation | Unrecognised]:
     """Yield the facts from the ID and VERSION_ID; raise `UnreadableEvidence` for a system that no table of names knows."""
     values: dict[str, tuple[str, int]] = {}
     for number, line in enumerate(lines_of(evidence, "collect `/etc/os-release` again"), 1):
-        found = _ASSIGNMENT.fullmatch(line)
-        if found is not None:
-            values[found[1]] = (found[3], number)
+        match = _ASSIGNMENT.fullmatch(line)
+        if match is not None:
+            values[match[1]] = (match[3], number)
     identity, version = values.get("ID", ("", 0)), values.get("VERSION_ID", ("", 0))
     source, called = Source(evidence.name, version[1] or 1, "ID and VERSION_ID"), values.get("NAME", values.get("PRETTY_NAME", ("", 0)))[0]
     release = list(release_of(identity[0], version[0], source, THIS_MACHINE, called=called))

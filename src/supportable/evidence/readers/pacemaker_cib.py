@@ -157,9 +157,9 @@ def _observed(name: str, option: str, settings: _Settings, file: str) -> Iterato
     if deciding is None:
         return
     text, pair = deciding
-    found = value(name, text)
-    if found is not None:
-        yield Observation(name, found, Source(file, pair.line, f"nvpair {option}"))
+    parsed = value(name, text)
+    if parsed is not None:
+        yield Observation(name, parsed, Source(file, pair.line, f"nvpair {option}"))
 
 
 def _settings(config: Element, *, whole: bool) -> _Settings:

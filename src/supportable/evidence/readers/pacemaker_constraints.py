@@ -58,7 +58,7 @@ def constraint_facts(constraints: Iterable[Constraint], resources: Sequence[Reso
         for name in (resource.name, *resource.parents):
             agents.setdefault(name, set()).add(resource.agent)
     # Which member of a group is the reason for a constraint cannot be told.
-    only_agent = {name: next(iter(own)) for name, own in agents.items() if len(own) == 1}
+    only_agent = {name: next(iter(used)) for name, used in agents.items() if len(used) == 1}
     yield from shown_by("settings", [_named(constraint, only_agent) for constraint in constraints])
 
 
@@ -94,8 +94,8 @@ def crm_constraint(definition: str, source: Source) -> Constraint | None:
     words = definition.split()
     if words[:1] == ["location"]:
         return Location(source, words[3:].count("rule"))
-    found = _CRM_COLOCATION.fullmatch(" ".join(words))
-    return Colocation(source, *found.groups("")) if found else None
+    match = _CRM_COLOCATION.fullmatch(" ".join(words))
+    return Colocation(source, *match.groups("")) if match else None
 
 
 def pcs_colocations(lines: Sequence[Line], file: str) -> Iterator[Colocation]:

@@ -36,7 +36,7 @@ def recognises(evidence: Evidence) -> bool:
 def read(evidence: Evidence) -> Iterator[Observation]:
     """Yield the options. Conflicting lines are both yielded, so that the conflict is reported later."""
     lines = enumerate(lines_of(evidence, _AGAIN), 1)
-    options = [(found[1], found[2], number) for number, line in lines for form in _FORMS if (found := form.fullmatch(line.strip()))]
+    options = [(match[1], match[2], number) for number, line in lines for form in _FORMS if (match := form.fullmatch(line.strip()))]
     given = {name: text for name, text, _ in options}
     ignored = ignored_options(given, given.get("dc-version", ""))
     for name, text, number in (option for option in options if option[0] not in ignored):

@@ -64,9 +64,9 @@ def configured(given: Given, listed: Source, *, whole: bool) -> Iterator[Observa
             # Later versions ignore the old name, so its effect is unknown without a version.
             options = (older,) if is_version_1 else ()
         for option in options:
-            found = value(field, given[option][0]) if option in given else None
-            if found is not None:
-                yield Observation(field, found, given[option][1])
+            parsed = value(field, given[option][0]) if option in given else None
+            if parsed is not None:
+                yield Observation(field, parsed, given[option][1])
         if field in OPTIONS and whole and options and not any(option in given for option in options):
             yield Observation(field, ABSENT, listed._replace(place=f"no property {' or '.join(options)}"))
     yield from watchdog(given, listed, whole=whole)

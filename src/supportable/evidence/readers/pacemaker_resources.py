@@ -103,10 +103,10 @@ def status_resource(line: str, source: Source) -> Resource | None:
     """
     if container := _BUNDLE_STATUS.match(line):
         return bundle(container[2], container[1], source)
-    found = _STATUS.fullmatch(line)
-    if found is None or "ORPHANED" in found[3]:
+    match = _STATUS.fullmatch(line)
+    if match is None or "ORPHANED" in match[3]:
         return None
-    return Resource(found[1].partition(":")[0], agent_name(found[2]), source, disabled=_DISABLED.search(found[3]) is not None)
+    return Resource(match[1].partition(":")[0], agent_name(match[2]), source, disabled=_DISABLED.search(match[3]) is not None)
 
 
 def resource_facts(resources: Sequence[Resource], *, whole: bool = False) -> Iterator[Found]:

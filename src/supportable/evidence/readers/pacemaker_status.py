@@ -44,18 +44,18 @@ def cluster_status(lines: list[str], file: str) -> Iterator[Found]:
             yield from _observe("cluster.stack", text.removesuffix(" (Pacemaker is running)"), Source(file, number, title))
         elif title in _TITLES and configured is None:
             yield from _observe(_TITLES[title], text, Source(file, number, title))
-        elif found := _CONTROLLER.fullmatch(words):
-            if not stacked and found["version"]:
+        elif match := _CONTROLLER.fullmatch(words):
+            if not stacked and match["version"]:
                 yield Observation("cluster.service", "pacemaker", Source(file, number, "Current DC"))
-            yield Observation("cluster.have_quorum", found["quorum"] == "with", Source(file, number, "Current DC"))
-            yield from _observe("cluster.version", found["version"], Source(file, number, "Current DC"))
-            controller, named = machine_name(found["node"]), number
-        elif found := _CONFIGURED.fullmatch(words):
-            configured = (int(found[1]), number)
-        elif found := _MEMBERS.fullmatch(words):
-            names += [name for name in found[1].split() if not _NUMBER.fullmatch(name)]
-        elif found := _ONE_MEMBER.fullmatch(words):
-            names.append(found[1])
+            yield Observation("cluster.have_quorum", match["quorum"] == "with", Source(file, number, "Current DC"))
+            yield from _observe("cluster.version", match["version"], Source(file, number, "Current DC"))
+            controller, named = machine_name(match["node"]), number
+        elif match := _CONFIGURED.fullmatch(words):
+            configured = (int(match[1]), number)
+        elif match := _MEMBERS.fullmatch(words):
+            names += [name for name in match[1].split() if not _NUMBER.fullmatch(name)]
+        elif match := _ONE_MEMBER.fullmatch(words):
+            names.append(match[1])
         elif resource := status_resource(words, Source(file, number)):
             resources.append(resource)
         elif words == "Resource management is DISABLED ***":
@@ -84,6 +84,6 @@ def _statements(lines: list[str]) -> Iterator[Line]:
 
 
 def _observe(name: str, words: str | None, source: Source) -> Iterator[Observation]:
-    found = value(name, words)
-    if found is not None:
-        yield Observation(name, found, source)
+    parsed = value(name, words)
+    if parsed is not None:
+        yield Observation(name, parsed, source)

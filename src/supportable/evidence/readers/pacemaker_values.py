@@ -46,8 +46,8 @@ def version(text: str | None) -> str | None:
     '2.0.1+20190304.9e909a5bd-1.4'
     """
     written = (text or "").strip()[:300]
-    found = _BUILT.fullmatch(written) or _PLAIN.fullmatch(written)
-    return found[1] if found and not _BY_HEARTBEAT.fullmatch(written) else None
+    match = _BUILT.fullmatch(written) or _PLAIN.fullmatch(written)
+    return match[1] if match and not _BY_HEARTBEAT.fullmatch(written) else None
 
 
 def value(field: str, text: str | None) -> Value | None:

@@ -62,7 +62,7 @@ def recognises(evidence: Evidence) -> bool:
 def read(evidence: Evidence) -> Iterator[Found]:
     """Yield the package versions, and the absent packages if the list is complete."""
     names: set[str] = set()
-    found: set[str] = set()
+    with_version: set[str] = set()
     lines = lines_of(evidence, _AGAIN)
     others: list[Line] = []
     kernels: list[tuple[str, str, str, Source]] = []
@@ -78,7 +78,7 @@ def read(evidence: Evidence) -> Iterator[Found]:
         if PACKAGES.fullmatch(name):
             kernels.append((name, version, line, Source(evidence.name, number, f"package {name}")))
         if name in FIELDS and version_key(version) is not None:
-            found.add(name)
+            with_version.add(name)
             source = Source(evidence.name, number, f"package {name}")
             yield Observation(field=FIELDS[name], value=version.partition(":")[2] or version, source=source, item=THIS_MACHINE)
     # Most lists are in alphabetic order, and one that ends before the last of these packages may have lost it.
@@ -87,7 +87,7 @@ def read(evidence: Evidence) -> Iterator[Found]:
     if whole and not names.isdisjoint(_LIBRARIES) and understanding.of(others, _OTHERS, _DPKG):
         yield from only_installed_kernel(kernels)
         for name, field in FIELDS.items():
-            if name not in found and name not in names:
+            if name not in with_version and name not in names:
                 place = f"no package {name} among {len(names)}"
                 yield Observation(field=field, value=ABSENT, source=Source(evidence.name, 1, place), item=THIS_MACHINE)
     understanding.settle()
@@ -96,10 +96,10 @@ def read(evidence: Evidence) -> Iterator[Found]:
 def _packages(line: str) -> tuple[str, str] | None:
     """Return name and version (with release, without architecture) of one line."""
     for form in _FORMS:
-        found = form.fullmatch(line.strip()) if len(line) < _LINE_MAX else None
-        if found is not None:
+        match = form.fullmatch(line.strip()) if len(line) < _LINE_MAX else None
+        if match is not None:
             # dpkg still lists removed packages, with a different state.
-            return (found[1], found[2]) if form is not _DPKG or line.strip().startswith(_INSTALLED) else None
+            return (match[1], match[2]) if form is not _DPKG or line.strip().startswith(_INSTALLED) else None
     return None
 
 

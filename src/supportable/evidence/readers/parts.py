@@ -36,7 +36,7 @@ def parts(evidence: Evidence) -> tuple[Part, ...] | None:
     if b"#==[ " not in evidence.head or _FIRST.match(evidence.head) is None:
         return None
     headers = list(_HEADER.finditer(evidence.data))
-    found = []
+    sections = []
     lines, counted = 0, 0
     for header, after in zip(headers, [*headers[1:], None], strict=True):
         lines += evidence.data.count(b"\n", counted, header.end())
@@ -49,8 +49,8 @@ def parts(evidence: Evidence) -> tuple[Part, ...] | None:
             and not _NOT_THERE.search(header[2])
             and not _NOT_THERE.match(data.strip())
         ):
-            found.append(Part(f"{evidence.name}/{_named(title)}", data.strip(b"\r\n") + b"\n", lines + _blank_lines(data)))
-    return tuple(found)
+            sections.append(Part(f"{evidence.name}/{_named(title)}", data.strip(b"\r\n") + b"\n", lines + _blank_lines(data)))
+    return tuple(sections)
 
 
 def _blank_lines(data: bytes) -> int:

@@ -42,7 +42,7 @@ def read(evidence: Evidence) -> Iterator[Found]:
             yield Observation("cluster.name", name, source)
         elif key == "name" and (name := machine_name(value)):
             yield Hint("nodes", name, source, THIS_MACHINE)
-        elif key == "bin_dir" and (found := _NUMBERED.search(value)) and (release := release_numbered("postgresql-*", found[1])):
+        elif key == "bin_dir" and (match := _NUMBERED.search(value)) and (release := release_numbered("postgresql-*", match[1])):
             yield Observation("workload.release", release, source, written=value)
 
 

@@ -60,8 +60,8 @@ def read(evidence: Evidence) -> Iterator[Found]:
     file, understanding = evidence.name, LineChecker(evidence.name, _AGAIN)
     yield Observation("cluster.service", "pacemaker", Source(file, listed[0].line if listed else 1, "pcs config"))
     name = sections.get("Cluster Name")
-    if name is not None and (found := value("cluster.name", name.inline_text)) is not None:
-        yield Observation("cluster.name", found, Source(file, name.line, "Cluster Name"))
+    if name is not None and (cluster_name := value("cluster.name", name.inline_text)) is not None:
+        yield Observation("cluster.name", cluster_name, Source(file, name.line, "Cluster Name"))
     nodes = sections.get("Corosync Nodes")
     members: list[str] = []
     # All names are on one line. A second line is either wrapped or unrelated.
@@ -129,9 +129,9 @@ def _fencing(listed: list[_Section], devices: list[Resource], file: str, underst
 def _properties(section: _Section, file: str, *, whole: bool) -> Iterator[Found]:
     given: dict[str, tuple[str, Source]] = {}
     for number, text in section.lines:
-        found = _PROPERTY.fullmatch(text)
-        if found is not None:
-            given.setdefault(found[1], (found[2].strip(), Source(file, number, f"property {found[1]}")))
+        match = _PROPERTY.fullmatch(text)
+        if match is not None:
+            given.setdefault(match[1], (match[2].strip(), Source(file, number, f"property {match[1]}")))
     yield from configured(given, Source(file, section.line, "Cluster Properties"), whole=whole)
     yield from shown_by("property", [(f"{name}={text}", source) for name, (text, source) in given.items()])
 

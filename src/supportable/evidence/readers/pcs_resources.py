@@ -41,7 +41,7 @@ class _Block(NamedTuple):
 
 def pcs_resources(lines: Iterable[Line], file: str) -> list[Resource]:
     """Return the resources in these lines, whose indentation shows the group or clone that each belongs to."""
-    found: list[tuple[Resource, list[_Block]]] = []
+    resources: list[tuple[Resource, list[_Block]]] = []
     nested: list[_Block] = []
     for number, line in lines:
         text = line.strip()
@@ -55,10 +55,10 @@ def pcs_resources(lines: Iterable[Line], file: str) -> list[Resource]:
         nested = [block, *(outer for outer in nested if outer.indent < block.indent)][:_DEPTH]
         if resource is not None:
             agent = agent_name(":".join(resource.groups("")[1:]))
-            found.append((Resource(resource[1], agent, Source(file, number), block.pairs), nested))
+            resources.append((Resource(resource[1], agent, Source(file, number), block.pairs), nested))
         elif parent is not None and parent[1] == "Bundle":
-            found.append((bundle(parent[2], None, Source(file, number)), nested))
-    return [_completed(resource, *blocks) for resource, blocks in found]
+            resources.append((bundle(parent[2], None, Source(file, number)), nested))
+    return [_completed(resource, *blocks) for resource, blocks in resources]
 
 
 def _completed(resource: Resource, own: _Block, *parents: _Block) -> Resource:

@@ -53,15 +53,15 @@ def read(evidence: Evidence) -> Iterator[Found]:
     """Yield the facts from the output; raise `UnreadableEvidence` for binary data."""
     lines = lines_of(evidence, _AGAIN)
     understanding = LineChecker(evidence.name, _AGAIN)
-    found = list(cluster_status(lines, evidence.name))
-    fields = {entry.field for entry in found if isinstance(entry, Observation)}
+    findings = list(cluster_status(lines, evidence.name))
+    fields = {entry.field for entry in findings if isinstance(entry, Observation)}
     if "cluster.service" not in fields:
         running = next((number for number, line in enumerate(lines, 1) if _ONLINE.match(line.strip())), None)
         if running is not None:
             yield Observation("cluster.service", "pacemaker", Source(evidence.name, running, "Online"))
-    daemons = list(_daemons(lines, evidence.name, understanding, above=found))
+    daemons = list(_daemons(lines, evidence.name, understanding, above=findings))
     whole = any(isinstance(entry, Listed) for entry in daemons)
-    yield from (entry for entry in found if not (whole and isinstance(entry, Observation) and entry.field == "nodes"))
+    yield from (entry for entry in findings if not (whole and isinstance(entry, Observation) and entry.field == "nodes"))
     yield from _fencing(lines, evidence.name, understanding)
     yield from daemons
     yield from _without_sbd(lines, evidence.name)

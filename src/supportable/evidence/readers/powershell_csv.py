@@ -35,16 +35,16 @@ def _head(evidence: Evidence) -> tuple[str, str, int] | None:
     lines = [line.rstrip() for line in plain(evidence.head).decode("utf-8", "replace").split("\n", _LINES_ABOVE + 1)]
     typed = None
     for above, (line, below) in enumerate(pairwise(lines)):
-        if (found := _TYPE.match(line)) is not None:
-            typed = kind_of_type(plain_type(found[1]))
-        elif (found := _TITLES.fullmatch(line)) is not None and not below.lstrip().startswith("--"):
-            titles = _names(line.split(found[1]))
+        if (match := _TYPE.match(line)) is not None:
+            typed = kind_of_type(plain_type(match[1]))
+        elif (match := _TITLES.fullmatch(line)) is not None and not below.lstrip().startswith("--"):
+            titles = _names(line.split(match[1]))
             # Use the command name only if the header is quoted as PowerShell does, because any sentence can contain a comma.
             kind = (typed if all(titles) else None) or (
                 kind_of_output(evidence.name, titles) if line.startswith('"') else kind_of_properties(titles)
             )
-            if kind is not None and (found[1] != "\t" or all(titles)):
-                return kind, found[1], above
+            if kind is not None and (match[1] != "\t" or all(titles)):
+                return kind, match[1], above
     return None
 
 

@@ -33,8 +33,8 @@ def observed_objects(ps_objects: Iterable[tuple[str, PowerShellObject]]) -> Iter
     """Yield the facts from the objects of one output, each given with its kind."""
     objects: defaultdict[str, list[PowerShellObject]] = defaultdict(list)
     for kind, ps_object in ps_objects:
-        for own_kind, own in objects_of(ps_object) if kind == "computer-info" else [(kind, ps_object)]:
-            objects[own_kind].append(own)
+        for own_kind, part in objects_of(ps_object) if kind == "computer-info" else [(kind, ps_object)]:
+            objects[own_kind].append(part)
     yield from _exchange(objects)
     yield from _windows(objects)
     yield from failover_cluster(objects)
@@ -50,12 +50,12 @@ def observed_rows(ps_objects: Sequence[tuple[str, PowerShellObject]], *, whole: 
     Other Exchange servers may have been cut off, so a single server is not assumed to be a cluster node.
     """
     servers = any(kind == "exchange-server" for kind, _ in ps_objects)
-    found = (entry for entry in observed_objects(ps_objects) if not (servers and isinstance(entry, Observation) and entry.item is not None))
+    facts = (entry for entry in observed_objects(ps_objects) if not (servers and isinstance(entry, Observation) and entry.item is not None))
     if whole:
-        return found
+        return facts
     # A host whose line was not recognised may have another version.
     return valid_for_partial_text(
-        entry for entry in found if not (isinstance(entry, Observation) and entry.field == "nodes.hypervisor_version")
+        entry for entry in facts if not (isinstance(entry, Observation) and entry.field == "nodes.hypervisor_version")
     )
 
 
@@ -65,12 +65,12 @@ def _exchange(objects: Objects) -> Iterator[Found]:
     servers = objects["exchange-server"]
     for server in servers:
         name = exchange.server_name(server)
-        own = exchange.exchange_server(server, f"Get-ExchangeServer {name}".rstrip(), name if len(servers) == 1 else None)
-        yield from own if len(servers) == 1 else of_server(name, own)
+        facts = exchange.exchange_server(server, f"Get-ExchangeServer {name}".rstrip(), name if len(servers) == 1 else None)
+        yield from facts if len(servers) == 1 else of_server(name, facts)
     for server in objects["mailbox-server"]:
         name = exchange.server_name(server)
-        own = exchange.mailbox_server(server, f"Get-MailboxServer {name}".rstrip())
-        yield from own if len(objects["mailbox-server"]) == 1 else of_server(name, own)
+        facts = exchange.mailbox_server(server, f"Get-MailboxServer {name}".rstrip())
+        yield from facts if len(objects["mailbox-server"]) == 1 else of_server(name, facts)
     yield from exchange.availability_groups(objects["availability-group"])
     yield from database_copies(objects["database-copy"])
     for health in objects["service-health"][:1]:

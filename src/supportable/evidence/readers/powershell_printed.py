@@ -39,7 +39,7 @@ def read(evidence: Evidence) -> Iterator[Found]:
     # An object without identifying properties is assumed to be of the preceding kind.
     kind = next(filter(None, kinds), None)
     if kind is not None:
-        ps_objects = [(kind := own or kind, printed_object(evidence.name, row)) for own, row in zip(kinds, rows, strict=True)]
+        ps_objects = [(kind := row_kind or kind, printed_object(evidence.name, row)) for row_kind, row in zip(kinds, rows, strict=True)]
         yield from observed_rows(ps_objects, whole=whole)
     understanding.settle()
 
@@ -75,14 +75,14 @@ def _lists(lines: list[str], understanding: LineChecker) -> tuple[list[Row], boo
     rows: list[Row] = [{}]
     last, whole = "", True
     for number, line in enumerate(lines, 1):
-        found = _PAIR.fullmatch(line)
+        pair = _PAIR.fullmatch(line)
         if not line.strip():
             last = ""
-        elif found is not None:
-            last = found[1]
+        elif pair is not None:
+            last = pair[1]
             if last in rows[-1]:
                 rows.append({})
-            rows[-1][last] = (found[2].strip(), number)
+            rows[-1][last] = (pair[2].strip(), number)
         elif _LEFT_OUT.fullmatch(line):
             # Properties or whole objects were omitted.
             last, whole = "", False

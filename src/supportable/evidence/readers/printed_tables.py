@@ -97,8 +97,8 @@ def table_in(lines: list[str], understanding: LineChecker, *, one_column: bool) 
 
 def _cells(line: str, names: list[str], form: re.Pattern[str] | None, starts: list[int]) -> list[str]:
     """Split a row by value patterns, dash positions or gaps. Return an empty list if the line is not a row."""
-    found = form.fullmatch(f" {' '.join(line.split())}") if form is not None and len(line) < 4000 else None
-    by_form = list(found.groups("")) if found is not None else []
+    match = form.fullmatch(f" {' '.join(line.split())}") if form is not None and len(line) < 4000 else None
+    by_form = list(match.groups("")) if match is not None else []
     aligned = _aligned(line, names, starts=starts)
     if "ResourceType" in names:
         # Names, groups and types contain spaces, so prefer the dash positions if the State column lines up.
@@ -137,7 +137,7 @@ def _head(lines: list[str], dashes: re.Pattern[str]) -> tuple[int, list[str], li
     """Return the number of lines before the rows, the column names, and the column offsets if there are dashes."""
     for at, line in enumerate(lines):
         if dashes.fullmatch(line):
-            starts = [found.start() for found in re.finditer("-+", line)]
+            starts = [match.start() for match in re.finditer("-+", line)]
             if _WITHOUT_TITLES.match("\n".join(lines)):
                 return at + 1, ["Name", "State", "Type"], starts
             titles = next((above for above in reversed(lines[:at]) if above.strip() and not _SECOND_TITLES.fullmatch(above)), "")

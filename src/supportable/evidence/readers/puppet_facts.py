@@ -52,15 +52,15 @@ def _document(tree: Node, file: str) -> Iterator[Observation | Unrecognised]:
     if name is not None and machine:
         yield Observation(field="nodes", value=machine, source=_source(file, name, "networking.hostname"), item=machine)
     system, version = scalar(facts, "os", "name"), scalar(facts, "os", "release", "full")
-    found: Iterator[Observation] = iter(())
+    release: Iterator[Observation] = iter(())
     if system is not None and system.text == "windows":
-        found = _windows(facts, file, machine)
+        release = _windows(facts, file, machine)
     elif system is not None and version is not None and system.text in DISTRIBUTIONS:
         source, called = _source(file, version, "os.release.full"), scalar(facts, "os", "distro", "description")
-        found = release_of(DISTRIBUTIONS[system.text], version.text, source, machine, called=called.text if called is not None else "")
+        release = release_of(DISTRIBUTIONS[system.text], version.text, source, machine, called=called.text if called is not None else "")
     if system is not None:
         words = system.text if version is None else f"{system.text} {version.text}"
-        yield from or_other_system(found, words, source=_source(file, system, "os.name"), machine=machine)
+        yield from or_other_system(release, words, source=_source(file, system, "os.name"), machine=machine)
     if (kernel := scalar(facts, "kernelrelease")) is not None:
         yield from running_kernel(kernel.text, _source(file, kernel, "kernelrelease"), machine)
     kind = scalar(facts, "os", "hardware") or scalar(facts, "os", "architecture")

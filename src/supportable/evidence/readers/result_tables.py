@@ -141,8 +141,8 @@ def _layout(line: str, below: str, columns: Columns) -> _Layout | None:
 
 
 def _pair(line: str) -> tuple[str, str]:
-    found = _PAIR.fullmatch(line.strip())
-    return (title_of(found[1]), found[2].strip("|│ \t").strip("\"'")) if found else ("", "")
+    match = _PAIR.fullmatch(line.strip())
+    return (title_of(match[1]), match[2].strip("|│ \t").strip("\"'")) if match else ("", "")
 
 
 class _Scan:

@@ -47,7 +47,7 @@ def read(evidence: Evidence) -> Iterator[Observation | Listed]:
     # Cluster attributes precede the nodes, so without them the start is missing.
     begins = bool(name[1]) or (in_lines and any(line.startswith(("id=", "status=", "state=")) for line in lines[: first - 1]))
     # If a package can run on an unlisted node, the end is missing.
-    ends = all((found[1] or found[2]) in nodes for line in lines if (found := _MAY_RUN_ON.match(line.strip())) is not None)
+    ends = all((match[1] or match[2]) in nodes for line in lines if (match := _MAY_RUN_ON.match(line.strip())) is not None)
     whole = begins and ends and understanding.of(numbered(lines), _PAIR if in_lines else _ROWS)
     yield from nodes_named(nodes, Source(evidence.name, first, "nodes"), whole=whole)
     understanding.settle()

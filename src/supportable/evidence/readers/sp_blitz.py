@@ -56,27 +56,27 @@ def read(evidence: Evidence) -> Iterator[Found]:
     ends = list(accumulate(len(line) + 1 if line else 0 for line in lines))
 
     def findings(form: re.Pattern[str]) -> list[tuple[re.Match[str], Source]]:
-        return [(found, Source(evidence.name, bisect(ends, found.start()) + 1, "sp_Blitz")) for found in form.finditer(text)]
+        return [(match, Source(evidence.name, bisect(ends, match.start()) + 1, "sp_Blitz")) for match in form.finditer(text)]
 
-    rows = [_row(found, source) for found, source in findings(_SERVICE)]
+    rows = [_row(match, source) for match, source in findings(_SERVICE)]
     refuse_managed_service([Result([], rows)], evidence.name)
     servers = [list(property_facts(row, evidence.name, "sp_Blitz")) for row in rows]
     clusters = findings(_CLUSTER) if len(servers) < 2 else []
     machine = THIS_MACHINE
     if len(servers) == 1:
-        for found, source in findings(_WINDOWS):
-            servers[0] += windows_named(found[1], source)
-        for found, source in findings(_LINUX):
-            servers[0] += release_in_words(f"{found[1]} {found[2]}", source, THIS_MACHINE, with_pack=True)
+        for match, source in findings(_WINDOWS):
+            servers[0] += windows_named(match[1], source)
+        for match, source in findings(_LINUX):
+            servers[0] += release_in_words(f"{match[1]} {match[2]}", source, THIS_MACHINE, with_pack=True)
         # The name of a failover cluster instance is not that of a node.
         if clusters and clusters[0][0][2] == "Availability":
-            machine = next((machine_of(found[1]) for found, _ in findings(_SERVER_NAME)), THIS_MACHINE)
+            machine = next((machine_of(match[1]) for match, _ in findings(_SERVER_NAME)), THIS_MACHINE)
     yield from server_facts([server_of(facts, machine) for facts in servers])
-    for found, source in clusters:
-        yield from _cluster(found, source)
+    for match, source in clusters:
+        yield from _cluster(match, source)
     modules = findings(_MODULE)
     yield from (Observation("workload.product", "sql-server", source) for _, source in modules[:1])
-    yield from software_in(library(found[1], "", source) for found, source in modules)
+    yield from software_in(library(match[1], "", source) for match, source in modules)
 
 
 def _row(found: re.Match[str], source: Source) -> Row:

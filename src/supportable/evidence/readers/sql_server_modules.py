@@ -18,7 +18,7 @@ _NO_COMPANY = ("NULL", "")
 
 def modules_in(lines: Sequence[str], file: str) -> list[Entry]:
     """Return the files in a text that names the view, or that has its columns `name` and `company`."""
-    paths = {number: found[0] for number, line in filled_lines(lines) if (found := _COLUMNS.forms["name"].search(line))}
+    paths = {number: match[0] for number, line in filled_lines(lines) if (match := _COLUMNS.forms["name"].search(line))}
     if not paths:
         return []
     results = [result for result in results_in(lines, _COLUMNS) if {"name", "company"} <= set(result.titles)]

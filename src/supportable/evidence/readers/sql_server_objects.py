@@ -51,10 +51,10 @@ def _instance(instance: PowerShellObject) -> Iterator[Observation]:
     version, machine = reported_version(instance.word("PatchLevel")), named_machine(instance)
     if level is None or version is None or not edition:
         return
-    for found in product_facts("sql-server", version, source):
-        yield found
-        if found.field == "workload.release":
-            yield found._replace(field="nodes.workload_release", item=machine)
+    for observation in product_facts("sql-server", version, source):
+        yield observation
+        if observation.field == "workload.release":
+            yield observation._replace(field="nodes.workload_release", item=machine)
     yield Observation("nodes.workload_build", version, source, machine)
     yield Observation("workload.service_pack", int(level[3]), source, written=level[0])
     yield from edition
@@ -92,12 +92,12 @@ def _replicas(replicas: Sequence[PowerShellObject]) -> Iterator[Observation]:
         groups.setdefault(replica.word("AvailabilityGroup"), {}).setdefault(replica.word("Name").casefold(), replica)
     if replicas:
         yield from _in_a_group(replicas[0], command)
-    for own in groups.values():
-        first, modes = next(iter(own.values())), [member.word("AvailabilityMode") for member in own.values()]
+    for members in groups.values():
+        first, modes = next(iter(members.values())), [member.word("AvailabilityMode") for member in members.values()]
         if "ConfigurationOnly" in modes:
             yield observed("workload.configuration_only_replica", True, first, f"{command} AvailabilityMode")
         # Without the name of the group, a second primary shows a second group.
-        if len(own) > 1 and "" not in own and sum(member.word("Role") == "Primary" for member in own.values()) == 1:
-            yield observed("workload.replicas", len(own), first, command)
+        if len(members) > 1 and "" not in members and sum(member.word("Role") == "Primary" for member in members.values()) == 1:
+            yield observed("workload.replicas", len(members), first, command)
             if all(mode.endswith(("Commit", "Only")) for mode in modes):
                 yield observed("workload.synchronous_replicas", modes.count("SynchronousCommit"), first, f"{command} AvailabilityMode")

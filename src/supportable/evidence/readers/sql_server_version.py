@@ -64,10 +64,10 @@ def read(evidence: Evidence) -> Iterator[Found]:
 
 def system_signs(lines: Sequence[str], file: str) -> Iterator[Found]:
     """Yield what the name and build of Windows show by their signs, if the text has one server."""
-    systems = [(found, number) for number, line in enumerate(lines, 1) if (found := _ANY_WINDOWS.search(line))]
-    if len({found[0] for found, _ in systems}) == 1:
-        found, number = systems[0]
-        yield from shown_by_settings("@@VERSION", {"system": (found[1], number), "build": (found[2], number)}, file)
+    systems = [(match, number) for number, line in enumerate(lines, 1) if (match := _ANY_WINDOWS.search(line))]
+    if len({match[0] for match, _ in systems}) == 1:
+        match, number = systems[0]
+        yield from shown_by_settings("@@VERSION", {"system": (match[1], number), "build": (match[2], number)}, file)
 
 
 def servers_in(lines: Sequence[str], file: str, machines: Mapping[int, str]) -> list[Server]:
@@ -75,18 +75,18 @@ def servers_in(lines: Sequence[str], file: str, machines: Mapping[int, str]) -> 
     text = "\n".join(lines)
     versions = list(_VERSION.finditer(text)) or list(_LAST_LINE.finditer(text))
     servers, line, counted = [], 1, 0
-    for at, found in enumerate(versions):
-        line, counted = line + text.count("\n", counted, found.start()), found.start()
+    for at, match in enumerate(versions):
+        line, counted = line + text.count("\n", counted, match.start()), match.start()
         source = Source(file, line, "@@VERSION")
         facts = [Observation("workload.product", "sql-server", source)]
-        start = found.start() if found.re is _VERSION else max(found.start() - 30, text.rfind("\n", 0, found.start()) + 1)
+        start = match.start() if match.re is _VERSION else max(match.start() - 30, text.rfind("\n", 0, match.start()) + 1)
         part = text[start : min(versions[at + 1].start() if at + 1 < len(versions) else len(text), start + _LOG_START)]
-        if found.re is _VERSION:
-            facts += _version(found, source)
+        if match.re is _VERSION:
+            facts += _version(match, source)
         # The edition and operating system are on the same line or the next three, depending on the client.
-        count = 4 + found[0].count("\n") if found.re is _VERSION else 1
+        count = 4 + match[0].count("\n") if match.re is _VERSION else 1
         for number, words in enumerate(part.split("\n", count)[:count], line):
-            facts += _edition_and_system(words, source._replace(line=number), found[4] if found.re is _VERSION else "")
+            facts += _edition_and_system(words, source._replace(line=number), match[4] if match.re is _VERSION else "")
         facts += _log(part, source)
         named = _NODE_NAME.search(part) or _SERVER_NAME.search(part) or _NAME_BEFORE.match(lines[line - 1])
         servers.append(server_of(facts, machines.get(line) or machine_of(named[1] if named else "")))

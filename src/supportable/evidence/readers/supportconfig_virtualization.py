@@ -31,14 +31,14 @@ def read(evidence: Evidence) -> Iterator[Observation]:
     values = {
         pair[1]: SourcedText(pair[2], Source(evidence.name, number, pair[1])) for number, line in lines if (pair := _PAIR.fullmatch(line))
     }
-    found = list(machine_kind(values["Manufacturer"], values.get("Hardware"), THIS_MACHINE)) if "Manufacturer" in values else []
+    facts = list(machine_kind(values["Manufacturer"], values.get("Hardware"), THIS_MACHINE)) if "Manufacturer" in values else []
     identity, hypervisor = values.get("Identity"), values.get("Hypervisor")
     if identity is not None and identity.text.startswith("Virtual Machine"):
-        found = [observation for observation in found if observation.item is not None]
-        if hypervisor is not None and all(observation.field != "nodes.hypervisor" for observation in found):
-            found += observed_by_name("evidence/virtualisation", hypervisor.text.split()[0], hypervisor.source, THIS_MACHINE)
-        found.append(Observation("nodes.virtual", True, identity.source, THIS_MACHINE))
-    yield from found
+        facts = [observation for observation in facts if observation.item is not None]
+        if hypervisor is not None and all(observation.field != "nodes.hypervisor" for observation in facts):
+            facts += observed_by_name("evidence/virtualisation", hypervisor.text.split()[0], hypervisor.source, THIS_MACHINE)
+        facts.append(Observation("nodes.virtual", True, identity.source, THIS_MACHINE))
+    yield from facts
 
 
 READER = Reader(

@@ -28,7 +28,7 @@ def recognises(evidence: Evidence) -> bool:
 def read(evidence: Evidence) -> Iterator[Found]:
     """Yield the number of disks. Without the variable it is 0, provided that this is the original file and every line is recognised."""
     lines = [line.strip() for line in lines_of(evidence, "collect `/etc/sysconfig/sbd` again")]
-    settings = {found[1]: (found[3], number) for number, line in enumerate(lines, 1) if (found := _SIMPLE_VALUE.fullmatch(line))}
+    settings = {match[1]: (match[3], number) for number, line in enumerate(lines, 1) if (match := _SIMPLE_VALUE.fullmatch(line))}
     yield from shown_by_settings("sbd", settings, evidence.name)
     number = max((number for number, line in enumerate(lines, 1) if "SBD_DEVICE=" in line and not line.startswith("#")), default=0)
     if number and (devices := _DEVICES.fullmatch(lines[number - 1])):

@@ -68,28 +68,28 @@ def read(evidence: Evidence) -> Iterator[Observation | Unrecognised]:
 
 def _rejoined(lines: list[str]) -> list[str]:
     """Rejoin the operating system name and version lines if email wrapped them."""
-    made = list(lines)
+    rejoined = list(lines)
     for at, (line, rest) in enumerate(pairwise(lines)):
         if _REST.fullmatch(rest) and _LONG.match(line) and len(line) + len(rest.split()[0]) >= _NARROWEST_MAIL:
-            made[at : at + 2] = f"{line.rstrip()} {rest.strip()}", ""
-    return made
+            rejoined[at : at + 2] = f"{line.rstrip()} {rest.strip()}", ""
+    return rejoined
 
 
 def _titled(lines: list[str], file: str) -> dict[str, SourcedText]:
     values: dict[str, SourcedText] = {}
     for number, line in unbroken(lines, _BEGINS):
-        found = _PAIR.fullmatch(line.rstrip())
-        if found is not None:
-            values.setdefault(found[1], SourcedText(found[2].strip(), Source(file, number, found[1])))
+        pair = _PAIR.fullmatch(line.rstrip())
+        if pair is not None:
+            values.setdefault(pair[1], SourcedText(pair[2].strip(), Source(file, number, pair[1])))
     return values
 
 
 def _translated(lines: list[str], file: str) -> dict[str, SourcedText]:
     """Return the values under their English labels: the first three lines, the architecture, and the two lines above it."""
     pairs = [
-        SourcedText(found[2].strip(), Source(file, number, found[1]))
+        SourcedText(match[2].strip(), Source(file, number, match[1]))
         for number, line in unbroken(lines, _LINE_BEGINS)
-        if (found := _LINE.fullmatch(line.rstrip())) is not None
+        if (match := _LINE.fullmatch(line.rstrip())) is not None
     ]
     titles = ("OS Name", "OS Version") if pairs and " Windows" in pairs[0].text else ("Host Name", "OS Name", "OS Version")
     values = dict(zip(titles, pairs, strict=False))

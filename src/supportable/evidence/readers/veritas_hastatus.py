@@ -41,9 +41,9 @@ def read(evidence: Evidence) -> Iterator[Observation | Listed]:
         if line.startswith("--") and "System " not in line and names:
             break
         listed.append((number, line))
-        found = _SYSTEM.fullmatch(line.strip())
-        if found is not None:
-            names.append(machine_name(found[1]))
+        match = _SYSTEM.fullmatch(line.strip())
+        if match is not None:
+            names.append(machine_name(match[1]))
     else:
         yield from nodes_named(names, source, whole=False)
         raise UnreadableEvidence("it ends in the middle of the system states", Place(evidence.name, len(lines)), _AGAIN)

@@ -114,8 +114,8 @@ def _clauses(evidence: Evidence) -> Iterator[_Clause]:
     """Yield each top-level clause whose keyword starts a line. A keyword on its own has an empty name."""
     brackets: list[tuple[str, int]] = []
     line, starts, keyword = 1, True, ""
-    for found in _TOKEN.finditer(evidence.data.decode("utf-8-sig", "replace")):
-        kind, token = found.lastgroup, found[0]
+    for match in _TOKEN.finditer(evidence.data.decode("utf-8-sig", "replace")):
+        kind, token = match.lastgroup, match[0]
         if kind == "newline":
             if keyword:
                 yield _Clause(keyword, "", line)

@@ -24,10 +24,10 @@ def recognises(evidence: Evidence) -> bool:
 def read(evidence: Evidence) -> Iterator[Observation]:
     """Yield the hypervisor and its version."""
     for number, line in enumerate(lines_of(evidence, "run `vmware-toolbox-cmd stat raw text session` again"), 1):
-        if (found := _VERSION.match(line)) is not None:
+        if (match := _VERSION.match(line)) is not None:
             source = Source(evidence.name, number, "VMware Tools, version")
             yield Observation("nodes.hypervisor", "vmware", source, THIS_MACHINE)
-            yield Observation("nodes.hypervisor_version", vsphere_version(found[1]), source, THIS_MACHINE, written=found[1])
+            yield Observation("nodes.hypervisor_version", vsphere_version(match[1]), source, THIS_MACHINE, written=match[1])
 
 
 READER = Reader(name="vmware-tools", reads="`vmware-toolbox-cmd stat raw text session` in a guest", recognises=recognises, read=read)

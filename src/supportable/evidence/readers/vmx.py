@@ -41,11 +41,11 @@ def read(evidence: Evidence) -> Iterator[Observation]:
     devices: dict[str, dict[str, tuple[str, Source]]] = {}
     first, whole = None, True
     for number, line in enumerate(lines_of(evidence, _AGAIN), 1):
-        found = _SETTING.fullmatch(line)
-        if found is not None:
-            device, _, setting = found[1].lower().partition(".")
-            source = Source(evidence.name, number, found[1])
-            devices.setdefault(device, {})[setting] = (found[2].lower(), source)
+        match = _SETTING.fullmatch(line)
+        if match is not None:
+            device, _, setting = match[1].lower().partition(".")
+            source = Source(evidence.name, number, match[1])
+            devices.setdefault(device, {})[setting] = (match[2].lower(), source)
             first = first or source
         elif line.strip() and not line.lstrip().startswith("#"):
             understanding.doubt(number)
@@ -60,10 +60,10 @@ def read(evidence: Evidence) -> Iterator[Observation]:
 
 def _shared(devices: Mapping[str, _Device]) -> Iterator[Observation]:
     for name, disk in devices.items():
-        found = _DEVICE.fullmatch(name)
-        if found is None or name == found[1]:
+        match = _DEVICE.fullmatch(name)
+        if match is None or name == match[1]:
             continue
-        controller = devices.get(found[1], {})
+        controller = devices.get(match[1], {})
         flagged, bus = _value(disk, "sharing") == "multi-writer", _value(controller, "sharedbus")
         if not flagged and bus not in _BUS_SHARING:
             continue

@@ -38,8 +38,8 @@ def recognises(evidence: Evidence) -> bool:
 
 def read(evidence: Evidence) -> list[Waiver]:
     """Return the waivers of one file; raise `WaiverFileError` with all problems."""
-    tree, found = read_marked(evidence.data, evidence.name)
-    problems = Problems(found)
+    tree, syntax_problems = read_marked(evidence.data, evidence.name)
+    problems = Problems(syntax_problems)
     waivers: list[Waiver] = []
     if tree is not None:
         entries = tree.get("waivers") if isinstance(tree, Table) else None
@@ -99,8 +99,8 @@ def _waiver(table: Table, problems: Problems) -> Waiver:
 
 def _with_iso_date(until: str) -> str:
     """Rewrite the date of an end such as `31 Dec 2026 +01:00`. Leave any other text as it is."""
-    found = _DATE_AND_ZONE.fullmatch(until)
-    return iso_date(found[1]) + found[2] if found else until
+    match = _DATE_AND_ZONE.fullmatch(until)
+    return iso_date(match[1]) + match[2] if match else until
 
 
 def _deployments(table: Table, problems: Problems) -> tuple[str, ...]:

@@ -69,12 +69,12 @@ def release_in(caption: str) -> str | None:
     >>> release_in("Microsoft Windows 10 Pro") is None
     True
     """
-    found = _SERVER.search(_plain(caption))
-    if found is None:
+    match = _SERVER.search(_plain(caption))
+    if match is None:
         return None
-    if found[3]:
+    if match[3]:
         return "windows-2000"
-    return f"windows-server-{found[1]}" + ("-r2" if found[2] else "")
+    return f"windows-server-{match[1]}" + ("-r2" if match[2] else "")
 
 
 def edition_in(caption: str) -> str | None:
@@ -83,8 +83,8 @@ def edition_in(caption: str) -> str | None:
     >>> edition_in("Microsoft Windows 2000 Advanced Server")
     'advanced-server'
     """
-    found = _EDITION.search(_plain(caption)) if release_in(caption) else None
-    return found[1].casefold().replace(" ", "-") if found else None
+    match = _EDITION.search(_plain(caption)) if release_in(caption) else None
+    return match[1].casefold().replace(" ", "-") if match else None
 
 
 def architecture_of(written: str, caption: str) -> str | None:

@@ -51,9 +51,9 @@ def software_in(entries: Iterable[Entry]) -> Iterator[Observation | Hint]:
             known.setdefault(product.id, (of_product(product), entry))
         elif _is_foreign(entry):
             foreign.setdefault(_unknown_name(entry), entry)
-    makers = tuple(name_key(found.component.maker) for found, _ in known.values() if found.component.maker)
-    for found, entry in known.values():
-        yield from _observed(found, entry)
+    makers = tuple(name_key(software.component.maker) for software, _ in known.values() if software.component.maker)
+    for software, entry in known.values():
+        yield from _observed(software, entry)
     for name, entry in foreign.items():
         kind = kind_named(_UNKNOWN_KINDS[entry.trace])
         # A further file of the same maker most likely belongs to the product that was found.

@@ -71,13 +71,13 @@ def root_tag(head: bytes) -> str | None:
     >>> root_tag(b'<?xml version="1.0"?><!-- a --><cib crm_feature_set="3.1">')
     'cib'
     """
-    found: list[str] = []
+    tags: list[str] = []
     if not head.lstrip(b"\xef\xbb\xbf \t\r\n").startswith(b"<") and not head.startswith((b"\xff\xfe", b"\xfe\xff")):
         return None
     parser = expat.ParserCreate(None if _foreign(head) is None else "iso-8859-1")
 
     def start(tag: str, _attributes: dict[str, str]) -> None:
-        found.append(tag.rpartition(":")[2])
+        tags.append(tag.rpartition(":")[2])
         raise _Refused
 
     parser.StartElementHandler = start
@@ -85,7 +85,7 @@ def root_tag(head: bytes) -> str | None:
         parser.Parse(head, False)
     except (expat.ExpatError, _Refused, ValueError, LookupError):
         pass
-    return found[0] if found else None
+    return tags[0] if tags else None
 
 
 def read_xml(evidence: Evidence, encoding: str | None = None) -> Element:
