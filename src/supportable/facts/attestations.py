@@ -27,13 +27,13 @@ def ages(facts: Mapping[str, Fact], as_of: str) -> tuple[Age, ...]:
     """Return the age of each attestation on a date. The age is negative if the attestation was made later."""
     from datetime import date
 
-    found = []
+    attested = []
     for field, dated in MADE_ON.items():
-        fact, made = facts.get(field), facts.get(dated)
-        if isinstance(fact, Known) and isinstance(made, Known):
-            days = (date.fromisoformat(as_of) - date.fromisoformat(str(made.value))).days
-            found.append(Age(field=field, value=str(fact.value), made_on=str(made.value), days=days))
-    return tuple(found)
+        fact, made_on = facts.get(field), facts.get(dated)
+        if isinstance(fact, Known) and isinstance(made_on, Known):
+            days = (date.fromisoformat(as_of) - date.fromisoformat(str(made_on.value))).days
+            attested.append(Age(field=field, value=str(fact.value), made_on=str(made_on.value), days=days))
+    return tuple(attested)
 
 
 def validation_after(change: Mapping[str, Fact], facts: Mapping[str, Fact]) -> Fact | None:
@@ -41,12 +41,12 @@ def validation_after(change: Mapping[str, Fact], facts: Mapping[str, Fact]) -> F
 
     A full run on a later date covers the change. After a full run on the same or an earlier date, a smaller run may still have followed.
     """
-    made, validated = change.get("changes.made_on"), facts.get("cluster.validated_on")
-    if "changes.validated_by" in change or not isinstance(made, Known) or not isinstance(validated, Known):
+    changed, validated = change.get("changes.made_on"), facts.get("cluster.validated_on")
+    if "changes.validated_by" in change or not isinstance(changed, Known) or not isinstance(validated, Known):
         return None
-    sources = tuple(dict.fromkeys((*made.sources, *validated.sources)))
-    if str(made.value) < str(validated.value):
+    sources = tuple(dict.fromkeys((*changed.sources, *validated.sources)))
+    if str(changed.value) < str(validated.value):
         return Known("full-run", sources)
-    when = "on the day of" if made.value == validated.value else "after"
-    reason = f"the change was made on {made.value}, {when} the last complete validation ({validated.value}); no later run is known"
+    when = "on the day of" if changed.value == validated.value else "after"
+    reason = f"the change was made on {changed.value}, {when} the last complete validation ({validated.value}); no later run is known"
     return Unknown(reason, sources)

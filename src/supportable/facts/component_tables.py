@@ -168,15 +168,15 @@ def products_in(text: str) -> list[tuple[int, int, Product]]:
     [(10, 'datakeeper'), (31, 'sophos')]
     """
     words, known = list(re.finditer(r"[^\W_]+", text)), _installed_by_name()
-    found: list[tuple[int, int, Product]] = []
+    mentioned: list[tuple[int, int, Product]] = []
     for first, word in enumerate(words):
-        if found and word.start() < found[-1][1]:
+        if mentioned and word.start() < mentioned[-1][1]:
             continue
         following = words[first : first + _WORDS_MAX]
         keys = accumulate(later[0].casefold() for later in following)
         mentions = [(word.start(), last.end(), known[key]) for last, key in zip(following, keys, strict=True) if key in known]
-        found += [(start, end, name.product) for start, end, name in mentions if not _is_ordinary(text[start:end], name)][-1:]
-    return found
+        mentioned += [(start, end, name.product) for start, end, name in mentions if not _is_ordinary(text[start:end], name)][-1:]
+    return mentioned
 
 
 class _Name(NamedTuple):
@@ -197,8 +197,8 @@ def _installed_by_name() -> dict[str, _Name]:
     named = [product for product in reversed(products()) if product.name and single.isdisjoint(product.kinds)]
     spellings = [(text, product) for product in named for text in (product.name, *product.aliases)]
     spellings += [(f"{product.maker} {text}", product) for text, product in spellings]
-    found: dict[str, _Name] = {}
+    by_key: dict[str, _Name] = {}
     for text, product in spellings:
         key, words = name_key(text), len(re.findall(r"[^\s-]+", text))
-        found[key] = _Name(product, max(words, found[key].words) if key in found else words)
-    return found
+        by_key[key] = _Name(product, max(words, by_key[key].words) if key in by_key else words)
+    return by_key

@@ -163,8 +163,8 @@ def assemble(name: str, observations: Iterable[Observation | Listed | Collected 
             names[member_list.listing].setdefault(item_key(member_list.listing, item), item)
     facts = {field_name: fact_of(many) for field_name, many in whole.items()}
     owned = {
-        listing: {key: {field_name: fact_of(many) for field_name, many in by_item.get((listing, key), {}).items()} for key in found}
-        for listing, found in names.items()
+        listing: {key: {field_name: fact_of(many) for field_name, many in by_item.get((listing, key), {}).items()} for key in item_names}
+        for listing, item_names in names.items()
     }
     if Unrecognised in map(type, seen):
         entries = [entry for entry in seen if isinstance(entry, (Observation, Unrecognised))]
@@ -172,33 +172,35 @@ def assemble(name: str, observations: Iterable[Observation | Listed | Collected 
     _imply(tuple(owned[THIRD_PARTY].values()), facts, tuple(owned["nodes"].values()))
     conclude(facts, tuple(owned["nodes"].values()))
     listings = {}
-    for listing, found in names.items():
+    for listing, item_names in names.items():
         sources = [entry for entry in listed if entry.listing == listing]
-        if not found and not sources:
+        if not item_names and not sources:
             continue
         items = []
-        for key, shown in found.items():
-            own = owned[listing][key]
-            followed = validation_after(own, facts) if listing == "changes" else None
-            own |= {"changes.validated_by": followed} if followed is not None else {}
-            items.append(Item(shown, own, values_of(own)))
+        for key, shown in item_names.items():
+            item_facts = owned[listing][key]
+            followed = validation_after(item_facts, facts) if listing == "changes" else None
+            item_facts |= {"changes.validated_by": followed} if followed is not None else {}
+            items.append(Item(shown, item_facts, values_of(item_facts)))
         listings[listing] = _listing(listing, tuple(items), sources)
     words = {(entry.words, entry.text, entry.field): entry for entry in reversed(seen) if isinstance(entry, Interpretation)}
-    made = deployment_of(name, facts, listings, tuple(unattributed))
-    return made._replace(words=tuple(reversed(words.values())), collected=tuple(collected))
+    deployment = deployment_of(name, facts, listings, tuple(unattributed))
+    return deployment._replace(words=tuple(reversed(words.values())), collected=tuple(collected))
 
 
 def _with_node_name(entries: _Finding, bundle: Collected) -> _Finding:
     """Replace a bundle's host name with its node name in an observation, so that the machine is not counted twice."""
-    own = entries.item and entries.field.startswith("nodes") and item_key("nodes", entries.item) == item_key("nodes", bundle.host)
-    return cast("_Finding", entries._replace(item=bundle.machine)) if own and bundle.folder in _folders(entries.source.file) else entries
+    is_host = entries.item and entries.field.startswith("nodes") and item_key("nodes", entries.item) == item_key("nodes", bundle.host)
+    return (
+        cast("_Finding", entries._replace(item=bundle.machine)) if is_host and bundle.folder in _folders(entries.source.file) else entries
+    )
 
 
 def _record_unrecognised(nodes: Mapping[str, dict[str, Fact]], entries: Iterable[Observation | Unrecognised]) -> None:
     """Record unrecognised values as unknown facts of existing nodes. A known value wins, so that users can override them."""
     for entry in entries:
-        if isinstance(entry, Unrecognised) and (own := nodes.get(item_key("nodes", entry.item))) is not None:
-            own.setdefault(entry.field, Unknown(redacted(entry.reason), (entry.source,)))
+        if isinstance(entry, Unrecognised) and (facts := nodes.get(item_key("nodes", entry.item))) is not None:
+            facts.setdefault(entry.field, Unknown(redacted(entry.reason), (entry.source,)))
 
 
 def _imply(components: Sequence[Mapping[str, Fact]], whole: dict[str, Fact], nodes: Sequence[dict[str, Fact]]) -> bool:
@@ -226,7 +228,7 @@ def derive(deployment: Deployment, *, for_answer: bool = False) -> Deployment:
         return deployment
     listings = dict(deployment.listings)
     if nodes:
-        items = tuple(Item(item.name, own, values_of(own)) for item, own in zip(nodes.items, owned, strict=True))
+        items = tuple(Item(item.name, node_facts, values_of(node_facts)) for item, node_facts in zip(nodes.items, owned, strict=True))
         listings["nodes"] = nodes._replace(items=items)
     return deployment_of(deployment.name, facts, listings, deployment.unattributed)._replace(words=deployment.words)
 
@@ -345,17 +347,17 @@ def attributed(observations: list[_Finding], listed: list[Listed], collected: Se
         key = item_key("nodes", folder.rpartition("/")[2])
         if key in everywhere:
             near.setdefault(folder, {key: everywhere[key]})
-    made: dict[str, dict[str, str]] = {}
+    collectors: dict[str, dict[str, str]] = {}
     for claim in collected:
         if claim.machine != THIS_MACHINE:
-            made.setdefault(claim.folder, {}).setdefault(item_key("nodes", claim.machine), claim.machine)
+            collectors.setdefault(claim.folder, {}).setdefault(item_key("nodes", claim.machine), claim.machine)
     named, left = [], []
     for observation in observations:
         if observation.item != THIS_MACHINE:
             named.append(observation)
             continue
         folders = _folders(observation.source.file)
-        candidates = next((names[folder] for names in (made, near) for folder in folders if folder in names), everywhere)
+        candidates = next((names[folder] for names in (collectors, near) for folder in folders if folder in names), everywhere)
         if len(candidates) > 1:
             left.append(observation)
         else:

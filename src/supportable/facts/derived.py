@@ -112,8 +112,8 @@ class _Tests:
         self._rules: list[tuple[int, Rule, list[int]]] = []
         for rule in rules():
             if _counts(rule, usual=usual):
-                own = [bits.setdefault(test, 1 << len(bits)) for test in rule.when]
-                self._rules.append((sum(set(own)), rule, own))
+                rule_bits = [bits.setdefault(test, 1 << len(bits)) for test in rule.when]
+                self._rules.append((sum(set(rule_bits)), rule, rule_bits))
         self._by_field: dict[str, list[tuple[Condition, int]]] = {}
         for (field, test), bit in bits.items():
             self._by_field.setdefault(field, []).append((test, bit))
@@ -145,7 +145,7 @@ def conclude(whole: Facts, nodes: Sequence[Facts], *, usual: bool = False) -> bo
     """Add derived facts in place and return whether anything changed. `usual` also adds typical values."""
     # Usual values are added to a deployment whose contradictions are settled, and which may hold assumptions.
     changed = add_fields_of_topics(Owners(whole, nodes), dispute=not usual)
-    changed |= True in [_clash(own, clash) for own in nodes for clash in CLASHES if clash[0].field in own and clash[1].field in own]
+    changed |= True in [_clash(node, clash) for node in nodes for clash in CLASHES if clash[0].field in node and clash[1].field in node]
     tests, owners = _tests(usual), (whole, *nodes)
     passed = [tests.passed(facts) for facts in owners]
     anywhere, again = reduce(or_, passed), True

@@ -186,8 +186,8 @@ def family_of(value: object, field: str = "nodes.os.release") -> str:
     >>> family_of("windows-server-2022"), family_of("oracle-linux-8"), family_of("2019", "workload.release"), family_of(None)
     ('windows', 'oracle-linux', 'exchange-server', '')
     """
-    own = FIELDS[field]
-    return next((name for name, family in zip(own.family_names, own.families, strict=False) if value in family), "")
+    definition = FIELDS[field]
+    return next((name for name, family in zip(definition.family_names, definition.families, strict=False) if value in family), "")
 
 
 def fold(text: str) -> str:

@@ -81,25 +81,27 @@ def named(text: str, kind_name: str = "", maker: str = "") -> Found | None:
 def listed(facts: Mapping[str, Fact]) -> Found | None:
     """Return the component for an item of the listing, or `None` if its kind is unknown."""
     kind, product, maker = (str(fact.value) if isinstance(fact := facts.get(name), Known) else "" for name in (KIND, PRODUCT, MAKER))
-    found, loaded = named(product, kind, maker), facts.get(LOADED)
-    return found._replace(loaded=bool(loaded.value)) if found and isinstance(loaded, Known) else found
+    component, loaded = named(product, kind, maker), facts.get(LOADED)
+    return component._replace(loaded=bool(loaded.value)) if component and isinstance(loaded, Known) else component
 
 
 def add_implied(items: Iterable[Mapping[str, Fact]], whole: dict[str, Fact], nodes: Sequence[dict[str, Fact]], why: str) -> bool:
     """Add the facts that the listed components imply, unless they are already stated; return whether anything was added."""
     added = False
     for item in items:
-        if (found := listed(item)) is None:
+        if (component := listed(item)) is None:
             continue
         origin = (item.get(KIND) or item[PRODUCT]).sources
         sources = tuple(source._replace(place=why) for source in origin)
-        implied: dict[str, Fact] = {name: Absent(sources) if v is ABSENT else Known(v, sources) for name, v in found.implies.items()}
+        implied: dict[str, Fact] = {name: Absent(sources) if v is ABSENT else Known(v, sources) for name, v in component.implies.items()}
         for owner in (whole, *nodes):
-            own = {name: fact for name, fact in implied.items() if (FIELDS[name].listing is None) == (owner is whole)}
-            stated = {name: owner[name] for name in own if name in owner and (owner[name].sources or not isinstance(owner[name], Unknown))}
+            facts = {name: fact for name, fact in implied.items() if (FIELDS[name].listing is None) == (owner is whole)}
+            stated = {
+                name: owner[name] for name in facts if name in owner and (owner[name].sources or not isinstance(owner[name], Unknown))
+            }
             # A node that is stated to be physical does not get a hypervisor from the list.
-            if found.kind.single and any(fact._replace(sources=sources) != own[name] for name, fact in stated.items()):
+            if component.kind.single and any(fact._replace(sources=sources) != facts[name] for name, fact in stated.items()):
                 continue
-            owner.update({name: fact for name, fact in own.items() if name not in stated})
-            added = added or len(stated) < len(own)
+            owner.update({name: fact for name, fact in facts.items() if name not in stated})
+            added = added or len(stated) < len(facts)
     return added

@@ -31,8 +31,8 @@ def deployment_schema() -> Schema:
 
 def closed_object(properties: Schema, required: tuple[str, ...] = (), **more: object) -> Schema:
     """Return the schema of an object that has these properties and no others."""
-    made: Schema = {"type": "object", "additionalProperties": False, "properties": properties, **more}
-    return {**made, "required": list(required)} if required else made
+    schema: Schema = {"type": "object", "additionalProperties": False, "properties": properties, **more}
+    return {**schema, "required": list(required)} if required else schema
 
 
 def list_of(items: Schema) -> Schema:
@@ -60,16 +60,16 @@ def _uses() -> Schema:
 
 def _tree(prefix: str) -> Schema:
     """Return the schemas under `prefix` (empty or ending in a dot), keyed by the next name segment, in field order."""
-    made: Schema = {}
+    schemas: Schema = {}
     for name, field in FIELDS.items():
         if not name.startswith(prefix):
             continue
         head, _, rest = name[len(prefix) :].partition(".")
         if not rest:
-            made[head] = value_schema(field)
-        elif head not in made and prefix + head not in LISTINGS:
-            made[head] = {"anyOf": [closed_object(_tree(f"{prefix}{head}.")), {"const": "none"}]}
-    return made
+            schemas[head] = value_schema(field)
+        elif head not in schemas and prefix + head not in LISTINGS:
+            schemas[head] = {"anyOf": [closed_object(_tree(f"{prefix}{head}.")), {"const": "none"}]}
+    return schemas
 
 
 def _listing(name: str) -> Schema:
@@ -108,9 +108,9 @@ def _unquoted(value: str) -> tuple[int | float, ...]:
     """Return the number that YAML parses an unquoted value as, if it prints the same."""
     for number in (int, float):
         try:
-            made = number(value)
+            parsed = number(value)
         except ValueError:
             continue
-        if str(made) == value:
-            return (made,)
+        if str(parsed) == value:
+            return (parsed,)
     return ()

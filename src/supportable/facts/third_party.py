@@ -21,9 +21,9 @@ __all__ = ["component_kinds", "component_named", "components_of", "is_called", "
 def components_of(deployment: Deployment, issuer: str = "") -> tuple[Component, ...]:
     """Return the components in the order of their kinds, without those that `issuer` makes or ships itself."""
     return tuple(
-        found.component
-        for found in _all_found(deployment)
-        if not (issuer and found.product and issuer in (found.product.issuer, *found.product.shipped_by))
+        entry.component
+        for entry in _all_found(deployment)
+        if not (issuer and entry.product and issuer in (entry.product.issuer, *entry.product.shipped_by))
     )
 
 
@@ -33,16 +33,16 @@ def component_named(text: str, *, kind: str = "", maker: str = "") -> Component 
     >>> component_named("datakeeper").maker, component_named("Acme Shield", kind="virus scanner").id, component_named("Acme Shield")
     ('SIOS', 'acme-shield', None)
     """
-    found = named(text, kind, maker)
-    return found.component if found else None
+    entry = named(text, kind, maker)
+    return entry.component if entry else None
 
 
 def is_called(component: Component, text: str) -> bool:
     """Return whether a text is the component's id, or a name of its product, its maker or one of its kinds."""
     key, product, kind = name_key(text), product_named(text), kind_named(text)
-    own = (component.id, component.product, component.maker, component.issuer, component.noun, f"{component.maker} {component.product}")
+    names = (component.id, component.product, component.maker, component.issuer, component.noun, f"{component.maker} {component.product}")
     return bool(key) and (
-        key in map(name_key, own)
+        key in map(name_key, names)
         or (product is not None and product.name == component.product)
         or (kind is not None and kind.id in component.kinds)
     )
@@ -52,13 +52,13 @@ def without_component(deployment: Deployment, component: Component) -> Deploymen
     """Return the deployment as it would be after removing the component. Facts that another component implies are kept."""
     listings = dict(deployment.listings)
     if THIRD_PARTY in listings:
-        kept = [item for item in listings[THIRD_PARTY].items if not (found := listed(item.facts)) or not _is(found, component)]
+        kept = [item for item in listings[THIRD_PARTY].items if not (entry := listed(item.facts)) or not _is(entry, component)]
         listings[THIRD_PARTY] = listings[THIRD_PARTY]._replace(items=tuple(kept))
     if component.id == CLUSTER_SERVICE.id:
         return deployment_of(deployment.name, {**deployment.facts, "cluster.service": Absent()}, listings)
     everything = _all_found(deployment)
-    removed = [found for found in everything if _is(found, component)]
-    needed = {name for found in everything if found not in removed for name in found.implies}
+    removed = [entry for entry in everything if _is(entry, component)]
+    needed = {name for entry in everything if entry not in removed for name in entry.implies}
     nodes = deployment.listing("nodes")
     changed = [(node.name, _after_removal(node.values, removed, needed)) for node in nodes.items]
     items = tuple(Item(name, facts, values_of(facts)) for name, facts in changed)
@@ -75,9 +75,9 @@ def _is(found: Found, component: Component) -> bool:
 def _after_removal(values: Values, removed: Sequence[Found], needed: set[str]) -> dict[str, Fact]:
     """Return the replacement facts for the deployment or for one node."""
     new: Values = {}
-    for found in removed:
-        new |= {name: False if value is True else ABSENT for name, value in found.implies.items() if values.get(name) == value}
-        for kind in (kind for kind in component_kinds() if kind.id in found.component.kinds):
+    for entry in removed:
+        new |= {name: False if value is True else ABSENT for name, value in entry.implies.items() if values.get(name) == value}
+        for kind in (kind for kind in component_kinds() if kind.id in entry.component.kinds):
             for name in kind.without.keys() & values.keys():
                 tests = [atom for atom in atoms_of(kind.shown_by) if atom.field == name]
                 if not tests or any(holds(test, values[name]) is TRUE for test in tests):
@@ -87,26 +87,26 @@ def _after_removal(values: Values, removed: Sequence[Found], needed: set[str]) -
 
 def _all_found(deployment: Deployment) -> list[Found]:
     views = [{**deployment.values, **node.values} for node in deployment.listing("nodes").items] or [deployment.values]
-    in_list = [found for item in deployment.listing(THIRD_PARTY).items if (found := listed(item.facts))]
+    in_list = [entry for item in deployment.listing(THIRD_PARTY).items if (entry := listed(item.facts))]
     shown = list(_shown_products(views))
     # For a `single` kind, rules evaluate the facts, so a product in the facts overrides the list.
-    decided = {found.kind.id for found in shown if found.kind.single}
-    candidates = [*(found for found in in_list if found.kind.id not in decided), *shown]
+    decided = {entry.kind.id for entry in shown if entry.kind.single}
+    candidates = [*(entry for entry in in_list if entry.kind.id not in decided), *shown]
     by_id: dict[str, Found] = {}
-    for found in (found for found in candidates if found.component.product):
-        by_id.setdefault(found.component.id, found)
+    for entry in (entry for entry in candidates if entry.component.product):
+        by_id.setdefault(entry.component.id, entry)
     # An unnamed component is assumed to be the named component of the same kind, if there is one.
-    for found in (*candidates, *map(of_kind, component_kinds())):
-        is_new = all(set(found.component.kinds).isdisjoint(other.component.kinds) for other in by_id.values())
-        if is_new and (found in candidates or _is_shown(found.kind, views, list(by_id.values()))):
-            by_id.setdefault(found.component.id, found)
+    for entry in (*candidates, *map(of_kind, component_kinds())):
+        is_new = all(set(entry.component.kinds).isdisjoint(other.component.kinds) for other in by_id.values())
+        if is_new and (entry in candidates or _is_shown(entry.kind, views, list(by_id.values()))):
+            by_id.setdefault(entry.component.id, entry)
     places = {kind.id: place for place, kind in enumerate(component_kinds())}
-    return sorted(by_id.values(), key=lambda found: places[found.kind.id])
+    return sorted(by_id.values(), key=lambda entry: places[entry.kind.id])
 
 
 def _is_shown(kind: ComponentKind, views: Sequence[Values], others: Sequence[Found]) -> bool:
     """Return whether facts that no other component implies indicate a component of this kind."""
-    implied = {pair for found in others for pair in found.implies.items()}
+    implied = {pair for other in others for pair in other.implies.items()}
     showing = (view for view in views if fits(kind.shown_by, view) and not fits(kind.unless, view))
     return any(fits(kind.shown_by, dict(view.items() - implied)) for view in showing)
 
@@ -115,6 +115,6 @@ def _shown_products(views: Sequence[Values]) -> Iterator[Found]:
     # An entry with `when` is more specific than one for the same fact without it.
     for product in sorted(products(), key=lambda product: product.when is None):
         there = [view for view in views if product.fact and product.fact.items() <= view.items()]
-        found = of_product(product) if there else None
-        if found and any((product.when is None or fits(product.when, view)) and not fits(found.kind.unless, view) for view in there):
-            yield found
+        entry = of_product(product) if there else None
+        if entry and any((product.when is None or fits(product.when, view)) and not fits(entry.kind.unless, view) for view in there):
+            yield entry

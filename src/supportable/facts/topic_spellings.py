@@ -51,7 +51,7 @@ def without_outdated(deployment: Deployment, *, newer: Collection[str], before: 
 def _with_facts(deployment: Deployment, owners: Owners) -> Deployment:
     listings = dict(deployment.listings)
     if nodes := listings.get("nodes"):
-        items = tuple(Item(item.name, own, values_of(own)) for item, own in zip(nodes.items, owners.nodes, strict=True))
+        items = tuple(Item(item.name, facts, values_of(facts)) for item, facts in zip(nodes.items, owners.nodes, strict=True))
         listings["nodes"] = nodes._replace(items=items)
     return deployment_of(deployment.name, owners.whole, listings, deployment.unattributed)
 

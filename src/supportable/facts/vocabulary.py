@@ -231,8 +231,8 @@ def ranked(key: str) -> tuple[Any, ...]:
 def owner_of(field: str, value: str | None = None) -> str | None:
     """Return the pack that defines a field or topic, or a value of a field."""
     for vocabulary in (*SHIPPED, *ADDED):
-        own = [own for own in (*vocabulary.fields, *vocabulary.topics) if own.name == field]
-        if (own and (value is None or value in own[0].values)) or any(
+        defined = [entry for entry in (*vocabulary.fields, *vocabulary.topics) if entry.name == field]
+        if (defined and (value is None or value in defined[0].values)) or any(
             family.field == field and value in family.values for family in vocabulary.families
         ):
             return vocabulary.pack

@@ -65,9 +65,9 @@ def _by_numbers(found: re.Match[str], order: str | None) -> list[tuple[int, int,
 
 def _by_month_name(written: str) -> list[tuple[int, int, int]]:
     for pattern in _WITH_MONTH_NAME:
-        if found := re.fullmatch(pattern, written):
-            months = [number for number, name in enumerate(_MONTHS, 1) if name.startswith(found["m"])]
-            return [(int(found["y"]), month, int(found["d"])) for month in months]
+        if match := re.fullmatch(pattern, written):
+            months = [number for number, name in enumerate(_MONTHS, 1) if name.startswith(match["m"])]
+            return [(int(match["y"]), month, int(match["d"])) for month in months]
     return []
 
 
