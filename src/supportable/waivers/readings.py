@@ -81,21 +81,21 @@ def other_readings(
     limit: int = FOUND_MAX,
 ) -> tuple[VendorBlockers, ...]:
     """Return the applicable vendors that may be below the level, in pack order. With `clause`, find readings for that one only."""
-    found = []
+    blockers = []
     for verdict in judge(deployment, packs, waivers):
         if not verdict.applies or (verdict.surely_applies and verdict.worst is not None and verdict.worst >= level):
             continue
-        own = [waive(compiled, waivers).pack for compiled in packs if compiled.pack.issuer == verdict.issuer]
-        found.append(_VendorSearch(verdict, own, level, limit).vendor_blockers(clause))
-    return tuple(found)
+        vendor_packs = [waive(compiled, waivers).pack for compiled in packs if compiled.pack.issuer == verdict.issuer]
+        blockers.append(_VendorSearch(verdict, vendor_packs, level, limit).vendor_blockers(clause))
+    return tuple(blockers)
 
 
 def edited(packs: Iterable[Pack], readings: Iterable[RuleChange]) -> list[Pack]:
     """Apply readings to packs and recompute precedence."""
-    made = list(packs)
+    changed = list(packs)
     for reading in readings:
-        made = [_with(pack, reading) if any(clause.id == reading.clause.id for clause in pack.clauses) else pack for pack in made]
-    return made
+        changed = [_with(pack, reading) if any(clause.id == reading.clause.id for clause in pack.clauses) else pack for pack in changed]
+    return changed
 
 
 def reaches(packs: Iterable[Pack], deployment: Deployment, level: Level) -> bool:
@@ -145,20 +145,20 @@ class _VendorSearch:
         pack = next(pack for pack in self.packs if any(clause.id == finding.clause.id for clause in pack.clauses))
         clause = next(clause for clause in pack.clauses if clause.id == finding.clause.id)
         tables = {matrix.id: matrix for matrix in pack.matrices}
-        own = _own(clause, {clause.id for clause in pack.clauses})
-        scoped = clause._replace(applies=own)
-        found = []
+        scope = _own(clause, {clause.id for clause in pack.clauses})
+        scoped = clause._replace(applies=scope)
+        changes = []
         if clause.requires is not None:
-            found += [
+            changes += [
                 _reading("requires", scoped, rewording)
                 for rewording in rewordings(clause.requires, True, tables, self.deployment, self.limit)
             ]
-        found += [_reading("applies", scoped, rewording) for rewording in rewordings(own, False, tables, self.deployment, self.limit)]
-        found += _caps(scoped, pack, self.level)
+        changes += [_reading("applies", scoped, rewording) for rewording in rewordings(scope, False, tables, self.deployment, self.limit)]
+        changes += _caps(scoped, pack, self.level)
         waived = RuleChange("waived", (Edit("waived", 1),), scoped._replace(caps=pack.tiers[0].id))
-        found.sort(key=lambda reading: (len(reading.edits), PARTS.index(reading.part), cost_of(reading.edits)))
+        changes.sort(key=lambda reading: (len(reading.edits), PARTS.index(reading.part), cost_of(reading.edits)))
         distinct: dict[object, RuleChange] = {}
-        for reading in filter(None, map(self._judged, found)):
+        for reading in filter(None, map(self._judged, changes)):
             distinct.setdefault(_equivalence_key(reading), reading)
         return (*list(distinct.values())[: self.limit], waived)
 
@@ -180,11 +180,11 @@ class _VendorSearch:
     def _judge(self, readings: Sequence[RuleChange], waived: Sequence[str]) -> list[tuple[Pack, Outcomes]]:
         """Evaluate the packs with readings applied and clauses waived. Results for unmodified packs are cached."""
         judged = []
-        for number, (pack, made) in enumerate(zip(self.packs, edited(self.packs, readings), strict=True)):
-            if made is pack and number not in self.plain:
+        for number, (pack, changed) in enumerate(zip(self.packs, edited(self.packs, readings), strict=True)):
+            if changed is pack and number not in self.plain:
                 self.plain[number] = judge_by_reference(pack, self.deployment)[0]
-            outcomes = self.plain[number] if made is pack else judge_by_reference(made, self.deployment)[0]
-            with_waivers = _waived(made, waived)
+            outcomes = self.plain[number] if changed is pack else judge_by_reference(changed, self.deployment)[0]
+            with_waivers = _waived(changed, waived)
             # Waiving a clause changes its cap but not its outcome.
             judged.append((with_waivers, ends_of(with_waivers, outcomes.outcomes, outcomes.applies)))
         return judged
@@ -212,8 +212,8 @@ def _own(clause: Clause, ids: Iterable[str]) -> Condition:
 
 
 def _reading(part: str, clause: Clause, rewording: Rewording) -> RuleChange:
-    made = rewording.condition
-    changed = clause._replace(requires=made) if part == "requires" else clause._replace(applies=made)
+    condition = rewording.condition
+    changed = clause._replace(requires=condition) if part == "requires" else clause._replace(applies=condition)
     return RuleChange(part=part, edits=rewording.edits, clause=changed, tables=tuple(rewording.tables.values()))
 
 
@@ -236,13 +236,13 @@ def _caps(clause: Clause, pack: Pack, level: Level) -> list[RuleChange]:
 
 def _with(pack: Pack, reading: RuleChange) -> Pack:
     ids = {clause.id for clause in pack.clauses}
-    own = {clause.id: _own(clause, ids) for clause in pack.clauses}
-    own[reading.clause.id] = reading.clause.applies
+    own_scopes = {clause.id: _own(clause, ids) for clause in pack.clauses}
+    own_scopes[reading.clause.id] = reading.clause.applies
     texts = [reading.clause if clause.id == reading.clause.id else clause for clause in pack.clauses]
     clauses = []
     for clause in texts:
-        prevailing = [Not(own[other.clause]) for other in clause.yields_to if other.clause in ids]
-        clauses.append(clause._replace(applies=All((own[clause.id], *prevailing)) if prevailing else own[clause.id]))
+        prevailing = [Not(own_scopes[other.clause]) for other in clause.yields_to if other.clause in ids]
+        clauses.append(clause._replace(applies=All((own_scopes[clause.id], *prevailing)) if prevailing else own_scopes[clause.id]))
     tables = {table.id: table for table in reading.tables}
     return pack._replace(clauses=tuple(clauses), matrices=tuple(tables.get(matrix.id, matrix) for matrix in pack.matrices))
 

@@ -116,19 +116,19 @@ def rewordings(
 ) -> tuple[Rewording, ...]:
     """Return the rewordings with the fewest edits under which a condition no longer contradicts `desired`, cheapest first."""
     desired_truth, against = (TRUE, FALSE) if desired else (FALSE, TRUE)
-    found: list[Rewording] = []
+    solutions: list[Rewording] = []
     numbers = count()
     first = Rewording(condition=condition, tables={}, edits=(), truth=evaluate(condition, deployment, tables).truth)
     heap: list[tuple[Cost, bool, int, Rewording]] = [(Cost(), False, next(numbers), first)]
     seen: set[frozenset[tuple[Edit, int]]] = set()
     for _ in range(_TRIED_MAX):
-        if not heap or len(found) == limit:
+        if not heap or len(solutions) == limit:
             break
         *_, now = heapq.heappop(heap)
-        if found and len(now.edits) > len(found[0].edits):
+        if solutions and len(now.edits) > len(solutions[0].edits):
             break
         if now.truth is not against:
-            found.append(now)
+            solutions.append(now)
             continue
         editing = _Editing({**tables, **now.tables}, deployment)
         for step in editing.steps(now.condition, desired, None, False):
@@ -149,27 +149,27 @@ def rewordings(
                     Rewording(condition=step.condition, tables=changed, edits=edits, truth=truth),
                 ),
             )
-    return tuple(found)
+    return tuple(solutions)
 
 
 def _with(edits: tuple[Edit, ...], more: tuple[Edit, ...]) -> tuple[Edit, ...]:
     """Combine edits. Moving the same bound again, for another machine, extends the earlier edit."""
-    made = list(edits)
+    combined = list(edits)
     for edit in more:
         moved = edit.kind == "bound" or (edit.kind == "cell" and isinstance(edit.after, Order))
         old = next(
             (
                 earlier
-                for earlier in made
+                for earlier in combined
                 if moved and (earlier.kind, earlier.after, earlier.table, earlier.row) == (edit.kind, edit.before, edit.table, edit.row)
             ),
             None,
         )
         if old is None:
-            made.append(edit)
+            combined.append(edit)
         else:
-            made[made.index(old)] = edit._replace(before=old.before, steps=old.steps + edit.steps)
-    return tuple(made)
+            combined[combined.index(old)] = edit._replace(before=old.before, steps=old.steps + edit.steps)
+    return tuple(combined)
 
 
 class _Editing:
@@ -289,7 +289,7 @@ class _Editing:
 
     def _near(self, matrix: Matrix, item: Item | None) -> list[tuple[int, tuple[Edit, ...], tuple[Is | Order | Present | None, ...]]]:
         """Return the rows that would match with the fewest changed cells."""
-        found = []
+        near_rows = []
         for number, row in enumerate(matrix.rows):
             differing, _ = self._row(row, item)
             if not row.listed or not 0 < len(differing) <= _CELLS_MAX or len(differing) == len(_cells(row)):
@@ -303,8 +303,8 @@ class _Editing:
                     cells[place] = other[0]
                     edits.append(Edit(kind="cell", steps=other[1], before=cell, after=other[0], table=matrix.id, row=row.id))
             if len(edits) == len(differing):
-                found.append((number, tuple(edits), tuple(cells)))
-        return sorted(found, key=lambda row: cost_of(row[1]))[:_ROWS_MAX]
+                near_rows.append((number, tuple(edits), tuple(cells)))
+        return sorted(near_rows, key=lambda row: cost_of(row[1]))[:_ROWS_MAX]
 
     def _cell(self, cell: Is | Order | Present, item: Item | None) -> Iterator[tuple[Is | Order | Present, int]]:
         """Yield the cell widened to accept the value, with the distance. Dissimilar text is not proposed."""

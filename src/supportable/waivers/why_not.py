@@ -75,8 +75,8 @@ def request(clause: str, paths: Sequence[Path | str] | Reading, level: Level, qu
     name = prepared.deployment.name
     _check_blocks(finding, level, name, prepared.waiver_statuses)
     for vendor in other_readings(prepared.deployment, prepared.compiled, level, prepared.waiver_statuses, clause):
-        for found in vendor.blocking:
-            return Letter(letter.render(found, prepared.deployment, level, question.as_of, question.known), vendor.others)
+        for blocker in vendor.blocking:
+            return Letter(letter.render(blocker, prepared.deployment, level, question.as_of, question.known), vendor.others)
     raise UsageError(f"{issuer_name(verdict.issuer)} already gives {level.word} support for `{name}`", None, "no exception is needed")
 
 
