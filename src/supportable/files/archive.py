@@ -16,10 +16,10 @@ _EPOCH = (1980, 1, 1, 0, 0, 0)
 
 def archive(members: Sequence[tuple[str, bytes]]) -> bytes:
     """Return a zip of these members, in their order."""
-    made = BytesIO()
-    with ZipFile(made, "w", ZIP_STORED) as file:
+    buffer = BytesIO()
+    with ZipFile(buffer, "w", ZIP_STORED) as file:
         for name, data in members:
             info = ZipInfo(name, _EPOCH)
             info.create_system, info.external_attr = 3, 0o644 << 16
             file.writestr(info, data)
-    return made.getvalue()
+    return buffer.getvalue()

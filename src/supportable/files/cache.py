@@ -63,11 +63,11 @@ class Entries:
         self._folder, self._sources, self._also = folder, sources, also
         self._prebuilding = folder == PREBUILT
         try:
-            found = [stamp_of(source, seen) for source in sources]
+            stamps = [stamp_of(source, seen) for source in sources]
         except OSError:
-            self._folder, self._sources, found = None, (), []
+            self._folder, self._sources, stamps = None, (), []
         where = crc32(os.pathsep.join([*sources, *variant]).encode(errors="replace"))
-        self._ending = f"-{where:08x}.{fingerprint((sys.version, also, found))}"
+        self._ending = f"-{where:08x}.{fingerprint((sys.version, also, stamps))}"
 
     def load(self, name: str) -> Any:
         """Return the value of an entry, or `None`."""
@@ -88,27 +88,27 @@ class Entries:
 
     def file(self, name: str) -> Path | None:
         """Return the path of an entry's file, or `None` if there is no trusted one."""
-        found = self._found(name)
-        return Path(found) if found else None
+        path = self._found(name)
+        return Path(path) if path else None
 
     def write(self, name: str, data: bytes) -> None:
         """Write an entry's file and remove its versions with other stamps."""
         if self._prebuilding and (prebuilt := self._prebuilt(name)):
             _write(prebuilt, data, private=False)
-        elif own := self._own(name):
+        elif own_path := self._own(name):
             with suppress(OSError):
-                _write(Path(own), data, private=True)
+                _write(Path(own_path), data, private=True)
 
     def _found(self, name: str) -> str:
-        own = self._own(name)
-        if own and _is_private(own) and _is_private(str(self._folder)):
-            return own
+        own_path = self._own(name)
+        if own_path and _is_private(own_path) and _is_private(str(self._folder)):
+            return own_path
         prebuilt = self._prebuilt(name)
         if prebuilt is None or not all(map(_is_as_safe, (prebuilt, PREBUILT), (Path(__file__), Path(__file__).parent))):
             return ""
-        if own:
+        if own_path:
             with suppress(OSError):
-                _write(Path(own), prebuilt.read_bytes(), private=True)
+                _write(Path(own_path), prebuilt.read_bytes(), private=True)
         return str(prebuilt)
 
     def _own(self, name: str) -> str:
@@ -162,8 +162,8 @@ def _states(folder: str) -> list[tuple[str, int, int]]:
     except (FileNotFoundError, NotADirectoryError):
         return []
     with entries:
-        found = [(entry.name, entry.stat()) for entry in entries if entry.name.endswith(_SOURCES)]
-    return sorted([(name, state.st_size, state.st_mtime_ns) for name, state in found])
+        files = [(entry.name, entry.stat()) for entry in entries if entry.name.endswith(_SOURCES)]
+    return sorted([(name, state.st_size, state.st_mtime_ns) for name, state in files])
 
 
 @lru_cache(maxsize=1024)

@@ -46,10 +46,10 @@ def _requirements(extra: str) -> set[str]:
     """Return the requirements of an extra, including those of the extras that it names."""
     from importlib.metadata import requires
 
-    found: set[str] = set()
+    requirements: set[str] = set()
     for line in requires("supportable") or ():
         requirement, _, marker = line.partition(";")
         if re.search(rf"""extra == ["']{extra}["']""", marker):
             nested = re.fullmatch(r"supportable\[(.*)\]", requirement.strip())
-            found = found.union(*map(_requirements, nested[1].split(","))) if nested else found | {requirement.strip()}
-    return found
+            requirements = requirements.union(*map(_requirements, nested[1].split(","))) if nested else requirements | {requirement.strip()}
+    return requirements

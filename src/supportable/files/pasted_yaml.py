@@ -24,9 +24,9 @@ def hidden_cause(data: bytes, error: Place) -> Problem | None:
         if _FENCE.fullmatch(line):
             hint = "delete this line, and the other fence at the start or end of the text"
             return Problem("invalid YAML: this line is a Markdown code fence", Place(error.file, number, 1), hint)
-        if found := _IN_STRUCTURE.match(line):
-            place = Place(error.file, number, found.end())
-            return Problem(f"invalid YAML: this line has {_name_of(found[0][-1])}", place, "replace it with ordinary spaces")
+        if match := _IN_STRUCTURE.match(line):
+            place = Place(error.file, number, match.end())
+            return Problem(f"invalid YAML: this line has {_name_of(match[0][-1])}", place, "replace it with ordinary spaces")
     return None
 
 
@@ -36,8 +36,8 @@ def invisible_in_key(key: str) -> str | None:
     >>> invisible_in_key("rows\\u00a0")
     'it contains an invisible character, NO-BREAK SPACE (U+00A0); type the line again'
     """
-    found = _ANYWHERE.search(key)
-    return f"it contains {_name_of(found[0])}; type the line again" if found else None
+    match = _ANYWHERE.search(key)
+    return f"it contains {_name_of(match[0])}; type the line again" if match else None
 
 
 def _name_of(character: str) -> str:

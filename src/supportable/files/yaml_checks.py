@@ -22,8 +22,8 @@ class Problems(list[Problem]):
 
 def near(text: str, candidates: Iterable[str], otherwise: str) -> str:
     """Return a hint that suggests the closest candidate, if any, followed by `otherwise`."""
-    found = nearest(text, candidates)
-    return f"did you mean `{found}`? {otherwise}" if found else otherwise
+    closest = nearest(text, candidates)
+    return f"did you mean `{closest}`? {otherwise}" if closest else otherwise
 
 
 def place_of(table: Table, key: str) -> Place:
