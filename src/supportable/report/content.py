@@ -375,11 +375,11 @@ def _deciding(verdict: Verdict) -> tuple[Gap, ...]:
 
     If no requirement certainly applies, the facts that determine this come first, followed by those with the lowest tier at stake.
     """
-    found = gaps(Read(field, item, Unknown("")) for field, item in verdict.deciding.slots)
+    deciding = gaps(Read(field, item, Unknown("")) for field, item in verdict.deciding.slots)
     waiting = Counter(name for finding in verdict.open for name in {read.field for read in finding.missing})
-    found = tuple(sorted(found, key=lambda gap: -waiting[gap.name]))
+    deciding = tuple(sorted(deciding, key=lambda gap: -waiting[gap.name]))
     if verdict.surely_applies:
-        return found
+        return deciding
     scope_reads: Counter[str] = Counter()
     at_stake: dict[str, int] = {}
     for finding in (finding for finding in verdict.open if not finding.error):
@@ -387,8 +387,8 @@ def _deciding(verdict: Verdict) -> tuple[Gap, ...]:
         for part, reads in enumerate(evaluation.missing for evaluation in finding.evaluations()):
             scope_reads.update({read.field for read in reads} if part == 0 else ())
             at_stake.update({read.field: max(rank, at_stake.get(read.field, 0)) for read in reads if part == 1})
-    first = sorted(found, key=lambda gap: -scope_reads[gap.name])[:SCOPE_FACTS_MAX]
-    return (*first, *sorted((gap for gap in found if gap not in first), key=lambda gap: -at_stake.get(gap.name, 0)))
+    first = sorted(deciding, key=lambda gap: -scope_reads[gap.name])[:SCOPE_FACTS_MAX]
+    return (*first, *sorted((gap for gap in deciding if gap not in first), key=lambda gap: -at_stake.get(gap.name, 0)))
 
 
 def _parties(verdict: Verdict) -> tuple[Party, ...]:
@@ -408,12 +408,12 @@ def _row(finding: Finding) -> Row:
 
 
 def _documents(verdict: Verdict) -> tuple[Text, ...]:
-    found: dict[str, Text] = {}
+    texts_by_id: dict[str, Text] = {}
     for finding in verdict.findings:
         document = finding.pack.document(finding.clause.citation.document)
-        if document.id not in found:
-            found[document.id] = _document(document)
-    return tuple(found.values())
+        if document.id not in texts_by_id:
+            texts_by_id[document.id] = _document(document)
+    return tuple(texts_by_id.values())
 
 
 def _document(document: Document) -> Text:
@@ -462,12 +462,12 @@ def subject_of(finding: Finding) -> str:
 
 def fact_lines(reads: Iterable[Read]) -> tuple[FactLine, ...]:
     """Return facts with the same field and value as one line, in the order in which they were first read."""
-    found: dict[tuple[str, str], list[FactSource]] = {}
+    by_fact: dict[tuple[str, str], list[FactSource]] = {}
     for read in reads:
         name = named(read) if read.field in LISTINGS else read.field
         sources = tuple(dict.fromkeys(_source(source.file, source.line, source.place, read.field) for source in read.fact.sources))
-        found.setdefault((name, shown(read.fact)), []).append(FactSource(printable(read.item or ""), sources))
-    return tuple(FactLine(name, value, tuple(places)) for (name, value), places in found.items())
+        by_fact.setdefault((name, shown(read.fact)), []).append(FactSource(printable(read.item or ""), sources))
+    return tuple(FactLine(name, value, tuple(places)) for (name, value), places in by_fact.items())
 
 
 def _source(file: str, line: int | None, place: str | None, field: str) -> str:

@@ -51,10 +51,10 @@ def plain_judgement(judgement: Judgement) -> dict[str, Any]:
 def _waiver_of(waiver_status: WaiverStatus) -> dict[str, Any]:
     waiver = waiver_status.waiver
     names = ("clause", "issuer", "reference", "approver", "reason", "granted", "until", "clause_digest")
-    found: dict[str, Any] = {name: getattr(waiver, name) for name in names}
-    found |= {"deployments": list(waiver.deployments), "leaves": waiver.leaves or None}
+    values: dict[str, Any] = {name: getattr(waiver, name) for name in names}
+    values |= {"deployments": list(waiver.deployments), "leaves": waiver.leaves or None}
     source = {"file": waiver.source.file, "line": waiver.source.line, "place": waiver.source.place}
-    return {**found, "counts": waiver_status.counts, "why_not": waiver_status.why, "source": source}
+    return {**values, "counts": waiver_status.counts, "why_not": waiver_status.why, "source": source}
 
 
 def _levels_of(verdict: Verdict) -> dict[str, Any]:
@@ -101,8 +101,8 @@ def verdict_of(verdict: Verdict, *, search: bool = True) -> dict[str, Any]:
 
 
 def _documents(verdict: Verdict) -> list[Document]:
-    found = {finding.clause.citation.document: finding.pack for finding in verdict.findings}
-    return [pack.document(document) for document, pack in found.items()]
+    packs_by_document = {finding.clause.citation.document: finding.pack for finding in verdict.findings}
+    return [pack.document(document) for document, pack in packs_by_document.items()]
 
 
 def _document_of(document: Document) -> dict[str, Any]:
@@ -113,13 +113,13 @@ def _document_of(document: Document) -> dict[str, Any]:
 def finding_of(finding: Finding) -> dict[str, Any]:
     """Return one finding as plain values."""
     clause = finding.clause
-    found: dict[str, Any] = {"clause": clause.id, "kind": clause.kind, "outcome": finding.outcome, "says": clause.says}
+    values: dict[str, Any] = {"clause": clause.id, "kind": clause.kind, "outcome": finding.outcome, "says": clause.says}
     if clause.kind == "requirement":
         tier = finding.pack.tier(clause.caps or "")
-        found["caps"] = {"tier": tier.id, "label": tier.label, "level": tier.level.word}
-        found["can_fail"] = finding.outcome == "unknown" and not finding.harmless
+        values["caps"] = {"tier": tier.id, "label": tier.label, "level": tier.level.word}
+        values["can_fail"] = finding.outcome == "unknown" and not finding.harmless
     if clause.kind == "duty":
-        found |= {
+        values |= {
             "party": clause.party,
             "modality": clause.modality,
             "act": clause.act,
@@ -127,28 +127,28 @@ def finding_of(finding: Finding) -> dict[str, Any]:
             "until": list(clause.until),
         }
     if clause.kind == "responsibility":
-        found |= {"party": clause.party, "layer": clause.layer}
+        values |= {"party": clause.party, "layer": clause.layer}
     if clause.kind == "include":
-        found["documents"] = list(clause.documents)
+        values["documents"] = list(clause.documents)
     if finding.error:
-        found["error"] = finding.error
+        values["error"] = finding.error
     elif finding.outcome == "false":
         rows = endings(clause, finding.pack.matrices, finding.explainer.deployment)
         if rows:
-            found["ended"] = [{"matrix": row.matrix, "row": row.row, "until": row.until, "item": row.item} for row in rows]
+            values["ended"] = [{"matrix": row.matrix, "row": row.row, "until": row.until, "item": row.item} for row in rows]
         near = near_rows(clause, finding.pack.matrices, finding.explainer.deployment)
         if near:
-            found["near_rows"] = [
+            values["near_rows"] = [
                 {"matrix": row.matrix, "row": row.row, "field": row.field, "asks": condition_lines(row.cell)[0], "item": row.item}
                 for row in near
             ]
-    found["facts"] = [_fact_of(read) for read in finding.facts]
-    found["missing"] = [
+    values["facts"] = [_fact_of(read) for read in finding.facts]
+    values["missing"] = [
         {**_place_of(read), "reason": getattr(read.fact, "reason", ""), "collect": collect(read.field)} for read in finding.missing
     ]
-    found["confidence"] = clause.confidence
-    found["citation"] = {"document": clause.citation.document, "section": clause.citation.section, "words": clause.citation.words}
-    return found
+    values["confidence"] = clause.confidence
+    values["citation"] = {"document": clause.citation.document, "section": clause.citation.section, "words": clause.citation.words}
+    return values
 
 
 def _fact_of(read: Read) -> dict[str, Any]:

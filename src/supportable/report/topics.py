@@ -22,10 +22,10 @@ def topic_values(words: Sequence[str], packs: Iterable[Pack]) -> list[dict[str, 
             issuers.setdefault(topic, set()).add(pack.issuer)
     wanted = [joined(word) for word in words]
     topics = [
-        {"id": own, "name": topic.meaning, "kind": topic.kind, "like": topic.like or None, "issuers": sorted(issuers.get(name, ()))}
+        {"id": topic_id, "name": topic.meaning, "kind": topic.kind, "like": topic.like or None, "issuers": sorted(issuers.get(name, ()))}
         for name, topic in sorted(TOPICS.items())
-        for own in [name.removeprefix(USES)]
-        if all(word in joined(own) or word in joined(topic.meaning) for word in wanted)
+        for topic_id in [name.removeprefix(USES)]
+        if all(word in joined(topic_id) or word in joined(topic.meaning) for word in wanted)
     ]
     if words and not topics:
         raise UsageError(f"no topic has `{' '.join(words)}` in its id or name", None, "`supportable facts --topics` lists all")
