@@ -25,10 +25,10 @@ def question_reply(question: OpenQuestion) -> Reply:
 
 def _finding(problem: Problem, *, full: bool) -> Reply:
     places = [f"{place.file}:{place.line}" if place.line else place.file for place in problem.where if place.file]
-    found = {"rule": problem.rule, "status": problem.status, "text": problem.text, "fix": problem.fix, "unless": problem.unless}
+    reply = {"rule": problem.rule, "status": problem.status, "text": problem.text, "fix": problem.fix, "unless": problem.unless}
     source = {"quotation": problem.words, "document": problem.document, "address": problem.address} if full else {}
-    found |= {"basis": "" if problem.basis is Basis.GRADE else problem.basis, "source_note": problem.source_note}
-    return {**found, "tested": problem.tested, "where": places if full else places[:PLACES], **source}
+    reply |= {"basis": "" if problem.basis is Basis.GRADE else problem.basis, "source_note": problem.source_note}
+    return {**reply, "tested": problem.tested, "where": places if full else places[:PLACES], **source}
 
 
 def answer_reply(advice: Advice, *, full: bool) -> Reply:

@@ -48,21 +48,21 @@ class Tools:
         """Return rules with their sources. The size limit applies to each rule separately."""
         rules = []
         for rule_id in dict.fromkeys([ids] if isinstance(ids, str) else ids):
-            found = self._advisor.rule(rule_id, product=product, as_of=as_of)
-            rule = found.rule
-            source = {"quotation": rule.words, "document": rule.document, "section": found.section, "address": rule.address}
-            source |= {"revision": found.revision, "read": f"{found.read}, on {found.retrieved}", "when": rule.conditions or ""}
-            condition = {"requires": found.requires, "if_it_fails": found.leaves, "topics": found.topics, "rows": rule.rows}
-            reply = {**_brief(rule), "vendor": issuer_name(rule.issuer), **source, **condition, "applies_if": found.applies}
+            details = self._advisor.rule(rule_id, product=product, as_of=as_of)
+            rule = details.rule
+            source = {"quotation": rule.words, "document": rule.document, "section": details.section, "address": rule.address}
+            source |= {"revision": details.revision, "read": f"{details.read}, on {details.retrieved}", "when": rule.conditions or ""}
+            condition = {"requires": details.requires, "if_it_fails": details.leaves, "topics": details.topics, "rows": rule.rows}
+            reply = {**_brief(rule), "vendor": issuer_name(rule.issuer), **source, **condition, "applies_if": details.applies}
             rules.append(truncated_to_fit(reply, first=("rows",), room=None if full else REPLY_BYTES_MAX - 40))
         return {"rules": rules}
 
     def find_fields(self, words: str, product: str = "", full: bool = False) -> Reply:
         """Return the fields and topics that can express something."""
         fields = []
-        for found in self._advisor.fields(words, product=product, limit=FIELDS):
-            values = _cut(found.values, VALUES, "more", full=full)
-            fields.append({"name": found.name, "meaning": found.meaning, "values": values, "example": found.example, "rules": found.rules})
+        for field in self._advisor.fields(words, product=product, limit=FIELDS):
+            values = _cut(field.values, VALUES, "more", full=full)
+            fields.append({"name": field.name, "meaning": field.meaning, "values": values, "example": field.example, "rules": field.rules})
         return truncated_to_fit({"fields": fields, "note": "" if fields else "No field or topic matches."}, room=_list_room(full))
 
     def check(
@@ -115,19 +115,19 @@ class Tools:
 
     def lookup_versions(self, product: str, release: str = "", with_: str = "", as_of: str | None = None, full: bool = False) -> Reply:
         """Return the life cycle and compatibility rows for a release."""
-        found = self._advisor.versions(product, str(release), together_with=with_, as_of=as_of)
+        versions = self._advisor.versions(product, str(release), together_with=with_, as_of=as_of)
         lists = {
-            "life_cycle": [_version_rule(rule, full=full) | {"for": ""} for rule in found.life_cycle],
-            "compatibility": [_version_rule(rule, full=full) for rule in found.compatibility],
+            "life_cycle": [_version_rule(rule, full=full) | {"for": ""} for rule in versions.life_cycle],
+            "compatibility": [_version_rule(rule, full=full) for rule in versions.compatibility],
         }
         note = "Single rules, not a verdict on a system."
         note += (
             " No table or condition is about this combination; search_rules may find a statement."
-            if with_ and not found.compatibility
+            if with_ and not versions.compatibility
             else ""
         )
-        note += " With a `point`, the system has the newer release." if any(rule.point for rule in found.compatibility) else ""
-        note += "" if found.life_cycle else " Its life cycle is not known."
+        note += " With a `point`, the system has the newer release." if any(rule.point for rule in versions.compatibility) else ""
+        note += "" if versions.life_cycle else " Its life cycle is not known."
         return truncated_to_fit({"note": note, **lists}, first=("compatibility" if with_ else "life_cycle",), room=_room(full))
 
     def plan(self, facts: Facts, as_of: str | None = None, full: bool = False) -> Reply:
@@ -169,23 +169,23 @@ class Tools:
         """Return what each party may and must do."""
         question = self._advisor.question(as_of)
         about = component_given(component or kind, kind, maker) if kind else component
-        found = support_process(
+        process = support_process(
             whole_reading_of(facts), question, self._advisor.packs(question), component=about, issuer=issuer_called(vendor)
         )
         duties = [
             {"rule": duty.rule, "text": duty.text, "when": " and ".join(duty.when), "until": " or ".join(duty.until)}
             | {"says": duty.says if full else "", "certain": None if duty.certain else False}
             | {"our_reading": duty.inferred or None, "replaced": bool(duty.note) or None}
-            for duty in found.duties
+            for duty in process.duties
         ]
         reply = {
-            "vendor": issuer_name(found.issuer),
-            "component": found.component.name if found.component else "the facts include none; specify one with `component`",
-            "system": found.headline,
+            "vendor": issuer_name(process.issuer),
+            "component": process.component.name if process.component else "the facts include none; specify one with `component`",
+            "system": process.headline,
             "duties": duties,
-            "replaced": "; ".join(dict.fromkeys(duty.note for duty in found.duties if duty.note)),
+            "replaced": "; ".join(dict.fromkeys(duty.note for duty in process.duties if duty.note)),
             "note": "" if duties else "No rule describes this vendor's support process for this case.",
-            "other_components": [other.name for other in found.other_components],
+            "other_components": [other.name for other in process.other_components],
         }
         return truncated_to_fit(reply, first=("duties",), room=_room(full))
 
@@ -203,7 +203,7 @@ class Tools:
         """Return whether support may make a demand, with the rules and a reply to send. That reply is never shortened."""
         reading = whole_reading_of(facts)
         advice = self._advisor.advise(reading, demand, component=component, kind=kind, maker=maker, issuer=vendor, as_of=as_of)
-        found = {
+        reply = {
             "allowed": str(advice.allowed),
             "headline": advice.headline,
             "rules": [_cited(rule, full=full) for rule in advice.rules],
@@ -213,32 +213,32 @@ class Tools:
             "system": advice.system if full else "",
         }
         letter = {"reply": advice.reply}
-        return truncated_to_fit(found, first=("rules",), room=None if full else REPLY_BYTES_MAX - size_of(letter)) | letter
+        return truncated_to_fit(reply, first=("rules",), room=None if full else REPLY_BYTES_MAX - size_of(letter)) | letter
 
     def coverage(self, product: str = "", full: bool = False, about: str = "") -> Reply:
         """Return the subjects, years and gaps of a product, or the vendors of all."""
-        found = self._advisor.coverage(product, about=about)
+        covered = self._advisor.coverage(product, about=about)
         if about:
-            note = "Known gaps that mention it." if found.gaps else "No known gap mentions it."
+            note = "Known gaps that mention it." if covered.gaps else "No known gap mentions it."
             note += " Whether a rule covers it is another question: call search_rules."
-            return truncated_to_fit({"note": note, "gaps": found.gaps}, room=_list_room(full))
+            return truncated_to_fit({"note": note, "gaps": covered.gaps}, room=_list_room(full))
         if product or full:
-            subjects = [f"{issuer_name(subject.issuer)}: {subject.subject} ({_extent([subject])})" for subject in found.subjects]
-            read_on = max((subject.retrieved for subject in found.subjects), default="")
+            subjects = [f"{issuer_name(subject.issuer)}: {subject.subject} ({_extent([subject])})" for subject in covered.subjects]
+            read_on = max((subject.retrieved for subject in covered.subjects), default="")
             note = "" if subjects else "No rule covers it."
-            reply = {"note": note, "releases": found.releases, "read_on": read_on, "subjects": subjects, "gaps": found.gaps}
+            reply = {"note": note, "releases": covered.releases, "read_on": read_on, "subjects": subjects, "gaps": covered.gaps}
             return truncated_to_fit(reply, room=_list_room(full), how="pass about, or full: true")
-        issuers = dict.fromkeys(subject.issuer for subject in found.subjects)
-        vendors = [f"{issuer_name(name)} ({_extent([own for own in found.subjects if own.issuer == name])})" for name in issuers]
+        issuers = dict.fromkeys(subject.issuer for subject in covered.subjects)
+        vendors = [f"{issuer_name(name)} ({_extent([entry for entry in covered.subjects if entry.issuer == name])})" for name in issuers]
         return truncated_to_fit(
-            {"vendors": vendors, "known_gaps": len(found.gaps), "note": "Name a product or vendor for its subjects and gaps."}
+            {"vendors": vendors, "known_gaps": len(covered.gaps), "note": "Name a product or vendor for its subjects and gaps."}
         )
 
     def refusal(self, error: SupportableError) -> Reply:
         """Return every problem of an error; for a mistake in the facts, also the fields that may have been meant."""
         wrong = [problem for problem in error.problems if problem.place and problem.place.line is None and problem.place.file != UNREAD]
         words = " ".join(word for problem in wrong[:3] for word in problem.message.split("`")[1::2])[:200]
-        near = [found.example for found in self._advisor.fields(words, limit=4)] if words else []
+        near = [field.example for field in self._advisor.fields(words, limit=4)] if words else []
         reply = {"problems": [*map(_mistake, error.problems)], "nearest": near, "note": _NO_FIELD if wrong else ""}
         return truncated_to_fit(reply, first=("problems",), how="fix these first")
 
