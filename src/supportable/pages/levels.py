@@ -64,11 +64,11 @@ def levels_in_words(levels: Mapping[str, int]) -> str:
 
 def sum_levels(counted: Iterable[Mapping[str, int]]) -> dict[str, int]:
     """Sum several sets of counts by level."""
-    found: dict[str, int] = {}
+    totals: dict[str, int] = {}
     for levels in counted:
         for level, count in levels.items():
-            found[level] = found.get(level, 0) + count
-    return found
+            totals[level] = totals.get(level, 0) + count
+    return totals
 
 
 class LargestGroups(NamedTuple):

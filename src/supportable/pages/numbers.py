@@ -46,7 +46,7 @@ def tenths(parts: Sequence[Fraction]) -> tuple[str, ...]:
     by_need = sorted(range(len(parts)), key=lambda at: (floors[at] - 10 * parts[at], at))
     for at in by_need[:lacking]:
         floors[at] += 1
-    return tuple(_tenth(found, part) for found, part in zip(floors, parts, strict=True))
+    return tuple(_tenth(rounded, part) for rounded, part in zip(floors, parts, strict=True))
 
 
 def _tenth(found: int, part: Fraction) -> str:

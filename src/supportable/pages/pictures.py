@@ -36,15 +36,15 @@ def written(thousandths: int) -> str:
 
 def bar(parts: Iterable[tuple[str, Fraction | int]], whole: Fraction | int) -> tuple[Part, ...]:
     """Return the segments of a stacked bar, omitting those that are zero or negative."""
-    found: list[Part] = []
+    segments: list[Part] = []
     before, edge = Fraction(0), 0
     for name, count in parts:
         if count > 0:
             before += count
             end = percent(before, whole)
-            found.append(Part(name, written(edge), written(end - edge)))
+            segments.append(Part(name, written(edge), written(end - edge)))
             edge = end
-    return tuple(found)
+    return tuple(segments)
 
 
 class Label(NamedTuple):
@@ -73,23 +73,23 @@ AXIS_MOST = 9
 
 def _days(start: date, end: date, span: int) -> tuple[Label, ...]:
     """Return labels for days, months or years, using the smallest step that fits `AXIS_MOST`."""
-    found: list[date] = []
+    ticks: list[date] = []
     if span < _DAYS[-1] * AXIS_MOST:
         step = next(step for step in _DAYS if span // step < AXIS_MOST)
-        found = [date.fromordinal(day) for day in range(start.toordinal(), end.toordinal() + 1, step)]
-        return _labelled(found, [day.isoformat() for day in found], start, span, 36_000, 11_000)
+        ticks = [date.fromordinal(day) for day in range(start.toordinal(), end.toordinal() + 1, step)]
+        return _labelled(ticks, [day.isoformat() for day in ticks], start, span, 36_000, 11_000)
     first, last = 12 * start.year + start.month - 1, 12 * end.year + end.month - 1
     step = next(step for step in _MONTHS if (last - first) // step < AXIS_MOST)
     months = range(-(-first // step) * step, last + 1, step)
-    found = [day for day in (date(month // 12, month % 12 + 1, 1) for month in months if month >= 12) if start <= day <= end]
+    ticks = [day for day in (date(month // 12, month % 12 + 1, 1) for month in months if month >= 12) if start <= day <= end]
     years = step >= 12
-    texts = [str(day.year) if years else day.isoformat()[:7] for day in found]
-    return _labelled(found, texts, start, span, 17_000 if years else 27_000, 5_000 if years else 7_000)
+    texts = [str(day.year) if years else day.isoformat()[:7] for day in ticks]
+    return _labelled(ticks, texts, start, span, 17_000 if years else 27_000, 5_000 if years else 7_000)
 
 
 def _labelled(days: Sequence[date], texts: Sequence[str], start: date, span: int, narrow: int, wide: int) -> tuple[Label, ...]:
     """Return labels, hiding those that are too close to the previous one on narrow screens or on all screens."""
-    found = []
+    labels = []
     last, last_narrow = -100_000, -100_000
     for day, text in zip(days, texts, strict=True):
         at = percent((day - start).days, span)
@@ -98,5 +98,5 @@ def _labelled(days: Sequence[date], texts: Sequence[str], start: date, span: int
             rare, last, last_narrow = 0, at, at
         elif at - last >= wide:
             rare, last = 1, at
-        found.append(Label(text=text, at="0%", across=written(at), rare=rare))
-    return tuple(found)
+        labels.append(Label(text=text, at="0%", across=written(at), rare=rare))
+    return tuple(labels)
