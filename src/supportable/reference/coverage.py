@@ -43,12 +43,12 @@ def coverage_of(catalogue: RuleCatalogue, product: Product | None = None, about:
             by_pack.setdefault(entry.pack.id, []).append(entry)
     groups = sorted(by_pack.values(), key=len, reverse=True)
     packs = {entry.pack.id: entry.pack for entry in (*(group[0] for group in groups), *catalogue.values())}
-    own = {entry.clause.id for group in groups for entry in group}
+    clause_ids = {entry.clause.id for group in groups for entry in group}
     gaps = [
         sought
         for pack in packs.values()
         for sought in pack.looked_for
-        if product is None or pack.issuer == product.issuer or _is_about(sought, product, own)
+        if product is None or pack.issuer == product.issuer or _is_about(sought, product, clause_ids)
     ]
     texts = dict.fromkeys(sought.text for sought in (_with_words(gaps, about) if about.strip() else gaps))
     return Coverage(tuple(map(_subject, groups)), _releases(groups, product) if product else "", tuple(texts))

@@ -119,10 +119,12 @@ def _life_cycles_of_pack(pack: Pack) -> Iterator[LifeCycle]:
     early = [row for name, (role, _) in roles.items() if role == NOT_RELEASED for row in tables[name]]
     on_sale = [(offer, row) for name, (role, offer) in roles.items() if role == PAID for row in tables[name]]
     for product, named in products.items():
-        releases = sorted((_release(own, early, on_sale) for own in named.values()), key=_age, reverse=True)
-        documents = dict.fromkeys(end.clause.citation.document for own in named.values() for end in own)
+        releases = sorted((_release(its_ends, early, on_sale) for its_ends in named.values()), key=_age, reverse=True)
+        documents = dict.fromkeys(end.clause.citation.document for its_ends in named.values() for end in its_ends)
         sold = {
-            name for name, (role, _) in roles.items() if role == PAID and any(_fits(row, own) for row in tables[name] for own in releases)
+            name
+            for name, (role, _) in roles.items()
+            if role == PAID and any(_fits(row, release) for row in tables[name] for release in releases)
         }
         offers = [clause.id for clause in pack.clauses if clause.offer is not None and sold.intersection(matrices_read(clause))]
         yield LifeCycle(product, pack.id, pack.issuer, tuple(documents), tuple(offers), tuple(releases))
@@ -207,8 +209,8 @@ def _named(row: Row, matrix: Matrix, fixed: Mapping[str, Value]) -> Iterator[tup
     field = next((field for field in (_SYSTEM, _RELEASE) if field in facts), None)
     if field is None and not {_SYSTEM, _RELEASE} & set(matrix.columns):
         # The releases are versions, often given as ranges: the row's id is what the vendor calls it.
-        own = [entry.name for entry in release_fields() if entry.field in matrix.columns]
-        product = next(iter([*own, *(name_of(name, fixed[name]) for name in _PRODUCTS if name in fixed)]), "")
+        names = [entry.name for entry in release_fields() if entry.field in matrix.columns]
+        product = next(iter([*names, *(name_of(name, fixed[name]) for name in _PRODUCTS if name in fixed)]), "")
         yield product, f"{product} {row.id}".strip(), facts, row.id
     elif field is not None:
         listed = cells.get(field)
@@ -216,7 +218,7 @@ def _named(row: Row, matrix: Matrix, fixed: Mapping[str, Value]) -> Iterator[tup
         named = [name for name in cells if name != field and (facts.get(name) or isinstance(cells[name], Order))]
         updates = [cell_in_words(cells[name]) for name in named] or [f"({cell_in_words(cells[name])})" for name in cells if name != field]
         for value in [str(value) for value in listed.values] if isinstance(listed, Is) else [str(facts[field])]:
-            edition = [name_of(own, fixed[own]) for own in editions]
+            edition = [name_of(name, fixed[name]) for name in editions]
             product = " ".join([_family_name(field, family_of(value, field)), *edition])
             yield product, " ".join([name_of(field, value), *updates, *edition]), {**facts, field: value}, ""
 

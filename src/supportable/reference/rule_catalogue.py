@@ -89,8 +89,8 @@ def product_called(text: str, catalogue: RuleCatalogue) -> Product:
     if (issuer := issuer_called(text)) in issuers and (understood.left or not understood.mentions):
         return Product({}, issuer)
     if not values or understood.left:
-        raise _unknown(text, {field: tuple(found) for field, found in values.items()}, issuers)
-    return Product({field: tuple(found) for field, found in values.items()})
+        raise _unknown(text, {field: tuple(distinct) for field, distinct in values.items()}, issuers)
+    return Product({field: tuple(distinct) for field, distinct in values.items()})
 
 
 def _implied_product(fields: Mapping[str, Value | _Absent]) -> dict[str, Value | _Absent]:

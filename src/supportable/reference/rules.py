@@ -65,19 +65,19 @@ def rule_details(rule_id: str, catalogue: RuleCatalogue, question: Question, pro
 
 
 def _by_topic_rule(rule_id: str, catalogue: RuleCatalogue) -> CatalogueEntry:
-    found = next((entry for entry in catalogue.values() for rule in entry.topic_rules if rule.id == rule_id), None)
-    if found is None:
+    holder = next((entry for entry in catalogue.values() for rule in entry.topic_rules if rule.id == rule_id), None)
+    if holder is None:
         document = rule_id.partition(".")[0]
         near = nearest(rule_id, [name for name in catalogue if name.startswith(f"{document}.")] or catalogue)
         hint = f"did you mean `{near}`? " if near else ""
         raise UsageError(f"unknown rule `{rule_id}`", None, f"{hint}Find rules with `supportable search`")
-    return found
+    return holder
 
 
 def _ruling(rule: TopicRule) -> str:
     topics = " + ".join(topic.removeprefix(USES) for topic in rule.uses)
-    own = [part for part in conjuncts(rule.applies) if part != Always(TRUE) and part not in map(topic_test, rule.uses)]
-    where = f", where {_in_one_line(All(tuple(own)))}" if own else ""
+    conditions = [part for part in conjuncts(rule.applies) if part != Always(TRUE) and part not in map(topic_test, rule.uses)]
+    where = f", where {_in_one_line(All(tuple(conditions)))}" if conditions else ""
     unless = f", unless with {' or '.join(topic.removeprefix(USES) for topic in rule.unless_uses)}" if rule.unless_uses else ""
     if rule.requires == Always(FALSE):
         return f"{topics}{where}: not allowed{unless}"

@@ -68,22 +68,22 @@ def versions_of(products: Sequence[Product], catalogue: RuleCatalogue, packs: Se
                 continue
             is_whole = all(map(_has_release, about)) and (clause.life_cycle or len(products) > 1)
             truth = evaluate(clause.requires, facts, matrices).truth if is_whole and clause.requires is not None else UNKNOWN
-            found = _version_rule(entry, about, question, met=None if truth is UNKNOWN else truth is TRUE)
-            if clause.life_cycle and (found.rule.rows or found.unlisted):
-                ends.append(((products.index(about[0]), found.met is None, clause.kind != "requirement", not found.rule.rows), found))
-            elif found.rule.rows or (not fit.unnamed and (found.unlisted or (truth is not UNKNOWN and _requires_a_release(clause, about)))):
+            shown = _version_rule(entry, about, question, met=None if truth is UNKNOWN else truth is TRUE)
+            if clause.life_cycle and (shown.rule.rows or shown.unlisted):
+                ends.append(((products.index(about[0]), shown.met is None, clause.kind != "requirement", not shown.rule.rows), shown))
+            elif shown.rule.rows or (not fit.unnamed and (shown.unlisted or (truth is not UNKNOWN and _requires_a_release(clause, about)))):
                 # Rules for a feature or a product that nobody named come last, and so do those about more than releases.
                 others = sum(not _is_release(field) for field in set(fields_in(clause.requires, pack.matrices)) - names.keys() - {"nodes"})
-                combinations.append(((len(entry.entry.features) + len(fit.unnamed), not found.rule.rows, others), found))
+                combinations.append(((len(entry.entry.features) + len(fit.unnamed), not shown.rule.rows, others), shown))
     return Versions(_in_order(ends), _in_order(combinations))
 
 
 def _pair_rules(pair: ReleasePair, catalogue: RuleCatalogue, packs: Sequence[Compiled]) -> Iterator[VersionRule]:
     """Yield the rules on two releases of one product that are written for it, and for no application that nobody named."""
-    for found in rules_on_pair(pair, _deployment([pair.newer]), [compiled.pack for compiled in packs]):
-        entry = catalogue[found.rule_id].entry
+    for pair_rule in rules_on_pair(pair, _deployment([pair.newer]), [compiled.pack for compiled in packs]):
+        entry = catalogue[pair_rule.rule_id].entry
         if fit_of(entry.scope, pair.newer.names).applies:
-            yield VersionRule(entry.rule, found.met, point=found.point)
+            yield VersionRule(entry.rule, pair_rule.met, point=pair_rule.point)
 
 
 def rows_of(
@@ -93,14 +93,14 @@ def rows_of(
 
     With `naming`, only those that have a release and name each of these products. Rows of several tables begin with the name of theirs.
     """
-    found = []
+    dated_rows = []
     for matrix in matrices:
         table = f"{matrix.id.rpartition('.')[2]}: " if len(matrices) > 1 else ""
         for row in (row for row in matrix.rows if row.dates.known_on(question.known)):
             meets = {product.meets(cell) for cell in row.cells if cell is not None for product in products}
             if False not in meets and (naming is None or (True in meets and _names(row, naming))):
-                found.append((str(row.dates.until) if row.dates.over_by(question.as_of) else NO_DATE, table + table_row(row).text))
-    return tuple(dict.fromkeys(text for _, text in sorted(found, key=lambda pair: pair[0], reverse=True) if text))
+                dated_rows.append((str(row.dates.until) if row.dates.over_by(question.as_of) else NO_DATE, table + table_row(row).text))
+    return tuple(dict.fromkeys(text for _, text in sorted(dated_rows, key=lambda pair: pair[0], reverse=True) if text))
 
 
 def _names(row: Row, products: Sequence[Product]) -> bool:
@@ -127,7 +127,7 @@ def _version_rule(entry: CatalogueEntry, products: Sequence[Product], question: 
         return VersionRule(entry.entry.rule._replace(rows=rows), met)
     # Of two products, the one with fewer rows of its own has the nearer ones.
     alone = [rows_of(tables, [product], question, naming=[product]) for product in products]
-    nearest = tuple(dict.fromkeys(row for own in sorted(alone, key=len) for row in own)) if all(alone) else ()
+    nearest = tuple(dict.fromkeys(row for of_product in sorted(alone, key=len) for row in of_product)) if all(alone) else ()
     return VersionRule(entry.entry.rule._replace(rows=nearest), met, _UNLISTED[tables[0].unlisted])
 
 
@@ -172,7 +172,9 @@ def _tests(entry: CatalogueEntry) -> Iterator[Is | Order]:
 
 def _deployment(products: Sequence[Product]) -> Deployment:
     """Return a deployment with the facts that are certain for these products, for evaluating conditions."""
-    facts: dict[str, Fact] = {field: Known(values[0]) for found in products for field, values in found.values.items() if len(values) == 1}
+    facts: dict[str, Fact] = {
+        field: Known(values[0]) for product in products for field, values in product.values.items() if len(values) == 1
+    }
     of_nodes = {field: fact for field, fact in facts.items() if FIELDS[field].listing == "nodes"}
     nodes = Listing((Item("", of_nodes, values_of(of_nodes)),), True)
     return deployment_of("", {field: fact for field, fact in facts.items() if not FIELDS[field].listing}, {"nodes": nodes})
