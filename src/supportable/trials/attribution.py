@@ -119,8 +119,8 @@ def attribute(
     ('cluster',)
     """
     names = tuple(difference.component for difference in differences)
-    made = _by_configuration(names, trials)
-    search = _Search(names, made, goal, impossible)
+    outcomes = _by_configuration(names, trials)
+    search = _Search(names, outcomes, goal, impossible)
     try:
         return search.run()
     except _Undecided as open_:
@@ -140,7 +140,7 @@ def _by_configuration(names: tuple[str, ...], trials: Iterable[tuple[Configurati
     twice = [name for number, name in enumerate(names) if name in names[:number]]
     if twice:
         raise UsageError(f"component `{twice[0]}` is listed twice among the differences", hint="list each component once")
-    made: dict[Configuration, list[str]] = {}
+    outcomes: dict[Configuration, list[str]] = {}
     for components, outcome in trials:
         configuration = frozenset(components)
         stray = sorted(configuration - set(names))
@@ -150,8 +150,8 @@ def _by_configuration(names: tuple[str, ...], trials: Iterable[tuple[Configurati
                 f"a trial names component `{stray[0]}`, which is not among the differences",
                 hint=f"did you mean `{near}`?" if near else f"components that differ: {', '.join(f'`{name}`' for name in names) or 'none'}",
             )
-        made.setdefault(configuration, []).append(outcome)
-    return made
+        outcomes.setdefault(configuration, []).append(outcome)
+    return outcomes
 
 
 class _Undecided(Exception):

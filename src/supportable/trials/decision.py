@@ -229,9 +229,9 @@ def decide(outcomes: Iterable[str], goal: Goal) -> Decision:
     'reproduced'
     """
     _check_possible(goal)
-    made = tuple(outcomes)
+    so_far = tuple(outcomes)
     walk = _walk_of(goal)
-    ran = _run(made, walk)
+    ran = _run(so_far, walk)
     appeared, not_appeared, _ = ran.counts
     more_with = more_without = 0
     more_expected = (0.0, 0.0)
@@ -249,7 +249,7 @@ def decide(outcomes: Iterable[str], goal: Goal) -> Decision:
         more_expected=more_expected,
         upper=upper,
         lower=lower,
-        robust_to_missing=_is_robust(made, walk, ran),
+        robust_to_missing=_is_robust(so_far, walk, ran),
         more_with=more_with,
         more_without=more_without,
         decided_after=ran.after,

@@ -72,8 +72,8 @@ def read_lab(path: Path) -> Lab:
         hint = "specify a lab file; see `docs/reproduction.md` for an example"
         raise LabError([Problem(f"the lab file cannot be read: {reason_of(error)}", Place(str(path)), hint)]) from None
     problems = Problems()
-    tree, found = read_marked(data, str(path))
-    problems.extend(found)
+    tree, syntax_problems = read_marked(data, str(path))
+    problems.extend(syntax_problems)
     lab = None
     if isinstance(tree, Table):
         lab = _lab(tree, path, hashlib.sha256(data).hexdigest(), problems)
@@ -149,20 +149,20 @@ def _environments(tree: Table, folder: Path, problems: Problems) -> tuple[Enviro
             "`environments` is missing or empty", (node or tree).place, "write `environments:` and below it `subject: {role: subject, ...}`"
         )
         return ()
-    found = []
+    environments = []
     for name, entry in node.pairs:
         if not _NAME.fullmatch(name.text):
             problems.add(
                 f"`{name.text}` is not a valid environment name", name.place, "use letters, digits, `-`, `_` and `.`, at most 64 characters"
             )
         if isinstance(entry, Table):
-            found.append(_environment(name, entry, folder, problems))
+            environments.append(_environment(name, entry, folder, problems))
         else:
             problems.add(
                 f"the environment `{name.text}` must be a mapping", entry.place, "write `role:`, `deployment:`, `trigger:` and `probe:`"
             )
-    roles = [environment.role for environment in found]
-    if len(found) == len(node.pairs) and all(roles):
+    roles = [environment.role for environment in environments]
+    if len(environments) == len(node.pairs) and all(roles):
         if roles.count("subject") != 1:
             problems.add(
                 f"{roles.count('subject')} environments have the role `subject`",
@@ -171,7 +171,7 @@ def _environments(tree: Table, folder: Path, problems: Problems) -> tuple[Enviro
             )
         if roles.count("reference") > 1:
             problems.add(f"{roles.count('reference')} environments have the role `reference`", node.place, "give the others `role: other`")
-    return tuple(found)
+    return tuple(environments)
 
 
 def _environment(name: Scalar, entry: Table, folder: Path, problems: Problems) -> Environment:
