@@ -46,8 +46,8 @@ class OverTime:
     @cached_property
     def strict(self) -> Timeline:
         """Each vendor's levels without assumptions."""
-        found = timeline_by(self.reading.deployment, self._packs, self.scope, self.reading.waivers)
-        return found._replace(read=self.reading.read, unread=self.reading.unread)
+        timeline = timeline_by(self.reading.deployment, self._packs, self.scope, self.reading.waivers)
+        return timeline._replace(read=self.reading.read, unread=self.reading.unread)
 
     @property
     def is_covered(self) -> bool:

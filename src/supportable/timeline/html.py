@@ -46,13 +46,13 @@ _WORDS: Mapping[str, Callable[..., Any]] = {
 
 def render(whole: OverTime, *, full: bool = False, past: bool = False) -> str:
     """Return the page. Past periods are collapsed unless `past` is set, and the vendors' levels unless `full` is."""
-    found, today = whole.strict, whole.scope.as_of
+    timeline, today = whole.strict, whole.scope.as_of
     periods = whole.periods if past else whole.coming
     earlier = [period for period in whole.periods if (period.first or "") < (periods[0].first or "")]
     return page(
         "timeline/page.html.jinja",
         {**FILTERS, **_WORDS},
-        found=found,
+        found=timeline,
         full=full,
         periods=describe_periods(periods, today),
         earlier=describe_periods(earlier, today),
@@ -60,12 +60,12 @@ def render(whole: OverTime, *, full: bool = False, past: bool = False) -> str:
         bars=stack_bars(whole, periods) if periods else None,
         dates=describe_dates(whole),
         footing=FOOTNOTE,
-        title=heading(found),
-        silent=silent(found),
+        title=heading(timeline),
+        silent=silent(timeline),
         picture=picture,
         lanes=[(word, f"{(100 * number + 50) / len(LANES):.3f}%") for number, word in enumerate(LANES)],
         edges=[f"{100 * number / len(LANES):.3f}%" for number in range(1, len(LANES))],
-        read=summarise_files_read(found.read),
+        read=summarise_files_read(timeline.read),
         few=CLAUSES_SHOWN,
         reports=(),
         styles=("timeline/style.css.jinja",),
@@ -74,5 +74,5 @@ def render(whole: OverTime, *, full: bool = False, past: bool = False) -> str:
 
 def _states(course: Course) -> list[str]:
     """Return the states that occur in a vendor's timeline, best first."""
-    found = {state(span.verdict) for span in course.spans}
-    return [word for word in (*LANES, "undecided", "silent") if word in found]
+    occurring = {state(span.verdict) for span in course.spans}
+    return [word for word in (*LANES, "undecided", "silent") if word in occurring]

@@ -19,18 +19,18 @@ SCHEMA = "supportable/timeline/1"
 
 def render(whole: OverTime) -> str:
     """Return the timeline as one JSON document."""
-    found = whole.strict
+    timeline = whole.strict
     document = {
         "schema": SCHEMA,
-        "deployment": found.deployment.name,
-        "as_of": found.scope.as_of,
-        "known": found.scope.known,
-        "from": found.scope.since,
-        "until": found.scope.until,
+        "deployment": timeline.deployment.name,
+        "as_of": timeline.scope.as_of,
+        "known": timeline.scope.known,
+        "from": timeline.scope.since,
+        "until": timeline.scope.until,
         "answers": [_period(period) for period in whole.periods],
-        "issuers": [_course(course) for course in found.courses],
-        "read": [{"file": file, "reader": reader} for file, reader in found.read],
-        "unread": [{"file": file.file, "reason": file.reason} for file in found.unread],
+        "issuers": [_course(course) for course in timeline.courses],
+        "read": [{"file": file, "reader": reader} for file, reader in timeline.read],
+        "unread": [{"file": file.file, "reason": file.reason} for file in timeline.unread],
     }
     return json.dumps(document, indent=2, ensure_ascii=False) + "\n"
 
