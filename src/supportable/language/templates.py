@@ -94,26 +94,26 @@ def slots_of(template: Template) -> Iterator[str]:
 
 def first_words(template: Template) -> set[str] | None:
     """Return the words that can begin a match, or `None` if any word can."""
-    found: set[str] = set()
+    starts: set[str] = set()
     for kind, content in template:
         if kind in (WORD, EXACT):
-            return {*found, content}
+            return {*starts, content}
         if kind in (GAP, SLOT):
             return None
         options = () if kind == NOT_BEFORE else content if kind == CHOICE else (content,)
         for words in (first_words(option) for option in options if option):
             if words is None:
                 return None
-            found |= words
+            starts |= words
         if options and all(options):
-            return found
+            return starts
     return None
 
 
 def keys_of(template: Template) -> frozenset[str] | None:
     """Return the rarest set of stems of which a matching text must contain one; `None` if there is no such set."""
-    found = [keys for part in template if (keys := _keys(part))]
-    return max(found, key=lambda keys: min(map(len, keys)) - len(keys) / 4, default=None)
+    key_sets = [keys for part in template if (keys := _keys(part))]
+    return max(key_sets, key=lambda keys: min(map(len, keys)) - len(keys) / 4, default=None)
 
 
 def _keys(part: Part) -> frozenset[str] | None:

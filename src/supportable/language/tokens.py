@@ -62,13 +62,13 @@ def tokens_of(text: str) -> list[Token]:
     >>> [token.stem for token in tokens_of("Twenty-four VMs aren't virtualised, on a 3rd host?")]
     ['24', 'vm', 'are', 'not', 'virtualiz', ',', 'on', '3th', 'host', '.']
     """
-    found: list[Token] = []
+    tokens: list[Token] = []
     for token in (token for match in _TOKEN.finditer(text) for token in _tokens(match)):
-        if found and NUMBERS.get(found[-1].text, 0) in range(20, 61, 10) and 0 < NUMBERS.get(token.text, 0) < 10:
-            tens = found.pop()
+        if tokens and NUMBERS.get(tokens[-1].text, 0) in range(20, 61, 10) and 0 < NUMBERS.get(token.text, 0) < 10:
+            tens = tokens.pop()
             token = Token(str(int(tens.stem) + int(token.stem)), f"{tens.text}-{token.text}", tens.start, token.end)
-        found.append(token)
-    return found
+        tokens.append(token)
+    return tokens
 
 
 def _tokens(match: re.Match[str]) -> Iterator[Token]:
