@@ -48,7 +48,7 @@ def ambiguous_facts(
     listings = {condition.listing for condition in conditions if isinstance(condition, Every) and condition.if_empty is Truth.UNKNOWN}
     unordered = ((field, [value for value in values(field) if FIELDS[field].order_key(value) is None]) for field in sorted(ordered))
     return AmbiguousFacts(
-        {field: tuple(dict.fromkeys(found)) for field, found in unordered if found}, frozenset(filter(is_empty, listings))
+        {field: tuple(dict.fromkeys(odd_values)) for field, odd_values in unordered if odd_values}, frozenset(filter(is_empty, listings))
     )
 
 
@@ -79,9 +79,12 @@ def read_both_ways(clauses: Iterable[Clause], matrices: tuple[Matrix, ...], odd:
             alike.append(clause)
         else:
             both.append((favourable, other))
-    made = (*matrices, *lenient.made.values(), *strict.made.values())
+    all_matrices = (*matrices, *lenient.made.values(), *strict.made.values())
     return Readings(
-        alike=tuple(alike), lenient=tuple(favourable for favourable, _ in both), strict=tuple(other for _, other in both), matrices=made
+        alike=tuple(alike),
+        lenient=tuple(favourable for favourable, _ in both),
+        strict=tuple(other for _, other in both),
+        matrices=all_matrices,
     )
 
 

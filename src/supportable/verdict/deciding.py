@@ -165,9 +165,9 @@ class Search:
         # What leaves most clauses unknown is most likely to leave the verdict undecided.
         longer = [{**so_far, slots[0]: value} for value in self.domain(slots[0])]
         for look, extended in sorted(((self._look(extended), extended) for extended in longer), key=lambda pair: -len(pair[0].unknown)):
-            found = self._search(slots[1:], extended, look, tried)
-            if found is not None:
-                return found
+            assignment = self._search(slots[1:], extended, look, tried)
+            if assignment is not None:
+                return assignment
         return None
 
     def _extend(self, assignment: Assignment) -> tuple[list[FactRef], Assignment]:
@@ -236,25 +236,25 @@ def candidate_values(name: str, atoms: list[Is | Order | Present]) -> list[Value
     field = FIELDS[name]
     named = [value for atom in atoms if isinstance(atom, Is) for value in atom.values if value is not ABSENT]
     named += [atom.bound for atom in atoms if isinstance(atom, Order)]
-    found: list[Value | _Absent] = []
+    candidates: list[Value | _Absent] = []
     if field.kind == "name":
-        found = list(field.values)
+        candidates = list(field.values)
     elif field.kind == "boolean":
-        found = [True, False]
+        candidates = [True, False]
     elif field.kind == "integer":
         numbers = {near for value in named for near in (int(value) - 1, int(value), int(value) + 1) if near >= 0}
-        found = [*sorted(numbers | {0})]
+        candidates = [*sorted(numbers | {0})]
     elif field.kind == "date":
         # Imported here because few fields are dates, and the command must start fast.
         from datetime import date, timedelta
 
         days = {(date.fromisoformat(str(value)) + timedelta(days)).isoformat() for value in named for days in (-1, 0, 1)}
-        found = [*sorted(days | {"2000-01-01"})]
+        candidates = [*sorted(days | {"2000-01-01"})]
     elif field.kind == "version":
-        found = ["0.0.1", *(near for value in named for near in (value, f"{value}.0.1")), "999999"]
+        candidates = ["0.0.1", *(near for value in named for near in (value, f"{value}.0.1")), "999999"]
     else:
-        found = [*named, *OTHER_TEXTS]
-    return found if field.none_is is not None else [*found, ABSENT]
+        candidates = [*named, *OTHER_TEXTS]
+    return candidates if field.none_is is not None else [*candidates, ABSENT]
 
 
 def _distinct(values: list[Value | _Absent], atoms: list[Is | Order | Present], by_value: bool) -> tuple[Value | _Absent, ...]:

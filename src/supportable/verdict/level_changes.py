@@ -81,7 +81,7 @@ class Cause(NamedTuple):
 
 def causes(before: Moment, after: Moment, deployment: Deployment) -> tuple[Cause, ...]:
     """Return the clauses behind a change, in the order of the packs."""
-    found: list[Cause] = []
+    clause_causes: list[Cause] = []
     behind = _behind(before, after)
     for old, new in zip(before.parts, after.parts, strict=True):
         was, now = old.found(), new.found()
@@ -90,12 +90,12 @@ def causes(before: Moment, after: Moment, deployment: Deployment) -> tuple[Cause
                 then, here = was.get(clause.id), now.get(clause.id)
                 left, leaves = ((pair[0] if pair is not None else clause).caps or "" for pair in (then, here))
                 events = tuple(dict.fromkeys(_events(clause, new.whole, (before, after), deployment)))
-                found.append(
+                clause_causes.append(
                     Cause(
                         clause=clause, pack=new.whole, before=_outcome(then), left=left, after=_outcome(here), leaves=leaves, events=events
                     )
                 )
-    return tuple(found)
+    return tuple(clause_causes)
 
 
 _WORDS = {FALSE: "false", UNKNOWN: "unknown", UNKNOWN_BUT_HARMLESS: "unknown", NOT_APPLICABLE: "not-applicable"}
@@ -119,15 +119,15 @@ class _Left(NamedTuple):
 
 
 def _left(moment: Moment) -> dict[tuple[str, str], _Left]:
-    found: dict[tuple[str, str], _Left] = {}
+    by_clause: dict[tuple[str, str], _Left] = {}
     for part in moment.parts:
         for clause, code in part.found().values():
             level = int(part.pack.tier(clause.caps or "").level)
             against = code == UNKNOWN or (code == UNKNOWN_BUT_HARMLESS and not moment.verdict.surely_applies)
             ends = level if code == FALSE else NOT_COUNTED, level if code == FALSE or against else NOT_COUNTED
             if code != NOT_APPLICABLE:
-                found[part.whole.id, clause.id] = _Left(ends, code, clause.caps)
-    return found
+                by_clause[part.whole.id, clause.id] = _Left(ends, code, clause.caps)
+    return by_clause
 
 
 def _behind(before: Moment, after: Moment) -> set[tuple[str, str]]:
@@ -135,18 +135,18 @@ def _behind(before: Moment, after: Moment) -> set[tuple[str, str]]:
     verdicts = before.verdict, after.verdict
     levels = [[NOT_COUNTED if level is None else int(level) for level in (verdict.best, verdict.worst)] for verdict in verdicts]
     absent = _Left((NOT_COUNTED, NOT_COUNTED))
-    found = set()
+    responsible = set()
     for name in {*left[0], *left[1]}:
         sides = left[0].get(name, absent), left[1].get(name, absent)
         for end in (0, 1):
             for come, gone in ((1, 0), (0, 1)):
                 if sides[come].ends[end] < min(levels[gone][end], sides[gone].ends[end]):
-                    found.add(name)
-    if not found and verdicts[0].surely_applies != verdicts[1].surely_applies:
+                    responsible.add(name)
+    if not responsible and verdicts[0].surely_applies != verdicts[1].surely_applies:
         surely = _surely(before), _surely(after)
-        found = surely[0] ^ surely[1]
-    if found:
-        return found
+        responsible = surely[0] ^ surely[1]
+    if responsible:
+        return responsible
     # Neither bound moved: the documents started or stopped applying, or the tier changed within one level.
     other = {name for name in {*left[0], *left[1]} if left[0].get(name) != left[1].get(name)}
     grades = {tier.id for verdict in verdicts for tier in (verdict.best_tier, verdict.worst_tier) if tier is not None}
@@ -156,15 +156,15 @@ def _behind(before: Moment, after: Moment) -> set[tuple[str, str]]:
 
 def _surely(moment: Moment) -> set[tuple[str, str]]:
     """Return the requirements that surely apply."""
-    found = set()
+    applying = set()
     for part in moment.parts:
         matrices = {matrix.id: matrix for matrix in part.pack.matrices}
         for clause, code in part.found().values():
             if code in (FALSE, TRUE) or (
                 code == UNKNOWN and evaluate(clause.applies, moment.verdict.deployment, matrices).truth is Truth.TRUE
             ):
-                found.add((part.whole.id, clause.id))
-    return found
+                applying.add((part.whole.id, clause.id))
+    return applying
 
 
 def _events(clause: Clause, pack: Pack, sides: tuple[Moment, Moment], deployment: Deployment) -> Iterator[Event]:

@@ -62,7 +62,7 @@ def _below(condition: Condition, matrices: dict[str, Matrix], deployment: Deploy
 
 
 def _nearest(matrix: Matrix, deployment: Deployment, matrices: dict[str, Matrix], item: Item | None) -> list[NearRow]:
-    found: list[tuple[float, NearRow]] = []
+    by_distance: list[tuple[float, NearRow]] = []
     for row in (*matrix.rows, *matrix.ended):
         differs = _one_difference(row, deployment, matrices, item)
         if row.over and differs == ():
@@ -75,8 +75,8 @@ def _nearest(matrix: Matrix, deployment: Deployment, matrices: dict[str, Matrix]
         )
         distance = _distance(near)
         if distance <= 1 - _ALIKE or FIELDS[near.field].kind != "text":
-            found.append((distance, near))
-    return [near for _, near in sorted(found, key=lambda pair: pair[0])[:ROWS_MAX]]
+            by_distance.append((distance, near))
+    return [near for _, near in sorted(by_distance, key=lambda pair: pair[0])[:ROWS_MAX]]
 
 
 def _one_difference(row: Row, deployment: Deployment, matrices: dict[str, Matrix], item: Item | None) -> tuple[Condition, ...] | None:

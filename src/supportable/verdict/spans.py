@@ -143,8 +143,8 @@ def _course(issuer: str, packs: Sequence[PackDays], deployment: Deployment, scop
 def state_of(verdict: Verdict) -> tuple[object, ...]:
     """Return what must be equal for two dates to share a span: both levels, their labels, and the effect of waivers."""
     plain = verdict.without_waivers
-    own = (verdict.applies, verdict.surely_applies, verdict.worst, verdict.best, verdict.label)
-    return own if plain is None else (*own, *state_of(plain))
+    state = (verdict.applies, verdict.surely_applies, verdict.worst, verdict.best, verdict.label)
+    return state if plain is None else (*state, *state_of(plain))
 
 
 class _Judging:
@@ -155,27 +155,27 @@ class _Judging:
         self.packs = packs
         self.deployment = deployment
         self.scope = scope
-        own = {clause.id for pack in packs for clause in pack.whole.clauses}
-        self.waivers = tuple(waiver for waiver in waivers if waiver.clause in own)
+        clause_ids = {clause.id for pack in packs for clause in pack.whole.clauses}
+        self.waivers = tuple(waiver for waiver in waivers if waiver.clause in clause_ids)
         self.made: dict[Compiled, tuple[Compiled, Outcomes, Mapping[int, str]]] = {}
 
     def days(self) -> list[str]:
         """Return the dates to evaluate: the first requested one, or the day before anything is known, and every date with a change."""
         # `NO_DATE` means "no date" and is handled separately.
-        found = {*(day for pack in self.packs for day in pack.days), *waiver_days(self.waivers)} - {NO_DATE}
-        start = self.scope.since or add_days(min(found, default=self.scope.as_of), -1)
-        return [start, *sorted(day for day in found if day > start and self.scope.has(day))]
+        change_days = {*(day for pack in self.packs for day in pack.days), *waiver_days(self.waivers)} - {NO_DATE}
+        start = self.scope.since or add_days(min(change_days, default=self.scope.as_of), -1)
+        return [start, *sorted(day for day in change_days if day > start and self.scope.has(day))]
 
     def on(self, day: str) -> Moment:
         """Return the issuer's verdict on a date."""
         known = self.scope.known_on(day)
-        made = [self._judged(pack.on(day)) for pack in self.packs]
-        packs = [compiled.pack for compiled, _, _ in made] if self.waivers else []
+        judged = [self._judged(pack.on(day)) for pack in self.packs]
+        packs = [compiled.pack for compiled, _, _ in judged] if self.waivers else []
         waiver_statuses = status_of(self.waivers, packs, self.deployment.name, Question(as_of=day, known=known))
-        verdict = Verdict(self.issuer, self.deployment, made, waiver_statuses)
+        verdict = Verdict(self.issuer, self.deployment, judged, waiver_statuses)
         parts = (
             Part(pack.whole, waive(compiled, waiver_statuses).pack, tuple(outcomes.outcomes))
-            for pack, (compiled, outcomes, _) in zip(self.packs, made, strict=True)
+            for pack, (compiled, outcomes, _) in zip(self.packs, judged, strict=True)
         )
         return Moment(as_of=day, known=known, verdict=verdict, parts=tuple(parts), waivers=waiver_statuses)
 

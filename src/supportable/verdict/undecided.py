@@ -108,10 +108,12 @@ def search_for(deployment: Deployment, packs: list[Compiled], known: Remainders 
 
     def look(assignment: Assignment) -> Probe:
         values, listings = assigned(padded, assignment)
-        found = [remainder.run(values, listings) for remainder in rest]
-        lenient = merged_ends([(remainder.pack, ends) for remainder, (_, ends, _) in zip(rest, found, strict=True)])
+        evaluated = [remainder.run(values, listings) for remainder in rest]
+        lenient = merged_ends([(remainder.pack, ends) for remainder, (_, ends, _) in zip(rest, evaluated, strict=True)])
         strict = (
-            merged_ends([(remainder.pack, ends) for remainder, (_, _, ends) in zip(rest, found, strict=True)]) if may_be_open else lenient
+            merged_ends([(remainder.pack, ends) for remainder, (_, _, ends) in zip(rest, evaluated, strict=True)])
+            if may_be_open
+            else lenient
         )
         if is_decided(lenient) and is_decided(strict):
             differ = (lenient and lenient[0].level) != (strict and strict[0].level)
@@ -119,9 +121,9 @@ def search_for(deployment: Deployment, packs: list[Compiled], known: Remainders 
                 decided=True,
                 settled=(),
                 unknown=frozenset(),
-                left_open=_left_open(rest, [parts for parts, _, _ in found], lenient) if differ else (),
+                left_open=_left_open(rest, [parts for parts, _, _ in evaluated], lenient) if differ else (),
             )
-        runs = [run for parts, _, _ in found for run in parts]
+        runs = [run for parts, _, _ in evaluated for run in parts]
         codes = [code for run in runs for code in run.outcomes]
         # A clause that is unknown but cannot fail is another state than one that can.
         harmless = [number for number, code in enumerate(codes) if code == UNKNOWN_BUT_HARMLESS]
