@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable
+from typing import NamedTuple
 
 from supportable.errors import DeploymentFileError, Problem
 from supportable.facts.conditions import Is, Matrix, Order, Present, Row
@@ -52,6 +53,14 @@ class ReadyExample:
 Ready = list[ReadyExample]
 
 
+class Survivor(NamedTuple):
+    """A mutant that no example detects: its clause, what was changed, and which example to add."""
+
+    clause: str
+    change: str
+    hint: str
+
+
 class ExampleRun:
     """The results of a pack's examples: problems, and the mutants that were detected or survived."""
 
@@ -59,7 +68,7 @@ class ExampleRun:
         self.problems: list[Problem] = []
         self.examples = 0
         self.caught = 0
-        self.survivors: tuple[tuple[str, str], ...] = ()
+        self.survivors: tuple[Survivor, ...] = ()
 
     def check(
         self, clause: Clause, examples: Iterable[Example], matrices: tuple[Matrix, ...], read: Callable[[Example], Deployment]
@@ -80,12 +89,12 @@ class ExampleRun:
                 self.problems.append(Problem(message, example.place, STALE_EXAMPLE))
         return ready
 
-    def count(self, clause: str, change: str, *, noticed: bool) -> None:
+    def count(self, clause: str, change: str, hint: str, *, noticed: bool) -> None:
         """Count one mutant of a clause."""
         if noticed:
             self.caught += 1
         else:
-            self.survivors += ((clause, change),)
+            self.survivors += (Survivor(clause, change, hint),)
 
 
 def _tables_of(clause: Clause, matrices: tuple[Matrix, ...]) -> list[Matrix]:

@@ -27,19 +27,23 @@ from supportable.facts.conditions import (
     Some,
     walk,
 )
-from supportable.facts.dates import NO_DATE, add_days
+from supportable.facts.dates import NO_DATE, UNDATED, add_days
 from supportable.facts.fields import FIELDS
 from supportable.facts.truth import FALSE, TRUE
 from supportable.policy.clauses import Clause, Pack
 
 
 class Mutant(NamedTuple):
-    """A changed clause, the matrices to evaluate it with, and a description of the change."""
+    """A changed clause, the matrices to evaluate it with, a description of the change, and the example that would detect it."""
 
     clause: Clause
     matrices: tuple[Matrix, ...]
     change: str
+    hint: str
 
+
+SCOPE_HINT = "add an example just inside this part of the scope, and a `not-applicable` one just outside it"
+REQUIREMENT_HINT = "add a `holds` and a `fails` example that differ only in this part, one on each side of its boundary"
 
 _TURNED = {
     "at_least": ("above", "at_most"),
@@ -52,18 +56,18 @@ _TURNED = {
 def mutants(clause: Clause, pack: Pack) -> Iterator[Mutant]:
     """Yield every mutant of a clause with a requirement, in a fixed order."""
     for changed, change in changed_conditions(clause.applies):
-        yield Mutant(clause._replace(applies=changed), pack.matrices, f"applies: {change}")
+        yield Mutant(clause._replace(applies=changed), pack.matrices, f"applies: {change}", SCOPE_HINT)
     if clause.requires is None:
         return
     for changed, change in changed_conditions(clause.requires):
-        yield Mutant(clause._replace(requires=changed), pack.matrices, f"requires: {change}")
+        yield Mutant(clause._replace(requires=changed), pack.matrices, f"requires: {change}", REQUIREMENT_HINT)
     names = [node.matrix for node in walk(clause.requires) if isinstance(node, InMatrix)]
     for name in names:
         for number, matrix in enumerate(pack.matrices):
             if matrix.id == name:
-                for changed_matrix, change in _matrix_mutants(matrix):
+                for changed_matrix, change, hint in _matrix_mutants(matrix):
                     changed_all = (*pack.matrices[:number], changed_matrix, *pack.matrices[number + 1 :])
-                    yield Mutant(clause, changed_all, f"matrix {name}: {change}")
+                    yield Mutant(clause, changed_all, f"matrix {name}: {change}", hint)
 
 
 def changed_conditions(condition: Condition) -> Iterator[tuple[Condition, str]]:
@@ -123,15 +127,16 @@ def _neighbours(field: str, bound: object) -> list[str | int]:
     return []
 
 
-def _matrix_mutants(matrix: Matrix) -> Iterator[tuple[Matrix, str]]:
+def _matrix_mutants(matrix: Matrix) -> Iterator[tuple[Matrix, str, str]]:
     for number, row in enumerate(matrix.rows):
         rest = (*matrix.rows[:number], *matrix.rows[number + 1 :])
-        yield matrix._replace(rows=rest), f"row {row.id} dropped"
-        for changed, change in _row_mutants(row):
+        yield matrix._replace(rows=rest), f"row {row.id} dropped", "add an example that only this row matches"
+        for changed, change, hint in _row_mutants(row, matrix):
             hidden = changed.dates.published != row.dates.published and any(_hides(other, changed, row) for other in rest)
             hidden = hidden or any(_is_superseded(other, changed, row) for other in rest)
             if not hidden and not any(_rules_out_anyway(other, changed, row) for other in rest):
-                yield matrix._replace(rows=(*matrix.rows[:number], changed, *matrix.rows[number + 1 :])), f"row {row.id}: {change}"
+                rows = (*matrix.rows[:number], changed, *matrix.rows[number + 1 :])
+                yield matrix._replace(rows=rows), f"row {row.id}: {change}", hint
 
 
 def _hides(other: Row, changed: Row, row: Row) -> bool:
@@ -156,16 +161,36 @@ def _rules_out_anyway(other: Row, changed: Row, row: Row) -> bool:
     return longer and not other.listed and wider and (other.dates.since or "") <= (changed.dates.until or "")
 
 
-def _row_mutants(row: Row) -> Iterator[tuple[Row, str]]:
+def _row_mutants(row: Row, matrix: Matrix) -> Iterator[tuple[Row, str, str]]:
     for name, day in row.dates._asdict().items():
         if day is not None:
+            hint = _date_hint(name, day)
             for days, words in ((-1, "a day earlier"), (1, "a day later")):
-                yield row._replace(dates=row.dates._replace(**{name: add_days(day, days)})), f"`{name}` {words}"
+                yield row._replace(dates=row.dates._replace(**{name: add_days(day, days)})), f"`{name}` {words}", hint
     for number, cell in enumerate(row.cells):
         if cell is None:
             continue
         cells: tuple[Is | Order | Present | None, ...] = (*row.cells[:number], None, *row.cells[number + 1 :])
-        yield row._replace(cells=cells), f"{cell.field} left open"
+        yield row._replace(cells=cells), f"{cell.field} left open", _open_cell_hint(cell.field, row, matrix)
+        hint = f"add examples of this row with each `{cell.field}` that it lists, and with one just outside"
         for changed, change in changed_conditions(cell):
             if isinstance(changed, Is | Order | Present):
-                yield row._replace(cells=(*row.cells[:number], changed, *row.cells[number + 1 :])), change
+                yield row._replace(cells=(*row.cells[:number], changed, *row.cells[number + 1 :])), change, hint
+
+
+def _date_hint(name: str, day: str) -> str:
+    """Name the two days between which one of a row's dates takes effect."""
+    key = "as_of" if name in ("since", "until") else "known"
+    before, after = (day, add_days(day, 1)) if name == "until" else (add_days(day, -1), day)
+    return f"add examples of this row with `{key}: {before}` and `{key}: {after}`"
+
+
+def _open_cell_hint(field: str, row: Row, matrix: Matrix) -> str:
+    """Describe an example that tells a row from one that matches every value of a field."""
+    meaning = f"the row then matches every `{field}`"
+    if row.listed and row.dates.until and not matrix.lapses and matrix.unlisted is not FALSE:
+        # Once it has expired, the open row rules out everything. Before that, other expired rows can hide it.
+        after = add_days(row.dates.until, 1)
+        return f"{meaning}; add an `unknown` example of this row without that field, with `as_of: {after}`"
+    when = "" if row.dates == UNDATED else ", on a date when the row is in effect"
+    return f"{meaning}; add an example of this row with a value that no row lists, or without that field{when}"

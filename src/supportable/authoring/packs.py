@@ -6,12 +6,14 @@ A pack given by its folder is loaded alongside the built-in ones, and replaces o
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
+from itertools import groupby
 from pathlib import Path
 from typing import NamedTuple
 
 from supportable.authoring.examples import ExampleRun, MutantDetector
 from supportable.checking import example_deployment
 from supportable.errors import UsageError, nearest, reason_of
+from supportable.pages.words import wrap_lines
 from supportable.policy.cache import Cache
 from supportable.policy.clauses import Pack
 from supportable.policy.load import check_documents, compiled_packs, of_each, prepare, whole_packs
@@ -69,18 +71,20 @@ def run_examples(pack: Pack, mutate: bool = False) -> ExampleRun:
     for clause in pack.clauses:
         examples = MutantDetector(run.check(clause, clause.examples, pack.matrices, example_deployment))
         for mutant in mutants(clause, pack) if mutate and clause.kind == "requirement" else ():
-            run.count(clause.id, mutant.change, noticed=examples.notices(mutant.clause, mutant.matrices))
+            run.count(clause.id, mutant.change, mutant.hint, noticed=examples.notices(mutant.clause, mutant.matrices))
     run_topic_examples(pack, run, mutate=mutate)
     return run
 
 
-def policy_mutate(names: Sequence[str], packs: Sequence[Path | str]) -> tuple[str, bool]:
-    """Mutate every requirement and report the mutants that its examples do not detect."""
+def policy_mutate(names: Sequence[str], packs: Sequence[Path | str], width: int) -> tuple[str, bool]:
+    """Mutate every requirement and report the mutants that its examples do not detect, with the examples to add."""
     lines: list[str] = []
     whole = True
     for pack in named_packs(names, packs):
         run = run_examples(pack, mutate=True)
-        lines += [f"{clause}: not detected: {change}" for clause, change in run.survivors]
+        for (clause, hint), alike in groupby(run.survivors, key=lambda survivor: (survivor.clause, survivor.hint)):
+            lines += [f"{clause}: not detected: {survivor.change}" for survivor in alike]
+            lines += wrap_lines(f"hint: {hint}", width, 0, 2)
         total = run.caught + len(run.survivors)
         lines.append(f"{pack.id}: {run.caught} of {total} mutants detected ({100 * run.caught / total if total else 100:.1f} %)")
         whole = whole and not run.survivors

@@ -49,7 +49,7 @@ def _mutate(clause: Clause, mutants: Iterable[TopicMutant], ready: Ready, pack: 
     for mutant in mutants:
         noticed = examples.notices(mutant.clause, pack.matrices)
         if noticed or any(True for _ in distinguishing_witnesses(clause, mutant, pack.matrices)):
-            run.count(clause.id, mutant.change, noticed=noticed)
+            run.count(clause.id, mutant.change, mutant.hint, noticed=noticed)
 
 
 def scope_of(clause: Clause) -> Clause:

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 
-from supportable.authoring.mutants import changed_conditions
+from supportable.authoring.mutants import REQUIREMENT_HINT, SCOPE_HINT, changed_conditions
 from supportable.authoring.witnesses import Witness, WitnessQuery, deployment_from
 from supportable.facts.conditions import All, Always, Condition, Matrix, Not
 from supportable.facts.deployment import derive
@@ -29,6 +29,7 @@ class TopicMutant(NamedTuple):
     within: tuple[Condition, ...]
     old: Condition
     new: Condition
+    hint: str
 
 
 def own_conditions(rule: TopicRule) -> tuple[Condition | None, Condition | None]:
@@ -44,16 +45,16 @@ def rule_mutants(rule: TopicRule, clause: Clause) -> Iterator[TopicMutant]:
         scope, _, *unless = clause.applies.parts
         within = (scope, *rule.applies.parts[:-1], *unless)
         for new, change in changed_conditions(applies):
-            yield TopicMutant(clause._replace(applies=All((*within, new))), f"applies: {change}", within, applies, new)
+            yield TopicMutant(clause._replace(applies=All((*within, new))), f"applies: {change}", within, applies, new, SCOPE_HINT)
     if requires is not None:
         for new, change in changed_conditions(requires):
-            yield TopicMutant(clause._replace(requires=new), f"requires: {change}", (clause.applies,), requires, new)
+            yield TopicMutant(clause._replace(requires=new), f"requires: {change}", (clause.applies,), requires, new, REQUIREMENT_HINT)
 
 
 def scope_mutants(scope: Clause) -> Iterator[TopicMutant]:
     """Yield the mutants of where a clause applies."""
     for new, change in changed_conditions(scope.applies):
-        yield TopicMutant(scope._replace(applies=new), f"applies: {change}", (), scope.applies, new)
+        yield TopicMutant(scope._replace(applies=new), f"applies: {change}", (), scope.applies, new, SCOPE_HINT)
 
 
 def distinguishing_witnesses(

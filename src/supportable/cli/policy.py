@@ -106,7 +106,7 @@ def _lint(options: argparse.Namespace) -> int:
 
 
 def _mutate(options: argparse.Namespace) -> int:
-    text, whole = policies.policy_mutate(options.names, options.pack)
+    text, whole = policies.policy_mutate(options.names, options.pack, width())
     print_report(text)
     return MET if whole else NOT_MET
 
