@@ -88,3 +88,9 @@ def test_only_a_supported_from_evidence_says_that_other_features_were_not_checke
     (tmp_path / "good.xml").write_text(CIB.format(fencing="true"))
     (tmp_path / "bad.xml").write_text(CIB.format(fencing="false"))
     assert (says_so("nodes.yaml", "good.xml"), says_so("nodes.yaml", "bad.xml"), says_so("nodes.yaml")) == (True, False, False)
+
+
+def test_the_notes_say_what_to_do_about_a_topic_without_a_sign(command):
+    """The author may leave it, or add a sign."""
+    output = " ".join(command("policy", "lint", "proxmox-ve-clusters", "--notes").stdout.split())
+    assert "hint: no change is needed" in output and "add that to `signs`" in output

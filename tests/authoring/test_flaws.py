@@ -313,3 +313,11 @@ def test_a_row_within_another_is_not_redundant_if_it_expires_sooner(until, lapse
     found = table_flaws(Matrix("m", (PACK,), rows, FALSE)._replace(lapses=lapses))
 
     assert any(flaw.kind == "table row repeats" for flaw in found) == repeats
+
+
+def test_the_note_on_a_hidden_tier_says_what_to_change():
+    """Its only clause fails exactly when one with a worse tier does."""
+    low = clause("d1.low", Always(TRUE), Is(BACK, (True,)), "worst")
+    [note] = [flaw for flaw in clause_flaws(pack(low, low._replace(id="d1.same", caps="middle"))).flaws if flaw.severity == "note"]
+
+    assert note.hint.startswith("narrow the clauses that cap at a worse tier, or remove this tier")

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 
 import pytest
 
@@ -77,3 +78,13 @@ def test_a_review_needs_its_clauses_and_a_reason(tmp_path):
         messages(tmp_path, ONLY_STOP, "{values: freeze}")
 
     assert "needs `clauses`" in str(raised.value) and "`why` is missing" in str(raised.value)
+
+
+@pytest.mark.parametrize("clause", [ON_RHEL_9, ONLY_STOP])
+def test_the_hint_shows_the_review_that_ends_the_note(tmp_path, clause):
+    """The entry can be copied as it is."""
+    messages(tmp_path / "a", clause)
+    report = policy_lint([str(next((tmp_path / "a").iterdir()))], (), "2026-12-27", form="json").report
+    [entry] = re.findall(r"write `reviewed: \[(.*?)\]` in `upkeep.yaml`", report)
+
+    assert messages(tmp_path / "b", clause, entry) == []

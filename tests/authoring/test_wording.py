@@ -62,3 +62,22 @@ def test_a_statement_that_forbids_must_be_evaluated():
     assert kinds("MPIO is supported") == kinds("You must restart it", stance="process") == []
     assert kinds("MPIO is not supported", evaluated_by=("a.c",)) == []
     assert [flaw.kind for _, flaw in unknown_evaluators([pack_of("MPIO", evaluated_by=("a.c",))])] == [NOT_EVALUATED]
+
+
+def test_the_hint_names_the_level_that_fits_the_quotation():
+    """Each mismatch has its own remedy."""
+    remedies = {
+        ("Nodes must be in one domain", "none"): "`level: limited` and `basis: requirement`",
+        ("Dynamic disks aren't supported", "limited"): "`level: unsupported`",
+        ("Dynamic disks aren't supported", "advice"): "`kind: requirement`",
+        ("should only be used with three nodes", "none"): "`recommendation`",
+    }
+    for arguments, remedy in remedies.items():
+        [flaw] = wording_flaws(pack_of(*arguments), "error")
+        assert remedy in flaw.hint
+
+
+def test_at_most_is_a_product_maximum():
+    """It may end support, as "up to" may, unless it is only advice."""
+    assert kinds("A cluster has at most 16 nodes", "none") == []
+    assert kinds("A cluster should have at most 16 nodes", "none") == [WRONG_LEVEL]

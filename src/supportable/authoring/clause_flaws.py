@@ -128,7 +128,7 @@ def _tiers(pack: Pack, dead: set[str], finder: _Finder) -> Iterator[Flaw]:
                 severity=NOTE,
                 kind="no clause leads there",
                 message=message,
-                hint="check the clauses that cap at a worse tier",
+                hint="narrow the clauses that cap at a worse tier, or remove this tier if no deployment can have it",
                 place=leading[0].place,
                 clauses=tuple(clause.id for clause in leading),
             )

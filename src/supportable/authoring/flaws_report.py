@@ -14,6 +14,10 @@ from supportable.pages.words import counted, wrap_lines
 
 SCHEMA = "supportable/lint/1"
 _UNSHOWN_MAX = 3
+_UNSHOWN_HINT = (
+    "no change is needed: users state a topic in a question, or under `uses` in a deployment file. "
+    "If a resource or package reveals it, add that to `signs` in the vocabulary"
+)
 
 
 class Checked(NamedTuple):
@@ -90,6 +94,7 @@ def render(found: FoundFlaws, notes: bool, width: int) -> str:
         lines += [line for text in result.to_do for line in wrap_lines(f"{result.pack}: to do: {text}", width, 0, 2)]
         if notes and result.unshown:
             lines += wrap_lines(f"{result.pack}: {_unshown(result.unshown)}: {', '.join(result.unshown)}", width, 0, 2)
+            lines += wrap_lines(f"hint: {_UNSHOWN_HINT}", width, 0, 2)
         count = sum(flaw.severity == NOTE for flaw in result.flaws)
         hidden += count
         wrong = len(result.problems) + len(result.flaws) - count
@@ -127,11 +132,14 @@ def _ending(ending: Ending, as_of: str) -> str:
 
 
 def _flaws(flaws: Sequence[Flaw], notes: bool, width: int) -> Iterator[str]:
+    last_blocked = next((flaw for flaw in reversed(flaws) if flaw.kind == "no way out"), None)
     for flaw in flaws:
         if flaw.severity == ERROR or notes:
             where = f"{flaw.place}: " if flaw.place else ""
             if flaw.kind == "no way out":
                 yield from wrap_lines(f"{flaw.severity}: {flaw.message}; blocked by: {', '.join(flaw.clauses)}", width, 0, 2)
+                if flaw is last_blocked:
+                    yield from wrap_lines(f"hint: {flaw.hint}", width, 0, 2)
                 continue
             yield f"{where}{flaw.severity}: {flaw.message}"
             yield from wrap_lines(f"hint: {flaw.hint}", width, 0, 2)

@@ -35,14 +35,26 @@ def scope_flaws(pack: Pack, reviewed: Sequence[Reviewed], answering: Answering, 
         examples = _FailingExamples(clause, pack)
         if lifted := [release for release in examples.supported_nearby(answering, day) if release not in known]:
             message = f"what `{clause.id}` refuses is supported on {', '.join(lifted)}"
-            hint = "a softer verb does not lift a rule: widen it, or record under `reviewed` in `upkeep.yaml` why it ends there"
+            hint = (
+                "add these releases to `applies`, even if their document words the rule more softly; "
+                f"if the restriction has ended, {_review(clause, lifted)}"
+            )
             yield Flaw(severity, "lifted on the next release", message, hint, clause.place, (clause.id,))
         if any(not entry.values for entry in entries):
             continue
         if refused := [value for value in examples.refused_unnamed() if value not in known]:
             message = f"`{clause.id}` also refuses values that it never names: {', '.join(refused)}"
-            hint = "narrow `applies`, or record under `reviewed` in `upkeep.yaml` why the document excludes them"
+            hint = (
+                "if the document does not exclude them, narrow `applies` or allow them in `requires`; "
+                f"if it does, {_review(clause, refused)}"
+            )
             yield Flaw(severity, "closed list", message, hint, clause.place, (clause.id,))
+
+
+def _review(clause: Clause, values: Sequence[str]) -> str:
+    """Say how to record that the outcome for these values was compared with the document."""
+    entry = f"{{clauses: [{clause.id}], values: [{', '.join(values)}], why: REASON}}"
+    return f"write `reviewed: [{entry}]` in `upkeep.yaml`, next to `pack.yaml`"
 
 
 class _FailingExamples:

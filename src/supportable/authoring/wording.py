@@ -19,7 +19,7 @@ _NOT = r"(?:\bnot|n't|\bno longer|\bnever|\bno|\bneither|\bnor|\bnone)\b"
 _NO_SUPPORT = re.compile(rf"\bun-?support|\bdesupport|{_NOT}(?: \S+){{0,3}} support|\b(?:los(?:e|es|s of)|voids?)\b.*\bsupport")
 _OF_SUPPORT = re.compile(
     rf"support|certif|\bcannot\b|\bcan't\b|\bcan only\b|\bonly available\b|\bavailable only\b|\bimpossible\b|\bunavailable\b|\bremoved\b|"
-    r"\bmaximum\b|\bup to\b|\bcan have\b|\bintroduc|\bfails\b|\bonly accept|"
+    r"\bmaximum\b|\bat most\b|\bup to\b|\bcan have\b|\bintroduc|\bfails\b|\bonly accept|"
     r"\btechnology preview\b|\bnot included\b|\bcan \S+ only\b|\bis new in\b|\bstarting with\b|"
     rf"\bdiscontinued\b|{_NOT}(?: \S+){{0,2}} (?:possible|available|allowed|permitted|compatible|work)"
 )
@@ -27,6 +27,23 @@ _MUST = re.compile(r"\bmust\b|\brequire[sd]?\b|\bmandatory\b|\bha(?:s|ve) to\b")
 _ADVICE = re.compile(r"\bshould\b|\bshouldn't\b|\brecommend|\bbest practice|\badvis(?:e|able)|\bdiscourage|\bavoid\b|(?<!not )\bconsider\b")
 _OWN_GRADE = re.compile(r"\breasonable\b|\bbest[- ]effort\b|\blimited\b")
 _FORBIDDING_STANCES = ("not-allowed", "required", "limited")
+
+_QUOTE = "or quote the words that set the level in `words` or `level_words`"
+_STILL_SUPPORTED = "says that the product cannot work, but does not end support"
+_BINDING = "is a recommendation, but its quotation is binding"
+_ONLY_ADVICE = "lowers the level, but its quotation is advice"
+_TOO_MILD = 'caps at limited support, but its quotation says "not supported"'
+_TOO_STRICT = "makes a deployment unsupported, but its quotation does not say so"
+_HINTS = {
+    _STILL_SUPPORTED: "set `caps` to a tier with `level: unsupported`, or remove `cannot_work`",
+    _BINDING: f"write `kind: requirement` and add `caps`, {_QUOTE}",
+    _ONLY_ADVICE: f"make it a `recommendation` without `caps`, {_QUOTE}",
+    _TOO_MILD: f"set `caps` to a tier with `level: unsupported`, {_QUOTE}",
+    _TOO_STRICT: (
+        'quote the words that end support, such as "not supported", in `words` or `level_words`; '
+        'if the document only says "must", set `caps` to a tier with `level: limited` and `basis: requirement`'
+    ),
+}
 
 
 def wording_flaws(pack: Pack, severity: str) -> Iterator[Flaw]:
@@ -39,8 +56,7 @@ def wording_flaws(pack: Pack, severity: str) -> Iterator[Flaw]:
             message = f"`{clause.id}` forbids or requires something, but nothing evaluates it"
             yield Flaw(severity, NOT_EVALUATED, message, hint, clause.place, (clause.id,))
         elif problem := _against_wording(clause, pack, lowers=clause.id in lowering):
-            hint = "change `kind` or `caps`, or quote the words that set the level in `words` or `level_words`"
-            yield Flaw(severity, WRONG_LEVEL, f"`{clause.id}` {problem}", hint, clause.place, (clause.id,))
+            yield Flaw(severity, WRONG_LEVEL, f"`{clause.id}` {problem}", _HINTS[problem], clause.place, (clause.id,))
 
 
 def unknown_evaluators(packs: Sequence[Pack]) -> Iterator[tuple[str, Flaw]]:
@@ -72,19 +88,19 @@ def _against_wording(clause: Clause, pack: Pack, *, lowers: bool) -> str:
     """Describe how a clause's level differs from its quotation. `lowers`: one of its topic rules lowers the level."""
     if clause.cannot_work is not None:
         ends_support = clause.caps is not None and pack.tier(clause.caps).level is Level.UNSUPPORTED
-        return "" if ends_support else "says that the product cannot work, but does not end support"
+        return "" if ends_support else _STILL_SUPPORTED
     quoted = _plain(clause.level_words or clause.citation.words)
     binding = _NO_SUPPORT.search(quoted) or _MUST.search(quoted)
     if clause.kind == "recommendation":
-        return "is a recommendation, but its quotation is binding" if binding and not _ADVICE.search(quoted) else ""
+        return _BINDING if binding and not _ADVICE.search(quoted) else ""
     if (clause.caps or lowers) and _ADVICE.search(quoted) and not binding:
-        return "lowers the level, but its quotation is advice"
+        return _ONLY_ADVICE
     if clause.caps is None or clause.life_cycle or _names_grade(quoted, pack.tier(clause.caps)):
         return ""
     if pack.tier(clause.caps).level is Level.LIMITED:
-        return 'caps at limited support, but its quotation says "not supported"' if _NO_SUPPORT.search(quoted) else ""
+        return _TOO_MILD if _NO_SUPPORT.search(quoted) else ""
     is_list = matrices_read(clause) and not _MUST.search(quoted)
-    return "" if is_list or _OF_SUPPORT.search(quoted) else "makes a deployment unsupported, but its quotation does not say so"
+    return "" if is_list or _OF_SUPPORT.search(quoted) else _TOO_STRICT
 
 
 def _names_grade(quoted: str, tier: Tier) -> bool:
