@@ -7,6 +7,7 @@ owner of a current, supported system would.
 from __future__ import annotations
 
 import argparse
+import shlex
 from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -66,12 +67,13 @@ def run(options: argparse.Namespace) -> int:
     if not reading.read:
         known = _with_enough_nodes(advisor, known, examples)
         questions += stated_first(known, examples)
-    text = start_file(known, questions, str(target or "FILE"), newest_versions(known) | examples)
+    to_check = " ".join([str(target or "FILE"), *(f"--pack {shlex.quote(pack)}" for pack in options.pack)])
+    text = start_file(known, questions, to_check, newest_versions(known) | examples)
     if target is None:
         print_report(text)
     else:
         save_text(target, text)
-        print_report(f"Wrote {target}. Fill in what you know, then run: supportable check {target}\n")
+        print_report(f"Wrote {target}. Fill in what you know, then run: supportable check {to_check}\n")
     return MET
 
 
