@@ -21,6 +21,7 @@ from two_packs import write_pack
 
 ROOT = Path(__file__).parents[2]
 GUIDE = (ROOT / "docs" / "authoring.md").read_text(encoding="utf-8")
+BEFORE_FIELDS, _, FROM_FIELDS = GUIDE.partition("## Add fields and features")
 
 
 @pytest.fixture
@@ -115,17 +116,91 @@ def test_following_the_guide_gives_a_working_pack(run):
     assert judged[0] == 10 and "Contoso: limited support - Contoso says: help with questions only" in judged[1]
 
 
-def test_the_files_of_the_guide_give_a_pack_with_a_life_cycle(run):
-    """Each is saved under the name in its first line."""
-    for text, name in re.findall(r"```yaml\n(# (\S+\.yaml)\n.*?)```", GUIDE, re.S):
+def save_files(section: str) -> None:
+    """Save the files of a part of the guide in `acme`, each under the name in its first line."""
+    for text, name in re.findall(r"```yaml\n(# (\S+\.yaml)\n.*?)```", section, re.S):
         Path("acme", name).parent.mkdir(parents=True, exist_ok=True)
         Path("acme", name).write_text(text)
+
+
+def test_the_files_of_the_guide_give_a_pack_with_a_life_cycle(run):
+    """Each is saved under the name in its first line."""
+    save_files(BEFORE_FIELDS)
 
     assert_runs_as_printed(run, "acme")
     lines = re.search(r"```sh\n(supportable init .*?)```", GUIDE, re.S)[1].splitlines()
     _, checked, planned = (run(*shlex.split(line)[1:])[1] for line in lines)
 
     assert "AcmeDB 4" in checked and "AcmeDB 5" in planned
+
+
+def test_the_guide_adds_a_setting_and_a_forbidden_feature(process, tmp_path, monkeypatch):
+    """Lint has no note, no mutant survives, and the answer lists both problems."""
+    monkeypatch.chdir(tmp_path)
+    save_files(GUIDE)
+    with Path("acme/vocabulary.yaml").open("a") as vocabulary:
+        vocabulary.write(re.search(r"```yaml\n(fields:.*?)```", FROM_FIELDS, re.S)[1])
+    lines = re.search(r"```sh\n(.*?)```", FROM_FIELDS, re.S)[1].splitlines()
+    linted, mutated, asked = (process(*shlex.split(line)[1:]) for line in lines)
+
+    assert (linted.returncode, mutated.returncode) == (0, 0)
+    assert "0 problems\nevidence cannot show 1 forbidden topic" in linted.stdout
+    assert "FAIL  The commit mode is not strict." in asked.stdout and "FAIL  Memory tables are not supported." in asked.stdout
+
+
+def test_init_repeats_the_pack_in_the_command_that_it_suggests(run):
+    """Without the pack, `check` would not know the product."""
+    save_files(BEFORE_FIELDS)
+    Path("acme").rename("my acme")
+    output = run("init", "AcmeDB 4 with Pacemaker on RHEL 9", "--pack", "my acme", "-o", "db.yaml")[1]
+    suggested = "then run: supportable check db.yaml --pack 'my acme'\n"
+
+    assert output.endswith(suggested) and suggested in Path("db.yaml").read_text()
+
+
+def test_the_sample_clause_of_a_new_pack_has_no_note(run):
+    """An author who copies it starts with `failed`, `fix`, and a quotation that fits the level."""
+    Path("terms.txt").write_text("A single node is not supported.\n")
+    run("policy", "new", "terms.txt", "-o", "care")
+    file = Path("care/clauses/terms.yaml")
+    sample = re.search(r"(?ms)^# clauses:.*?^#$", file.read_text())[0]
+    clauses = re.sub(r"(?m)^# ?", "", sample).replace("HASH", sentences("A single node is not supported.")[0].hash)
+    file.write_text(file.read_text().replace("clauses: []\n", clauses, 1))
+
+    assert run("policy", "lint", "care")[1].endswith("care: 1 clause, 3 examples, 0 problems\n")
+
+
+def test_mutate_says_which_examples_to_add(run):
+    """Mutants that need the same examples share a hint, and following the hints for open cells detects them."""
+    save_files(BEFORE_FIELDS)
+    dates, platforms = Path("acme/clauses/terms.yaml"), Path("acme/clauses/platforms.yaml")
+    dates.write_text(re.sub(r".*as_of: 2031.*\n", "", dates.read_text()).replace("[{as_of: 2027-03-31", "[{as_of: 2027-04-01"))
+    whole = platforms.read_text()
+    platforms.write_text(re.sub(r".*rhel-8.*\n", "", whole))
+    output = " ".join(run("policy", "mutate", "acme")[1].split())
+
+    assert "row 5 dropped hint: add an example that only this row matches" in output
+    assert "row 5: `until` a day earlier terms.in-support: not detected:" in output
+    assert "a day later hint: add examples of this row with `as_of: 2031-03-31` and `as_of: 2031-04-01`" in output
+    assert (
+        "row 5: workload.release left open hint: the row then matches every `workload.release`; "
+        "add an `unknown` example of this row without that field, with `as_of: 2031-04-01`"
+    ) in output
+    assert "every `nodes.os.release`; add an example of this row with a value that no row lists" in output
+
+    platforms.write_text(whole)
+    dates.write_text(dates.read_text().replace("unknown: [", "unknown: [{as_of: 2031-04-01, workload: {product: acmedb}}, "))
+    assert "left open" not in run("policy", "mutate", "acme")[1]
+
+
+def test_mutate_tells_a_gap_in_the_scope_from_one_in_the_requirement(run):
+    """The first needs a `not-applicable` example, the second one on each side of a boundary."""
+    file = follow_the_guide(run) / "clauses" / "agreement-2026.yaml"
+    file.write_text(re.sub(r".*(service: mscs|nodes: 8).*\n", "", file.read_text()))
+    output = " ".join(run("policy", "mutate", "contoso-care")[1].split())
+
+    assert "applies: part 2 dropped hint: add an example just inside this part of the scope" in output
+    assert "below 8 hint: add a `holds` and a `fails` example" in output
 
 
 @pytest.mark.parametrize(
@@ -221,6 +296,7 @@ def test_a_blocked_release_is_reported_with_the_blocking_clause(run):
         "microsoft-lifecycle-data.exchange",
     ) in blocked
     assert "subscription-edition" not in "".join(values for values, _ in blocked)
+    assert text.count("hint: expected if the issuer has ended support") == 1
 
 
 def test_a_change_is_reported_with_a_witness(run, tmp_path):

@@ -123,11 +123,13 @@ clauses: []
 #     kind: requirement
 #     says: A cluster has at least two nodes.          # your own sentence
 #     section: "2.1"
-#     words: a cluster of two or more nodes            # at most twelve words of the document
+#     words: a single node is not supported            # at most twelve words of the document
 #     sentences: [HASH]                                # from the list in `sentences/`
 #     requires: {count: {nodes: {at_least: 2}}}
 #     caps: not-supported                              # the tier that applies if it does not hold
 #     why: Section 2.1 excludes single nodes.
+#     failed: The cluster has only one node.           # what the answer then says
+#     fix: Add a second node.
 #     asked:                                           # example questions, for search
 #       - Is a single-node cluster supported?
 #     examples:
