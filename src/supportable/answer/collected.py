@@ -118,7 +118,16 @@ class Collected:
             return ()
         if self.context.uninvolved:
             return (vendor_question(self.context.uninvolved, self.context.known),)
+        if not self.review.completeness.not_covered and self._all_are_left_out:
+            return (vendor_question(self.context.involved, self.context.known),)
         return self.review.completeness.not_covered
+
+    @property
+    def _all_are_left_out(self) -> bool:
+        """Whether the selected vendors' rules affirm no product, and every product is another vendor's."""
+        if not (self.context.system_elsewhere and self.context.involved) or self.unchecked:
+            return False
+        return all(row.status is RowStatus.NOT_CHECKED for row in self._rows)
 
     @cached_property
     def _products(self) -> list[Product]:
@@ -146,12 +155,11 @@ class Collected:
     @property
     def unchecked(self) -> list[Product]:
         """The application, cluster software or operating systems that no rule affirms."""
-        pairs = zip(self._products, self._rows, strict=True)
-        unchecked = [product for product, row in pairs if row.status is RowStatus.NOT_CHECKED and row.layer.is_essential]
-        if all(row.status is RowStatus.NOT_CHECKED for row in self._rows):
-            # The user may leave out a vendor, but "supported" still needs one product that a rule affirms.
-            return unchecked
-        return [product for product in unchecked if not _is_left_out(product, self.context)]
+        return [
+            product
+            for product, row in zip(self._products, self._rows, strict=True)
+            if row.status is RowStatus.NOT_CHECKED and row.layer.is_essential and not _is_left_out(product, self.context)
+        ]
 
 
 def _not_affirmed(row: StackRow) -> StackRow:
