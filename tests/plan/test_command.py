@@ -298,3 +298,12 @@ def test_a_plan_for_a_partial_node_list_is_applied_where_possible(capsys, tmp_pa
 
     assert code == 0 and "another node" not in " ".join(out.split()).replace("its services to another node", "")
     assert "fencing: true" in bundle.read_text() and bundle.read_text().count("name:") == 1
+
+
+def test_the_priced_steps_say_what_they_leave_out_and_how_they_add_up(capsys):
+    """The advice also updates the minor release, which no rule requires."""
+    main(["plan", str(ROOT / "examples" / "web"), "--format", "markdown", *DATES])
+    text = capsys.readouterr().out
+
+    assert "The cheapest plan costs 26 points; updates that are made on the way are not listed here." in text
+    assert "26 points: effort 8, risk 6" in text and "add up as effort + 2 x downtime + 3 x risk + licence" in text

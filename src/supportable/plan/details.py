@@ -15,7 +15,7 @@ from supportable.facts.fact import Fact, Unknown
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.pages.levels import target_words
 from supportable.pages.words import counted, printable
-from supportable.plan.cost_model import Price
+from supportable.plan.cost_model import Model, Price
 from supportable.plan.planned import Planned
 from supportable.plan.search_space import YOU, Requirement
 from supportable.plan.steps import Alternative, Blocked, Obstacle, Plan, Step, StepKind
@@ -128,7 +128,7 @@ def details_of(planned: Planned) -> PlanDetails:
         target=f"target: {target_words(plan.level.word)}{suffix} on {as_of}, with the policies known on {known}",
         levels_by_issuer=tuple(_levels_by_issuer(plan.now, first.verdicts if first is not None else plan.now)),
         now=tuple(_level_line(verdict) for verdict in plan.now if verdict.applies),
-        answer=_answer(plan, planned.certain),
+        answer=_answer(plan, planned.certain) + _interim_note(planned),
         changes=tuple(_title(step) for step in first.steps if step.kind is StepKind.CHANGE) if first is not None else (),
         first=tuple(_step(step, number) for number, step in enumerate(plan.first, 1)),
         ways=tuple(_alternative(way, first) for way in plan.ways),
@@ -137,7 +137,7 @@ def details_of(planned: Planned) -> PlanDetails:
         others=_alternatives_note(plan),
         core_reason=_core_reason(plan),
         core=tuple(_obstruction(blocker, not plan.ways) for blocker in plan.core),
-        model=f"points are estimates from the cost model `{printable(model.name)}`, not from any vendor; use `--cost FILE` for your own",
+        model=_model_note(model),
         unread=tuple((printable(unread.file), printable(unread.reason)) for unread in planned.unread),
     )
 
@@ -152,6 +152,12 @@ def _unknown_facts_note(way: Alternative | None, unknown_facts: int) -> str:
     note = f"the plan relies on {counted(unknown_facts, 'unknown fact')}; check these first, because they may change the plan"
     runs = [step.field for step in way.steps if step.kind is StepKind.CHECK and step.field in IDENTIFYING_FIELDS]
     return note + (f". The installed software is not known ({', '.join(runs)}): find that out first and plan again" if runs else "")
+
+
+def _model_note(model: Model) -> str:
+    total = " + ".join(name if weight == 1 else f"{weight} x {name}" for name, weight in model.weights._asdict().items() if weight)
+    source = f"estimates from the cost model `{printable(model.name)}`, not from any vendor"
+    return f"points are {source}, and add up as {total or 'nothing'}; use `--cost FILE` for your own"
 
 
 def _level_line(verdict: Verdict) -> str:
@@ -188,6 +194,13 @@ def _answer(plan: Plan, certain: bool) -> str:
         return "no document applies to this deployment; use `--issuer` to plan changes that bring it under a vendor's policies"
     only = " without relying on unknown facts" if certain else ""
     return f"no plan reaches {target_words(plan.level.word)}{only}: the rules below cannot all be met"
+
+
+def _interim_note(planned: Planned) -> str:
+    """Explain why the advice has more steps than are listed with their rules."""
+    phases = planned.advice.phases if planned.advice is not None else ()
+    has_interim = any(step.interim for phase in phases for step in phase.steps)
+    return "; updates that are made on the way are not listed here" if has_interim else ""
 
 
 def _alternatives_note(plan: Plan) -> str:
