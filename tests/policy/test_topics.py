@@ -138,6 +138,15 @@ def test_an_unknown_topic_is_reported_with_file_line_and_suggestion(run, changed
     assert f"reads the topic `{LPM}`" in run("check", "plain.yaml", pack=reading)
 
 
+def test_a_file_of_topic_rules_without_its_clause_says_what_to_write(run, changed):
+    """Each mistake gives one error."""
+    without_parts = run("check", "plain.yaml", pack=changed("topics/power-care.yaml", "parts:", "rules:"))
+    without_clause = run("check", "plain.yaml", pack=changed("topics/power-care.yaml", "of: power-care", "of: quite.another.thing"))
+
+    assert without_parts.count("hint:") == 1 and "`parts: [{of: CLAUSE, rules: [...]}]`" in without_parts
+    assert "add one with `kind: statement`" in without_clause
+
+
 def test_facts_and_explain_show_topics(run):
     """`facts` shows stated topics and the catalogue of topics, and `explain` shows a clause with its topic rules."""
     listed = json.loads(run("facts", "--topics", "powerha", "resource", "--format", "json", dated=False))["topics"]

@@ -52,15 +52,16 @@ def parse_topic_rules(files: Iterable[Node], pack: Pack, problems: Problems, *, 
     clauses = {clause.id for clause in pack.clauses}
     rules: dict[str, TopicRule] = {}
     for file in files:
-        if not isinstance(file, Table):
-            problems.add("a topic rule file must be a mapping", file.place, "start with `parts:`")
+        if not isinstance(file, Table) or file.get("parts") is None:
+            problems.add("a topic rule file must be a mapping with `parts`", file.place, "write `parts: [{of: CLAUSE, rules: [...]}]`")
             continue
         known_keys(file, TOPIC_FILE, problems)
         for group in tables_of(file, "parts", problems):
             known_keys(group, _GROUP, problems)
             parent = text_of(group, "of", problems)
             if parent not in clauses:
-                problems.add(f"unknown clause `{parent}`", place_of(group, "of"), near(parent, clauses, "use a clause of this pack"))
+                hint = "name the clause of this pack that the rules cite; if there is none, add one with `kind: statement`"
+                problems.add(f"unknown clause `{parent}`", place_of(group, "of"), near(parent, clauses, hint))
                 continue
             tested_on = _group(group, problems) if examples else None
             for rule in _rules(group, parent, pack, problems):
