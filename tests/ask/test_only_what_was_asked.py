@@ -158,3 +158,12 @@ def test_dynamic_disks_get_no_plain_yes():
 def test_a_reply_about_several_systems_shows_the_stack_of_none():
     """The rows of one would read as the answer for all."""
     assert ask("SQL 2022 FCI on Windows Server 2019 or 2022").answer.stack == ()
+
+
+def test_a_reply_neither_echoes_the_question_nor_blames_it_for_an_inferred_fact():
+    """The number of possible owners follows from the number of nodes, and nobody asked about it."""
+    answer = ask("SQL Server 2022 with Pacemaker on RHEL 9, 9 nodes").answer
+
+    assert [part.words for part in answer.understood if not part.implied] == []
+    assert any("workload.possible_owners" in part.fields for part in answer.understood)
+    assert "workload.possible_owners" not in answer.not_judged

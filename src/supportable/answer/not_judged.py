@@ -49,6 +49,7 @@ def not_judged(deployment: Deployment, context: Context, reads: Reads) -> tuple[
     stated = {field for field in stated if FIELDS[field].kind != "text"}
     stated |= topics_of(deployment)
     stated -= {field for field in stated if field in present and derived.is_derived(field, present[field])}
+    stated -= {field for words in deployment.words if words.implied for field, _ in words.fields}
     return tuple(in_order(stated - read - set(_PARTS_OF_A_NAME)))
 
 

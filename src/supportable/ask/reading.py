@@ -105,7 +105,8 @@ def parse(words: str, today: str = "", *, unreleased: Collection[str] = ()) -> P
     passed_over = systems[0][1].passed_over
     count, counting, _ = _count(resolved[0].found)
     if count and counting:
-        remarks.append(Remark(read.written(counting.first, counting.last), counted(count, "node"), {}))
+        written, meant = read.written(counting.first, counting.last), counted(count, "node")
+        remarks += [Remark(written, meant, {})] if written != meant else []
     remarks += [Remark(part, "about another system and was not checked", {}) for part in left_out]
     remarks += [Remark(", ".join(passed_over), "not relevant and was not checked", {})] if passed_over else []
     day = time.day if time and time.day != today else ""

@@ -45,7 +45,7 @@ def describe_choices(meanings: Sequence[Mapping[str, Value | _Absent]]) -> str:
 def adds_information(words: Interpretation) -> bool:
     """Return whether the interpretation adds anything to the typed words. It does not for `Pacemaker`, for example."""
     names = [joined(names_of(field, value).short) for field, value in words.fields if isinstance(value, str)]
-    names += [joined(label(field)) for field, value in words.fields if value is True]
+    names += [joined(label(field)) for field, value in words.fields if value is True or isinstance(value, str)]
     typed = joined(words.words).replace("edition", "")
     for name in sorted(names, key=len, reverse=True):
         typed = typed.replace(name, "", 1)
