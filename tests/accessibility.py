@@ -1,5 +1,7 @@
 """Checks a page in Chromium with axe-core, at phone and desktop widths and in both themes."""
 
+from itertools import product
+
 from axe_playwright_python.sync_playwright import Axe
 
 WITHOUT_REPEATS = """
@@ -24,8 +26,7 @@ def faults(page):
         page.set_viewport_size({"width": width, "height": 900})
         found += [(width, "wider than the screen")] if page.evaluate("document.documentElement.scrollWidth") > width else []
     page.evaluate(WITHOUT_REPEATS)
-    # The width decides the layout and the scheme only the colours, so two of the four pairs show each.
-    for width, scheme in ((1400, "light"), (375, "dark")):
+    for width, scheme in product((1400, 375), ("light", "dark")):
         page.set_viewport_size({"width": width, "height": 900})
         page.emulate_media(color_scheme=scheme)
         run = "options => axe.run(options).then(all => all.violations.map(one => [one.id, one.nodes[0].html]))"
