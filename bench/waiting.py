@@ -70,6 +70,7 @@ def measure(file: Path, site: Path, work: Path, rounds: int) -> Costs:
     words = {name: [name, str(file), *ask.DAY] for name in ("check", "plan", "timeline")} | {"ask": ["ask", QUESTION, *ask.DAY]}
     runs = {name: Run(site, work, words[name]) for name in words}
     runs |= {f"first {name}": run._replace(cold=True) for name, run in runs.items()}
+    runs["HTML timeline"] = Run(site, work, [*words["timeline"], "--format", "html"])
     runs["change"] = Run(site, work, [*words["check"], "--change", CHANGES.get(file.name, OTHER_CHANGE)])
     return in_turns({BARE: Run(site, work, ())} | runs, rounds)
 
@@ -92,7 +93,7 @@ def goal(text: str, worst: float, limit: float, where: str) -> None:
 
 def report(files: list[Path], site: Path, work: Path, options: argparse.Namespace) -> None:
     """Measure and print everything."""
-    names = ["check", "change", "plan", "timeline", "ask", "first check", "first plan", "first timeline", "first ask"]
+    names = ["check", "change", "plan", "timeline", "HTML timeline", "ask", "first check", "first plan", "first timeline", "first ask"]
     print(f"Python {platform.python_version()}, {platform.machine()}, {options.rounds} rounds; `ask` is `{QUESTION}` in every row.")
     print("`check` in starts of a bare interpreter, the others as multiples of `check`; in brackets peak MB.\n")
     row("file", "`check`, ms", *names)
