@@ -43,7 +43,7 @@ OTHER_CHANGE = "CrowdStrike Falcon"
 GOALS = {"check": 12, "plan": 4, "change": 2}
 """At most so many times `check`; for `check` itself, so many starts of a bare interpreter."""
 ASK_GOAL = 2
-SMALL_INPUTS = ("bench/ordinary-clusters/*.yaml", "tests/inputs/command-outputs/*", "examples/sosreport-*")
+SMALL_INPUTS = ("bench/ordinary-clusters/*.yaml", "tests/inputs/command-outputs/[0-9]*", "examples/sosreport-*")
 SMALL_INPUT_GOAL = 3 * GOALS["check"]
 BARE = "bare interpreter"
 
