@@ -38,7 +38,7 @@ def implied_by(
         # A family stands for its newest release.
         newest = [{field: _newest(values, unreleased)} for field, groups in candidates.items() for values in groups if len(values) > 1]
         context = Context(text, [*named, *(fields for _, fields in implications), *newest], clustered=clustered)
-        while (entry := next(filter(context.allows, left), None)) is not None:
+        for entry in filter(context.allows, tuple(left)):
             left.remove(entry)
             facts = {field: value for field, value in facts_of(entry.sets or (), nodes=nodes).items() if not context.knows(field)}
             tried = {field for field, _ in entry.tries if not context.knows(field) and field not in candidates}
