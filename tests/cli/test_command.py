@@ -155,6 +155,24 @@ def test_secrets_and_terminal_escapes_are_not_printed(command, file):
     assert "[mail address]" in run.stdout
 
 
+@pytest.mark.parametrize(
+    "line",
+    [
+        "fence_agent: fence_ipmilan ip=a passwd=hunter2",
+        "fencing: fence_ipmilan ip=a passwd=hunter2",
+        "workload: 'PostgreSQL 16 (password: hunter2)'",
+        "storage: [iSCSI, secret=hunter2]",
+        "uses: [backups with token=hunter2]",
+    ],
+)
+def test_a_password_in_a_written_value_is_not_repeated(command, file, line):
+    """Reports and errors quote the words that were not recognised, but no password among them."""
+    run = command("check", file(f"os: RHEL 9\nnodes: 2\nservice: Pacemaker\n{line}\n"), "--full", "--as-of", "2026-12-26")
+
+    assert "hunter2" not in run.stdout + run.stderr
+    assert "[secret]" in run.stdout + run.stderr
+
+
 def test_two_sources_that_disagree_are_both_named(command, tmp_path):
     """The fact is unknown and the report names both locations."""
     (tmp_path / "a.yaml").write_text("workload: {product: exchange-server, release: 2003}\ncluster: {service: mscs}\n")

@@ -18,6 +18,7 @@ from supportable.evidence.readers.written.deployment_recognition import recognis
 from supportable.evidence.readers.written.deployment_shorthand import Shorthand
 from supportable.facts.fact import ABSENT, Interpretation, Listed, Observation, Source, Value
 from supportable.facts.fields import ASSUMED, FIELDS, LISTINGS, THIRD_PARTY, TOPIC_LIST, TOPICS, USES, Field, topic_called
+from supportable.facts.redacting import without_passwords
 from supportable.files.strict_yaml import read_marked
 from supportable.files.yaml_nodes import Items, Node, Scalar, Table
 
@@ -90,6 +91,13 @@ def observe(tree: Table, problems: list[ErrorDetail], *, in_pack: bool = False) 
     return _File(problems, in_pack=in_pack).read(tree)
 
 
+def _cleaned(node: Node) -> Node:
+    """Remove passwords from a value or a list of values. Once a value is split into words, they can no longer be recognised."""
+    if isinstance(node, Items):
+        return node._replace(items=[_cleaned(item) for item in node.items])
+    return node._replace(text=without_passwords(node.text)) if isinstance(node, Scalar) else node
+
+
 class _File:
     """The state of reading one deployment file: its facts and problems so far."""
 
@@ -143,6 +151,7 @@ class _File:
 
     def _topics(self, node: Node) -> None:
         """Read `uses`: a list of topics, some of them with a value, or a mapping of topics to their values."""
+        node = _cleaned(node)
         for item in node.items if isinstance(node, Items) else [node]:
             if isinstance(item, Items):
                 self.add_problem("`uses` must be a list of topics", item.place, "write `uses: [TOPIC, {TOPIC: VALUE}]`")
@@ -215,6 +224,7 @@ class _File:
         name = field.name
         if _is_null(node):
             return
+        node = _cleaned(node)
         texts = _texts(node) if field.or_else else None
         if isinstance(node, Items) and texts:
             self._names(texts, Line(node.place, name), item, {}, f"`{', '.join(texts)}` is not a value of `{name}`")
