@@ -163,6 +163,7 @@ def test_secrets_and_terminal_escapes_are_not_printed(command, file):
         "workload: 'PostgreSQL 16 (password: hunter2)'",
         "storage: [iSCSI, secret=hunter2]",
         "uses: [backups with token=hunter2]",
+        "third_party: [Veeam passwd=hunter2]",
     ],
 )
 def test_a_password_in_a_written_value_is_not_repeated(command, file, line):

@@ -88,14 +88,20 @@ def observe(tree: Table, problems: list[ErrorDetail], *, in_pack: bool = False) 
 
     For a rule's example, `in_pack` gives `none` the meaning that it has in the rule's conditions: absent, also for a yes/no field.
     """
-    return _File(problems, in_pack=in_pack).read(tree)
+    return _File(problems, in_pack=in_pack).read(_cleaned_table(tree))
+
+
+def _cleaned_table(table: Table) -> Table:
+    """Remove passwords from all values. Once a value is split into words, they can no longer be recognised."""
+    return table._replace(pairs=[(key, _cleaned(node)) for key, node in table.pairs])
 
 
 def _cleaned(node: Node) -> Node:
-    """Remove passwords from a value or a list of values. Once a value is split into words, they can no longer be recognised."""
+    if isinstance(node, Table):
+        return _cleaned_table(node)
     if isinstance(node, Items):
         return node._replace(items=[_cleaned(item) for item in node.items])
-    return node._replace(text=without_passwords(node.text)) if isinstance(node, Scalar) else node
+    return node._replace(text=without_passwords(node.text))
 
 
 class _File:
@@ -151,7 +157,6 @@ class _File:
 
     def _topics(self, node: Node) -> None:
         """Read `uses`: a list of topics, some of them with a value, or a mapping of topics to their values."""
-        node = _cleaned(node)
         for item in node.items if isinstance(node, Items) else [node]:
             if isinstance(item, Items):
                 self.add_problem("`uses` must be a list of topics", item.place, "write `uses: [TOPIC, {TOPIC: VALUE}]`")
@@ -224,7 +229,6 @@ class _File:
         name = field.name
         if _is_null(node):
             return
-        node = _cleaned(node)
         texts = _texts(node) if field.or_else else None
         if isinstance(node, Items) and texts:
             self._names(texts, Line(node.place, name), item, {}, f"`{', '.join(texts)}` is not a value of `{name}`")
