@@ -169,3 +169,13 @@ def test_the_documented_calls_give_an_answer(advisor, tmp_path, monkeypatch):
 
     assert len(calls) == 5
     assert [call for call in calls if not eval(call, names).answer.headline] == []
+
+
+def test_plain_values_have_the_depth_limit_of_a_file():
+    """Deep nesting is refused with a message, not with Python's recursion error."""
+    values = {}
+    for _ in range(1000):
+        values = {"cluster": values}
+
+    with pytest.raises(SupportableError, match="nested deeper than"):
+        deployment_from(values)

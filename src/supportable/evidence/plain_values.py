@@ -19,7 +19,7 @@ from supportable.facts.item_names import item_key
 from supportable.facts.node_releases import agreed_release
 from supportable.facts.topic_spellings import without_outdated
 from supportable.facts.updating import words_left
-from supportable.files.yaml_nodes import Items, Node, Scalar, Table
+from supportable.files.yaml_nodes import DEPTH_MAX, Items, Node, Scalar, Table
 
 Answers = Mapping[str, Value | None]
 """Answers by full field name. `None` means "I don't know"."""
@@ -163,6 +163,9 @@ def _node(value: object, pointer: str, problems: list[ErrorDetail]) -> Node | No
     """Convert a value to a YAML node, or to `None` if it is unknown. Locations are JSON pointers (RFC 6901)."""
     place = Place(pointer or "/")
     if value is None:
+        return None
+    if pointer.count("/") > DEPTH_MAX:
+        problems.append(ErrorDetail(f"nested deeper than {DEPTH_MAX} levels", place, "flatten this part"))
         return None
     if isinstance(value, Mapping):
         below = ((str(key), _node(child, f"{pointer}/{_escaped(str(key))}", problems)) for key, child in value.items())
