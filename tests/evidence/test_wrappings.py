@@ -41,7 +41,7 @@ def test_only_truncation_removes_facts(found, documents):
 def test_the_page_matches_the_readers(found, documents):
     """The documented tables are generated from the actual results for pasted text."""
     text = PAGE.read_text()
-    tables = f"{table(found)}\n\nXML and JSON documents:\n\n{table(documents)}"
+    tables = f"{table(found)}\n\nXML and JSON documents:\n\n{table(documents, others='all other changes')}"
     whole = re.sub(r"(?s)(<!-- wrappings -->\n).*(?=<!-- /wrappings -->)", lambda mark: f"{mark[1]}\n{tables}\n\n", text)
     if os.environ.get("UPDATE_GOLDEN"):
         PAGE.write_text(whole)

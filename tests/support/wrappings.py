@@ -126,11 +126,11 @@ def outcomes(*, documents: bool = False) -> dict[str, dict[str, str]]:
     return made
 
 
-def table(found: dict[str, dict[str, str]]) -> str:
-    """Return the outcomes as a Markdown table with a row for each wrapping that loses facts, and one for all others."""
+def table(found: dict[str, dict[str, str]], others: str = "") -> str:
+    """Return a Markdown table with a row for each wrapping that loses facts, and one that lists the rest or calls them `others`."""
     lines = ["| change | same facts | only the missing line's facts lost | fewer facts | no facts |", "| --- | --- | --- | --- | --- |"]
     harmless = [wrapping for wrapping, row in found.items() if set(row.values()) == {"same"}]
-    lines.append(f"| {'; '.join(harmless)} | all |  |  |  |")
+    lines.append(f"| {others or '; '.join(harmless)} | all |  |  |  |")
     for wrapping, row in found.items():
         if wrapping in harmless:
             continue
