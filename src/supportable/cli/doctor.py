@@ -42,7 +42,7 @@ def doctor(cache: Path | None, updates: Sequence[Path] = ()) -> tuple[str, bool]
             updated += " (unsigned)" if pack.unsigned else ""
             lines.append(f"  {pack.id}: {counted(len(pack.clauses), 'rule')} from {counted(len(pack.documents), 'document')}{updated}")
         except PackError as error:
-            lines += [f"  {folder.name}: {len(error.problems)} problems; `supportable policy lint` shows them"]
+            lines += [f"  {folder.name}: {counted(len(error.problems), 'problem')}; see `supportable policy lint`"]
             healthy = False
     if unused := unused_dates(dates_file(os.environ), updates):
         lines.append(f"  {unused.strip()}")

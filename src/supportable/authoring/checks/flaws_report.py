@@ -102,7 +102,7 @@ def render(found: FoundFlaws, notes: bool, width: int) -> str:
         sizes = [counted(result.clauses, "clause"), counted(result.examples, "example")]
         if result.cases:
             sizes.append(counted(result.cases, "case"))
-        lines.append(f"{result.pack}: {', '.join(sizes)}, {wrong} problems{noted}")
+        lines.append(f"{result.pack}: {', '.join(sizes)}, {counted(wrong, 'problem')}{noted}")
     for issuer in compared:
         lines += _flaws(issuer.flaws, notes, width)
         hidden += sum(flaw.severity == NOTE for flaw in issuer.flaws)
@@ -152,7 +152,8 @@ def _compared(compared: Compared, as_of: str, width: int) -> Iterator[str]:
     ends = sum(flaw.kind == "no way out" for flaw in compared.flaws)
     noted = len(compared.flaws) - errors - ends
     text = (
-        f"{compared.issuer}, all documents together, on {as_of}: {errors} problems, {counted(noted, 'note')} on documents that disagree; "
+        f"{compared.issuer}, all documents together, on {as_of}: {counted(errors, 'problem')}, "
+        f"{counted(noted, 'note')} on documents that disagree; "
         f"{compared.stuck} of {compared.values} values cannot reach the best tier"
     )
     if compared.unfinished or compared.unfinished_values:
