@@ -15,6 +15,7 @@ from supportable.policy.parsing.parse_exports import EXPORT
 from supportable.policy.parsing.parse_fields import FIELD
 from supportable.policy.parsing.parse_matrices import MATRIX
 from supportable.policy.parsing.parse_moves import CHANGE
+from supportable.policy.parsing.parse_phrases import TOPIC
 from supportable.policy.parsing.parse_release_dates import ROWS_FROM
 from supportable.policy.parsing.parse_rewritten import REWRITTEN_FILE
 from supportable.policy.parsing.parse_topic_rules import TOPIC_FILE
@@ -53,6 +54,7 @@ OF_WORDS = {key: BASE_KEYS[key] for key in (*WORD_TABLES, "topics")}
 OF_VOCABULARY = {key: shape for key, shape in BASE_KEYS.items() if key not in OF_WORDS}
 # The page links to the cost model for `change`, and refers to the base pack for the roles of `headers`.
 OF_VOCABULARY["fields"] = mapping({**FIELD, "change": ANYTHING})
+OF_WORDS["topics"] = mapping({**TOPIC, "change": ANYTHING})
 OF_VOCABULARY["exports"] = mapping({**EXPORT, "headers": ANYTHING})
 FORMATS = {
     "pack": (["language.md"], all_keys(HEAD, CLAUSE_FILE, CLAUSE, OF_MATRIX, TOPIC_FILE, REWRITTEN_FILE)),

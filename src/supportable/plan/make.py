@@ -33,9 +33,10 @@ from supportable.plan.model.dated_packs import PacksByDay
 from supportable.plan.model.option_values import Allowed as Allowed
 from supportable.plan.model.option_values import field_named as field_named
 from supportable.plan.model.option_values import values_by_field as values_by_field
+from supportable.plan.model.quotients import divisions_of, multiplied_out, with_quotients
 from supportable.plan.model.releases import with_releases
 from supportable.plan.model.successors import on_successor
-from supportable.plan.model.topics import kept_together, with_topic_moves
+from supportable.plan.model.topics import kept_together, with_topic_moves, without_guessed_numbers
 from supportable.plan.path.deadlines import ExpiryFinder
 from supportable.plan.path.path import path_to
 from supportable.plan.schedule.advice import Advice, advice_of, as_advised, phases_for, stopgap_of
@@ -116,7 +117,7 @@ class Planning:
 
         If all plans are `about` one deployment, the packs of uninvolved issuers are not loaded.
         """
-        self.topics = topics
+        self.topics = topics = with_quotients(topics)
         self.request, self.question, self._waivers, self._name = request, question, waivers, name
         model = load_model(request.cost, min(question.as_of, question.known))
         self.until = request.until or years_after(question.as_of, YEARS)
@@ -180,7 +181,7 @@ class Planning:
     def _plan(
         self, known: Deployment, on_progress: Callable[[str], None], before: Answer | None, *, among_many: bool, joining: tuple[str, ...]
     ) -> Planned:
-        request, question, model = self.request, self.question, self.model
+        request, question, model = self.request, self.question, without_guessed_numbers(self.model, known)
         read = with_active_contracts(with_unused(known, self.topics), question.as_of)
         waivers = self._waivers_on(question.as_of)
         judgement = Judgement(known, judge(read, self.selected_packs, waivers), question.as_of, question.known, waivers=waivers)
@@ -191,12 +192,12 @@ class Planning:
         named = () if among_many else request.issuers
         involved = named or ((*baseline.involved, *joining) if first == baseline.first else self._issuers)
         answers_on = partial(self._answers_on, deployment=read, involved=involved, brief=among_many)
-        answers, key = answers_on(question.as_of), (named, involved)
+        divisions = divisions_of(known, model, request.allow, request.want)
+        answers, key = answers_on(question.as_of), (named, involved, divisions)
         keep = kept_together(request.keep, known)
         terms = Constraints(request.level, named, keep, request.allow, model, (wanted(request.want),) if request.want else ())
-        search = TargetSearch(
-            baseline, answers.packs, lambda day: answers_on(day).packs, terms, planner_for, self._requirement_sets.setdefault(key, {})
-        )
+        packs, cache = multiplied_out(answers.packs, divisions), self._requirement_sets.setdefault(key, {})
+        search = TargetSearch(baseline, packs, lambda day: multiplied_out(answers_on(day).packs, divisions), terms, planner_for, cache)
         if not among_many:
             _check_conflicts(judgement, search.requirement_set.fields)
         if key not in self._days:

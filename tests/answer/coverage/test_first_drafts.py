@@ -126,4 +126,4 @@ def test_a_plan_never_just_removes_sbd(command, tmp_path):
     """SBD may be the cluster's only fencing."""
     file = tmp_path / "cluster.yaml"
     file.write_text("{service: Pacemaker, sbd: true, sbd_devices: 1, production: true, os: SLES 16, watchdog: softdog, nodes: 2}")
-    assert "1. Replace SBD with another fencing device" in command("plan", file, "--as-of", DAY).stdout
+    assert "1. Replace SBD with another fencing device" in command("plan", file, "--as-of", DAY, "--keep", "nodes.watchdog").stdout

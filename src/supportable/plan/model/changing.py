@@ -7,6 +7,7 @@ from collections.abc import Iterable, Mapping
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Absence, Fact, Unknown, Value, fact_for
 from supportable.facts.fields import LISTINGS
+from supportable.plan.model.quotients import divided_again
 from supportable.verdict.deciding import FactRef
 
 Current = Value | Absence | None
@@ -29,4 +30,4 @@ def changed(deployment: Deployment, chosen: Mapping[FactRef, Value | Absence], u
     own_facts = facts_by_owner.pop(None, {})
     for owner, facts in facts_by_owner.items():
         deployment = deployment.with_facts(facts, on=[str(owner)])
-    return deployment.with_facts(own_facts)
+    return divided_again(deployment.with_facts(own_facts), own_facts)

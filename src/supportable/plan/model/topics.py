@@ -9,6 +9,7 @@ from supportable.facts.deployment import Deployment
 from supportable.facts.fields import FIELDS
 from supportable.facts.topic_spellings import fields_saying, fields_showing
 from supportable.plan.model.cost_model import Model, Move
+from supportable.plan.model.quotients import quotients
 from supportable.policy.engine.clauses import Pack, conditions_read
 from supportable.policy.engine.topics import topics_of, unused
 
@@ -23,6 +24,15 @@ def with_topic_moves(model: Model, topics: Collection[str], packs: Iterable[Pack
     compared = {condition.field for condition in conditions if isinstance(condition, Is | Order)}
     moves = {topic: _move(topic, compared=topic in compared) for topic in sorted(topics) if topic not in model.given}
     return model._replace(moves={**moves, **model.moves})
+
+
+def without_guessed_numbers(model: Model, deployment: Deployment) -> Model:
+    """Return a model that names no target for a quantity which must be a multiple of an unknown one. The rule's fix says what to do."""
+    for dividend, divisor in quotients().values():
+        move = model.moves.get(dividend)
+        if move is not None and dividend in topics_of(deployment) and not isinstance(deployment.values.get(divisor), int):
+            model = model._replace(moves={**model.moves, dividend: _move(dividend, compared=False)._replace(work=move.work)})
+    return model
 
 
 def kept_together(keep: Sequence[str], deployment: Deployment) -> tuple[str, ...]:

@@ -19,7 +19,7 @@ from supportable.plan.model.cost_model import Model, Price
 from supportable.plan.output.words import done_words, either, expected_values, item_names, named, of, value_words
 from supportable.plan.schedule.planned import Planned
 from supportable.plan.search.search_space import YOU, Requirement
-from supportable.plan.search.steps import Alternative, Blocked, Obstacle, Plan, Step, StepKind
+from supportable.plan.search.steps import FEATURE_STAYS, Alternative, Blocked, Obstacle, Plan, Step, StepKind
 from supportable.timeline.words import state
 from supportable.verdict.judge import Finding, Verdict
 from supportable.verdict.words import answer, cited
@@ -221,7 +221,8 @@ def _core_reason(plan: Plan) -> str:
         return ""
     size = "" if plan.core_smallest else " (a smaller set may exist; the search reached its limit)"
     if plan.ways:
-        return f"{_these(plan.core)} cannot be met for less{size}"
+        keeps_feature = any(obstacle.why == FEATURE_STAYS for blocked in plan.core for obstacle in blocked.obstacles)
+        return f"{_these(plan.core)} cannot be met for less{' without removing a feature' if keeps_feature else ''}{size}"
     these = f"these {len(plan.core)} rules cannot be met together" if len(plan.core) > 1 else "this rule cannot be met"
     return f"{these}, whatever is changed{size}"
 

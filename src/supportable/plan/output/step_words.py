@@ -167,9 +167,13 @@ class StepWords:
 
     def _topic_fixes(self, step: Step) -> Iterator[str]:
         """Yield the fixes of the rules that require a step on a topic. A fix that keeps the topic is shown as an alternative."""
-        for rule in (rule for rule in step.needed if rule.clause.id in self._fixes):
+        for rule in step.needed:
             required = fields_required(rule.clause, rule.pack)
-            yield ("Alternatively: " if required and step.field not in required else "") + printable(self._fixes[rule.clause.id])
+            # A rule that only another step would break has no finding yet.
+            own_fix = rule.clause.fix if step.field in required and "{" not in (rule.clause.fix or "") else ""
+            fix = self._fixes.get(rule.clause.id, own_fix)
+            if fix and fix != f"{step.does}.":
+                yield ("Alternatively: " if required and step.field not in required else "") + printable(fix)
 
 
 def _cited(source: Source) -> str:

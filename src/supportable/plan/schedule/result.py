@@ -11,6 +11,7 @@ from supportable.facts.fields import FIELDS, LISTINGS, topics_in
 from supportable.facts.scopes import fits
 from supportable.facts.updating import derive_again
 from supportable.plan.model.changing import changed
+from supportable.plan.model.quotients import quotients_of
 from supportable.plan.search.search import Choice, Planner
 from supportable.plan.search.search_space import SearchSpace
 from supportable.verdict.deciding import FactRef
@@ -29,6 +30,7 @@ def result_of(read: Deployment, planner: Planner, choice: Choice, settings: Choi
     outdated = [slot for slot in planner.reset_slots(choice) if not _carries_over(slot, space)]
     outdated += _lapsed_purchases(chosen, space)
     outdated += _causes_of_topics(chosen, space)
+    outdated += space.slots_of(quotients_of({field for field, _ in chosen}))
 
     before = result = fill_missing_nodes(read).deployment
     for field, owner in outdated:

@@ -11,6 +11,7 @@ from typing import NamedTuple
 from supportable.answer.parts import Answer
 from supportable.facts.field_names import MINOR
 from supportable.plan.schedule.after import ResultEvaluator
+from supportable.plan.schedule.features import keeping_features
 from supportable.plan.schedule.target_search import PLATFORMS, TargetResult, TargetSearch
 from supportable.plan.search.requirements import may_be_silent
 
@@ -55,7 +56,7 @@ def plan_for_today(search: TargetSearch, answers: ResultEvaluator, before: Answe
         return result
     best = min(candidates, key=lambda candidate: (candidate.is_less_covered, candidate.result.cost)).result
     search.excluded -= set(best.choice.items())
-    return best
+    return keeping_features(search, best)
 
 
 def plan_despite_blockers(search: TargetSearch, blocked: TargetResult, answers: ResultEvaluator, before: Answer) -> TargetResult:

@@ -72,7 +72,7 @@ class SearchSpace:
         self.broken = frozenset(number for place, number in requirement_set.by_rule if codes[place] == CODE_FALSE)
 
     def without(self, excluded: Iterable[tuple[FactRef, Value | Absence]]) -> SearchSpace:
-        """Return the space without these values for these slots. `CHECKED` excludes checking the slot."""
+        """Return the space without these values for these slots. `CHECKED` excludes checking or changing the slot."""
         other = SearchSpace(self.requirement_set, self.deployment, self.model, self.keep, self.allow, self.certain, self.exceptions)
         out = dict(self.excluded)
         for slot, value in excluded:
@@ -190,7 +190,7 @@ class SearchSpace:
         is_set = reset or now is not None or self.is_set_by_plan(slot)
         if is_set and listed is None:
             # A check may find a value that only stands for others, but work must set one that exists.
-            existing = (*self._held(field), *self._target_versions(field), *self.allow.get(field, ()))
+            existing = (*self._held(field), *self._listed_targets(field), *self.allow.get(field, ()))
             values = [value for value in values if value in existing or not self.requirement_set.is_placeholder(field, value)]
         if field == RELEASE:
             # No node goes back to an earlier release.
@@ -235,13 +235,13 @@ class SearchSpace:
 
     def _values(self, slot: FactRef) -> list[Value | Absence]:
         field = slot[0]
-        values = [*self.allow.get(field, ()), *self._target_versions(field), *self.requirement_set.values(field)]
+        values = [*self.allow.get(field, ()), *self._listed_targets(field), *self.requirement_set.values(field)]
         return list(dict.fromkeys([*values, *self._held(field)] if field in self.requirement_set.compared else values))
 
-    def _target_versions(self, field: str) -> tuple[Value | Absence, ...]:
-        """Return the versions that the field's change lists. They exist, even if no rule names them."""
+    def _listed_targets(self, field: str) -> tuple[Value | Absence, ...]:
+        """Return the versions or numbers that the field's change lists. They exist, even if no rule names them."""
         move = self.move(field)
-        return move.to or () if move is not None and FIELDS[field].kind == "version" else ()
+        return move.to or () if move is not None and FIELDS[field].kind in ("version", "integer") else ()
 
     def _releases(self, slot: FactRef) -> NumberedReleases | None:
         """Return the releases of the product whose version the slot holds now."""

@@ -18,7 +18,7 @@ from supportable.plan.model.cost_model import Model, Move, Price, family, reache
 from supportable.plan.search.alternatives import others
 from supportable.plan.search.conflicts import core_of
 from supportable.plan.search.search import NODES_MAX, Choice, Planner, SearchResult
-from supportable.plan.search.search_space import NO_POLICY_APPLIES, YOU, Requirement
+from supportable.plan.search.search_space import CHECKED, NO_POLICY_APPLIES, YOU, Requirement
 from supportable.plan.search.simplify import simplified
 from supportable.policy.engine.clauses import Level
 from supportable.policy.engine.compile import CODE_TRUE, Compiled, listings_of
@@ -27,6 +27,8 @@ from supportable.verdict.judge import Verdict, judge
 
 KEPT, ALLOWED = "excluded by --keep", "restricted by --allow"
 """The reasons why a user's constraint prevents a change."""
+
+FEATURE_STAYS = "the feature stays, because settings can meet its rules"
 
 OTHERS_MAX = 8
 """The most alternatives with the same cost that are listed."""
@@ -364,6 +366,8 @@ def _why_fixed(planner: Planner, slot: FactRef) -> str:
     space, field = planner.space, slot[0]
     if field in space.keep:
         return KEPT
+    if CHECKED in space.excluded.get(slot, ()):
+        return FEATURE_STAYS
     if space.options(slot):
         return ""
     move = space.move(field)

@@ -18,9 +18,10 @@ from supportable.language.phrases import AMOUNTS, CLUSTER, COUNTS, CUES, KEEPS, 
 from supportable.language.templates import Template, TemplateError, keys_of, parse_template, slots_of
 from supportable.policy.folders.pack_files import BASE
 from supportable.policy.parsing.parse_conditions import parse_scope, parse_topics
+from supportable.policy.parsing.parse_moves import CHANGE
 from supportable.policy.parsing.parse_topic_fields import lasting_values
 from supportable.policy.parsing.parse_values import flag_of, mapping_of, mappings_of, optional_text, tables_of, text_of, texts_of
-from supportable.policy.parsing.shapes import ANYTHING, Keys, required
+from supportable.policy.parsing.shapes import ANYTHING, Keys, mapping, required
 
 _FACTOR = re.compile(r"\$[1-9]|\$nodes|\d{1,9}")
 _RELEASES = ("nodes.os.release", "workload.release")
@@ -30,6 +31,7 @@ _OF_WORDS: Keys = {**_CONTEXT, **dict.fromkeys(("implies", "denied", "differ", "
 TOPIC: Keys = {
     "name": required(ANYTHING),
     **dict.fromkeys(("formerly", "kind", "like", "question", "means", "ordinary", "includes", "phrases"), ANYTHING),
+    "change": mapping(CHANGE),
     **_OF_WORDS,
 }
 PHRASE: Keys = {"say": required(ANYTHING), **_OF_WORDS, **dict.fromkeys(("reads_as", "release_of", "unknown"), ANYTHING)}

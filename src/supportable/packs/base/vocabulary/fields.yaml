@@ -366,6 +366,7 @@ fields:
   cluster.sbd_disk_plain:
     kind: boolean
     meaning: whether the SBD disks are dedicated and outside any LVM, DRBD or RAID that the nodes run
+    change: {work: offline-setting, to: true, does: "Move SBD to a plain shared disk of its own"}
     collect: "`lsblk` on a node, for the disks of SBD_DEVICE"
   cluster.startup_fencing:
     kind: boolean
@@ -847,6 +848,7 @@ fields:
   nodes.watchdog:
     kind: name
     meaning: the watchdog that SBD uses on the machine
+    change: {work: offline-setting, to: hardware, does: "Load a {value} driver for SBD"}
     collect: "`sbd query-watchdog`, or `lsmod`"
     values:
       - {id: hardware, name: hardware watchdog, aliases: [hardware, iTCO_wdt, hpwdt, iDRAC, ipmi_wdt]}

@@ -22,6 +22,7 @@ topics:
     name: the softdog software watchdog
     formerly: the software watchdog softdog
     means: {nodes.watchdog: softdog}
+    change: {work: offline-setting, to: false, does: Replace softdog with a hardware watchdog on every node}
     ordinary: true
     phrases: ["softdog [watchdog]", "software [emulated] watchdog [softdog]"]
     implies: {cluster.sbd: true}
@@ -82,6 +83,13 @@ topics:
   sbd-watchdog-timeout-seconds:
     name: SBD_WATCHDOG_TIMEOUT in seconds
     kind: integer
+    # 35 is SUSE's example for QDevice. The cluster must wait longer for a watchdog before the watchdog may take longer.
+    change:
+      work: offline-setting
+      later: true
+      to: 35
+      after: [uses.stonith-watchdog-timeout-seconds]
+      does: "Raise SBD_WATCHDOG_TIMEOUT to {value} seconds on every node"
     phrases: ["sbd watchdog timeout [(is|set|left)] [(to|at|of)] {number} [(s|sec|seconds)]"]
     unless: ["sync timeout ~ {!30} {!30000} {number}"]
     implies: {cluster.sbd: true}
@@ -89,6 +97,7 @@ topics:
   stonith-watchdog-timeout-seconds:
     name: stonith-watchdog-timeout in seconds
     kind: integer
+    change: {work: setting, later: true, does: "Raise stonith-watchdog-timeout to {value} seconds"}
     phrases: ["stonith watchdog timeout [(is|set|left)] [(to|at|of)] {number} [(s|sec|seconds)]"]
     implies: {cluster.sbd: true}
 

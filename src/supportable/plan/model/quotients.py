@@ -1,0 +1,105 @@
+"""Lets a plan change the two numbers of a derived quotient, which is no setting of its own.
+
+The search takes all fields to be independent, so it gets rules in which a limit on a quotient is a limit on the dividend for each divisor.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Mapping
+from functools import partial
+from typing import NamedTuple
+
+from supportable.facts.conditions import All, Any, Condition, Is, Not, Order, Present, fold
+from supportable.facts.deployment import Deployment
+from supportable.facts.derived import Quotient, is_derived, rules
+from supportable.facts.fact import Absence, Known, Value
+from supportable.facts.vocabulary import per_catalogue
+from supportable.plan.model.cost_model import Model
+from supportable.policy.engine.clauses import Pack
+from supportable.policy.engine.compile import Compiled, compile_pack
+
+
+class Division(NamedTuple):
+    """A derived field, its two numbers, and the values that the divisor can have in a plan."""
+
+    field: str
+    quotient: Quotient
+    divisors: tuple[int, ...]
+
+
+@per_catalogue
+def quotients() -> dict[str, Quotient]:
+    """Return the two numbers of each field that is derived by division."""
+    return {rule.field: rule.quotient for rule in rules() if rule.quotient is not None}
+
+
+def quotients_of(fields: Collection[str]) -> dict[str, Quotient]:
+    """Return the quotients that depend on any of these fields."""
+    return {field: quotient for field, quotient in quotients().items() if quotient.dividend in fields or quotient.divisor in fields}
+
+
+def with_quotients(topics: Collection[str]) -> frozenset[str]:
+    """Add the quotients of these topics. One that does not follow yet may do so after a change."""
+    stated = frozenset(topics)
+    return stated.union(field for field, numbers in quotients().items() if stated.issuperset(numbers))
+
+
+def divisions_of(deployment: Deployment, model: Model, *requested: Mapping[str, tuple[Value | Absence, ...]]) -> tuple[Division, ...]:
+    """Return the quotients whose two numbers are known. `requested` are the values that the user allows or wants."""
+    divisions = []
+    for field, quotient in quotients().items():
+        fact = deployment.fact(field)
+        is_stated = isinstance(fact, Known) and not is_derived(field, fact)
+        if is_stated or not all(isinstance(deployment.values.get(number), int) for number in quotient):
+            continue
+        move = model.moves.get(quotient.divisor)
+        values = [deployment.values[quotient.divisor], *(move.to or () if move is not None else ())]
+        values += [value for by_field in requested for value in by_field.get(quotient.divisor, ())]
+        divisions.append(Division(field, quotient, tuple(sorted({value for value in values if isinstance(value, int)}))))
+    return tuple(divisions)
+
+
+def multiplied_out(packs: Iterable[Compiled], divisions: tuple[Division, ...]) -> list[Compiled]:
+    """Return packs whose clauses test the two numbers instead of their quotient."""
+    return [compiled.derived(_rewritten, divisions) or compiled for compiled in packs] if divisions else list(packs)
+
+
+def divided_again(deployment: Deployment, changed: Collection[str]) -> Deployment:
+    """Return a deployment whose derived quotients agree with its `changed` fields."""
+    for field, quotient in quotients_of(changed).items():
+        old = deployment.fact(field)
+        value = quotient.of(deployment.values.get(quotient.dividend), deployment.values.get(quotient.divisor))
+        if value is not None and is_derived(field, old):
+            deployment = deployment.with_facts({field: Known(value, old.sources)})
+    return deployment
+
+
+def _rewritten(pack: Pack, divisions: tuple[Division, ...]) -> Compiled | None:
+    """Return the pack without tests of the quotients, or `None` if it has none."""
+    rewrite = partial(_on_numbers, divisions={division.field: division for division in divisions})
+    clauses = tuple(
+        clause._replace(applies=fold(clause.applies, rewrite), requires=clause.requires and fold(clause.requires, rewrite))
+        for clause in pack.clauses
+    )
+    return None if clauses == pack.clauses else compile_pack(pack._replace(clauses=clauses))
+
+
+def _on_numbers(test: Condition, divisions: Mapping[str, Division]) -> Condition:
+    if not isinstance(test, Is | Order | Present) or test.field not in divisions:
+        return test
+    _, (dividend, divisor), divisors = divisions[test.field]
+    if isinstance(test, Present):
+        return Order(divisor, "above", 0)
+    return Any(tuple(All((Is(divisor, (value,)), on_dividend(test, dividend, value))) for value in divisors))
+
+
+def on_dividend(test: Is | Order, dividend: str, divisor: int) -> Condition:
+    """Return the condition on the dividend under which the quotient, rounded down, passes a test."""
+
+    def reaches(quotient: int) -> Condition:
+        return Order(dividend, "at_least", quotient * divisor)
+
+    if isinstance(test, Is):
+        return Any(tuple(All((reaches(value), Not(reaches(value + 1)))) for value in test.values if isinstance(value, int)))
+    limit = reaches(int(test.bound) + 1 if test.operator in ("above", "at_most") else int(test.bound))
+    return limit if test.operator in ("above", "at_least") else Not(limit)
