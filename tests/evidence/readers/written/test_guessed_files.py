@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import json
+
 import pytest
 import yaml
 
@@ -263,6 +265,46 @@ def test_a_plan_changes_a_file_with_aliases_as_one_with_the_usual_keys(tmp_path)
     with_aliases = rewrite(path, change).new
     path.write_text(file("deployment: a|workload.product: SQL Server 2014|os: Windows Server 2022|nodes: 2"))
     assert with_aliases == rewrite(path, change).new and "2014" not in with_aliases
+
+
+NODE_FORMS = [
+    {"nodes": {"count": 2, "os": "RHEL 8.10"}},
+    {"nodes": {"names": ["db1", "db2"], "count": 2, "os": "RHEL 8.10"}},
+    {"nodes": {"db1": {"os": "RHEL 8.10", "virtual": False}, "db2": {"os": "RHEL 8.10"}}},
+    {"hosts": {"db1": "RHEL 8.10", "db2": "RHEL 8.10"}},
+    {"nodes": [{"db1": {"os": "RHEL 8.10"}}, {"db2": {"os": "RHEL 8.10"}}]},
+    {"nodes": [{"count": 2, "os": "RHEL 8.10"}]},
+    {"nodes": "db1, db2", "os": "RHEL 8.10"},
+    {"servers": "2 nodes", "os": "RHEL 8.10"},
+]
+STYLES = {
+    "block": yaml.safe_dump,
+    "comments": lambda values: yaml.safe_dump(values).replace("\n", "  # kept\r\n"),
+    "flow": lambda values: yaml.safe_dump(values, default_flow_style=True),
+    "json": json.dumps,
+}
+
+
+def nodes_in(name, text):
+    return {node.name: dict(node.values) for node in read_files({name: text}).deployment.nodes}
+
+
+@pytest.mark.parametrize("style", STYLES)
+@pytest.mark.parametrize("nodes", NODE_FORMS, ids=str)
+def test_a_plan_changes_one_node_or_all_however_the_nodes_are_written(nodes, style, tmp_path):
+    """Every other fact and every comment stays."""
+    path = tmp_path / ("a.json" if style == "json" else "a.yaml")
+    old = STYLES[style]({"deployment": "a", "cluster": "Pacemaker", **nodes})
+    path.write_text(old, newline="")
+    before = nodes_in(path.name, old)
+
+    for changed in (list(before), list(before)[:1]):
+        new = rewrite(path, {("nodes.os.minor_release", name): 8 for name in changed}).new
+
+        wanted = {name: values | ({"nodes.os.minor_release": 8} if name in changed else {}) for name, values in before.items()}
+        assert nodes_in(path.name, new) == wanted
+        assert new.count("# kept") == old.count("# kept")
+        assert style != "json" or json.loads(new)
 
 
 @pytest.mark.parametrize("system", [{}, {"os": "Windows Server 2022"}])

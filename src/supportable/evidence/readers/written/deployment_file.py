@@ -430,7 +430,8 @@ class _File:
         if listing == "nodes" and isinstance(items, Scalar) and _COUNT.fullmatch(items.text):
             items = Items([Table([], items.place) for _ in range(int(items.text))], items.place)
         if not isinstance(items, Items):
-            hint = f"write `{listing}:` with one `- name: ...` per item, or `{listing}: none`"
+            short_form = "`nodes: 2`" if listing == "nodes" else f"`{listing}: none`"
+            hint = f"write `{listing}:` with one `- name: ...` per item, or {short_form}"
             self.add_problem(f"`{listing}` must be a list", node.place, hint)
             return
         names: dict[str, Place] = {}
