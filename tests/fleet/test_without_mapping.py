@@ -274,6 +274,17 @@ def test_a_release_in_any_column_is_used_or_named(tmp_path, header):
     assert f"1 cell, such as `Exchange 2013` in `{header}`" in report.omissions[0]
 
 
+@pytest.mark.parametrize(("header", "is_named"), [("Application", True), ("Notes", False)])
+def test_a_further_application_without_dates_is_named_and_changes_no_system(tmp_path, header, is_named):
+    """A name without a number is mostly the owner's own, and a number in a note is no release."""
+    cells = ["Zorblax 2013", "Zorblax 2013", "Apache Tomcat 7", "Payroll", ""]
+    rows = "".join(f"h{at},Windows Server 2022,SQL Server 2022,{cell}\n" for at, cell in enumerate(cells))
+    found, report = systems(tmp_path / "a.csv", f"Host,OS,Database,{header}\n{rows}")
+
+    assert {(deployment.values[RELEASE], deployment.words) for deployment in found.values()} == {("sql-server-2022", ())}
+    assert ["3 cells, such as `Zorblax 2013`" in omission for omission in report.omissions] == [True] * is_named
+
+
 def test_a_second_column_of_systems_is_used_or_named(tmp_path):
     """It fills gaps, and never overrides the first."""
     rows = "a,RHEL 9,RHEL 7\nb,,RHEL 8\nc,RHEL 9,\nd,RHEL 9,\n"

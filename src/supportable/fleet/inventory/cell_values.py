@@ -35,6 +35,7 @@ _NOT_KNOWN = frozenset({"unknown", "unbekannt", "inconnu", "desconocido", "not a
 _NOTHING_BOUGHT = NO_VALUE - {"null", "nil", "n/a", "na", "-", "?"}
 _DECIMAL_COMMA = re.compile(r"(?<!\S)(\d\d?),(\d\d?)$")
 _BUILD_AFTER_VERSION = re.compile(r"(?i)(?<=\d\.\d),? build[- ]\d+$")
+_NAME_AND_NUMBER = re.compile(r"[^\W\d].*\d")
 _LETTERS_AT_MOST = 200
 _BUILD = "nodes.os.build"
 _IDENTIFYING = ("nodes.os.release", "workload.product")
@@ -114,6 +115,11 @@ def _names_two_applications(facts: Meaning) -> bool:
 def has_releases(product: object) -> bool:
     """Whether an application has releases with life cycles of their own."""
     return bool(FIELDS[RELEASE].family(str(product)))
+
+
+def is_numbered_name(text: str) -> bool:
+    """Whether a text may be a name with a release: it begins with a letter, and has a digit."""
+    return _NAME_AND_NUMBER.match(text) is not None
 
 
 def _server_by_build(text: str) -> str | None:

@@ -1,7 +1,7 @@
 """Read a further column of operating systems or applications (`extra: true`), of which only the cells that name a release count.
 
 A system has one of each. A release is therefore used if no other column gives one, and is otherwise reported as not checked.
-So is a second application that is named without its release.
+So is a second application that is named without its release, or that no pack knows. The last changes no status.
 """
 
 from __future__ import annotations
@@ -10,8 +10,9 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from supportable.facts.field_names import PRODUCT, RELEASE, SYSTEM
-from supportable.fleet.inventory.cell_values import has_releases
+from supportable.fleet.inventory.cell_values import has_releases, is_numbered_name
 from supportable.fleet.inventory.cells import UNKNOWN, Cells, FieldCoder, text_column
+from supportable.fleet.inventory.column_roles import roles_of
 from supportable.fleet.inventory.mapping import Column
 from supportable.fleet.inventory.report import SHOWN_AT_MOST, Tally
 from supportable.fleet.rows import unread_mark
@@ -31,11 +32,15 @@ def select_extra_cells(
     encoded = texts.fill_null("").dictionary_encode()
     positions = encoded.indices.to_numpy(zero_copy_only=False)
     used = numpy.zeros(len(texts), bool)
+    lists_applications = column.name in roles_of([column.name]).get("product", ())
+    counts = numpy.bincount(positions)
     for number, text in enumerate(encoded.dictionary.to_pylist()):
         cell = column.read(text)
         facts = cell.facts or {}
         names_release = SYSTEM in facts or RELEASE in facts
         if not names_release and not has_releases((cell.whole or {}).get(PRODUCT)):
+            if lists_applications and is_numbered_name(text):
+                tally.undated(column.name, text, int(counts[number]))
             continue
         rows = numpy.flatnonzero(positions == number)
         differs, repeats = numpy.zeros(len(rows), bool), numpy.zeros(len(rows), bool)

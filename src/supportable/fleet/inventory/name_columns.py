@@ -6,7 +6,6 @@ Bare versions never identify a product by themselves, because `7.9` is a release
 
 from __future__ import annotations
 
-import re
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
@@ -14,7 +13,7 @@ from typing import NamedTuple
 from supportable.evidence.names import name_of
 from supportable.facts.field_names import PRODUCT
 from supportable.facts.fields import FIELDS
-from supportable.fleet.inventory.cell_values import Meaning, has_releases, with_subject, without_point
+from supportable.fleet.inventory.cell_values import Meaning, has_releases, is_numbered_name, with_subject, without_point
 from supportable.fleet.inventory.column_proposals import ColumnProfile
 from supportable.fleet.inventory.column_roles import header_words, roles_of, spellings, subject_of, tool_of
 from supportable.fleet.inventory.key_proposal import Row
@@ -24,7 +23,6 @@ from supportable.fleet.inventory.value_roles import TABLES, WITH_RELEASES, is_pl
 RELEASES = {"system": "nodes.os.release", "product": "workload.release"}
 _TEXTS_TRIED = 500
 _INSTANCES_TRIED = 50
-_NAME_AND_NUMBER = re.compile(r"[^\W\d].*\d")
 _MAJORITY_SHARE = 0.6
 """The share of bare versions that a product name must fit."""
 
@@ -83,15 +81,19 @@ def extra_readings(
                 ways = [Reading(profile.name), *(Reading(profile.name, {"with": name}) for name in versions)]
                 counts = [sum(count for _, count, meaning in _meanings(way, table, rows) if release in meaning) for way in ways]
                 if not any(counts) and role == "product":
-                    # A second application without its release must still be reported.
-                    counts = [sum(has_releases((table.meaning(text, whole=True) or {}).get(PRODUCT)) for text, _ in profile.values)]
+                    counts = [sum(_is_worth_reporting(text, table) for text, _ in profile.values)]
                 reading = ways[counts.index(max(counts))] if any(counts) else None
             else:
-                named = (text for text, _ in profile.values if _NAME_AND_NUMBER.match(text))
+                named = (text for text, _ in profile.values if is_numbered_name(text))
                 reading = Reading(profile.name) if any(release in (table.meaning(text, whole=True) or {}) for text in named) else None
             if reading is not None:
                 yield role, reading
                 break
+
+
+def _is_worth_reporting(application: str, table: NamesTable) -> bool:
+    """Whether a second application has a life cycle: a known one without its release, or an unknown one with it."""
+    return has_releases((table.meaning(application, whole=True) or {}).get(PRODUCT)) or is_numbered_name(application)
 
 
 def _best_reading(

@@ -112,6 +112,7 @@ class Tally:
         self.partly_read: Counter[str] = Counter()
         """For each column, the number of unrecognised cells that still gave a fact."""
         self._unchecked: Counter[tuple[str, str]] = Counter()
+        self._undated: Counter[tuple[str, str]] = Counter()
         self._unmatched: Counter[tuple[str, str, str]] = Counter()
         self._duplicates = 0
         self._in_doubt = 0
@@ -165,6 +166,10 @@ class Tally:
         """Record a text that names a release which is not used."""
         self._unchecked[column, text] += rows
 
+    def undated(self, column: str, text: str, rows: int) -> None:
+        """Record a further application for which no pack has dates."""
+        self._undated[column, text] += rows
+
     def unmatched(self, sheet: str, column: str, text: str, rows: int) -> None:
         """Record a text for which a joined sheet has no value."""
         self._unmatched[sheet, column, text[:SHOWN_AT_MOST]] += rows
@@ -174,6 +179,12 @@ class Tally:
             yield (
                 f"Not checked: the further product or release in {many(self._unchecked.total(), 'cell')}, such as `{text}` in `{column}`. "
                 "To check it, map only that column."
+            )
+        for (column, text), _ in self._undated.most_common(1):
+            shown = redact_with_accounts(" ".join(text.split()))[:SHOWN_AT_MOST]
+            yield (
+                f"Not checked: the further application in {many(self._undated.total(), 'cell')}, such as `{shown}` in `{column}`, "
+                "because no pack has its dates."
             )
         for column, text in self.unmapped_releases.items():
             yield f"Not checked: the column `{column}` names releases, such as `{text}`, but is not in the mapping. Add it to check them."
