@@ -33,6 +33,19 @@ def test_other_files_are_not_mistaken_for_dates(text: str):
     assert not_evidence(Evidence("x.md", b"---\nreleases:\n" + text.encode())) is None
 
 
+@pytest.mark.parametrize("newline", ["\n", "\r\n"])
+def test_the_state_of_proxmox_ha_is_answered_with_what_to_provide(newline, tmp_path):
+    """Words beside it may state facts, so it is set aside only if it stands alone."""
+    lines = ["quorum OK", "master pve1 (active, Sun Dec  6 09:00:00 2026)", "lrm pve1 (idle, Sun Dec  6 09:00:00 2026)", ""]
+    file = tmp_path / "x"
+    file.write_text("\n".join(lines), newline=newline)
+
+    (unread,) = gather([file]).unread
+
+    assert "`pveversion -v`" in unread.reason and "`pvecm status`" in unread.reason
+    assert not_evidence(Evidence("x", file.read_bytes() + b"We run Proxmox VE 7.4.")) is None
+
+
 def test_every_real_file_of_dates_is_identified(shared):
     """All product files of endoflife.date that are here are known for what they are, and none gives a fact."""
     files = sorted((shared / "evidence" / "endoflife.date" / "products").glob("*.md"))

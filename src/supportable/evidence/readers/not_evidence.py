@@ -20,6 +20,8 @@ _CLUSTER_LOG = re.compile(
     rb"\[=== (?:Cluster|Nodes|Resources|Volumes)(?: Logs)? ===\]|(?:\A|\n)[0-9a-f]{8}\.[0-9a-f]{8}::[0-9]{4}/[0-9]{2}/[0-9]{2}-"
 )
 _CLIENT = re.compile(rb"\A\s{0,20}(?:psql \(PostgreSQL\) |SQL\*Plus: Release )")
+# proxmox/pve-ha-manager, PVE/API2/HA/Status.pm. It must stand alone, or the remarks around it would be lost.
+_HA_STATUS = re.compile(rb"\Aquorum (?:OK|No quorum).*(?:\n(?:master|fencing|lrm|service) .*)+\s*\Z")
 _YAML_KEY = re.compile(rb"(?m)^[\w -]{1,80}:(?:\s|$)")
 _KNOWN = (
     (
@@ -27,6 +29,7 @@ _KNOWN = (
         "it shows the client version, which can differ from the server's: provide the result of `SELECT version()` (PostgreSQL) or"
         " `SELECT * FROM v$version` (Oracle)",
     ),
+    (_HA_STATUS, "`ha-manager status` shows neither releases nor votes: provide `pveversion -v` of each host, and `pvecm status`"),
     (
         _CLUSTER_LOG,
         "a Windows cluster log records events, not the configuration: run `Get-ClusterNode | Export-Clixml nodes.xml` and"
