@@ -356,6 +356,17 @@ def test_a_release_that_its_vendors_table_lacks_is_not_supported_by_a_general_ru
     assert advisor.check(facts, as_of=DAY).answer.stack[0].status == status
 
 
+@pytest.mark.parametrize(("version", "is_supported"), [("19", True), ("12.2", False)])
+def test_cluster_software_whose_version_fails_a_rule_is_not_supported_beside_its_vendors_database(advisor, version, is_supported):
+    """The fix is to upgrade the cluster software."""
+    cluster = {"service": "Oracle Clusterware", "version": version}
+    facts = {"workload": "Oracle RAC 19c", "cluster": cluster, "os": "Oracle Linux 8", "nodes": 2}
+
+    rows = advisor.check(facts, as_of=DAY).answer.stack
+
+    assert [row.status == "supported" for row in rows] == [is_supported, is_supported, True]
+
+
 def test_a_product_that_counts_as_other_keeps_its_name(advisor):
     """The rules know it only as another cluster service."""
     facts = {"cluster": {"service": "Keepalived"}, "os": "RHEL 9", "nodes": 2}

@@ -100,7 +100,8 @@ class Stack:
             failed_there = {rule.clause.id for rule in failing(self._outcomes[index].judged)} if nodes else ()
             if nodes and failure.judged.clause.id in failed_there and failure.may_concern(nodes):
                 on_their_nodes.append(index)
-        return on_their_nodes or releases
+        rejected = [index for index, product in enumerate(self._products) if _needs_another_version(product, failure.judged)]
+        return [*(on_their_nodes or releases), *rejected]
 
     def _objected_to(self, judged: ClauseOutcome) -> Collection[int]:
         """Return the products that a failed rule counts against: its vendor's, in the highest layer that the rule names.
@@ -191,6 +192,12 @@ class Stack:
     def _passes(self, judged: ClauseOutcome) -> bool:
         holds = judged.code == CODE_TRUE or (judged.code == CODE_FALSE and judged.clause.id in self._lifted)
         return holds and can_affirm(judged.clause)
+
+
+def _needs_another_version(product: Product, failed: ClauseOutcome) -> bool:
+    """Return whether a failed rule is about the version of its vendor's cluster software, which has no life cycle to speak for it."""
+    is_its_cluster = product.layer is Layer.CLUSTER and product.issuer == failed.pack.issuer and not product.with_system
+    return is_its_cluster and any(field in failed.required for field in product.fields[1:] if field in product.values)
 
 
 def _on_its_nodes(product: Product, outcomes: EvaluatedRules, context: Context) -> EvaluatedRules:
