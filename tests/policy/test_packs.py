@@ -7,6 +7,7 @@ import pytest
 from shipped import shipped_packs
 from supportable.authoring.checks.topic_flaws import missing_examples
 from supportable.authoring.packs import policy_coverage, run_examples
+from supportable.case.advice.alternatives import SMALLER_STEPS
 from supportable.facts.deployment import deployment_of
 from supportable.facts.fact import Absent, Source
 from supportable.facts.fields import FIELDS
@@ -33,6 +34,13 @@ def test_every_example_has_its_stated_outcome_and_every_mutant_is_detected(pack)
 def test_every_topic_rule_has_its_examples():
     """Examples are mandatory in built-in packs (only a note in a user's), so that a rule that can never apply is detected."""
     assert [flaw.message for pack in PACKS for flaw in missing_examples(pack)] == []
+
+
+def test_a_smaller_step_than_removal_ends_with_the_removal():
+    """Nobody can update, configure or disable a product that is gone."""
+    steps = [clause for _, clause in CLAUSES if clause.act in SMALLER_STEPS]
+
+    assert steps and [clause.id for clause in steps if "removal-done" not in clause.until] == []
 
 
 def test_every_clause_is_cited():

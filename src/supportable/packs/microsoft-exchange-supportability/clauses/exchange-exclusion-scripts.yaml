@@ -10,6 +10,7 @@ clauses:
     modality: may
     act: configure-component
     when: [reasonable-basis]
+    until: [removal-done, component-ruled-out]
     says: may check Exchange's antivirus exclusions with the script Test-ExchAVExclusions (Set-ExchAVExclusions sets them for Defender)
     section: opening
     words: determine if AV Exclusions have been properly set

@@ -28,6 +28,7 @@ clauses:
     modality: may
     act: configure-component
     when: [incompatibility-believed]
+    until: [removal-done, component-ruled-out]
     says: may turn off CrowdStrike's setting "Additional User Mode Data", if the modules that it loads into SQL Server cause the issue (a security risk)
     section: Workaround; List of filter drivers and modules that can cause the issues
     words: if you enable the Additional User Mode Data prevention setting

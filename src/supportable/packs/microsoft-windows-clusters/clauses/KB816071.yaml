@@ -10,6 +10,7 @@ clauses:
     modality: may
     act: disable-component
     when: [reasonable-basis]
+    until: [removal-done, component-ruled-out]
     says: may stop the product's services and disable its filter driver, for a file or backup problem (a security risk; written for Windows Server 2012 R2)
     section: Disable filter drivers
     words: stop the relevant services and disable the corresponding filter drivers

@@ -10,6 +10,7 @@ clauses:
     modality: may
     act: update-component
     when: [reasonable-basis]
+    until: [removal-done, component-ruled-out]
     says: may update the storage and multipath drivers to their vendor's latest supported versions, if the issue concerns storage paths (MPIO)
     section: Update drivers and firmware
     words: Update all storage, network, and multipath drivers

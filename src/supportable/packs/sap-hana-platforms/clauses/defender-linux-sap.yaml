@@ -16,6 +16,7 @@ clauses:
     modality: may
     act: exclude-from-scanning
     when: [reasonable-basis]
+    until: [removal-done, component-ruled-out]
     says: may set the exclusions that Microsoft lists for SAP, its database and Pacemaker
     section: Recommended Microsoft Defender for Endpoint Antivirus Exclusions for SAP on Linux
     words: Customers with Pacemaker clusters should also configure these exclusions
@@ -32,6 +33,7 @@ clauses:
     modality: may
     act: configure-component
     when: [reasonable-basis]
+    until: [removal-done, component-ruled-out]
     says: may run Defender in passive mode with eBPF and a daily scan, as Microsoft recommends for SAP (this turns real-time protection off)
     section: Prerequisites for deploying Microsoft Defender for Endpoint on Linux on SAP VMs
     words: in Passive Mode on all SAP applications
