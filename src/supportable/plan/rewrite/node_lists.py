@@ -8,7 +8,7 @@ from supportable.evidence.readers.written.deployment_node_lists import choose_li
 from supportable.files.yaml_nodes import Items, Node, Scalar, Table
 from supportable.plan.rewrite.deployment import LocatedFile
 from supportable.plan.rewrite.offsets import Edit, Span, comments, margin, newline
-from supportable.plan.rewrite.values import Made, in_block, in_flow, literal
+from supportable.plan.rewrite.values import Made, in_block, in_flow, literal, quoted
 
 
 def respell_nodes(written: LocatedFile, key: Span, value: Span, nodes: Node) -> list[Edit]:
@@ -41,4 +41,9 @@ def _spell(node: Node, *, json: bool) -> Made:
         return literal(node.text, plain=not node.quoted, json=json)
     if isinstance(node, Items):
         return in_flow([_spell(item, json=json) for item in node.items], json)
-    return {key.text: _spell(inner, json=json) for key, inner in node.pairs}
+    return {_spell_key(key, json=json): _spell(inner, json=json) for key, inner in node.pairs}
+
+
+def _spell_key(key: Scalar, *, json: bool) -> str:
+    """Format a key, which in notes may be any text. JSON's quotes are added with the value."""
+    return quoted(key.text)[1:-1] if json else literal(key.text, plain=True)

@@ -270,7 +270,7 @@ def test_a_plan_changes_a_file_with_aliases_as_one_with_the_usual_keys(tmp_path)
 NODE_FORMS = [
     {"nodes": {"count": 2, "os": "RHEL 8.10"}},
     {"nodes": {"names": ["db1", "db2"], "count": 2, "os": "RHEL 8.10"}},
-    {"nodes": {"db1": {"os": "RHEL 8.10", "virtual": False}, "db2": {"os": "RHEL 8.10"}}},
+    {"nodes": {"db1": {"os": "RHEL 8.10", "notes": {'rack #"1"': "kept"}}, "db2": {"os": "RHEL 8.10"}}},
     {"hosts": {"db1": "RHEL 8.10", "db2": "RHEL 8.10"}},
     {"nodes": [{"db1": {"os": "RHEL 8.10"}}, {"db2": {"os": "RHEL 8.10"}}]},
     {"nodes": [{"count": 2, "os": "RHEL 8.10"}]},
@@ -304,6 +304,7 @@ def test_a_plan_changes_one_node_or_all_however_the_nodes_are_written(nodes, sty
         wanted = {name: values | ({"nodes.os.minor_release": 8} if name in changed else {}) for name, values in before.items()}
         assert nodes_in(path.name, new) == wanted
         assert new.count("# kept") == old.count("# kept")
+        assert str(yaml.safe_load(new)).count('rack #"1"') == str(nodes).count('rack #"1"')
         assert style != "json" or json.loads(new)
 
 
