@@ -12,10 +12,10 @@ from supportable.evidence.readers.written.deployment_file import with_usual_keys
 from supportable.facts.field_names import NODES
 from supportable.files.strict_yaml import read_marked
 from supportable.files.yaml_nodes import Items, Node, Scalar, Table
-from supportable.plan.rewrite.deployment import LocatedFile, full_name, opened
+from supportable.plan.rewrite.deployment import LocatedFile, full_name, locate, opened
 from supportable.plan.rewrite.edits import replaced
 from supportable.plan.rewrite.node_lists import respell_nodes
-from supportable.plan.rewrite.offsets import BREAK, Edit, Span, edited, line_start, spots
+from supportable.plan.rewrite.offsets import BREAK, Edit, Span, edited, line_start
 from supportable.plan.rewrite.statements import contents_of
 
 
@@ -23,7 +23,7 @@ def replace_aliases(text: str, file: str) -> str | None:
     """Return a deployment file with the usual keys and the usual form of its nodes; `None` if it would then state other facts."""
     try:
         usual = opened(_respell_keys(_respell_nodes(text, file), file), file)
-        before, after = contents_of(_locate(text, file)), contents_of(usual)
+        before, after = contents_of(locate(text, file)), contents_of(usual)
     except DeploymentFileError:
         return None
     return usual.text if (before.values, before.nodes) == (after.values, after.nodes) else None
@@ -31,7 +31,7 @@ def replace_aliases(text: str, file: str) -> str | None:
 
 def _respell_nodes(text: str, file: str) -> str:
     tree = _read_tree(text, file)
-    written, aliases = _locate(text, file), dict(with_usual_keys(tree).aliases)
+    written, aliases = locate(text, file), dict(with_usual_keys(tree).aliases)
     edits: list[Edit] = []
     for (key, value), (_, node) in zip(written.root.pairs, tree.pairs, strict=True):
         if aliases.get(key.text, key.text) == NODES:
@@ -41,7 +41,7 @@ def _respell_nodes(text: str, file: str) -> str:
 
 def _respell_keys(text: str, file: str) -> str:
     understood = with_usual_keys(_read_tree(text, file))
-    written = _locate(text, file)
+    written = locate(text, file)
     speller = _Speller(written, dict(understood.aliases), {value.place: value.text for value in _list_values(understood.tree)})
     return edited(text, list(speller.respell(written.root, "")))
 
@@ -52,12 +52,6 @@ def _read_tree(text: str, file: str) -> Table:
         raise DeploymentFileError(problems)
     assert isinstance(tree, Table), "a deployment file is a mapping, and stays one"
     return tree
-
-
-def _locate(text: str, file: str) -> LocatedFile:
-    """Locate the values of a file that may have none of the usual keys."""
-    root = spots(text)
-    return LocatedFile(text, file, root, json=root.flow and all(key.style == '"' for key, _ in root.pairs))
 
 
 def _list_values(node: Node) -> Iterator[Scalar]:

@@ -153,12 +153,19 @@ def opened(text: str, file: str) -> LocatedFile:
     tree, problems = read_marked(text, file)
     if problems:
         raise DeploymentFileError(problems)
-    written = LocatedFile(text=text, file=file, root=spots(text), json=False) if tree is not None else None
+    written = locate(text, file) if tree is not None else None
     if written is None or written.root.kind != "table" or not any(key.text.partition(".")[0] in _TOP for key, _ in written.root.pairs):
         raise DeploymentFileError(
             [ErrorDetail("not a deployment file", Place(file), "start with `deployment: NAME`; fields: `supportable facts --fields`")]
         )
-    return written._replace(json=written.root.flow and all(key.style == '"' for key, _ in written.root.pairs))
+    return written
+
+
+def locate(text: str, file: str) -> LocatedFile:
+    """Locate the values of valid YAML or JSON, whatever its keys."""
+    root = spots(text)
+    is_json = root.kind == "table" and root.flow and all(key.style == '"' for key, _ in root.pairs)
+    return LocatedFile(text, file, root, json=is_json)
 
 
 def full_name(prefix: str, key: str) -> str:
