@@ -140,6 +140,7 @@ def test_an_unknown_key_is_an_error_that_shows_a_valid_file(key):
     ("lines", "message"),
     [
         ("os: RHEL 9|nodse: 2", "did you mean `nodes`?"),
+        ("os: RHEL 9|aplication: PostgreSQL 17", "did you mean `application`?"),
         (f"{SQL}|version: 2017", "`version: 2017` fits no product"),
         (f"{SQL}|hosts: 3", "the nodes are already given on line 4"),
         ("cluster: Galera|nodes: [a, b, {name: c, role: arbiter}]", "is not a node"),

@@ -16,7 +16,16 @@ from supportable.evidence.names.typed_secrets import redact_typed
 from supportable.evidence.names.written import PRODUCT_FIELDS, Unread, identifier_value, read_value, read_values
 from supportable.evidence.readers.reader import Evidence, Reader
 from supportable.evidence.readers.written.deployment_facts import Line, WrittenFacts
-from supportable.evidence.readers.written.deployment_keys import MAIN_FIELD, NOTES, REMARKS, Rewritten, full_name, has_usual_keys, is_null
+from supportable.evidence.readers.written.deployment_keys import (
+    MAIN_FIELD,
+    NOTES,
+    REMARKS,
+    USUAL_AT_TOP,
+    Rewritten,
+    full_name,
+    has_usual_keys,
+    is_null,
+)
 from supportable.evidence.readers.written.deployment_recognition import recognises
 from supportable.evidence.readers.written.deployment_shorthand import Shorthand, record_witness_server
 from supportable.facts.asides import KeyNotes
@@ -306,7 +315,7 @@ class _File:
             self.add_problem("a deployment file cannot have waivers", key.place, hint)
         elif right is None:
             near = [known[len(prefix) :].partition(".")[0] for known in FIELDS if known.startswith(prefix)]
-            candidates = sorted({*near, *(() if prefix else (*LISTINGS, "deployment", "uses"))})
+            candidates = sorted({*near, *(() if prefix else (*LISTINGS, *USUAL_AT_TOP, "deployment", "uses"))})
             hint = _nearest_field(key.text, candidates, prefix)
             # Plain values have no lines, and their sender writes no file.
             if key.place.line and not self.shows_valid_file and not self.in_pack:

@@ -19,7 +19,7 @@ OF_EVERY_HOST = ("corosync", "virtual machines", "vms", "virtualization", "virtu
 """As the application or cluster software of hypervisor hosts, these name only what is part of them."""
 _OWN_GROUPS = ("workload.", "cluster.", "nodes.", "nodes.os.")
 """These describe the deployment itself, so any field can stand in them by its full name."""
-_USUAL_AT_TOP = ("application", "os", "virtual", "cloud")
+USUAL_AT_TOP = ("application", "os", "virtual", "cloud")
 
 
 class Rewritten(NamedTuple):
@@ -81,7 +81,7 @@ def _is_usual(prefix: str, key: str, node: Node) -> bool:
     if name == "cluster" and isinstance(node, Scalar) and "+" in node.text:
         return False
     is_group = name in MAIN_FIELD or (name in field_groups() and isinstance(node, Scalar) and node.text == "none")
-    return name in FIELDS or is_group or name in (*_USUAL_AT_TOP, "deployment", "nodes.name") or _is_plain_setting(prefix, key, node)
+    return name in FIELDS or is_group or name in (*USUAL_AT_TOP, "deployment", "nodes.name") or _is_plain_setting(prefix, key, node)
 
 
 def _is_plain_setting(prefix: str, key: str, node: Node) -> bool:
