@@ -42,7 +42,7 @@ test-system: $(VENV)/.dev prebuilt
 
 sweep: $(VENV)/.test prebuilt
 	@# All cases of every sweep, or of one: `make sweep SWEEP=cases`.
-	@$(BIN)/python -m pytest --whole -rfEs $(if $(SWEEP),tests/sweeps/test_$(SWEEP).py,tests/sweeps)
+	@$(BIN)/python -m pytest -n logical --maxprocesses 8 --whole -rfEs $(if $(SWEEP),tests/sweeps/test_$(SWEEP).py,tests/sweeps)
 
 test-lowest: $(VENV)/.python
 	@# The tests that depend most on libraries, with the lowest declared versions.

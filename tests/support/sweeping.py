@@ -62,6 +62,18 @@ def sweep(pytestconfig) -> Sweep:
     return pytestconfig.stash[_SWEEP]
 
 
+def pytest_sessionfinish(session):
+    """In a worker, send the figures to the process that prints them."""
+    if hasattr(session.config, "workeroutput"):
+        session.config.workeroutput["figures"] = session.config.stash[_SWEEP].figures
+
+
+def pytest_testnodedown(node):
+    # A worker that crashed has no output.
+    output = getattr(node, "workeroutput", {})
+    node.config.stash[_SWEEP].figures += output.get("figures", [])
+
+
 def pytest_terminal_summary(terminalreporter, config):
     for line in config.stash[_SWEEP].figures:
         terminalreporter.write_line(line)

@@ -12,6 +12,9 @@ from variants import Variant, distinct_variants, systems
 
 pytestmark = pytest.mark.system("a sweep")
 
+BATCHES = 8
+"""This sweep takes longer than all others together, so several workers share it."""
+
 
 def broken_laws(variant, folder):
     try:
@@ -35,8 +38,15 @@ def test_a_file_that_contradicts_itself_needs_no_plan(tmp_path):
     assert not list(broken_laws(variant, tmp_path))
 
 
-def test_check_plan_and_change_agree(sweep, tmp_path):
-    variants = list(distinct_variants(sweep.of(systems(), sample=1)))
+@pytest.fixture(scope="session")
+def all_variants(sweep):
+    return list(distinct_variants(sweep.of(systems(), sample=1)))
+
+
+@pytest.mark.parametrize("batch", [pytest.param(batch, marks=pytest.mark.xdist_group(f"variants {batch}")) for batch in range(BATCHES)])
+def test_check_plan_and_change_agree(batch, all_variants, sweep, tmp_path):
+    count = len(all_variants)
+    variants = all_variants[count * batch // BATCHES : count * (batch + 1) // BATCHES]
     found = []
     for variant in variants:
         for text in broken_laws(variant, tmp_path):
@@ -44,6 +54,6 @@ def test_check_plan_and_change_agree(sweep, tmp_path):
             kept.write_text(variant.text, encoding="utf-8")
             found.append(f"{kept}: {text}")
 
-    sweep.report(f"variants: {len(found)} violations in {len(variants)} files")
-    assert variants
+    sweep.report(f"variants, batch {batch + 1} of {BATCHES}: {len(found)} violations in {len(variants)} files")
+    assert all_variants
     assert not found, "\n".join(found)
