@@ -115,7 +115,7 @@ OUTER = {
     "evidence/reports": "report",
     "facts": "vocabulary",
     "files": "archive arguments cache data_folder installation moved postgresql postgresql_pool processes save",
-    "fleet": "judging on_spark over_time plan rollout",
+    "fleet": "judging level_changes mask_patterns on_spark over_time plan rollout",
     "language": "words",
     "pages": "html",
     "plan": "apply make",

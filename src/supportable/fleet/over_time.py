@@ -5,10 +5,8 @@ The packs of all dates are merged (`fleet/snapshots.py`), so an inventory is eva
 
 from __future__ import annotations
 
-from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
-from fractions import Fraction
 from functools import cache
 from itertools import chain
 from pathlib import Path
@@ -18,7 +16,7 @@ from supportable.errors import unknown_word
 from supportable.facts.deployment import derive
 from supportable.fleet.answered import NO_LIMIT, AnswerChange
 from supportable.fleet.answers_compared import compare_answers
-from supportable.fleet.changes import COMBINATIONS, ORDER, shares
+from supportable.fleet.changes import COMBINATIONS
 from supportable.fleet.engines.answers import AnswerCollector
 from supportable.fleet.engines.end_of_support import EndOfSupportCounter
 from supportable.fleet.forecast_findings import with_findings
@@ -28,20 +26,24 @@ from supportable.fleet.inventory.normalise import Fleet
 from supportable.fleet.inventory.proposing import mapping_for
 from supportable.fleet.judging import FleetQuestion, Progress, answering_for, issuers_of_fleets
 from supportable.fleet.known_fields import lost_between
+from supportable.fleet.level_changes import add_shares, count_levels, find_level_changes, rank_reasons
+from supportable.fleet.mask_patterns import (
+    BatchObserver,
+    collect_patterns,
+    masks_of_side,
+    pair_patterns,
+    save_masks,
+)
 from supportable.fleet.results import (
-    KINDS,
     AttributedChange,
     ChangeDate,
     FleetDiff,
     FleetForecast,
     IssuerDiff,
     IssuerForecast,
-    LevelChange,
     Reason,
-    Shares,
     Side,
 )
-from supportable.fleet.rows import KEY, columns_read
 from supportable.fleet.snapshots import join
 from supportable.pages.levels import LEVELS
 from supportable.policy.engine.clauses import Pack, PackSelector
@@ -50,12 +52,7 @@ from supportable.policy.load import compiled_packs, narrowed, prepare, whole_pac
 from supportable.policy.pack_revisions import named_pack
 
 if TYPE_CHECKING:
-    from supportable.fleet.engines import changes
     from supportable.fleet.engines.snapshots import MomentTables
-
-
-BatchObserver = AnswerCollector | EndOfSupportCounter
-"""Receives the batches of a fleet while they are evaluated."""
 
 PacksByIssuer = dict[str, list[Pack]]
 """Packs by issuer, not filtered by date."""
@@ -75,7 +72,7 @@ def forecast_fleet(question: FleetQuestion, until: str, on_progress: Progress, c
     with open_mapped(question.inventory, mapping) as inventory:
         fleet = Fleet(inventory, mapping)
         observers: list[BatchObserver] = [endings] if answering is None else [endings, answering]
-        patterns = _patterns(tables, fleet, on_progress, observers)
+        patterns = collect_patterns(tables, fleet, on_progress, observers)
         courses = tuple(_issuer_forecast(issuer, tables[issuer], days[issuer], patterns[issuer]) for issuer in issuers)
         reasons: list[Reason] = []
         for course in courses:
@@ -92,9 +89,6 @@ def forecast_fleet(question: FleetQuestion, until: str, on_progress: Progress, c
             answers=answering.found(on_progress) if answering is not None else None,
             losses=endings.losses(answering.kinds() if answering is not None else (), until),
         )
-
-
-_STORED_MASKS = ("surely", "failed", "unknown", "harmless")
 
 
 def _by_issuer(packs: Sequence[Pack]) -> PacksByIssuer:
@@ -138,75 +132,19 @@ def _issuer_forecast(issuer: str, moment_tables: MomentTables, days: Sequence[st
     counts, keys = table.column("count").to_numpy(), table.column("key")
     behind = ResponsibleClauses(moment_tables)
     sides = [side_of(moment_tables, number, masks) for number in range(len(days))]
-    steps = [(days[0], _levels(sides[0].states, counts))]
+    steps = [(days[0], count_levels(sides[0].states, counts))]
     turns = []
     for day, before, after in zip(days[1:], sides[:-1], sides[1:], strict=True):
-        moved = _level_changes(behind, before, after, counts, keys)
+        moved = find_level_changes(behind, before, after, counts, keys)
         if not moved.moves:
             continue
         moves = tuple(move for move, _ in moved.moves)
         because = dict(moved.because)
         falls = because.pop("falls", ())
-        others = _ranked(chain.from_iterable(because.values()))
+        others = rank_reasons(chain.from_iterable(because.values()))
         turns.append(ChangeDate(day=day, moves=moves, falls_because=falls, others_because=others))
-        steps.append((day, _levels(after.states, counts)))
+        steps.append((day, count_levels(after.states, counts)))
     return IssuerForecast(issuer, tuple(steps), tuple(turns))
-
-
-def _levels(states: Any, counts: Any) -> dict[str, int]:
-    from supportable.fleet.engines.changes import ABSENT, state_word
-
-    levels = dict.fromkeys(LEVELS, 0)
-    for state in set(states.tolist()) - {ABSENT}:
-        levels[state_word(state)] += int(counts[states == state].sum())
-    return levels
-
-
-class _LevelChanges(NamedTuple):
-    """The level changes with their rows, and the clauses responsible for each kind of change."""
-
-    moves: list[tuple[LevelChange, Any]]
-    because: dict[str, tuple[Reason, ...]]
-
-
-def _level_changes(
-    behind: changes.ResponsibleClauses, before: changes.SideRows, after: changes.SideRows, counts: Any, keys: Any
-) -> _LevelChanges:
-    """Compare two sides. Each pattern represents `counts` rows, and `keys` holds the key of its first row."""
-    import numpy as np
-
-    from supportable.fleet.engines.changes import KIND_OF, UNCHANGED, select_rows, state_word
-
-    kinds = KIND_OF[before.states, after.states]
-    rows = np.flatnonzero(kinds != UNCHANGED)
-    grouped: dict[tuple[str, str, str], list[int]] = {}
-    for row in rows.tolist():
-        name = (KINDS[kinds[row]], state_word(int(before.states[row])), state_word(int(after.states[row])))
-        grouped.setdefault(name, []).append(row)
-    moves = [(LevelChange(*name, int(counts[some].sum()), str(keys[some[0]])), some) for name, some in grouped.items()]
-    moves.sort(key=lambda move: (ORDER[move[0].kind], -move[0].deployments, move[0].before, move[0].after))
-    because: dict[str, tuple[Reason, ...]] = {}
-    # A matrix with a line for each changed pattern and a column for each clause.
-    causes = behind.find(select_rows(before, rows), select_rows(after, rows))
-    for kind in sorted(set(kinds[rows].tolist())):
-        is_of_kind = kinds[rows] == kind
-        its_rows, its_causes = rows[is_of_kind], causes[is_of_kind]
-        deployments = counts[its_rows] @ its_causes.astype(np.int64)
-        first_rows = its_rows[its_causes.argmax(axis=0)].tolist()
-        reasons = []
-        for clause in np.flatnonzero(deployments).tolist():
-            example = str(keys[first_rows[clause]])
-            reasons.append(Reason(behind.names[clause], int(deployments[clause]), example))
-        because[KINDS[kind]] = _ranked(reasons)
-    return _LevelChanges(moves, because)
-
-
-def _ranked(reasons: Iterable[Reason]) -> tuple[Reason, ...]:
-    joined: dict[str, Reason] = {}
-    for reason in reasons:
-        known = joined.get(reason.clause)
-        joined[reason.clause] = reason if known is None else known._replace(deployments=known.deployments + reason.deployments)
-    return tuple(sorted(joined.values(), key=lambda reason: (-reason.deployments, reason.clause)))
 
 
 def side_packs(whole: Sequence[Pack], named: Sequence[str], documents: Sequence[str]) -> tuple[tuple[Pack, ...], str]:
@@ -319,28 +257,12 @@ def _diff_tables(issuer: str, policies: Sequence[tuple[Sequence[Pack], str]], da
     return compile_moments(join(issuer, moments))
 
 
-def _mask_column_names(moment_tables: MomentTables) -> list[str]:
-    return [f"{name}|{word}" for name in _STORED_MASKS for word in range(moment_tables.tables.words)]
-
-
 def _one_inventory(
     issuer_tables: Mapping[str, MomentTables], chosen: ComparisonSide, on_progress: Progress, observers: Sequence[BatchObserver]
 ) -> tuple[dict[str, Any], tuple[Any, ...]]:
     """Return each issuer's row patterns when both sides have the same inventory."""
     with _opened(chosen) as fleet:
-        return _patterns(issuer_tables, fleet, on_progress, observers), (fleet.report(),)
-
-
-def _patterns(
-    issuer_tables: Mapping[str, MomentTables], fleet: Fleet, on_progress: Progress, observers: Sequence[BatchObserver] = ()
-) -> dict[str, Any]:
-    """Evaluate a fleet, and return each issuer's distinct masks with their row counts."""
-    from supportable.fleet.engines.snapshots import Patterns, mask_columns
-
-    patterns = {issuer: Patterns(_mask_column_names(tables)) for issuer, tables in issuer_tables.items()}
-    for batch, issuer, masks in _judged(issuer_tables, fleet, on_progress, observers):
-        patterns[issuer].add(mask_columns(masks, _STORED_MASKS), batch.column(KEY))
-    return {issuer: collected.table() for issuer, collected in patterns.items()}
+        return collect_patterns(issuer_tables, fleet, on_progress, observers), (fleet.report(),)
 
 
 @contextmanager
@@ -348,26 +270,6 @@ def _opened(side: ComparisonSide) -> Iterator[Fleet]:
     mapping = mapping_for(side.inventory, side.mapping)
     with open_mapped(side.inventory, mapping) as inventory:
         yield Fleet(inventory, mapping)
-
-
-def _judged(
-    issuer_tables: Mapping[str, MomentTables], fleet: Fleet, on_progress: Progress, observers: Sequence[BatchObserver] = ()
-) -> Iterator[tuple[Any, str, Any]]:
-    from supportable.fleet.engines.derived import with_derived
-    from supportable.fleet.engines.tables import TableRunner
-
-    judges = {issuer: TableRunner(tables.tables) for issuer, tables in issuer_tables.items()}
-    done = 0
-    # When two inventories are compared, one may lack a topic column of the other.
-    read_by_clauses = columns_read(tables.joined.pack for tables in issuer_tables.values())[0]
-    for read in with_doubts(fleet):
-        batch = with_derived(read, read_by_clauses)
-        for watcher in observers:
-            watcher.take(read if isinstance(watcher, AnswerCollector) else batch)
-        for issuer, judge in judges.items():
-            yield batch, issuer, judge.masks(batch)
-        done += batch.num_rows
-        on_progress(done)
 
 
 def _two_inventories(
@@ -383,45 +285,10 @@ def _two_inventories(
     with _opened(before) as first, _opened(after) as second:
         folder, connection = first.inventory.workspace.folder, first.inventory.workspace.connection
         for number, fleet in enumerate((first, second)):
-            for issuer, path in _save_masks(issuer_tables, fleet, folder, number, on_progress, observers[number]).items():
+            for issuer, path in save_masks(issuer_tables, fleet, folder, number, on_progress, observers[number]).items():
                 tables[issuer].append(path)
             reports.append(fleet.report())
-        return {issuer: _paired(connection, issuer_tables[issuer], paths) for issuer, paths in tables.items()}, tuple(reports)
-
-
-def _save_masks(
-    issuer_tables: Mapping[str, MomentTables], fleet: Fleet, folder: Path, number: int, on_progress: Progress, observers: BatchObserver
-) -> dict[str, str]:
-    """Write the keys and masks of an inventory to one Parquet file per issuer, and return the paths."""
-    import pyarrow as pa
-    import pyarrow.parquet as pq
-
-    from supportable.fleet.engines.snapshots import mask_columns
-
-    schemas = {}
-    for issuer, tables in issuer_tables.items():
-        mask_types = [(name, pa.uint64()) for name in _mask_column_names(tables)]
-        schemas[issuer] = pa.schema([(KEY, pa.string()), *mask_types])
-    paths = {issuer: str(folder / f"side{number}.{at}.parquet") for at, issuer in enumerate(issuer_tables)}
-    writers = {issuer: pq.ParquetWriter(paths[issuer], schemas[issuer]) for issuer in issuer_tables}
-    for batch, issuer, masks in _judged(issuer_tables, fleet, on_progress, [observers]):
-        columns = {KEY: batch.column(KEY).cast(pa.string()), **mask_columns(masks, _STORED_MASKS)}
-        writers[issuer].write_table(pa.table(columns, schema=schemas[issuer]))
-    for writer in writers.values():
-        writer.close()
-    return paths
-
-
-def _paired(connection: Any, moment_tables: MomentTables, paths: Sequence[str]) -> Any:
-    """Return the patterns of pairs, in the order of their first keys."""
-    words = _mask_column_names(moment_tables)
-    columns = ", ".join(f'{side}."{word}" AS "{side}.{word}"' for side in ("b", "a") for word in words)
-    sides = "b.key IS NOT NULL AS here_b, a.key IS NOT NULL AS here_a"
-    query = (
-        f"SELECT {sides}, {columns}, count(*) AS count, min(coalesce(b.key, a.key)) AS key "  # noqa: S608 - generated names
-        "FROM read_parquet($before) b FULL JOIN read_parquet($after) a USING (key) GROUP BY ALL ORDER BY key"
-    )
-    return connection.sql(query, params={"before": paths[0], "after": paths[1]}).to_arrow_table()
+        return {issuer: pair_patterns(connection, issuer_tables[issuer], paths) for issuer, paths in tables.items()}, tuple(reports)
 
 
 def _difference(issuer: str, moment_tables: MomentTables, table: Any) -> IssuerDiff:
@@ -432,60 +299,23 @@ def _difference(issuer: str, moment_tables: MomentTables, table: Any) -> IssuerD
     if table is None or not table.num_rows:
         return IssuerDiff(issuer=issuer, before=dict.fromkeys(LEVELS, 0), after=dict.fromkeys(LEVELS, 0), changes=(), because={})
     counts, keys = table.column("count").to_numpy(), table.column("key")
-    inventories = [_masks_of_side(table, side, moment_tables) for side in ("b", "a")]
+    inventories = [masks_of_side(table, side, moment_tables) for side in ("b", "a")]
     sides = {}
     # Each of the three is 0 as it was before, and 1 as it is after.
     for inventory, policy, day in COMBINATIONS:
         masks, is_listed = inventories[inventory]
         sides[inventory, policy, day] = side_of(moment_tables, 2 * policy + day, masks, is_listed)
     first, last = sides[0, 0, 0], sides[1, 1, 1]
-    moved = _level_changes(ResponsibleClauses(moment_tables), first, last, counts, keys)
+    moved = find_level_changes(ResponsibleClauses(moment_tables), first, last, counts, keys)
     cube = np.stack([sides[mix].states for mix in COMBINATIONS], axis=1)
-    changes = [AttributedChange(move, _add_shares(cube[rows], counts[rows])) for move, rows in moved.moves]
+    changes = [AttributedChange(move, add_shares(cube[rows], counts[rows])) for move, rows in moved.moves]
     return IssuerDiff(
         issuer=issuer,
-        before=_levels(first.states, counts),
-        after=_levels(last.states, counts),
+        before=count_levels(first.states, counts),
+        after=count_levels(last.states, counts),
         changes=tuple(changes),
         because=moved.because,
     )
-
-
-def _masks_of_side(table: Any, side: str, moment_tables: MomentTables) -> tuple[Any, Any]:
-    """Return the masks of each pattern in one inventory, and whether that inventory lists its rows."""
-    import numpy as np
-
-    from supportable.fleet.engines.snapshots import masks_from
-
-    words = moment_tables.tables.words
-    if f"here_{side}" not in table.column_names:
-        # Both sides have the same inventory.
-        return masks_from(table, words), np.ones(table.num_rows, bool)
-    names = _mask_column_names(moment_tables)
-    columns = table.select([f"{side}.{name}" for name in names]).rename_columns(names)
-    is_listed = np.asarray(table.column(f"here_{side}").to_numpy())
-    return masks_from(_filled(columns), words), is_listed
-
-
-def _add_shares(states_by_pattern: Any, counts: Any) -> Shares:
-    """Return for how many deployments each cause is responsible. A pattern has a state for each of the `COMBINATIONS`."""
-    by_states = Counter[bytes]()
-    for states, count in zip(states_by_pattern, counts, strict=True):
-        by_states[states.tobytes()] += int(count)
-    totals = [Fraction(0)] * 3
-    for states, count in by_states.items():
-        by_combination = dict(zip(COMBINATIONS, states, strict=True))
-        for cause, share in enumerate(shares(by_combination)):
-            totals[cause] += count * share
-    return Shares(*totals)
-
-
-def _filled(table: Any) -> Any:
-    """Replace the NULL masks of missing rows with empty masks."""
-    import pyarrow as pa
-    import pyarrow.compute as pc
-
-    return pa.table({name: pc.fill_null(table.column(name), pa.scalar(0, pa.uint64())) for name in table.column_names})
 
 
 def render_forecast(found: FleetForecast, form: str, width: int, full: bool = False) -> str:

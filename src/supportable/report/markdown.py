@@ -19,7 +19,8 @@ from supportable.answer.output.stack_words import RowText, describe_not_judged, 
 from supportable.answer.status import VERDICT
 from supportable.evidence.names import issuer_name
 from supportable.pages.words import Piece, counted, pieces, printable
-from supportable.report.content import FactLine, Gap, IssuerReport, Reason, Report, outline
+from supportable.report.content import outline
+from supportable.report.content_parts import FactLine, Gap, IssuerReport, Reason, Report
 
 _MARKUP = re.compile(r"([\\`*_{}\[\]<>#~!$&])")
 # What GitHub links by itself: addresses, mentions, issue numbers.

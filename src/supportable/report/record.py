@@ -20,7 +20,7 @@ from supportable.facts.fact import USER_INPUT, Fact, Source, Unknown
 from supportable.facts.field_names import NODES
 from supportable.facts.fields import THIRD_PARTY, in_order
 from supportable.pages.words import and_more, joined
-from supportable.report.content import Report
+from supportable.report.content_parts import Report
 from supportable.report.fact_words import fact_label, is_derived, value_in_words
 
 _FILES_MAX = 6

@@ -9,7 +9,8 @@ from supportable.answer.output.stack_text import COLOURS
 from supportable.evidence.formatting import summarise_files_read
 from supportable.pages.html import sentence
 from supportable.pages.words import and_more, counted, wrap_lines
-from supportable.report.content import SCOPE_FACTS_MAX, FactLine, Gap, IssuerReport, Reason, Report, Waived
+from supportable.report.content import SCOPE_FACTS_MAX
+from supportable.report.content_parts import FactLine, Gap, IssuerReport, Reason, Report, Waived
 
 _PLACES_MAX = 4
 _OPEN_MAX = _DECIDING_MAX = 12

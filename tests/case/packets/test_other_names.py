@@ -8,7 +8,8 @@ import zipfile
 import pytest
 
 from supportable import read_files
-from supportable.case.packets.redaction import Redaction, names_of
+from supportable.case.packets.pseudonyms import names_of
+from supportable.case.packets.redaction import Redaction
 from supportable.evidence.names.table import lines
 from supportable.facts.snapshot import deployment_from, plain_of
 

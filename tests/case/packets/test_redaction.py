@@ -9,7 +9,8 @@ from hypothesis import strategies as st
 import strategies
 from supportable.case.log.events import append
 from supportable.case.packets.packets import same_findings
-from supportable.case.packets.redaction import Redaction, fields_to_include, names_of, redact_deployment, redact_event, without_secrets
+from supportable.case.packets.pseudonyms import names_of
+from supportable.case.packets.redaction import Redaction, fields_to_include, redact_deployment, redact_event, without_secrets
 from supportable.facts.conditions import All, Any, Every, Is, Not, Present, Same, Some
 from supportable.facts.deployment import Item, Listing, deployment_of, values_of
 from supportable.facts.fact import Absent, Known, Source, Unknown

@@ -8,7 +8,8 @@ import pytest
 
 from cases import SINCE
 from supportable.case.log.commands import begin
-from supportable.case.packets.redaction import Redaction, guess_names, names_of
+from supportable.case.packets.pseudonyms import guess_names, names_of
+from supportable.case.packets.redaction import Redaction
 
 KEY = "BCDFG-23467-HJKMP-QRTVW-XY892"
 

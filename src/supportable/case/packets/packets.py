@@ -15,17 +15,8 @@ from supportable.case.duties.rules import Duty, DutyStatus, duty_statuses
 from supportable.case.log.events import Event
 from supportable.case.log.state import effective_events, entries_of, ledger_of, retracted_events
 from supportable.case.packets.packet_parts import Packet, Referral
-from supportable.case.packets.redaction import (
-    Redacted,
-    Redaction,
-    Rules,
-    fields_to_include,
-    guess_names,
-    names_of,
-    redact_deployment,
-    redact_event,
-    texts_of,
-)
+from supportable.case.packets.pseudonyms import guess_names, names_of
+from supportable.case.packets.redaction import Redacted, Redaction, Rules, fields_to_include, redact_deployment, redact_event, texts_of
 from supportable.case.stores.store import CaseStore
 from supportable.errors import CaseError
 from supportable.facts.component import CLUSTER_SERVICE, Component

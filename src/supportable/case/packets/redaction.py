@@ -13,16 +13,12 @@ from typing import Any, NamedTuple
 
 from supportable.case.duties.answers import for_another_party
 from supportable.case.log.events import Event
-from supportable.case.packets.typed_names import find_names
-from supportable.evidence.names import understand
-from supportable.evidence.names.own_names import Named, names_in_paths
-from supportable.facts.component_tables import products_in
 from supportable.facts.conditions import Is, Matrix, walk
 from supportable.facts.deployment import Deployment, Item, Listing, deployment_of, item_of
 from supportable.facts.fact import Absence, Fact, Known, Source, Unknown, Unsettled, Value
 from supportable.facts.fields import FIELDS, LISTINGS, in_order
 from supportable.facts.unsettled import list_unsettled
-from supportable.language.words import is_plain, word_list
+from supportable.language.words import word_list
 from supportable.policy.engine.clauses import Clause, fields_read
 from supportable.redaction.settings import UNITS
 from supportable.redaction.text import ADDRESS, SECRET, redact, redact_with_accounts
@@ -42,20 +38,6 @@ class Renamed(NamedTuple):
     pseudonym: str
 
 
-class _Name(NamedTuple):
-    """A name that was found. All names of one `thing` get the same pseudonym."""
-
-    kind: str
-    text: str
-    thing: str
-
-
-def _name(kind: str, text: str, *, of: str | None = None) -> _Name:
-    """Return the name of a thing, or another name `of` one."""
-    thing = text if of is None else of
-    return _Name(kind, text, thing.casefold())
-
-
 class Redacted(NamedTuple):
     """A redacted deployment, and the number of omitted facts by field."""
 
@@ -71,15 +53,10 @@ _WINDOWS_ACCOUNT = re.compile(r"(?<![\w\\.$%-])(\w[\w.-]{1,80})\\{1,2}(\w(?:[\w.
 _NO_DOMAIN = re.compile(r"HK[A-Z_]+|AUTHORITY|SERVICE|BUILTIN|(?i:files|root)")
 """A registry hive, Windows' own accounts, the end of `Program Files`, and a namespace of WMI."""
 _DISPLAYED = re.compile(r"""(?:"[^"\n]*"|(?<!\w)[A-Z]\w*(?:[ ][A-Z][\w.]*){0,3})[ ]<\[mail[ ]address\]>""")
-_PRIVATE = re.compile(r"(?<![\w.])(?:10(?:\.\d{1,3}){3}|(?:192\.168|172\.(?:1[6-9]|2\d|3[01]))(?:\.\d{1,3}){2})(?!\w|\.\d)")
-_ADDRESS = re.compile(r"[\d.:]+")
+IP_ADDRESS = re.compile(r"[\d.:]+")
 _PRODUCT_KEY = re.compile(
     r"(?<![\w-])(?:[A-Za-z0-9]{5}(?:-[A-Za-z0-9]{5}){4}|[A-Z0-9]{4}(?:-[A-Z0-9]{4}){4,15}(?:-[A-Z0-9]{1,3})?)(?![\w-])"
 )
-_PLACEHOLDER = re.compile(r"node \d+|\((?:node )?\d+\)")
-"""What this program calls a node whose name it was not told."""
-_TYPED_FIELDS = ("title", "text", "effort", "basis", "reason")
-_DISAGREEING = re.compile(r"`([^`]*)` in ")
 
 
 def without_secrets(text: str) -> str:
@@ -105,205 +82,27 @@ def _hide_account(found: re.Match[str]) -> str:
     return found[0] if _UNIT_OR_VERSION.fullmatch(found[0]) else ADDRESS
 
 
-def names_of(
-    deployments: Sequence[Deployment], texts: Iterable[str], recipient: str, rules: Rules, guessed: Iterable[Named] = ()
-) -> tuple[Renamed, ...]:
-    """Assign pseudonyms to the names in deployments, to the domains and addresses in texts, and to `guessed` names.
-
-    Contracts with the recipient retain their names. So do values that a clause mentions, because the policy is public.
-    """
-    every = list(texts)
-    names = _names_in_facts(deployments, recipient, rules)
-    hosts = [name.text for name in names.values() if name.kind == "node"]
-    _add_names(names, [_name("domain", domain) for domain in _domains_in(every, hosts)])
-    for name in list(names.values()):
-        if name.kind == "domain":
-            labels = [label for label in _labels_of(name.text) if label.casefold() not in word_list("host_labels")]
-            _add_names(names, [name._replace(text=label) for label in labels])
-    for text in every:
-        _add_names(names, [_name("address", address) for address in _PRIVATE.findall(text)])
-
-    # These come last, so that the names above have the same pseudonyms as in packets of earlier versions.
-    others = [named for deployment in deployments for named in deployment.other_names]
-    for text in every:
-        others += names_in_paths(text)
-    _add_other_names(names, others)
-    other_hosts = [host_of(name) for kind, name in others if kind == "node"]
-    _add_other_names(names, [("domain", domain) for domain in _domains_in(every, other_hosts)])
-    full_domains = [name.text for name in names.values() if name.kind == "domain" and "." in name.text]
-    _add_other_names(names, _machines_in(every, full_domains))
-    _add_other_names(names, guessed)
-
-    # A placeholder uses up its number, so that no other machine is taken for that node.
-    renamed = _with_pseudonyms(list(names.values()))
-    return tuple(entry for entry in renamed if not _PLACEHOLDER.fullmatch(entry.name))
-
-
-def _names_in_facts(deployments: Sequence[Deployment], recipient: str, rules: Rules) -> dict[str, _Name]:
-    literals = literals_of(rules)
-    public = {kind: literals.get(field, ()) for field, kind in NAMING.items()}
-    names: dict[str, _Name] = {}
-    for deployment in deployments:
-        for name in _named(deployment, recipient):
-            if name.text.strip() and name.text not in public.get(name.kind, ()):
-                _add_names(names, [name])
-    return names
-
-
-def _add_names(names: dict[str, _Name], found: Iterable[_Name]) -> None:
-    """Add names by their text in lower case. The first meaning of a text stays."""
-    for name in found:
-        names.setdefault(name.text.casefold(), name)
-
-
-def _labels_of(domain: str) -> list[str]:
-    """Return the parts of a domain that may identify its owner: not the last, and no very short one."""
-    return [label for label in domain.split(".")[:-1] if len(label) > 2]
-
-
-def guess_names(events: Iterable[Event]) -> list[Named]:
-    """Return the words that look like hosts and domains in what people typed."""
-    names: list[Named] = []
-    for event in events:
-        for field in _TYPED_FIELDS:
-            names += find_names(without_secrets(event.body.get(field, "")))
-    # Full names come first, so that a domain's short name shares its pseudonym.
-    return sorted(dict.fromkeys(names), key=lambda named: named[0] == "domain" and "." not in named[1])
-
-
-def _add_other_names(names: dict[str, _Name], others: Iterable[Named]) -> None:
-    """Add names that no fact has. A machine's full name gives its domain too, and a domain its labels."""
-    for kind, text in others:
-        host, _, domain = text.partition(".")
-        if _ADDRESS.fullmatch(text):
-            found = [_name("address", text)]
-        elif kind == "domain":
-            found = _names_of_domain(text)
-        elif kind == "node" and domain:
-            found = [_name(kind, host), *_names_of_domain(domain)]
-        else:
-            found = [_name(kind, text)]
-        _add_names(names, [name for name in found if not _is_ordinary(name.text)])
-
-
-def _names_of_domain(domain: str) -> list[_Name]:
-    labels = _labels_of(domain)
-    if "." in domain and all(map(_is_ordinary, labels)):
-        return []
-    return [_name("domain", text, of=domain) for text in (domain, *labels)]
-
-
-def _is_ordinary(name: str) -> bool:
-    """Whether a name is a common word or that of a product. It identifies nobody, and replacing it would garble the packet."""
-    if name.casefold() in word_list("host_labels") or any(name.casefold() in field.values for field in FIELDS.values()):
-        return True
-    if not name.replace(" ", "").isalpha():
-        return False
-    parsed = understand(name)
-    is_product = any((start, end) == (0, len(name)) for start, end, _ in products_in(name))
-    return is_plain(name) or is_product or not (parsed.left or parsed.corrections)
-
-
-def _machines_in(texts: Iterable[str], domains: Sequence[str]) -> Iterator[Named]:
-    """Yield the machines that texts name with one of these domains."""
-    if not domains:
-        return
-    any_domain = "|".join(map(re.escape, domains))
-    pattern = re.compile(rf"(?<![\w.@-])([^\W_][\w-]*)\.(?:{any_domain})(?![^\W_])", re.IGNORECASE)
-    for text in texts:
-        for host in pattern.findall(text):
-            yield "node", host
-
-
-def _with_pseudonyms(found: list[_Name]) -> tuple[Renamed, ...]:
-    """Number the groups of each kind, skipping pseudonyms that collide with a real name."""
-    taken = {name.casefold() for _, name, _ in found}
-    pseudonyms: dict[tuple[str, str], str] = {}
-    numbers: Counter[str] = Counter()
-    for kind, _, group in found:
-        if (kind, group) in pseudonyms:
-            continue
-        numbers[kind] += 1
-        while f"{kind}-{numbers[kind]}" in taken:
-            numbers[kind] += 1
-        pseudonyms[kind, group] = f"{kind}-{numbers[kind]}"
-    return tuple(Renamed(kind, name, pseudonyms[kind, group]) for kind, name, group in found)
-
-
 def host_of(name: str) -> str:
     """Return the host part of a machine name. An IP address is returned whole.
 
     >>> host_of("exn1.contoso.local"), host_of("10.0.0.7")
     ('exn1', '10.0.0.7')
     """
-    return name if _ADDRESS.fullmatch(name) else name.partition(".")[0]
+    return name if IP_ADDRESS.fullmatch(name) else name.partition(".")[0]
 
 
-def _named(deployment: Deployment, recipient: str) -> Iterator[_Name]:
-    """Yield each name in a deployment."""
-    slug = re.sub(r"[^a-z0-9]+", "-", deployment.name.lower()).strip("-")
-    yield _name("deployment", deployment.name)
-    yield _name("deployment", slug, of=deployment.name)
-    nodes = [item.name for item in deployment.nodes]
-    nodes += [fact.item for fact in deployment.unattributed if fact.item and fact.field.partition(".")[0] == "nodes"]
-    for name in nodes:
-        host = host_of(name)
-        yield _name("node", host)
-        if host != name:
-            yield _name("domain", name.partition(".")[2])
-    for field, fact in _every_fact(deployment):
-        if field in NAMING:
-            for name in _reported_values(fact):
-                yield _name(NAMING[field], name)
-    for loose in deployment.unattributed:
-        if loose.field in NAMING and isinstance(loose.value, str):
-            yield _name(NAMING[loose.field], loose.value)
-    for item in deployment.listing("contracts").items:
-        if _party_of(item) != recipient:
-            yield _name("contract", item.name)
-
-
-def _every_fact(deployment: Deployment) -> Iterator[tuple[str, Fact]]:
-    yield from deployment.facts.items()
-    for listing in deployment.listings.values():
-        for item in listing.items:
-            yield from item.facts.items()
-
-
-def _party_of(contract: Item) -> Value | None:
+def party_of(contract: Item) -> Value | None:
+    """Return whom a contract is with, if that is known."""
     fact = contract.fact("contracts.party")
     return fact.value if isinstance(fact, Known) else None
 
 
-def _reported_values(fact: Fact) -> Iterable[str]:
-    match fact:
-        case Known(value) if isinstance(value, str):
-            return (value,)
-        case Unknown(reason) if fact.disputed:
-            return _DISAGREEING.findall(reason)
-    return ()
-
-
-def _domains_in(texts: Iterable[str], hosts: Sequence[str]) -> Iterator[str]:
-    """Yield the domains that follow host names in texts, ignoring file extensions."""
-    pattern = _whole_words([host for host in hosts if _is_searchable(host)], r"((?:\.[^\W_][\w-]*)+)")
-    if pattern is None:
-        return
-    for text in texts:
-        for match in pattern.finditer(text):
-            labels = match[match.lastindex or 0].lstrip(".").split(".")
-            while labels and (labels[-1].casefold() in word_list("file_endings") or labels[-1].isdigit()):
-                labels.pop()
-            if labels:
-                yield ".".join(labels)
-
-
-def _is_searchable(name: str) -> bool:
+def is_searchable(name: str) -> bool:
     """Whether a name is long enough to search for in text. Names such as `a` and `1` would match unrelated words."""
     return len(name) > 1 and not (name.isdigit() and len(name) < 3)
 
 
-def _whole_words(names: Sequence[str], after: str = "") -> re.Pattern[str] | None:
+def whole_words(names: Sequence[str], after: str = "") -> re.Pattern[str] | None:
     """Return a pattern with one group per name, tried in order. A name matches only if no letter or digit is next to it."""
     if not names:
         return None
@@ -345,10 +144,10 @@ class Redaction:
         self.renamed = tuple(renamed)
         self._literals = literals_of(rules)
         self._exact = {(name.kind, name.name.casefold()): name.pseudonym for name in self.renamed}
-        longest = [name for name in self.renamed if _is_searchable(name.name)]
+        longest = [name for name in self.renamed if is_searchable(name.name)]
         longest.sort(key=lambda name: (-len(name.name), name.name))
         self._pseudonyms = [name.pseudonym for name in longest]
-        self._pattern = _whole_words([name.name for name in longest])
+        self._pattern = whole_words([name.name for name in longest])
         self._texts: dict[str, str] = {}
         self._made: dict[str, dict[str, str]] = {}
         self._taken: dict[str, set[str]] = {}
@@ -422,7 +221,7 @@ def redact_deployment(
             continue
         items = []
         for item in listing.items:
-            party = _party_of(item)
+            party = party_of(item)
             if name == "contracts" and parties is not None and party is not None and party not in parties:
                 left_out.update([name, *item.facts])
                 continue

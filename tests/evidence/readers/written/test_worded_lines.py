@@ -8,7 +8,8 @@ import yaml
 
 from supportable import Advisor, read_files
 from supportable.ask.start_file import start_file
-from supportable.case.packets.redaction import Redaction, names_of, redact_deployment
+from supportable.case.packets.pseudonyms import names_of
+from supportable.case.packets.redaction import Redaction, redact_deployment
 from supportable.errors import DeploymentFileError
 from supportable.facts.fields import FIELDS
 from supportable.facts.snapshot import plain_of

@@ -1,0 +1,230 @@
+"""Finds the names in deployments and typed text, and gives each a stable pseudonym (`node-1`)."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from collections.abc import Iterable, Iterator, Sequence
+from typing import NamedTuple
+
+from supportable.case.log.events import Event
+from supportable.case.packets.redaction import (
+    IP_ADDRESS,
+    NAMING,
+    Renamed,
+    Rules,
+    host_of,
+    is_searchable,
+    literals_of,
+    party_of,
+    whole_words,
+    without_secrets,
+)
+from supportable.case.packets.typed_names import find_names
+from supportable.evidence.names import understand
+from supportable.evidence.names.own_names import Named, names_in_paths
+from supportable.facts.component_tables import products_in
+from supportable.facts.deployment import Deployment
+from supportable.facts.fact import Fact, Known, Unknown
+from supportable.facts.fields import FIELDS
+from supportable.language.words import is_plain, word_list
+
+
+class _Name(NamedTuple):
+    """A name that was found. All names of one `thing` get the same pseudonym."""
+
+    kind: str
+    text: str
+    thing: str
+
+
+def _name(kind: str, text: str, *, of: str | None = None) -> _Name:
+    """Return the name of a thing, or another name `of` one."""
+    thing = text if of is None else of
+    return _Name(kind, text, thing.casefold())
+
+
+_PRIVATE = re.compile(r"(?<![\w.])(?:10(?:\.\d{1,3}){3}|(?:192\.168|172\.(?:1[6-9]|2\d|3[01]))(?:\.\d{1,3}){2})(?!\w|\.\d)")
+_PLACEHOLDER = re.compile(r"node \d+|\((?:node )?\d+\)")
+"""What this program calls a node whose name it was not told."""
+_TYPED_FIELDS = ("title", "text", "effort", "basis", "reason")
+_DISAGREEING = re.compile(r"`([^`]*)` in ")
+
+
+def names_of(
+    deployments: Sequence[Deployment], texts: Iterable[str], recipient: str, rules: Rules, guessed: Iterable[Named] = ()
+) -> tuple[Renamed, ...]:
+    """Assign pseudonyms to the names in deployments, to the domains and addresses in texts, and to `guessed` names.
+
+    Contracts with the recipient retain their names. So do values that a clause mentions, because the policy is public.
+    """
+    every = list(texts)
+    names = _names_in_facts(deployments, recipient, rules)
+    hosts = [name.text for name in names.values() if name.kind == "node"]
+    _add_names(names, [_name("domain", domain) for domain in _domains_in(every, hosts)])
+    for name in list(names.values()):
+        if name.kind == "domain":
+            labels = [label for label in _labels_of(name.text) if label.casefold() not in word_list("host_labels")]
+            _add_names(names, [name._replace(text=label) for label in labels])
+    for text in every:
+        _add_names(names, [_name("address", address) for address in _PRIVATE.findall(text)])
+
+    # These come last, so that the names above have the same pseudonyms as in packets of earlier versions.
+    others = [named for deployment in deployments for named in deployment.other_names]
+    for text in every:
+        others += names_in_paths(text)
+    _add_other_names(names, others)
+    other_hosts = [host_of(name) for kind, name in others if kind == "node"]
+    _add_other_names(names, [("domain", domain) for domain in _domains_in(every, other_hosts)])
+    full_domains = [name.text for name in names.values() if name.kind == "domain" and "." in name.text]
+    _add_other_names(names, _machines_in(every, full_domains))
+    _add_other_names(names, guessed)
+
+    # A placeholder uses up its number, so that no other machine is taken for that node.
+    renamed = _with_pseudonyms(list(names.values()))
+    return tuple(entry for entry in renamed if not _PLACEHOLDER.fullmatch(entry.name))
+
+
+def _names_in_facts(deployments: Sequence[Deployment], recipient: str, rules: Rules) -> dict[str, _Name]:
+    literals = literals_of(rules)
+    public = {kind: literals.get(field, ()) for field, kind in NAMING.items()}
+    names: dict[str, _Name] = {}
+    for deployment in deployments:
+        for name in _named(deployment, recipient):
+            if name.text.strip() and name.text not in public.get(name.kind, ()):
+                _add_names(names, [name])
+    return names
+
+
+def _add_names(names: dict[str, _Name], found: Iterable[_Name]) -> None:
+    """Add names by their text in lower case. The first meaning of a text stays."""
+    for name in found:
+        names.setdefault(name.text.casefold(), name)
+
+
+def _labels_of(domain: str) -> list[str]:
+    """Return the parts of a domain that may identify its owner: not the last, and no very short one."""
+    return [label for label in domain.split(".")[:-1] if len(label) > 2]
+
+
+def guess_names(events: Iterable[Event]) -> list[Named]:
+    """Return the words that look like hosts and domains in what people typed."""
+    names: list[Named] = []
+    for event in events:
+        for field in _TYPED_FIELDS:
+            names += find_names(without_secrets(event.body.get(field, "")))
+    # Full names come first, so that a domain's short name shares its pseudonym.
+    return sorted(dict.fromkeys(names), key=lambda named: named[0] == "domain" and "." not in named[1])
+
+
+def _add_other_names(names: dict[str, _Name], others: Iterable[Named]) -> None:
+    """Add names that no fact has. A machine's full name gives its domain too, and a domain its labels."""
+    for kind, text in others:
+        host, _, domain = text.partition(".")
+        if IP_ADDRESS.fullmatch(text):
+            found = [_name("address", text)]
+        elif kind == "domain":
+            found = _names_of_domain(text)
+        elif kind == "node" and domain:
+            found = [_name(kind, host), *_names_of_domain(domain)]
+        else:
+            found = [_name(kind, text)]
+        _add_names(names, [name for name in found if not _is_ordinary(name.text)])
+
+
+def _names_of_domain(domain: str) -> list[_Name]:
+    labels = _labels_of(domain)
+    if "." in domain and all(map(_is_ordinary, labels)):
+        return []
+    return [_name("domain", text, of=domain) for text in (domain, *labels)]
+
+
+def _is_ordinary(name: str) -> bool:
+    """Whether a name is a common word or that of a product. It identifies nobody, and replacing it would garble the packet."""
+    if name.casefold() in word_list("host_labels") or any(name.casefold() in field.values for field in FIELDS.values()):
+        return True
+    if not name.replace(" ", "").isalpha():
+        return False
+    parsed = understand(name)
+    is_product = any((start, end) == (0, len(name)) for start, end, _ in products_in(name))
+    return is_plain(name) or is_product or not (parsed.left or parsed.corrections)
+
+
+def _machines_in(texts: Iterable[str], domains: Sequence[str]) -> Iterator[Named]:
+    """Yield the machines that texts name with one of these domains."""
+    if not domains:
+        return
+    any_domain = "|".join(map(re.escape, domains))
+    pattern = re.compile(rf"(?<![\w.@-])([^\W_][\w-]*)\.(?:{any_domain})(?![^\W_])", re.IGNORECASE)
+    for text in texts:
+        for host in pattern.findall(text):
+            yield "node", host
+
+
+def _with_pseudonyms(found: list[_Name]) -> tuple[Renamed, ...]:
+    """Number the groups of each kind, skipping pseudonyms that collide with a real name."""
+    taken = {name.casefold() for _, name, _ in found}
+    pseudonyms: dict[tuple[str, str], str] = {}
+    numbers: Counter[str] = Counter()
+    for kind, _, group in found:
+        if (kind, group) in pseudonyms:
+            continue
+        numbers[kind] += 1
+        while f"{kind}-{numbers[kind]}" in taken:
+            numbers[kind] += 1
+        pseudonyms[kind, group] = f"{kind}-{numbers[kind]}"
+    return tuple(Renamed(kind, name, pseudonyms[kind, group]) for kind, name, group in found)
+
+
+def _named(deployment: Deployment, recipient: str) -> Iterator[_Name]:
+    """Yield each name in a deployment."""
+    slug = re.sub(r"[^a-z0-9]+", "-", deployment.name.lower()).strip("-")
+    yield _name("deployment", deployment.name)
+    yield _name("deployment", slug, of=deployment.name)
+    nodes = [item.name for item in deployment.nodes]
+    nodes += [fact.item for fact in deployment.unattributed if fact.item and fact.field.partition(".")[0] == "nodes"]
+    for name in nodes:
+        host = host_of(name)
+        yield _name("node", host)
+        if host != name:
+            yield _name("domain", name.partition(".")[2])
+    for field, fact in _every_fact(deployment):
+        if field in NAMING:
+            for name in _reported_values(fact):
+                yield _name(NAMING[field], name)
+    for loose in deployment.unattributed:
+        if loose.field in NAMING and isinstance(loose.value, str):
+            yield _name(NAMING[loose.field], loose.value)
+    for item in deployment.listing("contracts").items:
+        if party_of(item) != recipient:
+            yield _name("contract", item.name)
+
+
+def _every_fact(deployment: Deployment) -> Iterator[tuple[str, Fact]]:
+    yield from deployment.facts.items()
+    for listing in deployment.listings.values():
+        for item in listing.items:
+            yield from item.facts.items()
+
+
+def _reported_values(fact: Fact) -> Iterable[str]:
+    match fact:
+        case Known(value) if isinstance(value, str):
+            return (value,)
+        case Unknown(reason) if fact.disputed:
+            return _DISAGREEING.findall(reason)
+    return ()
+
+
+def _domains_in(texts: Iterable[str], hosts: Sequence[str]) -> Iterator[str]:
+    """Yield the domains that follow host names in texts, ignoring file extensions."""
+    pattern = whole_words([host for host in hosts if is_searchable(host)], r"((?:\.[^\W_][\w-]*)+)")
+    if pattern is None:
+        return
+    for text in texts:
+        for match in pattern.finditer(text):
+            labels = match[match.lastindex or 0].lstrip(".").split(".")
+            while labels and (labels[-1].casefold() in word_list("file_endings") or labels[-1].isdigit()):
+                labels.pop()
+            if labels:
+                yield ".".join(labels)

@@ -1,0 +1,91 @@
+"""Counts the support levels of a fleet, their changes between two sides, and the clauses and causes behind these."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterable
+from fractions import Fraction
+from typing import TYPE_CHECKING, Any, NamedTuple
+
+from supportable.fleet.changes import COMBINATIONS, ORDER, shares
+from supportable.fleet.results import (
+    KINDS,
+    LevelChange,
+    Reason,
+    Shares,
+)
+from supportable.pages.levels import LEVELS
+
+if TYPE_CHECKING:
+    from supportable.fleet.engines import changes
+
+
+def count_levels(states: Any, counts: Any) -> dict[str, int]:
+    """Return the number of deployments at each support level."""
+    from supportable.fleet.engines.changes import ABSENT, state_word
+
+    levels = dict.fromkeys(LEVELS, 0)
+    for state in set(states.tolist()) - {ABSENT}:
+        levels[state_word(state)] += int(counts[states == state].sum())
+    return levels
+
+
+class LevelChanges(NamedTuple):
+    """The level changes with their rows, and the clauses responsible for each kind of change."""
+
+    moves: list[tuple[LevelChange, Any]]
+    because: dict[str, tuple[Reason, ...]]
+
+
+def find_level_changes(
+    behind: changes.ResponsibleClauses, before: changes.SideRows, after: changes.SideRows, counts: Any, keys: Any
+) -> LevelChanges:
+    """Compare two sides. Each pattern represents `counts` rows, and `keys` holds the key of its first row."""
+    import numpy as np
+
+    from supportable.fleet.engines.changes import KIND_OF, UNCHANGED, select_rows, state_word
+
+    kinds = KIND_OF[before.states, after.states]
+    rows = np.flatnonzero(kinds != UNCHANGED)
+    grouped: dict[tuple[str, str, str], list[int]] = {}
+    for row in rows.tolist():
+        name = (KINDS[kinds[row]], state_word(int(before.states[row])), state_word(int(after.states[row])))
+        grouped.setdefault(name, []).append(row)
+    moves = [(LevelChange(*name, int(counts[some].sum()), str(keys[some[0]])), some) for name, some in grouped.items()]
+    moves.sort(key=lambda move: (ORDER[move[0].kind], -move[0].deployments, move[0].before, move[0].after))
+    because: dict[str, tuple[Reason, ...]] = {}
+    # A matrix with a line for each changed pattern and a column for each clause.
+    causes = behind.find(select_rows(before, rows), select_rows(after, rows))
+    for kind in sorted(set(kinds[rows].tolist())):
+        is_of_kind = kinds[rows] == kind
+        its_rows, its_causes = rows[is_of_kind], causes[is_of_kind]
+        deployments = counts[its_rows] @ its_causes.astype(np.int64)
+        first_rows = its_rows[its_causes.argmax(axis=0)].tolist()
+        reasons = []
+        for clause in np.flatnonzero(deployments).tolist():
+            example = str(keys[first_rows[clause]])
+            reasons.append(Reason(behind.names[clause], int(deployments[clause]), example))
+        because[KINDS[kind]] = rank_reasons(reasons)
+    return LevelChanges(moves, because)
+
+
+def rank_reasons(reasons: Iterable[Reason]) -> tuple[Reason, ...]:
+    """Return one reason for each clause, that with the most deployments first."""
+    joined: dict[str, Reason] = {}
+    for reason in reasons:
+        known = joined.get(reason.clause)
+        joined[reason.clause] = reason if known is None else known._replace(deployments=known.deployments + reason.deployments)
+    return tuple(sorted(joined.values(), key=lambda reason: (-reason.deployments, reason.clause)))
+
+
+def add_shares(states_by_pattern: Any, counts: Any) -> Shares:
+    """Return for how many deployments each cause is responsible. A pattern has a state for each of the `COMBINATIONS`."""
+    by_states = Counter[bytes]()
+    for states, count in zip(states_by_pattern, counts, strict=True):
+        by_states[states.tobytes()] += int(count)
+    totals = [Fraction(0)] * 3
+    for states, count in by_states.items():
+        by_combination = dict(zip(COMBINATIONS, states, strict=True))
+        for cause, share in enumerate(shares(by_combination)):
+            totals[cause] += count * share
+    return Shares(*totals)

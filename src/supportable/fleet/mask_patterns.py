@@ -1,0 +1,119 @@
+"""Evaluates an inventory in batches, and groups its rows by their outcomes. Two inventories are paired by key."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from supportable.fleet.engines.answers import AnswerCollector
+from supportable.fleet.engines.end_of_support import EndOfSupportCounter
+from supportable.fleet.inventory.doubts import with_doubts
+from supportable.fleet.inventory.normalise import Fleet
+from supportable.fleet.judging import Progress
+from supportable.fleet.rows import KEY, columns_read
+
+if TYPE_CHECKING:
+    from supportable.fleet.engines.snapshots import MomentTables
+
+
+BatchObserver = AnswerCollector | EndOfSupportCounter
+"""Receives the batches of a fleet while they are evaluated."""
+
+
+_STORED_MASKS = ("surely", "failed", "unknown", "harmless")
+
+
+def _mask_column_names(moment_tables: MomentTables) -> list[str]:
+    return [f"{name}|{word}" for name in _STORED_MASKS for word in range(moment_tables.tables.words)]
+
+
+def collect_patterns(
+    issuer_tables: Mapping[str, MomentTables], fleet: Fleet, on_progress: Progress, observers: Sequence[BatchObserver] = ()
+) -> dict[str, Any]:
+    """Evaluate a fleet, and return each issuer's distinct masks with their row counts."""
+    from supportable.fleet.engines.snapshots import Patterns, mask_columns
+
+    patterns = {issuer: Patterns(_mask_column_names(tables)) for issuer, tables in issuer_tables.items()}
+    for batch, issuer, masks in _judged(issuer_tables, fleet, on_progress, observers):
+        patterns[issuer].add(mask_columns(masks, _STORED_MASKS), batch.column(KEY))
+    return {issuer: collected.table() for issuer, collected in patterns.items()}
+
+
+def _judged(
+    issuer_tables: Mapping[str, MomentTables], fleet: Fleet, on_progress: Progress, observers: Sequence[BatchObserver] = ()
+) -> Iterator[tuple[Any, str, Any]]:
+    from supportable.fleet.engines.derived import with_derived
+    from supportable.fleet.engines.tables import TableRunner
+
+    judges = {issuer: TableRunner(tables.tables) for issuer, tables in issuer_tables.items()}
+    done = 0
+    # When two inventories are compared, one may lack a topic column of the other.
+    read_by_clauses = columns_read(tables.joined.pack for tables in issuer_tables.values())[0]
+    for read in with_doubts(fleet):
+        batch = with_derived(read, read_by_clauses)
+        for watcher in observers:
+            watcher.take(read if isinstance(watcher, AnswerCollector) else batch)
+        for issuer, judge in judges.items():
+            yield batch, issuer, judge.masks(batch)
+        done += batch.num_rows
+        on_progress(done)
+
+
+def save_masks(
+    issuer_tables: Mapping[str, MomentTables], fleet: Fleet, folder: Path, number: int, on_progress: Progress, observers: BatchObserver
+) -> dict[str, str]:
+    """Write the keys and masks of an inventory to one Parquet file per issuer, and return the paths."""
+    import pyarrow as pa
+    import pyarrow.parquet as pq
+
+    from supportable.fleet.engines.snapshots import mask_columns
+
+    schemas = {}
+    for issuer, tables in issuer_tables.items():
+        mask_types = [(name, pa.uint64()) for name in _mask_column_names(tables)]
+        schemas[issuer] = pa.schema([(KEY, pa.string()), *mask_types])
+    paths = {issuer: str(folder / f"side{number}.{at}.parquet") for at, issuer in enumerate(issuer_tables)}
+    writers = {issuer: pq.ParquetWriter(paths[issuer], schemas[issuer]) for issuer in issuer_tables}
+    for batch, issuer, masks in _judged(issuer_tables, fleet, on_progress, [observers]):
+        columns = {KEY: batch.column(KEY).cast(pa.string()), **mask_columns(masks, _STORED_MASKS)}
+        writers[issuer].write_table(pa.table(columns, schema=schemas[issuer]))
+    for writer in writers.values():
+        writer.close()
+    return paths
+
+
+def pair_patterns(connection: Any, moment_tables: MomentTables, paths: Sequence[str]) -> Any:
+    """Return the patterns of pairs, in the order of their first keys."""
+    words = _mask_column_names(moment_tables)
+    columns = ", ".join(f'{side}."{word}" AS "{side}.{word}"' for side in ("b", "a") for word in words)
+    sides = "b.key IS NOT NULL AS here_b, a.key IS NOT NULL AS here_a"
+    query = (
+        f"SELECT {sides}, {columns}, count(*) AS count, min(coalesce(b.key, a.key)) AS key "  # noqa: S608 - generated names
+        "FROM read_parquet($before) b FULL JOIN read_parquet($after) a USING (key) GROUP BY ALL ORDER BY key"
+    )
+    return connection.sql(query, params={"before": paths[0], "after": paths[1]}).to_arrow_table()
+
+
+def masks_of_side(table: Any, side: str, moment_tables: MomentTables) -> tuple[Any, Any]:
+    """Return the masks of each pattern in one inventory, and whether that inventory lists its rows."""
+    import numpy as np
+
+    from supportable.fleet.engines.snapshots import masks_from
+
+    words = moment_tables.tables.words
+    if f"here_{side}" not in table.column_names:
+        # Both sides have the same inventory.
+        return masks_from(table, words), np.ones(table.num_rows, bool)
+    names = _mask_column_names(moment_tables)
+    columns = table.select([f"{side}.{name}" for name in names]).rename_columns(names)
+    is_listed = np.asarray(table.column(f"here_{side}").to_numpy())
+    return masks_from(_filled(columns), words), is_listed
+
+
+def _filled(table: Any) -> Any:
+    """Replace the NULL masks of missing rows with empty masks."""
+    import pyarrow as pa
+    import pyarrow.compute as pc
+
+    return pa.table({name: pc.fill_null(table.column(name), pa.scalar(0, pa.uint64())) for name in table.column_names})
