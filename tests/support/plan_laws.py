@@ -97,9 +97,7 @@ def other_routes(answer, planned):
     stopgap = planned.advice.stopgap
     steps = [*steps, *(stopgap.steps if stopgap else ())]
     installed = {(part.field, part.values[0]): done for done in steps for part in (done.step, *done.along)}
-    # Nor can `check` tell without the operating system, so the plan may prefer another release of the application.
-    lacks_system = all(SYSTEM not in view for view in planned.advice.start.node_views())
-    settled = {RELEASE} if lacks_system and any(field == RELEASE for field, _ in installed) else set()
+    settled = set()
     # A target also names the releases that come with it.
     for target in named:
         if all(fact in installed for fact in target.facts):

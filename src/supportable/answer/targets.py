@@ -8,6 +8,7 @@ from itertools import islice
 from typing import NamedTuple
 
 from supportable.answer.assessment import Assessment, assess
+from supportable.answer.assuming.consistent_defaults import list_undecided
 from supportable.answer.evaluation.context import ContextFor
 from supportable.answer.evaluation.evaluator import Evaluator
 from supportable.answer.life_cycle.dated_tables import release_field
@@ -221,11 +222,15 @@ class Targets:
             # Applying the defaults is most of the work, and cannot make this one fit.
             return _Trial(moves, after, _last_day(after, (), moves), conflicts)
         assumed = after.assumed
+        if assumed.review is None:
+            # Nothing is assumed for an unidentified system, but a table may omit the release whatever else is true.
+            silent = _find_silent(after, moves) - _find_silent(self._before, moves)
+            return _Trial(moves, after, _last_day(after, assumed.end_dates, moves), [], len(silent))
         # An old gap counts too if moving what is due anyway may close it.
         left_behind = {SYSTEM, RELEASE}.intersection(self._due).difference(dict(moves))
         is_unlisted = len(left_behind) == 1 and {SYSTEM, RELEASE} <= {*left_behind, *dict(moves)} and _is_unlisted_pair(assumed)
         new_gaps = _gaps(assumed) if is_unlisted else _gaps(assumed) - _gaps(self._before.assumed)
-        gap_fields = assumed.review.completeness.about if assumed.review and new_gaps else ()
+        gap_fields = assumed.review.completeness.about if new_gaps else ()
         return _Trial(moves, after, _last_day(after, assumed.end_dates, moves), [], len(new_gaps), gap_fields)
 
     def _cluster_software_for(self, moves: _Moves) -> Known:
@@ -346,6 +351,13 @@ def _count_unmet(way: Way) -> int:
 
 def _gaps(assumed: Assumed) -> set[str]:
     return {gap.text for gap in assumed.review.completeness.gaps} if assumed.review else set()
+
+
+def _find_silent(assessment: Assessment, moves: _Moves) -> set[str]:
+    """Return the ids of the rules on the moved releases that no further fact can decide."""
+    on_releases = [rule for rule in assessment.evaluated.strict if not rule.required.isdisjoint(_facts(moves))]
+    undecided = list_undecided(on_releases, Evaluator(assessment.context.known))
+    return {rule.clause.id for rule, missing in undecided if not missing}
 
 
 def _makes_omitted_pair(moves: _Moves, after: Assessment) -> bool:

@@ -34,9 +34,14 @@ class WithDefaults(NamedTuple):
 
     def undecided(self) -> Iterator[tuple[ClauseOutcome, tuple[Read, ...]]]:
         """Yield each undecided requirement with its missing facts, which are empty if the document itself is silent."""
-        for outcome in self.judged:
-            if outcome.code == CODE_UNKNOWN and outcome.can_lower_status:
-                yield outcome, self.evaluator.of(outcome, _missing)
+        return list_undecided(self.judged, self.evaluator)
+
+
+def list_undecided(outcomes: Iterable[ClauseOutcome], evaluator: Evaluator) -> Iterator[tuple[ClauseOutcome, tuple[Read, ...]]]:
+    """Yield each undecided requirement among some outcomes, with its missing facts."""
+    for outcome in outcomes:
+        if outcome.code == CODE_UNKNOWN and outcome.can_lower_status:
+            yield outcome, evaluator.of(outcome, _missing)
 
 
 def apply_defaults(context: Context, *, fixing: bool = False, strict: Sequence[ClauseOutcome] = ()) -> WithDefaults:
