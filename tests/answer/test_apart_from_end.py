@@ -37,6 +37,14 @@ def test_apart_from_its_end_a_system_has_the_status_that_it_had(advisor, words, 
     assert now.group == "act-now"
 
 
+def test_no_table_of_an_application_is_cited_for_a_system_without_one(advisor):
+    bare = advisor.check({"os": "Windows Server 2003"}, as_of=DAY).answer
+    exchange = advisor.check({"os": "Windows Server 2003", "application": "Exchange 2003"}, as_of=DAY).answer
+
+    assert "810986" not in " ".join(bare.notes)
+    assert "810986" in " ".join(exchange.notes)
+
+
 def test_a_move_that_cures_two_ends_is_printed_once(command):
     """JSON has it in both fixes."""
     text = " ".join(command("ask", VERITAS, "--as-of", DAY).stdout.split())

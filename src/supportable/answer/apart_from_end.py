@@ -15,6 +15,7 @@ from supportable.answer.status import OPEN
 from supportable.answer.steps.open_points import list_assumptions, list_questions
 from supportable.facts.conditions import Matrix
 from supportable.facts.deployment import Deployment
+from supportable.facts.field_names import PRODUCT
 from supportable.policy.engine.compile import Compiled, with_matrices
 
 
@@ -27,10 +28,13 @@ def decide_apart_from_end(assessment: Assessment) -> PartialResult | None:
     problems = problems_in_order(failures, Evaluator(apart.stated))
     assumed = list_assumptions(apart, ())
     review = apart.assumed.review
+    rules = review.with_defaults.judged if review else apart.evaluated.strict
+    # A table of releases is about an application, which this system may not have.
+    has_application = PRODUCT in apart.context.known.values
     return PartialResult(
         status=apart.status,
         objection=find_objection(problems, failures),
-        table=find_table(review.with_defaults.judged if review else apart.evaluated.strict, assumed, apart.context.known),
+        table=find_table(rules, assumed, apart.context.known) if has_application else None,
         assumed=assumed,
         questions=list_questions(apart, (), None) if apart.status == OPEN else (),
     )
