@@ -24,6 +24,7 @@ _SUBJECTS = {
     RELEASE: "application's release",
     SERVICE: "cluster software",
     HYPERVISOR_VERSION: "hosts' version",
+    "workload.service_pack": "application's service pack",
     "workload.replicas": "number of replicas",
     "cluster.quorum_devices": "number of quorum devices",
     "cluster.version": "cluster software's version",

@@ -68,6 +68,8 @@ def read_words(words: str, system: Fields) -> Meaning:
     read |= _list_places(statement[:2] for statement in statements if statement.denied or statement.phrase is None)
     read |= {place for phrase in phrases if phrase.cue == CLUSTER for match in context.matches(phrase) for place in match.taken}
     read -= _list_places(undone)
+    # `A but no B` says no more than its two halves.
+    read |= {place for place in range(end - 1) if text.tokens[place].text == "but" and text.tokens[place + 1].text in ("no", "without")}
     own_products = _list_places(name[:2] for name in text.names if _is_of(system, name))
     left = [token.text for place, token in enumerate(text.tokens[:end]) if place not in read | own_products]
 

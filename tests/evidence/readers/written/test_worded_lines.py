@@ -89,6 +89,7 @@ def test_a_subscription_names_a_purchase():
         (DAG, "hypervisor: VMware\nuses: [no backup agent on host]", "supported"),
         (RHEL_7, "els: yes\nfencing: SBD without watchdog", "limited"),
         (RHEL_7, "els: yes\nfencing: SBD, no watchdog", "limited"),
+        (RHEL_7, "els: yes\nfencing: SBD but no watchdog device", "limited"),
         (DAG, f"backup: {'lorem ipsum ' * 40}VM snapshots", "open"),
         (RHEL_7, "els: no", "limited"),
         (RHEL_7, "extended_support: ELS", "supported"),

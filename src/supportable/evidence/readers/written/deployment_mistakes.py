@@ -63,8 +63,14 @@ def _values_hint(field: Field) -> str:
     if len(field.values) > _VALUES_LISTED and field.name in PRODUCT_FIELDS:
         return f"Write the name that its vendor uses. All values of `{field.name}`: `supportable facts --fields`"
     named = [FIELDS[name] for name in field.or_else if FIELDS[name].values and name not in PRODUCT_FIELDS]
-    lists = [f"values of `{option.name}`: {', '.join(option.values) or option.kind}" for option in (field, *named)]
+    lists = [f"values of `{option.name}`: {_list_values(option)}" for option in (field, *named)]
     return "; ".join(lists)
+
+
+def _list_values(field: Field) -> str:
+    if field.kind == "boolean":
+        return "true, false"
+    return ", ".join(field.values) or field.kind
 
 
 def _nearest_field(key: str, candidates: list[str], prefix: str) -> str:
