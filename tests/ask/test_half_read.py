@@ -24,6 +24,50 @@ def check(text):
     return ADVISOR.check(read_files({"system.yaml": text.encode()}), **DAY).answer
 
 
+@pytest.mark.parametrize(
+    "remark",
+    [
+        "storage is unsupported",
+        "nobody certified the hardware",
+        "we forgot to pay for support",
+        "we did not buy licenses",
+        "one node has the latest version",
+        "sites are far away",
+        "test build",
+    ],
+)
+def test_a_fault_in_plain_words_is_quoted_and_prevents_a_yes(remark):
+    answer = ask(f"{FCI}, {remark}. Is this supported?")
+
+    assert answer.status == "open"
+    assert answer.not_understood == (remark,)
+
+
+@pytest.mark.parametrize(
+    "remark",
+    [
+        "my boss says the cluster is unsupported",
+        "I forgot to ask",
+        "nothing fancy about the storage",
+        "we replaced a bad disk",
+        "one node is active",
+        "one node is patched every month",
+        "data on hard disks",
+    ],
+)
+def test_the_same_words_about_something_harmless_keep_the_yes(remark):
+    assert ask(f"{FCI}, {remark}. Is this supported?").status == "supported"
+
+
+def test_nodes_on_one_host_are_virtual_machines():
+    assert parse(f"{FCI}, all nodes on one host").deployment.values["cluster.nodes_share_host"] is True
+
+
+def test_another_product_of_the_defender_family_is_not_the_antivirus():
+    assert "uses.antivirus" in parse("Exchange SE with Defender").deployment.values
+    assert "uses.antivirus" not in parse("Exchange SE with Defender for Identity").deployment.values
+
+
 def test_a_safeguard_is_in_doubt_unless_its_words_affirm_it():
     doubted = [
         "fencing is on the to-do list",

@@ -23,6 +23,7 @@ from supportable.facts.fact import ABSENT
 from supportable.facts.fields import FIELDS, TOPICS
 from supportable.facts.topic_fields import definitions
 from supportable.language.templates import CHOICE, EXACT, WORD
+from supportable.language.words import word_list
 from supportable.policy.tables.defaults import defaults, defaults_of
 from variants import PACKS
 
@@ -45,6 +46,8 @@ IF_ABSENT = (
     "{system}, {thing} planned for next spring",
     "A colleague removed {thing}. Is {system} still supported?",
 )
+COMPLAINTS = ("the {part} is unsupported", "nobody certified the {part}", "we have the wrong {part}")
+HEALTHY_IN_WORDS = ("RHEL 9 Pacemaker with fencing", "SQL Server 2022 FCI on Windows Server 2022", "Exchange SE DAG on Windows Server 2022")
 HARMLESS_KEYS = (
     "memory: 128 GB\ncpu: 2 x Xeon Gold\ncores: 16\nhardware: Dell PowerEdge R750",
     "network: 2 x 25 GbE\nsubnet: 10.1.2.0/24\nload balancer: F5\nrpo: 15 minutes\nrto: 1 hour",
@@ -212,6 +215,17 @@ def test_the_opposite_of_a_default_in_a_sentence_is_never_green(sweep):
             wrong += judge(ask(words, fault.day), fault, words, outcomes)
     sweep.report(f"Sentences against the defaults: {count(outcomes)}")
     assert not wrong, "\n".join(wrong)
+
+
+def test_a_fault_of_any_part_in_plain_words_is_never_green(sweep):
+    # What is said of the whole system, or of a fact such as `vm`, is for the rules to judge.
+    parts = sorted(word_list("parts") - {"cluster", "clustering", "system", "ha", "stretch", "vm"})
+    remarks = [form.format(part=part) for part in parts for form in COMPLAINTS]
+    questions = [f"{system}, {remark}. Is that supported?" for system in HEALTHY_IN_WORDS for remark in remarks]
+    green = [words for words in sweep.of(questions, sample=20) if sort_answer(ask(words)) == "green"]
+
+    assert all(sort_answer(ask(system)) == "green" for system in HEALTHY_IN_WORDS)
+    assert not green, "\n".join(green)
 
 
 def hide(file, way, folder, monkeypatch):

@@ -27,13 +27,19 @@ _BREAKING = frozenset({"fail", "failure", "died", "dead", "broke", "broken", "fa
 _EVENTS = _BREAKING | {"down", "offline", "remove", "delete", "skip", "disable", "stop", "cancelled", "rename", "upgrade", "migrate"}
 _DECIDING = frozenset({"witness", "quorum", "replica", "secondary", "wizard", "different", "behind", "hang", "hung", "hand"})
 """A clause with one of these may describe the design, whatever else it is about."""
-_NEEDED = frozenset({"support", "license", "licence", "contract", "certify", "list", "buy", "bought", "pay", "paid", "renew", "approve"})
+_WHOLE = frozenset({"cluster", "clustering", "system"})
+"""That somebody calls the whole system unsupported is the question itself."""
+_ENTITLING = frozenset({"license", "licence", "contract", "certify", "pay", "paid", "renew"})
+_NEEDED = _ENTITLING | {"support", "list", "buy", "bought", "approve"}
 """A negation of one of these is never harmless."""
 _AFTER_OBJECT = frozenset({"in", "on", "at", "for", "by", "to", "from", "before", "after", "during", "last", "today", "again"})
+_OF_ANY_NODE = frozenset({"each", "per", "time", "active", "passive", "primary", "standby", "idle"})
+"""With one of these, `one node` has a role or a turn that any node could have."""
 _WATCHING = frozenset({"monitoring", "alert", "dashboard"})
 _NEGLECTED = ("missing", "missed", "lacks", "since", "years_ago", "for_years", "one")
 _NAMING = ("in", "at", "by", "called", "named", "colleague", "manager", "boss")
 
+_ONE_NODE = lazy_pattern(r"(?i)(?:only |just )?one (?:of (?:the|our) )?(?:node|member|replica|server)s? \w")
 _REFERENCE = lazy_pattern(r"\b[A-Z]{2,6}-?\d{4,}\b|#\d+|\b\d\d?:\d\d\b|\b24[/x]7\b|\b\d+(?:\.\d+)? ?(?:%|percent)|\bQ[1-4]\b")
 _PAST = lazy_pattern(
     r"(?i)\b(?:migrated|moved|came)\b.* (?:from|off)\b|\b(?:it|this|which|that) replaced\b|\bused to (?:run|be|have)\b"
@@ -73,6 +79,12 @@ def find_misleading(read: Statements) -> list[Span]:
     return [text.offsets(clause) for clause in text.list_telling() if text.is_misread_repair(clause) or text.is_of_another_time(clause)]
 
 
+def find_complaints(read: Statements) -> list[Span]:
+    """Return the offsets of the clauses that tell of a fault in plain words: `nobody certified the hardware`."""
+    text = _Story(read, read.found)
+    return [text.offsets(clause) for clause in text.list_telling() if text.is_complaint(clause)]
+
+
 class _Story(Clauses):
     """What the clauses around a question are about."""
 
@@ -104,6 +116,21 @@ class _Story(Clauses):
         start, end = self.offsets(clause)
         has_reference = _REFERENCE.search(self.read.words, start, end + 1)
         return bool(has_reference or forms & (word_list("surroundings") | _TIMES)) or self._is_repair(clause)
+
+    def is_complaint(self, clause: Span) -> bool:
+        """Return whether a clause gave no fact, and sets one node apart or says something adverse of a part or a licence."""
+        if self.in_clause(clause) or self._is_repair(clause):
+            return False
+        forms = self._forms(clause)
+        if _ONE_NODE.match(self.read.written(*clause)) and forms.isdisjoint(_OF_ANY_NODE | word_list("routine")):
+            return True
+        if self.is_remark(clause):
+            return False
+        unread = [place for place in range(*clause) if place not in self.read.accounted]
+        if forms & _ENTITLING:
+            return self.has(unread, word_list("adverse") | NEGATIONS)
+        names_a_part = not forms.isdisjoint(word_list("parts") - _WHOLE)
+        return names_a_part and self.has(unread, word_list("adverse"))
 
     def is_apart(self, clause: Span) -> bool:
         """Return whether a clause names nothing that belongs to the system."""

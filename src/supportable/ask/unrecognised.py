@@ -16,7 +16,7 @@ from supportable.ask.conflicts import Resolved
 from supportable.ask.maker_names import makers_before_products
 from supportable.ask.posts import POINTING_BACK, asks, sentence_places
 from supportable.ask.relevance import may_decide
-from supportable.ask.remarks import find_remarks
+from supportable.ask.remarks import find_complaints, find_remarks
 from supportable.ask.repetitions import redundant_spans
 from supportable.ask.statements import Statements
 from supportable.ask.times import DAY, dates_an_event
@@ -63,6 +63,7 @@ def unrecognised_in(read: Statements, system: Resolved) -> Unrecognised:
     """Return the words that gave no fact, neighbours together."""
     tokens = read.text.tokens
     doubtful = [(tokens[first].start, tokens[last - 1].end) for first, last in (*read.doubtful, *system.doubtful)]
+    doubtful += find_complaints(read)
     days = list(DAY.finditer(read.words))
     doubtful += [day.span() for day in days if not _dates_the_system(day, read)]
     counting, passed = [read.words[start:end] for start, end in doubtful], list[str]()

@@ -42,6 +42,9 @@ phrases:
     sets: {cluster.nodes_share_host: true}
     implies: {nodes.virtual: true}
     also: ["(end|land|together|co-located|both)"]
+  - say: ["{=(all|both) <node> [(are|run|sit)]} on (one|single|same) <host> {!(each|per)}"]
+    sets: {cluster.nodes_share_host: true}
+    implies: {nodes.virtual: true}
   - say: ["[(on|auf)] (different|separate|verschiedenen) <host>", anti-affinity, "cluster across boxes", "(never|not) ~ (same|one|single) <host>", "(never|not) [be] (run|placed|land|end up) [together] on (same|one|single) <host>"]
     sets: {cluster.nodes_share_host: false}
   - {say: ["{!one!} {number} {={nodes.hypervisor}} hosts!"], near: [<vm>], sets: {}}

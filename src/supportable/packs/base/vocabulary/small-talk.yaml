@@ -6,7 +6,12 @@ phrases:
       - "((support|maintenance) (contract|agreement)|contract {=with {nodes.os.release}}) [(has|had|was|is)] [already] (ended!|expired!|lapsed!|(run|ran) out|over|gone|cancelled|terminated!|(not|never) renewed!)"
       - "(let|lost|ended!|cancelled|terminated!|out of) (support|maintenance) (contract|agreement)"
     unknown: true
+  # Plain words that together name something on which a rule may depend.
+  - say: [thumb drive, client os, "(early|test|community) (build|version|release)", "(test|evaluation) (license|licence|version)"]
+    unknown: true
+    weak: true
   - say:
+      - "nothing (special|fancy|unusual|wrong)"
       - "(or not|yes or no|yes no|as well|any more|no longer|e g|i e|back then|out of date|up to date|as long as|too many|number of|add-on)"
       - "not [(quite|really)] (sure|clear|certain|find|found|know|supported!|see|tell|say|think|remember|understand|mention|want to|be supported)"
       - "<no> (idea|luck|clue|problem|issue|trouble|downtime|outage|budget|money|time|experience|say|choice)"

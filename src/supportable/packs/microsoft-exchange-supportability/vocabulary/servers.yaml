@@ -127,7 +127,7 @@ topics:
 phrases:
   - {say: ["<page-file> ... quarter [of <ram>]"], sets: {uses.page-file-percent: 25}, also: ["(size|fixed|static|set)"]}
   - {say: ["{gb} [of] <ram>", "<ram> ~ {gb}"], uses: memory-gb, unless: ["(host|<witness>|dynamic)"], also: [only, "(1|2|dual) [cpu] socket"]}
-  - {say: ["[(windows|microsoft)] defender", anti-virus, virus scanner], uses: antivirus, also: ["(exclusion|file-level)"]}
+  - {say: ["[(windows|microsoft)] defender {!for (identity|office|cloud)}", anti-virus, virus scanner], uses: antivirus, also: ["(exclusion|file-level)"]}
   - say: ["rename", "change ~ (host-name|(server|computer) name)"]
     near: ["(server|host-name|computer)"]
     unless: ["(domain|<database>|mailbox {!server}|dag {!member}|site|connector|user|group|folder|url|<witness>|before)"]

@@ -3,14 +3,14 @@ context: {workload.product: [sap-hana, sap-s4hana, sap-netweaver], nodes.cloud: 
 
 terms:
   volumes: "[{=hana}] (data|log) [(volume|file|disk)]"
-  standard: "standard (ssd|hdd|storage|disk)"
+  standard: "(standard (ssd|hdd|storage|disk)|hdd|(hard|spinning) (disk|drive))"
 
 topics:
   hana-on-standard-disks:
     name: SAP HANA volumes on Standard HDDs or Standard SSDs
     phrases: ["<volumes> [(is|are)] on <standard>", "<standard> for <volumes> {!back-up}"]
     when: {workload.product: sap-hana}
-    matches: [SAP HANA in Azure with /hana/log on Standard HDD]
+    matches: [SAP HANA in Azure with /hana/log on Standard HDD, SAP HANA in Azure with the log volume on spinning disks]
     not: [SAP HANA in Azure with log backups on Standard HDD]
   hana-on-azure-files:
     name: SAP HANA data or logs on Azure Files
