@@ -47,16 +47,23 @@ def test_a_fault_in_plain_words_is_quoted_and_prevents_a_yes(remark):
     "remark",
     [
         "my boss says the cluster is unsupported",
-        "I forgot to ask",
+        "I forgot to mention that the hardware is almost new",
+        "I know nothing about storage",
         "nothing fancy about the storage",
         "we replaced a bad disk",
         "one node is active",
-        "one node is patched every month",
         "data on hard disks",
     ],
 )
 def test_the_same_words_about_something_harmless_keep_the_yes(remark):
     assert ask(f"{FCI}, {remark}. Is this supported?").status == "supported"
+
+
+def test_hard_disks_may_be_any_disks_but_spinning_ones_are_not():
+    hana = "SAP HANA on SLES for SAP 15 SP7 Pacemaker in Azure"
+
+    assert ask(f"{hana}, log volume on hard disks").status == "open"
+    assert ask(f"{hana}, log volume sits on cheap spinning disks").status == "not-supported"
 
 
 def test_nodes_on_one_host_are_virtual_machines():

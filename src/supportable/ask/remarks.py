@@ -39,7 +39,7 @@ _WATCHING = frozenset({"monitoring", "alert", "dashboard"})
 _NEGLECTED = ("missing", "missed", "lacks", "since", "years_ago", "for_years", "one")
 _NAMING = ("in", "at", "by", "called", "named", "colleague", "manager", "boss")
 
-_ONE_NODE = lazy_pattern(r"(?i)(?:only |just )?one (?:of (?:the|our) )?(?:node|member|replica|server)s? \w")
+_ONE_NODE = lazy_pattern(r"(?i)(?:only |just )?one (?:node|member|replica|of (?:the|our) (?:node|member|replica|server)s) \w")
 _REFERENCE = lazy_pattern(r"\b[A-Z]{2,6}-?\d{4,}\b|#\d+|\b\d\d?:\d\d\b|\b24[/x]7\b|\b\d+(?:\.\d+)? ?(?:%|percent)|\bQ[1-4]\b")
 _PAST = lazy_pattern(
     r"(?i)\b(?:migrated|moved|came)\b.* (?:from|off)\b|\b(?:it|this|which|that) replaced\b|\bused to (?:run|be|have)\b"
@@ -122,7 +122,7 @@ class _Story(Clauses):
         if self.in_clause(clause) or self._is_repair(clause):
             return False
         forms = self._forms(clause)
-        if _ONE_NODE.match(self.read.written(*clause)) and forms.isdisjoint(_OF_ANY_NODE | word_list("routine")):
+        if _ONE_NODE.match(self.read.written(*clause)) and forms.isdisjoint(_OF_ANY_NODE):
             return True
         if self.is_remark(clause):
             return False

@@ -11,7 +11,7 @@ phrases:
     unknown: true
     weak: true
   - say:
-      - "nothing (special|fancy|unusual|wrong)"
+      - "(nothing [is] (special|fancy|unusual|wrong)|know nothing|forgot to (mention|say|ask))"
       - "(or not|yes or no|yes no|as well|any more|no longer|e g|i e|back then|out of date|up to date|as long as|too many|number of|add-on)"
       - "not [(quite|really)] (sure|clear|certain|find|found|know|supported!|see|tell|say|think|remember|understand|mention|want to|be supported)"
       - "<no> (idea|luck|clue|problem|issue|trouble|downtime|outage|budget|money|time|experience|say|choice)"

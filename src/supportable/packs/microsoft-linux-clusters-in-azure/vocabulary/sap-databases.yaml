@@ -6,7 +6,7 @@ topics:
   sap-database-on-netapp-smb: {name: the database of an SAP system on SMB volumes of Azure NetApp Files}
   sap-database-on-standard-hdd:
     name: the database of an SAP system on Standard HDDs
-    phrases: ["(data|log|<database>) [(volume|file)] on ([standard] hdd|(hard|spinning) (disk|drive))"]
+    phrases: ["(data|log|<database>) [(volume|file)] on ([standard] hdd|spinning (disk|drive))"]
     when: {workload.serves: {present: true}, nodes.cloud: azure}
 
 phrases:

@@ -3,7 +3,7 @@ context: {workload.product: [sap-hana, sap-s4hana, sap-netweaver], nodes.cloud: 
 
 terms:
   volumes: "[{=hana}] (data|log) [(volume|file|disk)]"
-  standard: "(standard (ssd|hdd|storage|disk)|hdd|(hard|spinning) (disk|drive))"
+  standard: "(standard (ssd|hdd|storage|disk)|hdd|spinning (disk|drive))"
 
 topics:
   hana-on-standard-disks:
@@ -54,4 +54,6 @@ phrases:
     near: ["{=hana}"]
     unless: ["(os|operating system|root|boot|back-up|archive|sbd|iscsi|usr|premium|ultra|netapp|anf|<standard> for)"]
     uses: hana-on-standard-disks
+  # People call any disk that.
+  - {say: ["hard (disk|drive)"], unknown: true, weak: true}
   - {say: ["[(two|three|different)] availability zones!"], when: {cluster.service: mscs}, uses: availability-zones}
