@@ -52,6 +52,7 @@ def test_a_fault_in_plain_words_is_quoted_and_prevents_a_yes(remark):
         "nothing fancy about the storage",
         "we replaced a bad disk",
         "one node is active",
+        "one node runs the application",
         "data on hard disks",
     ],
 )

@@ -33,7 +33,7 @@ _ENTITLING = frozenset({"license", "licence", "contract", "certify", "pay", "pai
 _NEEDED = _ENTITLING | {"support", "list", "buy", "bought", "approve"}
 """A negation of one of these is never harmless."""
 _AFTER_OBJECT = frozenset({"in", "on", "at", "for", "by", "to", "from", "before", "after", "during", "last", "today", "again"})
-_OF_ANY_NODE = frozenset({"each", "per", "time", "active", "passive", "primary", "standby", "idle"})
+_OF_ANY_NODE = frozenset({"each", "per", "time", "active", "passive", "primary", "standby", "idle", "application", "workload"})
 """With one of these, `one node` has a role or a turn that any node could have."""
 _WATCHING = frozenset({"monitoring", "alert", "dashboard"})
 _NEGLECTED = ("missing", "missed", "lacks", "since", "years_ago", "for_years", "one")
@@ -119,7 +119,10 @@ class _Story(Clauses):
 
     def is_complaint(self, clause: Span) -> bool:
         """Return whether a clause gave no fact, and sets one node apart or says something adverse of a part or a licence."""
-        if self.in_clause(clause) or self._is_repair(clause):
+        first, last = clause
+        # A statement on nodes that differ may begin in an earlier clause.
+        gave_a_fact = any(statement.first < last and first < statement.last for statement in self.stating)
+        if gave_a_fact or self._is_repair(clause):
             return False
         forms = self._forms(clause)
         if _ONE_NODE.match(self.read.written(*clause)) and forms.isdisjoint(_OF_ANY_NODE):
