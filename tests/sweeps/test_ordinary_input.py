@@ -48,6 +48,19 @@ def test_a_gate_skips_no_file_because_of_a_slip(sweep, tmp_path):
     assert skipped == []
 
 
+def test_a_gate_skips_no_json_file_because_of_a_slip(sweep, tmp_path):
+    whole = json.dumps({"application": "Exchange 2016", "os": "Windows Server 2016", "hypervisor": "VMware"}, indent=1)
+    texts = [whole[:at] + whole[at + 1 :] for at, sign in enumerate(whole) if sign in '{}",:']
+    skipped = []
+    for text in sweep.of(texts, sample=6):
+        (tmp_path / "stack.json").write_text(text)
+        done = this_process("check", "stack.json", "--each", "--skip-unrelated", "--as-of", DAY, cwd=tmp_path)
+        if done.returncode == 0 or "skipped" in done.stderr:
+            skipped.append(text)
+
+    assert skipped == []
+
+
 def read_both_ways(values):
     """Return the facts and unread words of plain values, and of the same values as a file."""
     try:

@@ -24,12 +24,10 @@ def is_guessed_file(evidence: Evidence, *, is_named_so: bool) -> bool:
     Unless the file `is_named_so`, it must also have a key for the cluster or its nodes, or a near miss of one.
     """
     tree, _ = read_marked(evidence.data, evidence.name)
+    is_broken_json = tree is None and evidence.name.lower().endswith(".json")
     if tree is None and is_named_so:
         # Otherwise `--each` would skip a file with a typo.
-        is_json = evidence.name.lower().endswith(".json")
-        tree = _read_loosely(evidence, is_json=is_json)
-        # Broken JSON is often a program's damaged output, so its name proves nothing.
-        is_named_so = not is_json
+        tree = _read_loosely(evidence, is_json=is_broken_json)
     if not isinstance(tree, Table):
         return False
     lines = read_lines(tree.pairs, "")
@@ -41,6 +39,9 @@ def is_guessed_file(evidence: Evidence, *, is_named_so: bool) -> bool:
     # A person mistypes one key. Several similar ones are another program's.
     if 2 * (len(unknown) - bool(near_misses)) > len(lines) or not any(map(_names_a_product, (*lines, *of_nodes))):
         return False
+    if is_broken_json:
+        # That is often a program's damaged output, so its name counts only beside several keys that are all known.
+        is_named_so = len(lines) > 1 and not unknown
     return is_named_so or any(line.field in (NODES, SERVICE) for line in lines) or not set(near_misses).isdisjoint(_SUBJECTS)
 
 
