@@ -198,6 +198,18 @@ def test_an_example_is_a_current_release_of_the_systems_own_product(field, known
     assert find_example_number(field, known, day) == example
 
 
+@pytest.mark.parametrize(
+    ("text", "line"),
+    [
+        (b"application: SQL Server 2022 AG\nos: RHEL 9\ncluster: Pacemaker\nnodes: 4\n", "workload.replicas: 4"),
+        (b"application: Oracle RAC 19c\nos: Oracle Linux 9\nnodes: 2\n", "workload.cumulative_update: 19"),
+    ],
+)
+def test_without_a_list_of_releases_an_example_is_a_number_that_the_rules_allow(text, line):
+    assert f"`{line}`" in printed_for(text)
+    assert "\nSupported by " in printed_for(text + line.encode())
+
+
 def test_no_reply_asks_for_an_update_of_an_unknown_release():
     text = printed_for(b"application: Exchange Server\ncluster: WSFC\nos: Windows Server 2022\nnodes: 2\n")
     assert "`workload.release: " in text and "`workload.service_pack" not in text

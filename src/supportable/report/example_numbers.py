@@ -1,10 +1,20 @@
-"""Finds a version or update number that a system's product really has, as the example in a reply."""
+"""Finds the example for a number in a reply: a version or update that the product really has, or a value that the rules allow."""
 
+from collections.abc import Sequence
+
+from supportable.answer.evaluation.context import context_of
+from supportable.answer.evaluation.judged import ClauseOutcome
+from supportable.answer.judgement import Judgement
+from supportable.answer.problems.trying import supposing
 from supportable.facts.builds import builds_by_release
-from supportable.facts.conditions import Is
-from supportable.facts.fact import Value
+from supportable.facts.conditions import Is, Order
+from supportable.facts.fact import Absence, Value
 from supportable.facts.field_names import RELEASE
+from supportable.facts.fields import FIELDS
 from supportable.facts.scopes import Known
+from supportable.facts.versions import version_key
+from supportable.policy.engine.compile import CODE_FALSE, CODE_TRUE, CODE_UNKNOWN
+from supportable.policy.tables.defaults import is_one_for_each_node
 from supportable.policy.tables.procedures import NumberedReleases
 from supportable.policy.tables.release_dates import DatedRelease, dated_releases
 from supportable.upgrades.releases import releases_for
@@ -19,6 +29,36 @@ def find_example_number(field: str, known: Known, day: str) -> Value | None:
     if numbered := releases_for(field, known):
         return _choose_release(numbered, day)
     return _choose_dated_update(field, known, day)
+
+
+def find_allowed_number(field: str, judgement: Judgement) -> Value | None:
+    """Return the value that meets most rules on a field and breaks none; `None` if they name no such value."""
+    context = context_of(judgement)
+    rules = [rule for rule in context.run(context.known) if rule.code == CODE_UNKNOWN and field in rule.tests]
+    candidates = _list_named(field, rules)
+    if is_one_for_each_node(field):
+        candidates.insert(0, max(len(context.known.nodes), 2))
+    codes_of = context.runner([rule for rule in rules if rule.can_lower_status])
+    rules_met: dict[Value, int] = {}
+    for value in candidates:
+        codes = list(codes_of(supposing(context.known, {field: value})))
+        if CODE_FALSE not in codes:
+            rules_met[value] = codes.count(CODE_TRUE)
+    return max(rules_met, key=lambda value: rules_met[value], default=None)
+
+
+def _list_named(field: str, rules: Sequence[ClauseOutcome]) -> list[Value]:
+    """Return the values that rules list or give as a minimum, the highest first. A maximum is no typical value."""
+    # The bound of `below` is the first value that a rule no longer excludes. As a version, it may never have existed.
+    minimums = ("at_least", "below") if FIELDS[field].kind == "integer" else ("at_least",)
+    named: list[Value] = []
+    for rule in rules:
+        for test in rule.tests[field]:
+            if isinstance(test, Is):
+                named += [value for value in test.values if not isinstance(value, Absence)]
+            elif isinstance(test, Order) and test.operator in minimums:
+                named.append(test.bound)
+    return sorted(dict.fromkeys(named), key=lambda value: version_key(str(value)) or (), reverse=True)
 
 
 def _choose_release(numbered: NumberedReleases, day: str) -> Value | None:

@@ -55,7 +55,7 @@ def follow_up_for(judgement: Judgement, invocation: Invocation | None = None) ->
     if not judgement.read and not file and not (judgement.unread and judgement.deployment.facts):
         return NO_FOLLOW_UP
     is_all_written = bool(file) and len(judgement.read) <= 1
-    spell = partial(_spell_lines, judgement.deployment, judgement.as_of, file if is_all_written else "")
+    spell = partial(_spell_lines, judgement, file if is_all_written else "")
     place = f"at the end of {file}" if file else _BESIDE_EVIDENCE
     rewrite = _advise_on_unread(judgement.deployment)
     if invocation is not None:
@@ -81,11 +81,12 @@ def _advise_on_unread(deployment: Deployment) -> str:
     return _REWRITE if fields.isdisjoint(PRODUCT_FIELDS) else _RESPELL
 
 
-def _spell_lines(deployment: Deployment, as_of: str, file: str, point: OpenPoint) -> Sequence[Addition]:
+def _spell_lines(judgement: Judgement, file: str, point: OpenPoint) -> Sequence[Addition]:
     """Return the lines for a point. Only a `file` that describes the whole system can take a line under one of its nodes."""
+    deployment = judgement.deployment
     if point.fields == (NODES,) and point.assumption is not None:
         return list(_describe_other_nodes(deployment, file))
-    lines = (_spell_line(stated, deployment, file) for stated in choose_values(point, deployment, as_of))
+    lines = (_spell_line(stated, deployment, file) for stated in choose_values(point, judgement))
     return [line for line in lines if line is not None]
 
 

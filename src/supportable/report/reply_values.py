@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 from typing import NamedTuple
 
+from supportable.answer.judgement import Judgement
 from supportable.answer.output.follow_up import Addition, OpenPoint
 from supportable.evidence.names.keys import label
 from supportable.facts.deployment import Deployment
@@ -26,6 +27,7 @@ _SUBJECTS = {
     HYPERVISOR_VERSION: "hosts' version",
     "workload.service_pack": "application's service pack",
     "workload.replicas": "number of replicas",
+    "nodes.dotnet": ".NET version",
     "cluster.quorum_devices": "number of quorum devices",
     "cluster.version": "cluster software's version",
     "cluster.shared_storage": "kind of shared disks",
@@ -53,8 +55,9 @@ def _name_subject(field: str) -> str:
     return _SUBJECTS.get(field) or label(field)
 
 
-def choose_values(point: OpenPoint, deployment: Deployment, as_of: str) -> Iterator[Stated]:
+def choose_values(point: OpenPoint, judgement: Judgement) -> Iterator[Stated]:
     """Yield the facts that settle a point. No reply settles a fact on which sources disagree."""
+    deployment = judgement.deployment
     if not point.fields or _is_disputed(point.fields[0], deployment):
         return
     field = point.fields[0]
@@ -77,7 +80,7 @@ def choose_values(point: OpenPoint, deployment: Deployment, as_of: str) -> Itera
         # Other names may meet the condition as well.
         yield Stated(field, assumed, is_example=True)
     else:
-        yield _choose_example(field, deployment, as_of)
+        yield _choose_example(field, judgement)
 
 
 def find_assumed(point: OpenPoint, deployment: Deployment) -> Value | Absence | None:
@@ -96,11 +99,12 @@ def _is_disputed(field: str, deployment: Deployment) -> bool:
     return any(isinstance(fact, Unknown) and fact.disputed for fact in facts)
 
 
-def _choose_example(field: str, deployment: Deployment, as_of: str) -> Stated:
+def _choose_example(field: str, judgement: Judgement) -> Stated:
     # Imported lazily for fast startup: most replies confirm an assumption.
     from supportable.ask.choices import choices_for
-    from supportable.report.example_numbers import find_example_number
+    from supportable.report.example_numbers import find_allowed_number, find_example_number
 
+    deployment, as_of = judgement.deployment, judgement.as_of
     if field == NODE_RELEASE and RELEASE in deployment.values:
         return Stated(field, deployment.values[RELEASE], True)
     # A report that names no machine still shows which operating system the example must fit.
@@ -111,8 +115,10 @@ def _choose_example(field: str, deployment: Deployment, as_of: str) -> Stated:
     if kind in PLACEHOLDERS:
         if PRODUCT in known and RELEASE not in known:
             # Where the release is not asked for, the newest was assumed.
-            known[RELEASE] = _choose_example(RELEASE, deployment, as_of).value
+            known[RELEASE] = _choose_example(RELEASE, judgement).value
         number = find_example_number(field, known, as_of)
+        if number is None and kind in ("integer", "version"):
+            number = find_allowed_number(field, judgement)
         if number is not None:
             return Stated(field, number, is_example=True)
         placeholder, value = PLACEHOLDERS[kind]

@@ -26,7 +26,7 @@ _PRODUCT_OF = {HYPERVISOR_VERSION: HYPERVISOR, "cluster.version": SERVICE}
 
 def spell_words(judgement: Judgement, point: OpenPoint) -> Sequence[Addition]:
     """Return the words that settle a point, or else options."""
-    facts = list(choose_values(point, judgement.deployment, judgement.as_of))
+    facts = list(choose_values(point, judgement))
     if not facts:
         return []
     # A question about a past day was asked later, and its date must still be read with the reply after it.

@@ -127,3 +127,8 @@ def fewest_nodes(known: Known) -> int:
         if isinstance(stated, int) and fits(entry.when, known):
             counts.append(min(stated, entry.nodes))
     return max(counts)
+
+
+def is_one_for_each_node(field: str) -> bool:
+    """Return whether a field counts something of which each needs its own node, such as replicas."""
+    return any(entry.one_for_each == field for entry in table("fewest_nodes"))
