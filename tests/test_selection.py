@@ -118,3 +118,20 @@ def test_ci_installs_every_prerequisite_and_only_one_module_decides_to_skip():
 
     assert set(" ".join(prerequisites.PACKAGES).split()) - set(installed) == set()
     assert [file.name for file in TESTS.rglob("*.py") if re.search(r'environ(\.get\(|\[)"CI"', file.read_text())] == ["prerequisites.py"]
+
+
+@pytest.mark.system("starts pytest with workers")
+def test_two_groups_of_one_file_get_a_worker_each(run_tests):
+    """With pytest 9.2, pytest-xdist 3.8 ignores groups silently."""
+    text = """
+        import pytest
+
+        @pytest.mark.xdist_group("one")
+        def test_one(): pass
+
+        @pytest.mark.xdist_group("other")
+        def test_other(): pass
+    """
+    output = run_tests(text, "-n", "2", "-vv").stdout.str()
+
+    assert "[gw0]" in output and "[gw1]" in output
