@@ -64,6 +64,9 @@ def test_hard_disks_may_be_any_disks_but_spinning_ones_are_not():
     hana = "SAP HANA on SLES for SAP 15 SP7 Pacemaker in Azure"
 
     assert ask(f"{hana}, log volume on hard disks").status == "open"
+    assert ask(f"{hana}, on spinning disks").status == "open"
+    assert ask(f"{hana}, the old system had HDDs").status == "open"
+    assert ask(f"{hana}, installation media on an HDD").status == "open"
     assert ask(f"{hana}, log volume sits on cheap spinning disks").status == "not-supported"
 
 

@@ -3,12 +3,12 @@ context: {workload.product: [sap-hana, sap-s4hana, sap-netweaver], nodes.cloud: 
 
 terms:
   volumes: "[{=hana}] (data|log) [(volume|file|disk)]"
-  standard: "(standard (ssd|hdd|storage|disk)|hdd|spinning (disk|drive))"
+  standard: "standard (ssd|hdd|storage|disk)"
 
 topics:
   hana-on-standard-disks:
     name: SAP HANA volumes on Standard HDDs or Standard SSDs
-    phrases: ["<volumes> [(is|are)] on <standard>", "<standard> for <volumes> {!back-up}"]
+    phrases: ["<volumes> [(is|are)] on <standard>", "<standard> for <volumes> {!back-up}", "<volumes> [(is|are|sit)] on [(cheap|slow)] (hdd|spinning (disk|drive))"]
     when: {workload.product: sap-hana}
     matches: [SAP HANA in Azure with /hana/log on Standard HDD, SAP HANA in Azure with the log volume on spinning disks]
     not: [SAP HANA in Azure with log backups on Standard HDD]
@@ -54,6 +54,6 @@ phrases:
     near: ["{=hana}"]
     unless: ["(os|operating system|root|boot|back-up|archive|sbd|iscsi|usr|premium|ultra|netapp|anf|<standard> for)"]
     uses: hana-on-standard-disks
-  # People call any disk that.
-  - {say: ["hard (disk|drive)"], unknown: true, weak: true}
+  # These words say neither the disks' type in Azure nor what is on them.
+  - {say: ["(hard|spinning) (disk|drive)"], unknown: true, weak: true}
   - {say: ["[(two|three|different)] availability zones!"], when: {cluster.service: mscs}, uses: availability-zones}
