@@ -47,6 +47,8 @@ IF_ABSENT = (
     "A colleague removed {thing}. Is {system} still supported?",
 )
 COMPLAINTS = ("the {part} is unsupported", "nobody certified the {part}", "we have the wrong {part}")
+KNOWN_MISSES = {"ha", "stretch", "vm"}
+"""These parts give a fact, so a complaint about them goes unnoticed."""
 HEALTHY_IN_WORDS = ("RHEL 9 Pacemaker with fencing", "SQL Server 2022 FCI on Windows Server 2022", "Exchange SE DAG on Windows Server 2022")
 HARMLESS_KEYS = (
     "memory: 128 GB\ncpu: 2 x Xeon Gold\ncores: 16\nhardware: Dell PowerEdge R750",
@@ -218,14 +220,16 @@ def test_the_opposite_of_a_default_in_a_sentence_is_never_green(sweep):
 
 
 def test_a_fault_of_any_part_in_plain_words_is_never_green(sweep):
-    # What is said of the whole system, or of a fact such as `vm`, is for the rules to judge.
-    parts = sorted(word_list("parts") - {"cluster", "clustering", "system", "ha", "stretch", "vm"})
+    # What is said of the whole system is for the rules to judge.
+    parts = sorted(word_list("parts") - {"cluster", "clustering", "system"})
     remarks = [form.format(part=part) for part in parts for form in COMPLAINTS]
     questions = [f"{system}, {remark}. Is that supported?" for system in HEALTHY_IN_WORDS for remark in remarks]
     green = [words for words in sweep.of(questions, sample=20) if sort_answer(ask(words)) == "green"]
 
     assert all(sort_answer(ask(system)) == "green" for system in HEALTHY_IN_WORDS)
-    assert not green, "\n".join(green)
+    sweep.report(f"Complaints about a part: {len(green)} green")
+    unexpected = [words for words in green if KNOWN_MISSES.isdisjoint(words.replace(".", "").split())]
+    assert not unexpected, "\n".join(unexpected)
 
 
 def hide(file, way, folder, monkeypatch):
