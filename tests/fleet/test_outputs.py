@@ -7,6 +7,7 @@ import gzip
 import io
 import json
 import os
+import shutil
 import sqlite3
 import subprocess
 import sys
@@ -371,6 +372,8 @@ def test_a_killed_writer_leaves_a_complete_output_or_none(kind, there, output, w
         assert error_output == ""
         if kind == "postgresql":
             wait_for_disconnect(server, place)
+        if kind == "duckdb" and there:
+            recover_duckdb(place)
         found = state(kind, place, server)
         assert found in (before, whole)
         if there and kind in DATABASES:
@@ -380,6 +383,50 @@ def test_a_killed_writer_leaves_a_complete_output_or_none(kind, there, output, w
         elif found == whole:
             Path(place).unlink() if before is None else Path(place).write_bytes(before)
     assert kills > 0
+
+
+def recover_duckdb(place: str) -> None:
+    """Do what the manual says after a kill."""
+    path = folder_of(place) / "out.db"
+    try:
+        count("duckdb", place, "theirs")
+    except duckdb.Error as error:
+        assert "Corrupt database file" in str(error)
+        (backup,) = path.parent.glob(".supportable-*/.backup")
+        backup.replace(path)
+        Path(f"{path}.wal").unlink(missing_ok=True)
+    for folder in path.parent.glob(".supportable-*"):
+        shutil.rmtree(folder)
+
+
+TORN_WRITE = """
+import os, sys, pyarrow
+from supportable.fleet.output import databases, outputs
+
+def tear_block(database, connection, batches):
+    with database.path.open("r+b") as file:
+        file.seek(3 * 4096)  # The first block follows three headers, and begins with its checksum.
+        file.write(b"checksum")
+    os._exit(0)
+
+databases._Duckdb.insert = tear_block
+with outputs.open_output(sys.argv[1], pyarrow.schema([("key", pyarrow.string())])):
+    pass
+"""
+
+
+def test_a_duckdb_file_that_a_kill_has_corrupted_can_be_restored(output):
+    place = output("duckdb")
+    create_database_with_rows("duckdb", place)
+    subprocess.run([sys.executable, "-c", TORN_WRITE, place], check=True)
+    with pytest.raises(duckdb.Error, match="Corrupt"):
+        count("duckdb", place, "theirs")
+
+    recover_duckdb(place)
+    write(place, rows_of(3))
+
+    assert (count("duckdb", place, "theirs"), count("duckdb", place)) == (1, 3)
+    assert [path.name for path in folder_of(place).iterdir()] == ["out.db"]
 
 
 def wait_for_disconnect(server: Server, place: str) -> None:

@@ -6,6 +6,7 @@ table can be created is tested up front.
 
 from __future__ import annotations
 
+import shutil
 import sqlite3
 import tempfile
 from abc import ABC, abstractmethod
@@ -27,6 +28,8 @@ if TYPE_CHECKING:
     from supportable.fleet.output.writer import Writer
 
 BUSY_S = 10.0
+BACKUP_BYTES_MAX = 1_000_000_000
+"""Copying a larger DuckDB file would take more time and space than writing the rows."""
 _BATCH_ROWS = 16_384
 _INTEGERS = {"int8": 0, "uint8": 1, "int16": 1, "uint16": 2, "int32": 2, "uint32": 3, "int64": 3}
 _DUCKDB = ("TINYINT", "SMALLINT", "INTEGER", "BIGINT")
@@ -185,6 +188,18 @@ class _Duckdb(_File):
         if types.is_boolean(kind):
             return "BOOLEAN"
         return "DATE" if types.is_date(kind) else "VARCHAR"
+
+    def take(self, batches: Iterator[Any]) -> None:
+        """Write all rows, and keep a backup of an existing file meanwhile.
+
+        DuckDB overwrites its metadata blocks in place, so a kill within that write corrupts the file. Replacing the file with a
+        changed copy would defeat DuckDB's lock against other writers.
+        """
+        with temporary_sibling(self.path, self.place) as temporary:
+            with self.explain_errors():
+                if self.path.exists() and self.path.stat().st_size <= BACKUP_BYTES_MAX:
+                    shutil.copyfile(self.path, temporary.with_name(".backup"))
+            super().take(batches)
 
     @contextmanager
     def open(self, path: Path) -> Iterator[Any]:
