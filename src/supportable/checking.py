@@ -24,9 +24,10 @@ from supportable.evidence.names.written import PRODUCT_FIELDS
 from supportable.evidence.read import Reading, each_instance, read_evidence
 from supportable.evidence.readers import open_reader
 from supportable.facts.asides import NO_ASIDES, Asides
+from supportable.facts.assembly import assemble
 from supportable.facts.contracts import with_active_contracts
 from supportable.facts.dates import NO_DATE
-from supportable.facts.deployment import Deployment, assemble
+from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Unread
 from supportable.files.arguments import Paths, Texts, as_day_or_period, as_optional_text, as_path, as_paths, as_texts
 from supportable.files.yaml_nodes import Table

@@ -15,7 +15,8 @@ from supportable.answer.evaluation.context import context_of
 from supportable.answer.judgement import Judgement
 from supportable.answer.make import answer_of
 from supportable.checking import example_deployment
-from supportable.facts.deployment import Deployment, assemble
+from supportable.facts.assembly import assemble
+from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Listed, Observation
 from supportable.facts.fields import FIELDS
 from supportable.policy.load import prepare

@@ -7,7 +7,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from supportable.evidence.origins import origins
-from supportable.facts.deployment import assemble
+from supportable.facts.assembly import assemble
 from supportable.facts.fact import ABSENT, THIS_MACHINE, Known, Listed, Observation, Source, Unknown
 
 FILES = st.sampled_from(["a/x", "a/y", "b/x", "c"])

@@ -7,7 +7,7 @@ import pytest
 from supportable.evidence.hints import resolve_hints
 from supportable.evidence.read import read_files
 from supportable.evidence.readers.naming.signs import shown_by
-from supportable.facts.deployment import assemble
+from supportable.facts.assembly import assemble
 from supportable.facts.fact import Source, Unknown
 
 PRODUCT, TOPOLOGY, RELEASE = "workload.product", "workload.topology", "workload.release"

@@ -7,8 +7,8 @@ from datetime import date
 from hypothesis import given
 from hypothesis import strategies as st
 
+from supportable.facts.assembly import assemble
 from supportable.facts.attestations import ages
-from supportable.facts.deployment import assemble
 from supportable.facts.fact import ABSENT, Known, Observation, Source, Unknown
 
 SOURCE = Source("sample.yaml", 1)

@@ -7,8 +7,9 @@ import pytest
 from shipped import shipped_packs
 from supportable.checking import example_deployment
 from supportable.errors import Place
+from supportable.facts.assembly import assemble
 from supportable.facts.contracts import with_active_contracts
-from supportable.facts.deployment import Deployment, assemble
+from supportable.facts.deployment import Deployment
 from supportable.files.strict_yaml import read_marked
 from supportable.policy.engine.clauses import Example
 from supportable.verdict.judge import outcome_of

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from supportable.facts.deployment import assemble
+from supportable.facts.assembly import assemble
 from supportable.facts.fact import ABSENT, THIS_MACHINE, Absent, Known, Listed, Observation, Source, Unknown
 
 A, B = Source("b/a/one.xml", 3), Source("b/b/two.xml", 5)

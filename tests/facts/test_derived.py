@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from supportable.facts.deployment import assemble, derive
+from supportable.facts.assembly import assemble
+from supportable.facts.deployment import derive
 from supportable.facts.derived import rules
 from supportable.facts.fact import ABSENT, Absent, Known, Observation, Source, Unknown
 from supportable.facts.fields import FIELDS

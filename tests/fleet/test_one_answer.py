@@ -13,7 +13,8 @@ import pytest
 import messy_inventory
 from supportable.answer.judgement import Judgement
 from supportable.answer.make import answer_of
-from supportable.facts.deployment import Deployment, assemble, derive
+from supportable.facts.assembly import assemble
+from supportable.facts.deployment import Deployment, derive
 from supportable.facts.fact import Observation, Source
 from supportable.facts.fields import FIELDS
 from supportable.fleet import judging, over_time, plan

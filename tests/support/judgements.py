@@ -6,8 +6,9 @@ from collections.abc import Callable, Iterable
 
 from supportable.answer.judgement import Judgement
 from supportable.errors import Place
+from supportable.facts.assembly import assemble
 from supportable.facts.conditions import Always, Condition, Every, InMatrix, Is, Present
-from supportable.facts.deployment import Deployment, assemble
+from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, Listed, Observation, Source, Unread
 from supportable.facts.truth import Truth
 from supportable.policy.engine.clauses import Citation, Clause, Level, Pack, Tier, YieldsTo, select

@@ -20,7 +20,8 @@ from supportable.answer.status import NOT_SUPPORTED, OPEN
 from supportable.answer.steps.decide import decide
 from supportable.evidence.names import name_of
 from supportable.facts.asides import OTHER_GROUP, Asides
-from supportable.facts.deployment import Deployment, Item, assemble, derive
+from supportable.facts.assembly import assemble
+from supportable.facts.deployment import Deployment, Item, derive
 from supportable.facts.fact import Absence, Observation, Source, Value
 from supportable.facts.field_names import PRODUCT, RELEASE, SYSTEM
 from supportable.facts.single_server import implies_cluster, is_machine

@@ -21,7 +21,8 @@ from supportable.evidence.phrases.choosing import Statement, is_clustered
 from supportable.evidence.phrases.implied import Candidates, Implied, implied_by
 from supportable.evidence.phrases.matching import Fields
 from supportable.evidence.phrases.phrase_index import phrases_for
-from supportable.facts.deployment import Deployment, assemble
+from supportable.facts.assembly import assemble
+from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, QUESTION, USER_INPUT, Interpretation, Listed, Observation, Source, Unsettled
 from supportable.facts.field_names import HYPERVISOR_VERSION, ORDINARY_PARTS
 from supportable.facts.fields import FIELDS, family_of

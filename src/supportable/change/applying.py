@@ -8,7 +8,8 @@ from supportable.answer.assuming.missing_nodes import fill_missing_nodes, missin
 from supportable.answer.targets import discontinued_editions
 from supportable.change.parts import Change, Facts
 from supportable.errors import UsageError
-from supportable.facts.deployment import Deployment, Values, assemble, derive, item_of
+from supportable.facts.assembly import assemble
+from supportable.facts.deployment import Deployment, Values, derive, item_of
 from supportable.facts.fact import ABSENT, USER_INPUT, Source, fact_for
 from supportable.facts.field_names import (
     CLOUD,

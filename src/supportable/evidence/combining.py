@@ -11,7 +11,7 @@ from supportable.evidence.names.own_names import Named
 from supportable.evidence.readers.reader import Found
 from supportable.evidence.waiver import Waiver
 from supportable.facts.asides import NO_ASIDES, Asides, Remark
-from supportable.facts.deployment import assemble
+from supportable.facts.assembly import assemble
 from supportable.facts.fact import (
     INFERRED,
     LABELLED_LINE,

@@ -7,7 +7,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from supportable.evidence.comparisons import compared
 from supportable.evidence.hints import resolve_hints
 from supportable.evidence.validations import without_older_validations
-from supportable.facts.deployment import Deployment, assemble, deployment_of
+from supportable.facts.assembly import assemble
+from supportable.facts.deployment import Deployment, deployment_of
 from supportable.facts.fact import ABSENT, Fact, Known, Listed, Observation, Source, Unknown
 from supportable.facts.item_names import item_key
 from supportable.facts.updating import stated_facts, with_newer

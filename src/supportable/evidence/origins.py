@@ -9,8 +9,9 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import NamedTuple
 
+from supportable.facts.assembly import assemble
 from supportable.facts.attribution import attributed
-from supportable.facts.deployment import Deployment, Item, Listing, assemble
+from supportable.facts.deployment import Deployment, Item, Listing
 from supportable.facts.fact import Collected, Fact, Interpretation, Known, Listed, Observation, Unknown, Unsettled
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.facts.item_names import item_key

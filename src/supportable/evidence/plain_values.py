@@ -12,7 +12,8 @@ from supportable.errors import DeploymentFileError, ErrorDetail, Place
 from supportable.evidence.names.keys import field_called
 from supportable.evidence.names.own_names import with_other_names
 from supportable.evidence.readers import open_reader
-from supportable.facts.deployment import Deployment, Item, Listing, assemble, derive, fact_of, item_of, list_accepted
+from supportable.facts.assembly import assemble, fact_of, list_accepted
+from supportable.facts.deployment import Deployment, Item, Listing, derive, item_of
 from supportable.facts.derived import is_derived
 from supportable.facts.fact import ABSENT, REMARK, USER_INPUT, Fact, Interpretation, Listed, Observation, Source, Unsettled, Value
 from supportable.facts.field_names import NODE_RELEASE, NODES, RELEASE

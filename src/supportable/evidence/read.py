@@ -16,7 +16,8 @@ from supportable.evidence.names.own_names import with_other_names
 from supportable.evidence.several_clusters import several_clusters
 from supportable.evidence.waiver import Waiver
 from supportable.facts.asides import NO_ASIDES, Asides
-from supportable.facts.deployment import Deployment, assemble
+from supportable.facts.assembly import assemble
+from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Unread, Unsettled
 from supportable.facts.instances import Instance, switch_instance
 from supportable.files.arguments import Paths, as_files, as_integer, as_optional_text, as_paths, wrong_type

@@ -8,7 +8,8 @@ from __future__ import annotations
 
 from collections.abc import Collection, Mapping
 
-from supportable.facts.deployment import Deployment, Item, Listing, derive, fact_of, item_of, values_of
+from supportable.facts.assembly import fact_of
+from supportable.facts.deployment import Deployment, Item, Listing, derive, item_of, values_of
 from supportable.facts.derived import is_derived, reasons_for
 from supportable.facts.fact import (
     INFERRED,

@@ -16,7 +16,7 @@ from supportable.authoring.packs import not_found_of_makers
 from supportable.case.duties.actions import ACTS
 from supportable.evidence.readers.reader import Evidence
 from supportable.evidence.readers.written.deployment_file import READER
-from supportable.facts.deployment import assemble
+from supportable.facts.assembly import assemble
 from supportable.facts.fact import ABSENT, Known
 from supportable.facts.fields import FIELDS, THIRD_PARTY
 from supportable.policy.folders.pack_files import SHIPPED

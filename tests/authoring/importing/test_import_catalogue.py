@@ -14,7 +14,7 @@ from hypothesis import strategies as st
 from supportable.authoring.imports import import_catalogue
 from supportable.authoring.packs import run_examples
 from supportable.errors import CatalogueError
-from supportable.facts.deployment import assemble
+from supportable.facts.assembly import assemble
 from supportable.facts.fact import Listed, Observation, Source
 from supportable.facts.versions import version_key
 from supportable.policy.engine.clauses import select

@@ -8,7 +8,7 @@ from judgements import pack
 from supportable.case.duties.relationships import relationships, vendors_in
 from supportable.evidence.readers.reader import Evidence
 from supportable.evidence.readers.written.deployment_file import READER
-from supportable.facts.deployment import assemble
+from supportable.facts.assembly import assemble
 from supportable.policy.engine.clauses import select
 from supportable.policy.engine.compile import compile_pack
 from supportable.verdict.judge import judge

@@ -19,7 +19,7 @@ from supportable.evidence.collectors.settings import veritas_settings
 from supportable.evidence.readers import READERS, open_reader
 from supportable.evidence.readers.reader import Evidence
 from supportable.evidence.redacted_files import redact_bytes
-from supportable.facts.deployment import assemble
+from supportable.facts.assembly import assemble
 
 redact = partial(redact_bytes, accounts=True)
 

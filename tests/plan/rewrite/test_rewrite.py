@@ -15,7 +15,7 @@ from prerequisites import program
 from supportable.errors import DeploymentFileError, SupportableError, UsageError
 from supportable.evidence.readers.reader import Evidence
 from supportable.evidence.readers.written.deployment_file import READER
-from supportable.facts.deployment import assemble
+from supportable.facts.assembly import assemble
 from supportable.facts.fact import ABSENT, INFERRED, Known, Listed, Observation, Source
 from supportable.facts.fields import FIELDS
 from supportable.facts.item_names import item_key

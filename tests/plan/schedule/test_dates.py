@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from shipped import shipped_packs
 from supportable.answer.assuming.defaults import ASSUMED
-from supportable.facts.deployment import assemble
+from supportable.facts.assembly import assemble
 from supportable.facts.fact import Observation, Source
 from supportable.plan.model.dated_packs import PacksByDay
 from supportable.plan.path.deadlines import ExpiryFinder

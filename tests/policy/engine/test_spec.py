@@ -8,8 +8,8 @@ import pytest
 
 from strategies import DOCUMENT, TIERS, clause
 from supportable.evidence.readers.written.deployment_file import observe
+from supportable.facts.assembly import assemble
 from supportable.facts.conditions import Always
-from supportable.facts.deployment import assemble
 from supportable.facts.truth import Truth
 from supportable.files.strict_yaml import read_marked
 from supportable.files.yaml_checks import Problems

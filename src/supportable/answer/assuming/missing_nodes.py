@@ -9,7 +9,8 @@ from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
 from supportable.answer.parts import Assumption, OpenQuestion
-from supportable.facts.deployment import Deployment, Item, fact_of, item_of
+from supportable.facts.assembly import fact_of
+from supportable.facts.deployment import Deployment, Item, item_of
 from supportable.facts.fact import Fact, Observation, Unknown
 from supportable.facts.field_names import FENCING_OBSTACLE, FROM_ANY_MEMBER, NODES, OF_THE_SYSTEM, SYSTEM
 from supportable.facts.unsettled import list_unread_values

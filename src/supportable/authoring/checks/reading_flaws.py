@@ -12,8 +12,9 @@ from supportable.answer.evaluation.required_questions import can_answer
 from supportable.authoring.checks.flaws import Flaw
 from supportable.authoring.checks.release_gaps import required_tables
 from supportable.evidence.names import name_of
+from supportable.facts.assembly import assemble
 from supportable.facts.conditions import InMatrix, Is, Matrix, Order, Row, walk
-from supportable.facts.deployment import Deployment, assemble
+from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Absence, Listed, Observation, Source, Value
 from supportable.facts.field_names import PRODUCT, RELEASE, SYSTEM
 from supportable.facts.fields import FIELDS

@@ -13,8 +13,9 @@ from supportable.answer.evaluation.required_questions import fields_required
 from supportable.answer.notes.missing_documents import would_cover
 from supportable.authoring.checks.flaws import NOTE, Flaw
 from supportable.evidence.names import name_of
+from supportable.facts.assembly import assemble
 from supportable.facts.conditions import Always, Count, Is, Matrix, Row, walk
-from supportable.facts.deployment import Deployment, assemble
+from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Listed, Observation, Source
 from supportable.facts.fields import FIELDS
 from supportable.facts.truth import FALSE, TRUE, UNKNOWN

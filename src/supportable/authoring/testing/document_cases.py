@@ -10,7 +10,8 @@ from typing import NamedTuple
 from supportable.answer.status import Status
 from supportable.errors import ErrorDetail, Place
 from supportable.evidence.readers import open_reader
-from supportable.facts.deployment import Deployment, assemble
+from supportable.facts.assembly import assemble
+from supportable.facts.deployment import Deployment
 from supportable.files.yaml_checks import Problems, date_of, known_keys, near, one_of, place_of
 from supportable.files.yaml_nodes import Node, Table
 from supportable.policy.engine.clauses import Pack

@@ -6,7 +6,8 @@ from collections.abc import Mapping
 from typing import NamedTuple
 
 from supportable.evidence.reports.precedence import Entered, is_newer
-from supportable.facts.deployment import Deployment, fact_of
+from supportable.facts.assembly import fact_of
+from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, LABELLED_LINE, REMARK, USER_INPUT, Collected, Fact, Known, Observation, Source, Unknown
 from supportable.facts.updating import outdated_by
 from supportable.serve import clock

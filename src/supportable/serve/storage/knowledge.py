@@ -13,7 +13,8 @@ from typing import Any, NamedTuple
 from supportable.evidence.read import Reading
 from supportable.evidence.waiver import Ending, Waiver
 from supportable.facts.asides import Asides
-from supportable.facts.deployment import Deployment, fact_of
+from supportable.facts.assembly import fact_of
+from supportable.facts.deployment import Deployment
 from supportable.facts.fact import (
     ABSENT,
     INFERRED,

@@ -5,7 +5,8 @@ from __future__ import annotations
 from supportable.errors import UsageError, unknown_word
 from supportable.evidence.names.written import identifier_value
 from supportable.evidence.plain_values import Answers, with_answers
-from supportable.facts.deployment import Deployment, Item, Listing, deployment_of, fact_of, item_of
+from supportable.facts.assembly import fact_of
+from supportable.facts.deployment import Deployment, Item, Listing, deployment_of, item_of
 from supportable.facts.fact import USER_INPUT, Fact, Observation, Source
 from supportable.facts.fields import FIELDS
 from supportable.facts.updating import with_newer, words_left

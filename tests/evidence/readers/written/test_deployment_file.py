@@ -12,7 +12,7 @@ from supportable.errors import DeploymentFileError
 from supportable.evidence.read import read_files
 from supportable.evidence.readers.reader import Evidence
 from supportable.evidence.readers.written.deployment_file import READER
-from supportable.facts.deployment import assemble
+from supportable.facts.assembly import assemble
 from supportable.facts.fact import ABSENT, Absent, Known, Unknown
 
 pytestmark = pytest.mark.quick

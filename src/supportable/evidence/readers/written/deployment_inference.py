@@ -9,7 +9,8 @@ from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING
 
 from supportable.evidence.names.descriptions import describe_values
-from supportable.facts.deployment import Deployment, assemble
+from supportable.facts.assembly import assemble
+from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, INFERRED, Absence, Interpretation, Observation, Source, Value
 from supportable.facts.field_names import PRODUCT, SERVICE, SYSTEM, TOPOLOGY
 
