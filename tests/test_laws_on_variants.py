@@ -11,7 +11,9 @@ import pytest
 
 import plan_laws
 from supportable import Advisor, Answer, CheckedChange, Deployment, Known, Reading, SupportableError, read_evidence
-from supportable.change.make import compare
+from supportable.change.checker import Checker
+from supportable.change.make import compare_states
+from supportable.change.sequence import make_changes
 from supportable.evidence.names.written import absent_text
 from supportable.evidence.plain_values import with_answers
 from supportable.facts.deployment import derive
@@ -36,6 +38,8 @@ class Case(NamedTuple):
     deployment: Deployment
     answer: Answer
     planned: Planned
+    checker: Checker
+    """One for all laws, so that each state is checked once."""
 
 
 @lru_cache(maxsize=64)
@@ -47,15 +51,15 @@ def checked(path: Path) -> Answer:
     return advisor().check(read_evidence([path]), as_of=DAY, known=DAY).answer
 
 
-def changed(deployment: Deployment, changes: Sequence[str]) -> CheckedChange:
-    today = advisor().question(DAY, DAY)
-    return compare(Reading(deployment, (), ()), changes, today, lambda query, _: advisor().packs(query), with_plan=False)
+def changed(case: Case, deployment: Deployment, changes: Sequence[str]) -> CheckedChange:
+    return compare_states(deployment, changes, case.checker, with_plan=False)
 
 
 def case_of(variant: Variant, folder: Path) -> Case:
     path = variant.write(folder)
     deployment = read_evidence([path]).deployment
-    return Case(variant, path, deployment, checked(path), planning(topics_of(deployment)).plan(deployment))
+    checker = Checker(Reading(deployment, (), ()), advisor().question(DAY, DAY), lambda query, _: advisor().packs(query))
+    return Case(variant, path, deployment, checked(path), planning(topics_of(deployment)).plan(deployment), checker)
 
 
 def broken_promises(case: Case) -> Iterator[str]:
@@ -118,7 +122,7 @@ def forbidden_steps(case: Case) -> Iterator[str]:
     def after(deployment: Deployment, steps: Iterable[ScheduledStep]) -> Deployment:
         for scheduled in steps:
             if changes := changes_of(scheduled):
-                result = changed(with_nodes_of(scheduled, deployment), changes)
+                result = changed(case, with_nodes_of(scheduled, deployment), changes)
                 objections.extend(f"{' '.join(changes)}: {objection}" for objection in objections_to(scheduled, result))
                 deployment = with_other_nodes(result.judgement.deployment, deployment)
         return deployment
@@ -138,7 +142,7 @@ def worse_targets(case: Case) -> Iterator[str]:
     reported = {problem.cause for problem in case.answer.findings if problem.cause}
     targets = {frozenset(target.facts): target for step in case.answer.next_steps for target in step.targets}
     for target in targets.values():
-        comparison = changed(case.deployment, [f"{field}={value}" for field, value in target.facts]).comparison
+        comparison = changed(case, case.deployment, [f"{field}={value}" for field, value in target.facts]).comparison
         further_changes = {problem.fix or problem.text for problem in comparison.new_problems if problem.cause not in reported}
         is_announced = comparison.new_problems and further_changes <= set(target.also)
         if comparison.effect == "worse" and not is_announced:
@@ -177,7 +181,7 @@ def lost_facts(case: Case) -> Iterator[str]:
             "derive_again": (with_loose_fact, derive_again(with_fact, newer=[field], before=before)),
             "with_answers": (with_loose_fact, with_answers(with_loose_fact, {field: "example"})),
             # A change first gives a loose fact to the nodes.
-            "--change": (before, changed(before, [f"{field}=example"]).judgement.deployment),
+            "--change": (before, make_changes(before, [f"{field}=example"], case.checker).deployment),
         }
         for way, (old, new) in ways.items():
             yield from (f"{way} of {field} loses {part}" for part in parts_of(old) - parts_of(new) if part[0] != field)

@@ -8,9 +8,9 @@ from pathlib import Path
 from typing import TYPE_CHECKING, NamedTuple
 
 from supportable.answer.answer import Answer
-from supportable.answer.assessment import Assessment, assess
+from supportable.answer.assessment import Assessment, assess, assessment_of
 from supportable.answer.decision import Decision
-from supportable.answer.evaluation.context import Context, context_for_packs, context_of, own_issuers_applying
+from supportable.answer.evaluation.context import Context, context_for_packs, own_issuers_applying
 from supportable.answer.evaluation.evaluator import SharedCache
 from supportable.answer.judgement import Judgement
 from supportable.answer.make import decide_with_next_steps
@@ -141,9 +141,10 @@ def _frame_closest_rule(decision: Decision, deployment: Deployment, question: Po
     return Frame(passages=(rule,), asked_about=rule.clause) if rule else NO_FRAME
 
 
-def _decide(made: Prepared, question: PolicyQuery, issuers: Sequence[str]) -> tuple[Judgement, Decision | None]:
+def judge_strictly(made: Prepared, question: PolicyQuery, issuers: Sequence[str]) -> Judgement:
+    """Return the strict verdicts, without an answer."""
     compiled = of_issuers(made.compiled, issuers) if issuers else made.compiled
-    judgement = Judgement(
+    return Judgement(
         deployment=made.deployment,
         verdicts=judge_deployment(with_active_contracts(made.deployment, question.as_of), compiled, made.waiver_statuses),
         as_of=question.as_of,
@@ -154,14 +155,18 @@ def _decide(made: Prepared, question: PolicyQuery, issuers: Sequence[str]) -> tu
         silent=made.silent,
         has_mentions=bool(made.asides.mentioned) and not question.documents,
     )
+
+
+def _decide(made: Prepared, question: PolicyQuery, issuers: Sequence[str]) -> tuple[Judgement, Decision | None]:
+    judgement = judge_strictly(made, question, issuers)
     if question.documents or judgement.empty:
         return judgement, None
+    return judgement, decide_whole(made, judgement, assessment_of(judgement, SharedCache()))
 
-    def context_for(deployment: Deployment) -> Context:
-        return context_of(judgement._replace(deployment=deployment))
 
-    decision = _add_asides(decide_with_next_steps(judgement), made, context_for)
-    return judgement, decision
+def decide_whole(made: Prepared, judgement: Judgement, assessment: Assessment) -> Decision:
+    """Return the decision that `check` shows: with details, next steps and what the evidence only mentions."""
+    return _add_asides(decide_with_next_steps(judgement, assessment), made, assessment.normalised.context_for)
 
 
 def _judge_instances(made: Prepared, question: PolicyQuery, issuers: Sequence[str]) -> Judgement:

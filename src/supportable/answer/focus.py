@@ -8,7 +8,7 @@ from functools import cached_property
 from typing import NamedTuple
 
 from supportable.answer.answer import Answer
-from supportable.answer.assessment import assessment_of
+from supportable.answer.assessment import Assessment, assessment_of
 from supportable.answer.assuming.consistent_defaults import WithDefaults, apply_defaults, assumed_fields
 from supportable.answer.coverage.topics import open_condition
 from supportable.answer.evaluation.judged import ClauseOutcome
@@ -81,13 +81,15 @@ class Focus(NamedTuple):
 class Inspection:
     """The rules behind one answer, evaluated with its assumptions."""
 
-    def __init__(self, judgement: Judgement, answer: Answer) -> None:
+    def __init__(self, judgement: Judgement, answer: Answer, assessment: Assessment | None = None) -> None:
         self._answer, self._judgement = answer, judgement
-        self._assessment = assessment_of(judgement)
+        self._assessment = assessment or assessment_of(judgement)
         self._context = self._assessment.context
 
     @cached_property
     def _with_defaults(self) -> WithDefaults:
+        if review := self._assessment.assumed.review:
+            return review.with_defaults
         return apply_defaults(self._context, strict=self._assessment.evaluated.strict)
 
     @cached_property

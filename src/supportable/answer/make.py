@@ -25,9 +25,9 @@ def answer_with_next_steps(judgement: Judgement) -> Answer:
     return put_into_words(decide_with_next_steps(judgement))
 
 
-def decide_with_next_steps(judgement: Judgement) -> Decision:
+def decide_with_next_steps(judgement: Judgement, assessment: Assessment | None = None) -> Decision:
     """Return the whole decision. Trying later releases is left out wherever many systems or dates are answered."""
-    assessment = assessment_of(judgement, SharedCache())
+    assessment = assessment or assessment_of(judgement, SharedCache())
     decision = decide_in_detail(assessment, judgement)
     return add_outlook(decision, assessment, judgement)
 

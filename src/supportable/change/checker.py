@@ -3,15 +3,17 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from functools import cached_property
-from typing import NamedTuple
 
 from supportable.answer.assessment import Assessment, assessment_of
+from supportable.answer.decision import Decision
+from supportable.answer.evaluation.evaluator import SharedCache
 from supportable.answer.focus import PASSED, UNDECIDED, FocusedRule, Inspection
 from supportable.answer.judgement import Judgement
-from supportable.answer.make import answer_of
+from supportable.answer.make import decide_in_detail
+from supportable.answer.steps.decide import decide
+from supportable.answer.steps.put_into_words import put_into_words
 from supportable.change.parts import Reason
-from supportable.checking import judge_prepared, with_packs
+from supportable.checking import Prepared, decide_whole, judge_strictly, with_packs
 from supportable.evidence.names.keys import label
 from supportable.evidence.read import Reading
 from supportable.facts.deployment import Deployment
@@ -26,19 +28,15 @@ PacksFor = Callable[[PolicyQuery, Deployment], list[Compiled]]
 class Checked:
     """What `check` says about one state."""
 
-    def __init__(self, judgement: Judgement) -> None:
-        # If nothing at all is known, the answer asks which system is meant.
-        self.answer = judgement.answer or answer_of(judgement)
+    def __init__(self, judgement: Judgement, assessment: Assessment, decision: Decision) -> None:
+        self.answer = put_into_words(decision)
         self.judgement = judgement._replace(answer=self.answer)
-
-    @cached_property
-    def assessment(self) -> Assessment:
-        """The failures, end dates and gaps behind the answer."""
-        return assessment_of(self.judgement)
+        self.assessment = assessment
+        self._inspection = Inspection(self.judgement, self.answer, assessment)
 
     def rules_on(self, names: Sequence[str]) -> list[FocusedRule]:
         """Return the results of the involved vendors' rules that read some fields or topics."""
-        rules = Inspection(self.judgement, self.answer).focus(names).rules
+        rules = self._inspection.focus(names).rules
         return [rule for rule in rules if rule.issuer in self.answer.involved]
 
     def reason_of(self, rule: FocusedRule) -> Reason:
@@ -54,19 +52,42 @@ class Checked:
         return Reason(text, document.title, document.address, rule.rule, rule.fix)
 
 
-class Checker(NamedTuple):
+class Checker:
     """What all states have in common: the evidence with its waivers, the dates, the packs and the selected vendors."""
 
-    reading: Reading
-    question: PolicyQuery
-    packs_for: PacksFor
-    issuers: Sequence[str] = ()
+    def __init__(self, reading: Reading, question: PolicyQuery, packs_for: PacksFor, issuers: Sequence[str] = ()) -> None:
+        self.reading = reading
+        self.question = question
+        self.packs_for = packs_for
+        self.issuers = issuers
+        self._memory = SharedCache()
+        self._checked: list[Checked] = []
 
     def on(self, day: str) -> Checker:
         """Return the checker for another date."""
-        return self._replace(question=self.question._replace(as_of=day))
+        return Checker(self.reading, self.question._replace(as_of=day), self.packs_for, self.issuers)
 
     def check(self, deployment: Deployment) -> Checked:
-        """Check one state."""
+        """Check one state, or return its earlier result."""
+        for earlier in self._checked:
+            if earlier.judgement.deployment == deployment:
+                return earlier
+        prepared, judgement, assessment = self._assess(deployment)
+        if self.question.documents or judgement.empty:
+            # `check` has no answer then, so there are no next steps to repeat.
+            decision = decide_in_detail(assessment, judgement)
+        else:
+            decision = decide_whole(prepared, judgement, assessment)
+        checked = Checked(judgement, assessment, decision)
+        self._checked.append(checked)
+        return checked
+
+    def try_out(self, deployment: Deployment) -> Checked:
+        """Check a state whose answer is not shown, so that it needs no details or next steps."""
+        _, judgement, assessment = self._assess(deployment)
+        return Checked(judgement, assessment, decide(assessment, as_of=judgement.as_of))
+
+    def _assess(self, deployment: Deployment) -> tuple[Prepared, Judgement, Assessment]:
         prepared = with_packs(self.reading._replace(deployment=deployment), self.packs_for(self.question, deployment), self.question)
-        return Checked(judge_prepared(prepared, self.question, issuers=self.issuers))
+        judgement = judge_strictly(prepared, self.question, self.issuers)
+        return prepared, judgement, assessment_of(judgement, self._memory)

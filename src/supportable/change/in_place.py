@@ -92,7 +92,7 @@ def _by_rules(upgrade: Upgrade, checker: Checker) -> Ruling | None:
             topics[topic] = upgrade.old[field]
     if not topics:
         return None
-    checked = checker.check(changed(upgrade.after, Change("the upgrade", topics)))
+    checked = checker.try_out(changed(upgrade.after, Change("the upgrade", topics)))
     deciding = [rule for rule in checked.rules_on(list(topics)) if rule.outcome in _PERMISSIONS]
     return strictest([Ruling(_PERMISSIONS[rule.outcome], (checked.reason_of(rule),), missing=rule.missing) for rule in deciding])
 

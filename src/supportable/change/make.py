@@ -25,6 +25,7 @@ from supportable.errors import UsageError
 from supportable.evidence.given import System, as_reading
 from supportable.evidence.names.typed_secrets import redact_typed
 from supportable.evidence.read import Reading
+from supportable.facts.deployment import Deployment
 from supportable.facts.instances import OWN_FIELDS
 from supportable.facts.vocabulary import added_vocabularies, use_only
 from supportable.files.arguments import Texts, as_integer, as_several, as_texts, require_type
@@ -116,11 +117,14 @@ def compare(
     if reading.instances:
         compare_one = partial(compare, texts=texts, question=question, packs_for=packs_for, issuers=issuers, with_plan=with_plan)
         return _compare_instances(rank_instances(reading, question), compare_one)
-    texts = [redact_typed(text) for text in texts]
-    checker = Checker(reading, question, packs_for, issuers)
-    made = make_changes(reading.deployment, texts, checker)
-    before = checker.check(reading.deployment)
-    after = before if made.deployment is reading.deployment else checker.check(made.deployment)
+    return compare_states(reading.deployment, texts, Checker(reading, question, packs_for, issuers), with_plan=with_plan)
+
+
+def compare_states(deployment: Deployment, texts: Sequence[str], checker: Checker, *, with_plan: bool) -> CheckedChange:
+    """Check one instance before and after a change."""
+    made = make_changes(deployment, [redact_typed(text) for text in texts], checker)
+    before = checker.check(deployment)
+    after = checker.check(made.deployment)
     result = result_of(before, after, end_of(before, after, checker))
 
     by_target = rule_on_each(made.upgrades, checker)
@@ -134,7 +138,8 @@ def compare(
         # Imported lazily: planning takes longer than all the rest.
         from supportable.change.further import further_changes
 
-        also_needed = further_changes(reading._replace(deployment=made.deployment), made.changes, question, tuple(issuers))
+        reading = checker.reading._replace(deployment=made.deployment)
+        also_needed = further_changes(reading, made.changes, checker.question, tuple(checker.issuers))
     comparison = Comparison(
         changes=tuple(made.changes),
         effect=effect_of(made.changes, result, path, replacements),

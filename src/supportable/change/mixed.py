@@ -38,7 +38,7 @@ def _by_rules(upgrade: Upgrade, known: Sequence[Problem], checker: Checker) -> R
     if not upgrade.part.rolling or FIELDS[differing].listing != NODES or upgrade.field not in upgrade.old:
         # No facts describe this mixture: no field holds the update of the application on one node, for example.
         return None
-    checked = checker.check(_halfway(upgrade))
+    checked = checker.try_out(_halfway(upgrade))
     # An end of support is never due to the mixture.
     ended = {failure.judged.clause.id for failure in checked.assessment.failures if failure.judged.clause.life_cycle}
     problems = [problem for problem in not_among(checked.answer.findings, known) if problem.clause not in ended]

@@ -60,7 +60,7 @@ def _replacement(old: PlatformValue, after: Checked, checker: Checker) -> Replac
         return None
     options = []
     for entry in possible:
-        tried = checker.check(changed(deployment, Change(_name(entry), {entry.field: entry.value})))
+        tried = checker.try_out(changed(deployment, Change(_name(entry), {entry.field: entry.value})))
         if not not_among(tried.answer.findings, after.answer.findings):
             options.append(_name(entry))
     return Replacement(old.replaced_by, _name(old), tuple(options))
