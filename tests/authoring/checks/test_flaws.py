@@ -8,6 +8,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+from shipped import shipped_packs
 from strategies import DOCUMENT, TIERS
 from supportable.authoring.checks.clause_flaws import clause_flaws, disagreements
 from supportable.authoring.checks.reachability import reachability_of
@@ -170,6 +171,13 @@ def test_a_precedence_that_never_applies_is_reported():
     ended = can._replace(dates=Dates(until="2000-01-01"))
     assert [flaw.severity for flaw in clause_flaws(pack(prevailing._replace(dates=Dates(since="2001-01-01")), ended)).flaws
             if flaw.kind == "yields to nobody"] == ["note"]  # fmt: skip
+
+
+def test_a_tier_between_two_end_dates_is_reachable():
+    (debian,) = (shipped for shipped in shipped_packs() if shipped.id == "debian-lifecycle")
+
+    assert "long-term-support" in [tier.id for tier in debian.tiers]
+    assert [flaw for flaw in clause_flaws(debian).flaws if "leads" in flaw.kind] == []
 
 
 def test_an_unreachable_tier_is_reported():

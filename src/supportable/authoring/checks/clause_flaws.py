@@ -136,6 +136,9 @@ def _tiers(pack: Pack, dead: set[str], finder: _Finder) -> Iterator[Flaw]:
 
 def _masked(clause: Clause, worse: Sequence[Clause], pack: Pack, finder: _Finder) -> bool:
     rivals = [rival for rival in worse if not _are_disjoint(clause.applies, rival.applies) and _in_force_whenever(rival, clause, pack)]
+    # The search has no date, so it cannot see that one table's rows outlast another's.
+    dated = {table.id for table in pack.matrices if table.dated}
+    rivals = [rival for rival in rivals if dated.isdisjoint(matrices_read(rival))]
     return bool(rivals) and finder.ask([fails(clause), *map(not_failed, rivals)], pack.matrices).impossible
 
 
