@@ -48,6 +48,7 @@ def test_rules_lead_for_the_point_asked_and_the_dates_stay():
         (f"{ENDING} (Navision)", ENDING),
         ("SAP HANA 2.0 on SLES for SAP 15 SP6 with Pacemaker, the SID is PRD", "SAP HANA 2.0 on SLES for SAP 15 SP6 with Pacemaker"),
         (f"{ENDING}, cloned without sysprep", ""),
+        ("Does Galera need the blorf buffer?", ""),
         (f"{ENDING}, 96 blorfs", ""),
         (f"{ENDING}, the witness is blorfed", ""),
         (f"{ENDING}, backups go to Azure", ""),

@@ -20,7 +20,7 @@ _LEADS_IN = lazy_pattern(
     r"(?i)(?:\b(?:and|but|so|because|if|that|which) )?(?:\b(?:is|are|used|runs|running|hosting|using) )?"
     r"(?:\b(?:for|with|on|by|in|at|as|from|of|to|over|via|under) )?(?:\b(?:an?|the|our|my) )?$"
 )
-_BEFORE_OBJECT = lazy_pattern(r"(?i)(?:\b(?:i|we|you|to) \w+|\b(?:is|are|does|can|support|allow)) (?:(?:an?|the|our|my) )?$")
+_BEFORE_OBJECT = lazy_pattern(r"(?i)(?:\b(?:i|we|you|to) \w+|\b(?:is|are|does|can|support|allow|need|require)) (?:(?:an?|the|our|my) )?$")
 _BEFORE_ADJECTIVE = lazy_pattern(r"(?i)(?:^|(?:[,;:.?!]|\b(?:an?|the|our|my|on|with|is)) )$")
 _ENDS_PHRASE = lazy_pattern(r"$|[,;:.?!)]| (?:[-(]|(?:on|with|in|and|but|so|for|runs?|is|still|supported|ok)\b)")
 
