@@ -213,6 +213,7 @@ def _galera(node: Node, hosts: tuple[str, ...]) -> None:
         f"wsrep_on=ON\nwsrep_cluster_name=orders\nwsrep_cluster_address=gcomm://{','.join(hosts)}\nwsrep_sst_auth=backup:{PASSWORD}\n"
     )
     node.write("/etc/my.cnf.d/galera.cnf", f"[galera]\nwsrep_provider=/usr/lib64/galera-4/libgalera_smm.so\n{settings}")
+    node.write("/etc/my.cnf.d/engine.cnf", f"[mysqld]\ndefault_storage_engine=InnoDB\nreport_password={PASSWORD}\n")
     program(node, "/usr/sbin/mariadbd", "mariadbd  Ver 11.4.7-MariaDB for Linux on x86_64 (MariaDB Server)\n")
 
     def boxed(values: dict[str, str]) -> str:

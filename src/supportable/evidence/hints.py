@@ -13,17 +13,13 @@ from supportable.evidence.finished_upgrades import no_upgrade
 from supportable.evidence.machine_conflicts import with_member_names, without_conflicts, without_only_installed
 from supportable.evidence.outsiders import without_outsiders
 from supportable.evidence.parts import with_joined_parts
-from supportable.evidence.readers.reader import INSTALLED, RUNS, SECONDARY, DevicesFound, FencingShown, Found, Hint
+from supportable.evidence.readers.reader import INSTALLED, NO_RULES, RUNS, SECONDARY, DevicesFound, FencingShown, Found, Hint, OptionFile
 from supportable.evidence.terminal_hosts import match_by_count, match_by_suffix
 from supportable.evidence.third_party import without_overruled
 from supportable.evidence.trento_agents import joined_by_agent
 from supportable.evidence.validations import with_last_validation
 from supportable.facts.fact import INFERRED, Observation
 from supportable.facts.field_names import PRODUCT, SERVICE
-
-NO_RULES = "other"
-"""The product of a cluster whose application has no support rules of its own."""
-
 
 _Products = frozenset[object]
 
@@ -32,6 +28,11 @@ def resolve_hints(found: Iterable[Found]) -> list[Found]:
     """Convert each hint to an observation or drop it, and drop findings that a better source overrides."""
     # Beside other evidence, a deployment file need not describe the whole system, so nothing is inferred from its silence.
     found = [entry for entry in found if entry.source is not INFERRED]
+    if OptionFile in map(type, found):
+        # Imported lazily for fast startup: only MariaDB's and MySQL's files need it.
+        from supportable.evidence.server_options import with_option_facts
+
+        found = with_option_facts(found)
     found = with_last_validation(with_link_facts(with_joined_parts(found)))
     found, _ = without_outsiders(joined_by_agent(found))
     found = without_only_installed(without_conflicts(match_by_suffix(with_member_names(found))))

@@ -48,6 +48,10 @@ class Sign(NamedTuple):
     when: tuple[tuple[str, tuple[Value | Absence, ...]], ...] = ()
     numbers: tuple[tuple[str, str], ...] = ()
 
+    def list_parameters(self) -> list[str]:
+        """Return the names of the parameters that it reads."""
+        return [*(name for _, name in self.numbers), *(name for name, _ in self.parameters)]
+
     def accepts(self, parameters: Mapping[str, str]) -> bool:
         """Return whether a resource with these parameters has the sign."""
         return all(

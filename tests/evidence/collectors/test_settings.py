@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from shell_collecting import SHELLS, run_awk
-from supportable.evidence.collectors.settings import galera_settings, patroni_settings
+from supportable.evidence.collectors.settings import galera_settings, patroni_settings, server_options
 
 SECRET = "Zq7 geheim"
 IN_PATRONI = (
@@ -44,7 +44,13 @@ def test_the_shell_script_keeps_the_same_lines(shell, tmp_path):
         "citus: # x\n  database: [a]",
     ]
     galera = ["\ufeff[galera] x", "WSREP-ON", "loose_wsrep_on = 'ON'", "wsrep_cluster_name=a+b", " binlog_format=ROW", "flashback=a/b"]
-    for kind, keep, lines in (("patroni", patroni_settings, [*patroni, *IN_PATRONI]), ("galera", galera_settings, [*galera, *IN_GALERA])):
+    further = ["!includedir /{}", "[mysqld]", "report_password={}", "binlog_format=ROW"]
+    for kind, keep, lines in (
+        ("patroni", patroni_settings, [*patroni, *IN_PATRONI]),
+        ("galera", galera_settings, [*galera, *IN_GALERA]),
+        ("galera", galera_settings, further),
+        ("mysqld", server_options, further),
+    ):
         whole = "\n".join(lines).replace("{}", SECRET) + "\n"
         for text in (whole, whole.replace("\n", "\r\n"), lines[-1]):
             assert run_awk("settings.awk", text.encode(), shell, tmp_path, f"kind={kind}").decode() == keep(text)

@@ -250,7 +250,13 @@ def _settings(way: Settings, item: Item, where: CollectionContext) -> Iterator[F
     paths = [path for pattern in way.paths for path in glob_under(where.root, pattern)]
     once = {os.path.realpath(path): path for path in reversed(paths)}
     files = [path for path in dict.fromkeys(paths) if path in once.values()][:FILES_MAX]
-    found = [_copy(Copy(f"/{path.relative_to(where.root)}"), path, item, way.keep) for path in files]
+
+    def copy_all(keep: Callable[[str], str]) -> list[Fetched]:
+        return [_copy(Copy(f"/{path.relative_to(where.root)}"), path, item, keep) for path in files]
+
+    found = copy_all(way.keep)
+    if way.keep_further and any(result.data for result in found):
+        found = copy_all(way.keep_further)
     here = [result for result in found if result.entry.outcome != "not-here"]
     yield from here or [Fetched(CollectedItem(way.name, way.paths[0], "not-here", f"no relevant settings found in {way.how}"))]
 

@@ -104,6 +104,8 @@ class Settings(NamedTuple):
 
     paths: tuple[str, ...]
     keep: Callable[[str], str]
+    keep_further: Callable[[str], str] | None = None
+    """Takes the place of `keep` for all files, once that finds the cluster in one of them."""
 
     @property
     def name(self) -> str:

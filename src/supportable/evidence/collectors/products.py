@@ -6,7 +6,7 @@ Items with `login` run only on request, as the current user, with the client's o
 from __future__ import annotations
 
 from supportable.evidence.collectors.items import FILE, Copy, Home, Item, Settings, copies, files_of, outputs
-from supportable.evidence.collectors.settings import galera_settings, patroni_settings
+from supportable.evidence.collectors.settings import galera_settings, patroni_settings, server_options
 
 CREDENTIALS = {
     "mariadb": ("MYSQL_", "MARIADB_"),
@@ -71,10 +71,7 @@ _PATRONI = (
     ),
 )
 
-GALERA = Settings(
-    files_of("galera"),
-    galera_settings,
-)
+GALERA = Settings(files_of("galera"), galera_settings, keep_further=server_options)
 _GALERA = (
     Item(
         "Galera cluster name, members and the options that a rule limits; no other settings",

@@ -48,7 +48,7 @@ LIMITED_NAMES = (
 _LIMITED_OPTION = re.compile(rf"""(?i)\s*((?:loose[_-])?(?:{LIMITED_NAMES})(?:\s*=\s*["']?[\w,]{{1,200}}["']?)?)(?=\s*(?:#|$))""")
 GALERA_NAMES = "on|provider|cluster[_-](?:name|address)|node[_-](?:name|address)|sst[_-]method"
 _GALERA_LINE = re.compile(
-    rf"(?i)\s*(\[[\w.-]+\]|(?:loose[_-])?wsrep[_-](?:on(?=\s*(?:#|$))|(?:{GALERA_NAMES})\s*=\s*{_PLAIN}(?=\s*(?:#|$))))"
+    rf"(?i)\s*(\[[\w.-]+\]|[!?]includedir|(?:loose[_-])?wsrep[_-](?:on(?=\s*(?:#|$))|(?:{GALERA_NAMES})\s*=\s*{_PLAIN}(?=\s*(?:#|$))))"
 )
 _VERITAS_KEYWORD = re.compile(r'[ \t]*(include|cluster|system|group)(?:[ \t\r]*$|[ \t]+[^ \t=@]|")')
 _VERITAS_DEFINITION = re.compile(r'[ \t]*[a-z]+[ \t]+("[^"]+"|[\w.-]+)[ \t\r]*(?:\(|//|$)')
@@ -84,9 +84,19 @@ def galera_settings(text: str) -> str:
     >>> galera_settings("[galera]\nwsrep_sst_auth=a:b\nwsrep_on=ON # since May\n")
     '[galera]\n\nwsrep_on=ON\n'
     """
+    kept = server_options(text)
+    return kept if "wsrep" in kept.lower() else ""
+
+
+def server_options(text: str) -> str:
+    r"""Return the allowed lines of a MariaDB option file, or an empty string if it has no allowed option.
+
+    >>> server_options("!includedir /etc/my.cnf.d\n[mysqld]\nport=1\nflashback"), server_options("[mysqld]\nport=1")
+    ('!includedir\n[mysqld]\n\nflashback', '')
+    """
     matches = [_GALERA_LINE.match(line) or _LIMITED_OPTION.match(line) for line in text.removeprefix("\ufeff").split("\n")]
     selected_lines = [found[1].rstrip() if found else "" for found in matches]
-    return "\n".join(selected_lines) if any("wsrep" in line.lower() for line in selected_lines) else ""
+    return "\n".join(selected_lines) if any(line[:1].isalpha() for line in selected_lines) else ""
 
 
 def veritas_settings(text: str) -> str:

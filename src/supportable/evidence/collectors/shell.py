@@ -27,6 +27,7 @@ _AWK_PROGRAMS = ("redact.awk", "settings.awk", "node_name.awk")
 _KINDS: dict[Callable[[str], str], str] = {
     settings.patroni_settings: "patroni",
     settings.galera_settings: "galera",
+    settings.server_options: "mysqld",
     settings.veritas_settings: "veritas",
 }
 _WIDTH = 120
@@ -124,7 +125,8 @@ def _way(way: Run | Copy | Settings, item: Item) -> Iterator[str]:
     if isinstance(way, Copy):
         yield shlex.join(["copy", way.path, *filter(None, [way.only])])
     elif isinstance(way, Settings):
-        yield shlex.join(["settings", _KINDS[way.keep], *way.paths])
+        further = ["--further", _KINDS[way.keep_further]] if way.keep_further else []
+        yield shlex.join(["settings", *further, _KINDS[way.keep], *way.paths])
     else:
         yield from _run(way, item)
 

@@ -286,7 +286,7 @@ FORMATS = (
     ),
     Format(
         "databases.galera",
-        (b"wsrep",),
+        (b"wsrep", b"[mysqld", b"[mariadb", b"[server", b"[galera"),
         files=("/etc/my.cnf", "/etc/my.cnf.d/*.cnf", "/etc/mysql/my.cnf", "/etc/mysql/conf.d/*.cnf", "/etc/mysql/mariadb.conf.d/*.cnf"),
     ),
     Format(

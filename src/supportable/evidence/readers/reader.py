@@ -26,6 +26,10 @@ RUNS, SECONDARY, INSTALLED = range(3)
 """Hint ranks: the cluster runs it; it runs but may only serve another application; it is only installed."""
 
 
+NO_RULES = "other"
+"""The product of a cluster whose application has no support rules of its own."""
+
+
 class Hint(NamedTuple):
     """An observation that applies only if the cluster's application is in `applications` and each field in `needs` has one of its values.
 
@@ -121,6 +125,24 @@ class DevicesFound(NamedTuple):
     item: str = THIS_MACHINE
 
 
+class ServerOption(NamedTuple):
+    """An option of MariaDB or MySQL, `offset` lines below the start of its file."""
+
+    name: str
+    value: str
+    offset: int
+    is_below_include: bool
+
+
+class OptionFile(NamedTuple):
+    """The options in one file that signs read. Another file can override them, which `evidence/server_options.py` decides."""
+
+    options: tuple[ServerOption, ...]
+    source: Source
+    has_galera: bool
+    is_main: bool
+
+
 class GroupName(NamedTuple):
     """The name of an availability group. It states no fact, and is kept so that a packet can replace it."""
 
@@ -157,6 +179,7 @@ Found = (
     | Part
     | NodeEntry
     | FencingShown
+    | OptionFile
 )
 """Anything that a reader can yield."""
 

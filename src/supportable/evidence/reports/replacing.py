@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from supportable.evidence.readers.reader import INSTALLED, FencingShown, Found, Hint, Part, ValidationRun
+from supportable.evidence.readers.reader import INSTALLED, FencingShown, Found, Hint, OptionFile, Part, ValidationRun
 from supportable.evidence.reports.items import CIB, ReportItem, Scope
 from supportable.evidence.reports.members import is_same_machine, node_key
 from supportable.evidence.reports.precedence import is_newer
@@ -59,7 +59,7 @@ def states_fact(entry: Found) -> bool:
     """Return whether a finding gives a value or a list, and does not only help to place others."""
     if isinstance(entry, Observation | Hint) or is_unknown_value(entry):
         return entry.field != NODES and ("." in entry.field or entry.field in LISTINGS)
-    return isinstance(entry, Listed | FencingShown)
+    return isinstance(entry, Listed | FencingShown | OptionFile)
 
 
 class View:

@@ -7,6 +7,7 @@ import pytest
 from supportable.advisor import Advisor
 from supportable.evidence.collectors.settings import galera_settings, patroni_settings
 from supportable.evidence.read import read_files
+from supportable.facts.signs import signs_named
 
 ADVISOR = Advisor()
 HANA = "ocf:suse:SAPHana"
@@ -183,6 +184,17 @@ def test_the_timeouts_of_diskless_sbd_are_compared_across_files(timeout, is_shor
     findings = ADVISOR.check(evidence, as_of="2026-12-01").answer.findings
 
     assert any("less than twice" in finding.text for finding in findings) == is_short
+
+
+def test_the_collector_keeps_every_option_of_every_sign():
+    """A new sign needs its option in `collectors/settings.py`, or bundles would hide a wrong value."""
+    for sign in signs_named("settings", "mysqld"):
+        for name in sign.list_parameters():
+            assert f"{name}=1" in galera_settings(f"{GALERA}{name}=1\n")
+    for sign in signs_named("settings", "patroni"):
+        for name in sign.list_parameters():
+            nested = "\n".join(f"{'  ' * depth}{key}:" for depth, key in enumerate(name.split("."))) + " 1"
+            assert nested in patroni_settings(f"{PATRONI}{nested}\n")
 
 
 def test_the_collector_keeps_the_options_that_signs_read_and_no_secret():

@@ -383,11 +383,22 @@ copy() {
     fi
 }
 
-# settings KIND PATTERN...: collects from each file only the settings that settings.awk allows.
+# settings [--further KIND] KIND PATTERN...: collects from each file only the settings that settings.awk allows.
+# If that finds a cluster, all files are collected again as the further kind.
 settings() {
     next_way || return 0
+    further=''
+    if [ "$1" = --further ]; then further=$2 && shift 2; fi
     kind=$1
     shift
+    save_settings "$@"
+    if [ -n "$further" ] && [ -n "$saved" ]; then
+        kind=$further saved='' failures=''
+        save_settings "$@"
+    fi
+}
+
+save_settings() {
     paths=$(for pattern in "$@"; do matching "$pattern"; done | distinct | head -n "$FILES_MAX")
     paths=${paths:+$paths$NL}
     while [ -n "$paths" ]; do

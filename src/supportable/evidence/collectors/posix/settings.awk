@@ -7,7 +7,7 @@ BEGIN {
 }
 
 NR == 1 && index($0, "\357\273\277") == 1 { $0 = substr($0, 4) }
-{ kept[NR] = kind == "patroni" ? patroni($0) : kind == "galera" ? galera($0) : veritas($0) }
+{ kept[NR] = kind == "patroni" ? patroni($0) : kind == "veritas" ? veritas($0) : galera($0) }
 
 END { for (i = 1; is_cluster && i <= NR; i++) printf "%s%s", (i > 1 ? "\n" : ""), kept[i] }
 
@@ -28,13 +28,14 @@ function patroni(line,    depth, name, value) {
     return substr(line, 1, depth) name ":" value
 }
 
+# The kind `mysqld` is for a node that is known to run Galera, where a file counts without a setting of Galera.
 function galera(line,    allowed) {
     sub("#.*", "", line); sub("^" SPACE "+", "", line); sub(SPACE "+$", "", line)
     allowed = "wsrep[_-](on|(@GALERA_NAMES@)" SPACE "*=" SPACE "*" PLAIN ")"
     allowed = allowed "|(@LIMITED_NAMES@)(" SPACE "*=" SPACE "*[\"']?[" W ",]+[\"']?)?"
-    if (match(line, "^[[][" W ".-]+[]]")) line = substr(line, 1, RLENGTH)
-    else if (tolower(line) !~ ("^(loose[_-])?(" allowed ")$")) return ""
-    if (tolower(line) ~ /wsrep/) is_cluster = 1
+    if (match(tolower(line), "^([[][" W ".-]+[]]|[!?]includedir)")) return substr(line, 1, RLENGTH)
+    if (tolower(line) !~ ("^(loose[_-])?(" allowed ")$")) return ""
+    if (kind == "mysqld" || tolower(line) ~ /wsrep/) is_cluster = 1
     return line
 }
 

@@ -7,16 +7,16 @@ inferred.
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 
 from supportable.evidence.readers.naming.machines import machine_name, plain_words
-from supportable.evidence.readers.naming.signs import shown_by_settings
 from supportable.evidence.readers.parsing.completeness import nodes_named
 from supportable.evidence.readers.parsing.result_tables import Cell, Result, Row, title_of
 from supportable.evidence.readers.parsing.texts import lines_of, plain
-from supportable.evidence.readers.reader import Evidence, Found, Reader
+from supportable.evidence.readers.reader import Evidence, Found, OptionFile, Reader, ServerOption
 from supportable.facts.fact import Listed, Observation, Source
 from supportable.facts.patterns import lazy_pattern
+from supportable.facts.signs import signs_named
 
 COLUMNS = {
     "wsrepon": "(?i:on|off|[01])",
@@ -115,28 +115,55 @@ def galera_facts(results: Sequence[Result], file: str) -> Iterator[Observation |
 
 
 def recognises(evidence: Evidence) -> bool:
-    """Match text that sets one of Galera's main options."""
-    return _OPENS.search(plain(evidence.head)) is not None
+    """Match text that sets one of Galera's main options, or in a server's section one that a sign reads."""
+    head = plain(evidence.head)
+    if _OPENS.search(head):
+        return True
+    options = _read_options(head.decode("utf-8", "replace").split("\n"), for_server=False)
+    return bool(_select_for_signs(options))
+
+
+def _read_options(lines: Iterable[str], *, for_server: bool) -> list[ServerOption]:
+    """Return the last value of each option in the server's sections. With `for_server`, the lines above any section count too."""
+    options = {}
+    is_below_include = False
+    for offset, line in enumerate(lines):
+        if line.lstrip().startswith("["):
+            for_server = _SERVER_SECTION.match(line.strip().lower()) is not None
+        elif _includes_folder(line):
+            is_below_include = True
+        elif for_server and (setting := _SETTING.fullmatch(" ".join(line[:5000].split()))):
+            name = setting[1].replace("-", "_").lower()
+            # An option without a value is switched on.
+            text = (setting[3] or setting[4] or setting[5] or "") if setting[2] else "ON"
+            options[name] = ServerOption(name, text.strip(), offset, is_below_include)
+    return list(options.values())
+
+
+def _includes_folder(line: str) -> bool:
+    return line.lstrip().startswith(("!includedir", "?includedir"))
+
+
+def _select_for_signs(options: Sequence[ServerOption]) -> tuple[ServerOption, ...]:
+    names = {name for sign in signs_named("settings", "mysqld") for name in sign.list_parameters()}
+    return tuple(option for option in options if option.name in names)
 
 
 def read(evidence: Evidence) -> Iterator[Found]:
-    """Yield the cluster that the server's sections configure; of an option that is set twice the last value counts."""
-    settings: dict[str, tuple[str, int]] = {}
-    for_server = True
-    for number, line in enumerate(lines_of(evidence, "copy the file from the server again"), 1):
-        if line.lstrip().startswith("["):
-            for_server = _SERVER_SECTION.match(line.strip().lower()) is not None
-        elif for_server and (setting := _SETTING.fullmatch(" ".join(line[:5000].split()))):
-            # An option without a value is switched on.
-            text = (setting[3] or setting[4] or setting[5] or "") if setting[2] else "ON"
-            settings[setting[1].replace("-", "_").lower()] = (text.strip(), number)
-    row: Row = {title_of(name): Cell(text, number) for name, (text, number) in settings.items()}
+    """Yield the cluster that the server's sections configure, and the options that signs read."""
+    lines = list(lines_of(evidence, "copy the file from the server again"))
+    options = _read_options(lines, for_server=True)
+    row: Row = {title_of(option.name): Cell(option.value, option.offset + 1) for option in options}
+    if _is_off(row):
+        return
     address = row.get("wsrepclusteraddress")
-    if address is not None and address.text.startswith("gcomm://") and not _is_off(row):
+    if address is not None and address.text.startswith("gcomm://"):
         yield from _cluster(row, address, evidence.name)
         yield from _configured_nodes(row, evidence.name)
-    if not _is_off(row):
-        yield from shown_by_settings("mysqld", settings, evidence.name)
+    for_signs = _select_for_signs(options)
+    if for_signs or address:
+        is_main = evidence.name.rpartition("/")[2] == "my.cnf" or any(map(_includes_folder, lines))
+        yield OptionFile(for_signs, Source(evidence.name, 1), has_galera=address is not None, is_main=is_main)
 
 
 READER = Reader(name="galera-cnf", reads="Galera's settings in `my.cnf` or `galera.cnf`", recognises=recognises, read=read)

@@ -5,8 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping
 from typing import NamedTuple
 
-from supportable.evidence.hints import NO_RULES
-from supportable.evidence.readers.reader import INSTALLED, RUNS, SECONDARY, Hint
+from supportable.evidence.readers.reader import INSTALLED, NO_RULES, RUNS, SECONDARY, Hint
 from supportable.facts.fact import THIS_MACHINE, Absence, Observation, Source, Value
 from supportable.facts.field_names import PRODUCT
 from supportable.facts.fields import FIELDS
@@ -28,7 +27,7 @@ class Named(NamedTuple):
 
     def source_for(self, sign: Sign) -> Source:
         """Return the place of the first parameter that a sign reads, or else that of the name."""
-        read = [*(name for _, name in sign.numbers), *(name for name, _ in sign.parameters)]
+        read = sign.list_parameters()
         return next((Source(self.source.file, self.lines[name], name) for name in read if name in self.lines), self.source)
 
     def numbers_for(self, sign: Sign) -> list[tuple[str, int]]:

@@ -1,0 +1,65 @@
+"""Joins the option files of each MariaDB or MySQL server, and concludes what its options show.
+
+The last value of an option counts. `!includedir` reads a folder at that line, in alphabetical order (MariaDB, "Configuring MariaDB with
+Option Files").
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from enum import IntEnum
+
+from supportable.evidence.readers.naming.signs import shown_by_settings
+from supportable.evidence.readers.reader import Found, OptionFile, ServerOption
+from supportable.facts.fact import Source
+
+
+class _Turn(IntEnum):
+    """When the server reads an option."""
+
+    BEFORE_INCLUDED = 0
+    INCLUDED = 1
+    AFTER_INCLUDED = 2
+
+
+def with_option_facts(found: Sequence[Found]) -> list[Found]:
+    """Return the findings with what each server's options show, in place of its files."""
+    files = [entry for entry in found if type(entry) is OptionFile]
+    others: list[Found] = [entry for entry in found if type(entry) is not OptionFile]
+    for of_server in _group_by_server(files):
+        others += _conclude(of_server)
+    return others
+
+
+def _group_by_server(files: Sequence[OptionFile]) -> Iterator[list[OptionFile]]:
+    """Yield the files below each `etc`. In any other folder, each file with Galera's settings may be from another node."""
+    by_root: dict[str, list[OptionFile]] = {}
+    by_folder: dict[str, list[OptionFile]] = {}
+    for file in files:
+        root, etc, _ = f"/{file.source.file}".rpartition("/etc/")
+        if etc:
+            by_root.setdefault(root, []).append(file)
+        else:
+            by_folder.setdefault(file.source.file.rpartition("/")[0], []).append(file)
+    yield from by_root.values()
+    for loose in by_folder.values():
+        shared = [file for file in loose if not file.has_galera]
+        servers = [[*shared, file] for file in loose if file.has_galera]
+        yield from servers or [[file] for file in shared]
+
+
+def _conclude(files: Sequence[OptionFile]) -> Iterator[Found]:
+    written = [(file, option) for file in files for option in file.options]
+    settings, sources = {}, {}
+    for file, option in sorted(written, key=lambda pair: _rank(*pair)):
+        line = (file.source.line or 1) + option.offset
+        settings[option.name] = (option.value, line)
+        sources[option.name] = Source(file.source.file, line, option.name)
+    for entry in shown_by_settings("mysqld", settings, files[0].source.file):
+        yield entry._replace(source=sources.get(entry.source.place or "", entry.source))
+
+
+def _rank(file: OptionFile, option: ServerOption) -> tuple[_Turn, str]:
+    if option.is_below_include:
+        return _Turn.AFTER_INCLUDED, file.source.file
+    return _Turn.BEFORE_INCLUDED if file.is_main else _Turn.INCLUDED, file.source.file
