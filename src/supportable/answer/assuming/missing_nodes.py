@@ -138,8 +138,14 @@ def _differs(node: Item, model: Item) -> bool:
 
 
 def _copied(deployment: Deployment, model: Item, nodes: Sequence[Item]) -> Deployment:
-    names = {node.name for node in nodes}
-    return deployment.map_items(NODES, lambda node: item_of(node.name, {**model.facts, **node.facts}), on=names)
+    """Give some nodes the facts of the model that they lack, except those that their own evidence leaves in doubt."""
+
+    def fill(node: Item) -> Item:
+        doubts = [record for record in deployment.unsettled if record.item == node.name and not record.might]
+        copied = model.without({field for record in doubts for field in record.fields})
+        return item_of(node.name, {**copied.facts, **node.facts})
+
+    return deployment.map_items(NODES, fill, on={node.name for node in nodes})
 
 
 def _names(nodes: Sequence[Item], without_names: str) -> str:

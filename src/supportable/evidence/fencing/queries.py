@@ -31,6 +31,9 @@ def observe_replies(
         elif peers and peers <= {_key(reply.item) for reply in from_others}:
             yield Observation(FENCED, False, from_others[0].source, member)
         elif from_others:
+            if not members:
+                # Otherwise the devices of the other nodes would settle the doubt.
+                yield Observation(NODES, member, from_others[0].source, member)
             remedy = "Run that command on every other node, and add the outputs with their prompts."
             reason = f"`stonith_admin --list` found no usable fence device for {member}"
             yield Unsettled((FENCED,), reason, from_others[0].source, remedy=remedy, item=member)
