@@ -61,6 +61,11 @@ def combine_findings(files: FileFindings, otherwise: str) -> Gathered:
         concluded, asides = _conclude_from_outputs(found, asides)
         read, unread = _count_explained_as_read(files, before=found, after=concluded)
         found = concluded
+    elif len(files.read) > 1:
+        # Imported lazily for fast startup: a single file needs none of it.
+        from supportable.evidence.terminal_hosts import name_counted_nodes
+
+        found = name_counted_nodes(found)
 
     # Compare exact types, because a failing `isinstance` is slow.
     waivers = tuple([entry for entry in found if type(entry) is Waiver])

@@ -14,7 +14,7 @@ from supportable.evidence.machine_conflicts import with_member_names, without_co
 from supportable.evidence.outsiders import without_outsiders
 from supportable.evidence.parts import with_joined_parts
 from supportable.evidence.readers.reader import INSTALLED, NO_RULES, RUNS, SECONDARY, DevicesFound, FencingShown, Found, Hint, OptionFile
-from supportable.evidence.terminal_hosts import match_by_count, match_by_suffix
+from supportable.evidence.terminal_hosts import match_by_count, match_by_suffix, name_counted_nodes
 from supportable.evidence.third_party import without_overruled
 from supportable.evidence.trento_agents import joined_by_agent
 from supportable.evidence.validations import with_last_validation
@@ -35,7 +35,8 @@ def resolve_hints(found: Iterable[Found]) -> list[Found]:
         found = with_option_facts(found)
     found = with_last_validation(with_link_facts(with_joined_parts(found)))
     found, _ = without_outsiders(joined_by_agent(found))
-    found = without_only_installed(without_conflicts(match_by_suffix(with_member_names(found))))
+    found = name_counted_nodes(match_by_suffix(with_member_names(found)))
+    found = without_only_installed(without_conflicts(found))
     found = [*found, *no_upgrade(found)]
     if Hint in map(type, found):
         found = _resolved(without_overruled(found))

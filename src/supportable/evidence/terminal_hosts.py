@@ -1,11 +1,11 @@
-"""Matches the hosts in the prompts of pasted terminals with the members that these terminals list under other names."""
+"""Matches the members of a cluster with hosts in the prompts of pasted terminals, and with nodes that a file only counts."""
 
 from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 
-from supportable.evidence.readers.reader import Found
+from supportable.evidence.readers.reader import DevicesFound, Found
 from supportable.evidence.reports.members import find_by_suffix, list_members, node_key, rename_nodes
 from supportable.facts.fact import Listed, Observation
 from supportable.facts.field_names import NODES
@@ -28,6 +28,28 @@ def match_by_count(found: list[Found]) -> list[Found]:
     if len(hosts) < 2 or len(hosts) != len(members) or not _can_pair(members, hosts, found):
         return found
     return _rename(found, dict(zip(map(node_key, members), hosts, strict=True)))
+
+
+def name_counted_nodes(found: list[Found]) -> list[Found]:
+    """Give the nodes of `nodes: 2` in a deployment file the names that other files show, unless these contradict the count."""
+    lists = [entry.names for entry in found if type(entry) is Listed and entry.listing == NODES]
+    counted = next(filter(_is_only_counted, lists), ())
+    if not counted or not _can_pair(counted, (), found):
+        return found
+    members = next((names for names in lists if names != counted), ())
+    names = members or [name for name in _list_named_machines(found) if name not in counted]
+    fits = len(members) == len(counted) if members else len(names) <= len(counted)
+    return _rename(found, dict(zip(map(node_key, counted), names, strict=False))) if fits else found
+
+
+def _is_only_counted(names: Sequence[str]) -> bool:
+    return all(name == f"node {number}" for number, name in enumerate(names, 1))
+
+
+def _list_named_machines(found: Sequence[Found]) -> list[str]:
+    names = [entry.item for entry in found if type(entry) is Observation and entry.field.partition(".")[0] == NODES]
+    names += [entry.target for entry in found if type(entry) is DevicesFound]
+    return list({node_key(name): name for name in names if name}.values())
 
 
 def _find_unlisted_hosts(found: Sequence[Found], members: Sequence[str]) -> list[str]:

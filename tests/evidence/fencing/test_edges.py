@@ -33,6 +33,8 @@ CASES = {
     "none for itself": (TWO_NODES + reply("n1", "n1"), "supported"),
     "none for a name that no member has": (TWO_NODES + reply("n1", "n9"), "supported"),
     "one of two peers has none": (THREE_NODES + reply("n1", "n2"), "open"),
+    "a device for one node says nothing of another": (THREE_NODES + reply("n1", "n1", "f1") + reply("n1", "n2"), "open"),
+    "none, and the members are not known": (load("stonith-admin.txt").replace("Node List", "Node\0List"), "open"),
     "the other peer has one": (THREE_NODES + reply("n1", "n2") + reply("n3", "n2", "f2"), "supported"),
     "both peers have none": (THREE_NODES + reply("n1", "n2") + reply("n3", "n2"), "not-supported"),
     "only fence_kdump": (TWO_NODES.replace("fence_ipmilan", "fence_kdump", 1) + reply("n1", "n2", "f1"), "not-supported"),
@@ -64,3 +66,10 @@ def test_a_single_node_may_fence_itself():
     alone = load("suicide.txt").replace("node 2: n2\nnode 3: n3\n", "")
 
     assert read_files({"a.txt": alone}).deployment.nodes[0].values.get("nodes.fencing_device") is not False
+
+
+@pytest.mark.parametrize("case", ["the only peer has none", "none, and the members are not known"])
+def test_a_file_that_counts_two_nodes_makes_one_reply_decisive(case):
+    reading = read_files({"a.yaml": "deployment: web\nnodes: 2\n", "b.txt": CASES[case][0]})
+
+    assert Advisor().check(reading, as_of="2026-12-31").answer.status == "not-supported"
