@@ -52,6 +52,7 @@ class _DraftListing:
 def assemble(name: str, observations: Iterable[Observation | Listed | Collected | Interpretation | Unsettled]) -> Deployment:
     """Build a deployment from observations, in the given order.
 
+    >>> from supportable.facts.fact import Source
     >>> made = assemble("a", [Observation("cluster.service", "mscs", Source("a.yaml", 2))])
     >>> made.fact("cluster.service")
     Known(value='mscs', sources=(Source(file='a.yaml', line=2, place=None),))
