@@ -33,6 +33,14 @@ def test_a_yes_with_a_quotation_has_no_badge():
     assert "[" not in advice.render().splitlines()[0] and ">Unknown<" not in advice.render("html")
 
 
+def test_what_an_unread_clause_speaks_of_is_not_assumed():
+    question = "Is a 2-node cluster of Pacemaker on SLES 15 in AWS still supported?"
+    plain, with_clause = (ask(words).answer for words in (question, f"A colleague removed startup fencing. {question}"))
+
+    assert (with_clause.kind, with_clause.status) == ("verdict", "open")
+    assert [any("cluster.startup_fencing" in entry.fields for entry in answer.assumed) for answer in (plain, with_clause)] == [True, False]
+
+
 def test_rules_lead_for_the_point_asked_and_the_dates_stay():
     advice = ask(f"Can I use Blorf with {ENDING}?")
 

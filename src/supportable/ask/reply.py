@@ -10,7 +10,7 @@ from itertools import chain
 
 from supportable.answer.decision import Decision
 from supportable.answer.notes.releases import with_unsigned
-from supportable.answer.parts import PassedCheck, Rule
+from supportable.answer.parts import Assumption, PassedCheck, Rule
 from supportable.answer.problem import Problem
 from supportable.answer.status import LIMITED, NOT_SUPPORTED, OPEN, PROCESS, RULES, SUPPORTED, VERDICT
 from supportable.answer.steps.put_into_words import Frame
@@ -41,7 +41,9 @@ from supportable.ask.verdicts import add_next_steps, judge_question, unreleased_
 from supportable.ask.yes_no import add_yes_or_no
 from supportable.errors import UsageError
 from supportable.evidence.names import issuer_name
+from supportable.evidence.names.keys import label
 from supportable.evidence.names.typed_secrets import redact_typed
+from supportable.evidence.phrases.features import read_words
 from supportable.evidence.plain_values import Answers
 from supportable.facts.deployment import Deployment
 from supportable.language.phrases import MOST_NODES, WHICH
@@ -166,8 +168,20 @@ def _choose_reply(asked: Asked, verdict: Reply, today: str) -> Reply:
             passages=withheld.frame.passages, ask_without=ask_without, rule_for_unread=find_rule_for_unread(asked)
         )
         # A check may have passed by the very words that were not read.
-        return Reply(verdict.judgement, verdict.decision._replace(fine=()), frame)
+        return Reply(verdict.judgement, verdict.decision._replace(fine=(), assumed=_list_undisputed(verdict.decision, asked)), frame)
     return _keep_rows(withheld, asked.decision) if has_rows else withheld
+
+
+def _list_undisputed(decision: Decision, asked: Asked) -> tuple[Assumption, ...]:
+    """Return the assumptions that no unread clause speaks of, as "a colleague removed fencing" does of fencing."""
+    known = asked.parsed.deployment.node_views()[0]
+    assumed = {field for assumption in decision.assumed for field in assumption.fields}
+    spoken_of: set[str] = set()
+    for quotation in asked.parsed.quotations:
+        if quotation.withholds:
+            spoken_of.update(read_words(quotation.words, known).stated)
+            spoken_of.update(field for field in assumed if f" {label(field)} ".lower() in f" {quotation.words} ".lower())
+    return tuple(assumption for assumption in decision.assumed if spoken_of.isdisjoint(assumption.fields))
 
 
 def _keep_rows(withheld: Reply, whole: Decision) -> Reply:
