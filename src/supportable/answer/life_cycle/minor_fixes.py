@@ -16,7 +16,7 @@ from supportable.answer.problems.trying import supposing
 from supportable.evidence.names import name_of
 from supportable.facts.conditions import Is
 from supportable.facts.dates import NO_DATE, add_days, next_date
-from supportable.facts.deployment import Values
+from supportable.facts.deployment import Deployment, Values
 from supportable.facts.fact import Value
 from supportable.facts.field_names import MINOR, SYSTEM, SYSTEM_EDITION, SYSTEM_EXTENDED_SUPPORT
 from supportable.facts.fields import family_of
@@ -155,7 +155,7 @@ def assume_updated(context: Context) -> Iterator[Assumption]:
 
 def _fits(minor: int, context: Context) -> bool:
     """Return whether each rule that judges this system's minor releases would pass with another one, or only wait for a fact."""
-    updated = supposing(context.known, {MINOR: minor})
+    updated = _update_all(context.known, minor)
     unmet = set()
     for rule in context.run(updated):
         if rule.can_lower_status and MINOR in rule.required and rule.code != CODE_TRUE:
@@ -166,6 +166,11 @@ def _fits(minor: int, context: Context) -> bool:
     return not unmet or all(unmet.isdisjoint(_list_decided(earlier, context)) for earlier in reversed(range(minor + 1)))
 
 
+def _update_all(known: Deployment, minor: int) -> Deployment:
+    """Return the known nodes on a minor release. They stand for all, or every table would wait for the missing ones."""
+    return supposing(known.with_all_nodes(known.nodes), {MINOR: minor})
+
+
 def _list_decided(minor: int, context: Context) -> set[str]:
-    outcomes = context.run(supposing(context.known, {MINOR: minor}))
+    outcomes = context.run(_update_all(context.known, minor))
     return {rule.clause.id for rule in outcomes if rule.code in (CODE_TRUE, CODE_FALSE)}

@@ -18,6 +18,7 @@ from supportable.plan.schedule.after import ResultEvaluator
 from supportable.plan.schedule.due_dates import Deadline, deadline_of, earliest, end_of_replaced, first_deadline
 from supportable.plan.schedule.hazards import Hazard, find_hazards
 from supportable.plan.schedule.interim import can_update, minor_update, postponing_update, rolling_upgrade, upgrades_of_check
+from supportable.plan.schedule.lasting import GAIN_DAYS
 from supportable.plan.schedule.minor_updates import find_due_update
 from supportable.plan.schedule.offers import Offer, offers_of
 from supportable.plan.schedule.phases import MIGRATION_FIELDS, DueWork, phases_of, slots_of
@@ -291,6 +292,9 @@ def _phases(way: Alternative, planner: Planner, *, answers: ResultEvaluator, rou
         schedule, update_now, waiting = postponed
         yield update_now
     while waiting:
+        if (postponed := _update_at_stream_end(schedule, waiting)) is not None:
+            schedule, update_first, waiting = postponed
+            yield update_first
         due = waiting.pop(0)
         if due.by is not None and all(step.field != MINOR for step in due.steps):
             yield from _update_in_time(schedule, work[0], before=due.by)
@@ -359,6 +363,22 @@ def _update_before_migration(schedule: Schedule, waiting: Sequence[DueWork]) -> 
         return None
     schedule, update, (day, because) = postponed
     return schedule, _phase([*first, update], schedule), with_postponed(later, DueWork(day, because, migration))
+
+
+def _update_at_stream_end(schedule: Schedule, waiting: Sequence[DueWork]) -> tuple[Schedule, Phase, list[DueWork]] | None:
+    """Postpone a new operating system that is due only because an update stream ends. The result is as for `_update_before_migration`."""
+    due, *later = waiting
+    system = next((step for step in due.steps if step.field == SYSTEM), None)
+    if due.by is None or system is None:
+        return None
+    updated = schedule.fork()
+    update = next(_update_in_time(updated, system, before=next_date(due.by)), None)
+    if update is None or update.after.findings or update.expires is None:
+        return None
+    day, because = update.expires
+    if day < add_days(due.by, GAIN_DAYS):
+        return None
+    return updated, update, with_postponed(later, DueWork(day, because, due.steps))
 
 
 def _scheduled_steps(
