@@ -69,6 +69,12 @@ def test_another_nodes_file_overrides_nothing(path):
     assert TOPIC in read({path.format("a"): GALERA + MIXED, path.format("b"): GALERA + ROW}).values
 
 
+def test_harmless_options_cost_no_inferred_yes():
+    reading = read_files({"a.yaml": "os: RHEL 9\nnodes: 2\nfencing: yes\n", "my.cnf": ROW})
+
+    assert Advisor().check(reading, as_of="2026-12-23").answer.status == "supported"
+
+
 def test_a_server_without_galera_may_use_any_format():
     assert TOPIC not in read({"my.cnf": MIXED}).values
 

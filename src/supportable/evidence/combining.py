@@ -8,7 +8,7 @@ from typing import NamedTuple
 from supportable.evidence.dispatch import NEVER_QUOTED
 from supportable.evidence.file_findings import FileFindings
 from supportable.evidence.names.own_names import Named
-from supportable.evidence.readers.reader import Found
+from supportable.evidence.readers.reader import Found, OptionFile
 from supportable.evidence.waiver import Waiver
 from supportable.facts.asides import NO_ASIDES, Asides, Remark
 from supportable.facts.assembly import assemble
@@ -60,7 +60,8 @@ def combine_findings(files: FileFindings, otherwise: str) -> Gathered:
     if has_output(files):
         concluded, asides = _conclude_from_outputs(found, asides)
         read, unread = _count_explained_as_read(files, before=found, after=concluded)
-        found = concluded
+        inferred = [entry for entry in found if entry.source is INFERRED]
+        found = [*concluded, *inferred] if inferred and _has_only_options(files) else concluded
     elif len(files.read) > 1:
         # Imported lazily for fast startup: a single file needs none of it.
         from supportable.evidence.terminal_hosts import name_counted_nodes
@@ -138,6 +139,14 @@ def has_output(files: FileFindings) -> bool:
         return True
     whole = {file for file, _ in files.read}
     return bool(files.unread) and any(entry.source.file not in whole and entry.source is not INFERRED for entry in files.found)
+
+
+def _has_only_options(files: FileFindings) -> bool:
+    """Return whether all outputs are a database's options. They say nothing of the cluster, so they change no inference."""
+    with_other_findings = _files_of(entry for entry in files.found if type(entry) is not OptionFile)
+    option_files = _files_of(files.found) - with_other_findings
+    names = {file for file, _ in (*files.read, *files.unread)}
+    return bool(option_files) and not has_output(files.only(names - option_files))
 
 
 def _machines_in(found: Iterable[Found]) -> list[Named]:
