@@ -317,8 +317,12 @@ def test_a_confirmed_source_is_installed(output, run, saved, tmp_path):
     done = run("policy", "update", "--dates", saved(reply(revived)), "--yes", **own)
 
     assert "in support again" in done.stdout and "Removed end dates" in done.stdout, done.stderr
-    text = output("os: Windows Server 2016\nnodes: 1\nhypervisor: Hyper-V 2016\n", "timeline", **own)
-    assert "2027" not in text and "9999" not in text
+    # The heading shows both dates, and the installed ones are known only from today.
+    days = ("--as-of", "2026-12-18", "--known", "2099-01-01")
+    timeline = ("os: Windows Server 2016\nnodes: 1\nhypervisor: Hyper-V 2016\n", "timeline", *days)
+    assert "until 12 January 2027" in output(*timeline)
+    text = output(*timeline, **own)
+    assert "Windows Server 2016 Microsoft supported" in text and "2027" not in text and "9999" not in text
 
 
 def test_damaged_dates_are_ignored_and_can_be_removed(process, tmp_path):
