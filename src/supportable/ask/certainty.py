@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass
 from enum import Enum, auto
+from typing import NamedTuple
 
 from supportable.answer.assuming.consistent_defaults import apply_defaults
 from supportable.answer.coverage.other_systems import other_systems
@@ -44,8 +44,7 @@ _CLAUSE_END = lazy_pattern(r"[,;:.?!] ")
 _IDENTITY = frozenset(question.field for question in IDENTITY)
 
 
-@dataclass(frozen=True)
-class Asked:
+class Asked(NamedTuple):
     """A question with what the engine decided and what search found."""
 
     parsed: Parsed
@@ -53,7 +52,7 @@ class Asked:
     decision: Decision
     found: Found
     compiled: Sequence[Compiled]
-    index: Index
+    rule_index: Index
     question: PolicyQuery
 
 
@@ -134,7 +133,7 @@ def _has_most_terms(hit: Hit, unread: Sequence[str], asked: Asked) -> bool:
     """Return whether a rule has most of those unread words that occur in any rule."""
     searched = (*asked.found.query.words, *asked.found.query.name_words)
     terms = [word for word in words_of(" ".join(unread)) if word in searched and word not in NUMBERS and not word.isdigit()]
-    rules_by_term = [rules for term in terms if (rules := asked.index.scores((term,)))]
+    rules_by_term = [rules for term in terms if (rules := asked.rule_index.scores((term,)))]
     matching = sum(hit.number in rules for rules in rules_by_term)
     return 2 * matching > len(rules_by_term)
 
@@ -277,7 +276,7 @@ def _checked_fields(decision: Decision, judgement: Judgement) -> set[str]:
 
 def unused_rule_asked(asked: Asked) -> Rule | None:
     """Return the closest rule if the engine did not use it, and it was found mostly through words that gave no fact."""
-    decision, parsed, searched, index = asked.decision, asked.parsed, asked.found, asked.index
+    decision, parsed, searched, index = asked.decision, asked.parsed, asked.found, asked.rule_index
     if isinstance(decision.point, LifeCycle):
         # The words that gave no fact asked for the date.
         return None
@@ -378,8 +377,8 @@ def _is_misread(finding: Problem, asked: Asked) -> bool:
     if not _asking_sentences(asked.parsed) or any(hit.rule.clause == finding.rule for hit in closest):
         return False
     terms = {*query.words, *query.name_words, *query.synonyms} - word_list("verdict")
-    rules_by_term = {term: asked.index.scores((term,)).keys() for term in terms}
-    own_rules = asked.index.numbers((finding.rule,))
+    rules_by_term = {term: asked.rule_index.scores((term,)).keys() for term in terms}
+    own_rules = asked.rule_index.numbers((finding.rule,))
     closest_rules = {hit.number for hit in closest}
     if not any(rules >= closest_rules and rules.isdisjoint(own_rules) for rules in rules_by_term.values()):
         return False

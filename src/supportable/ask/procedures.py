@@ -37,7 +37,7 @@ def find_unknown_names(asked: Asked) -> list[str]:
         if not word[0].isalpha() or _is_known(word):
             continue
         is_capitalised = word != word.lower() and word not in openings
-        if is_capitalised or (query.subject == (word.lower(),) and not asked.index.scores(query.subject)):
+        if is_capitalised or (query.subject == (word.lower(),) and not asked.rule_index.scores(query.subject)):
             names.append(word)
     return names
 

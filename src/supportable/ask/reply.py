@@ -214,7 +214,7 @@ def _show_closest_rules(asked: Asked, doubt: Doubt | None, failures: tuple[Probl
     is_short = not searched.query.is_long_post and not searched.documents
     allowing = _rules(_allowing_topics(asked.decision, asked.compiled)[:1], asked) if is_short else []
     passages = _first_of(searched.rules[: LEADING - 1], allowing, searched.rules)
-    others = rules_of_documents(asked.index, searched.documents, searched.query, asked.question)
+    others = rules_of_documents(asked.rule_index, searched.documents, searched.query, asked.question)
     more_rules = tuple(rule for rule in others if rule not in passages)
     is_question = any(map(asks, sentences_of(asked.parsed.text)))
     shown = withhold_verdict(asked.decision, failures)
@@ -246,7 +246,7 @@ def _show_procedure(asked: Asked, document: str, failures: tuple[Problem, ...], 
         # But a question about this vendor's support is not answered with another's procedure.
         best = tuple(hit for hit in best if hit.rule.issuer == vendor or hit.rule.stance != PROCESS)
     passages = _first_of([hit.rule for hit in searched.hits if hit in of_document or hit in best])
-    whole = rules_of_documents(asked.index, (document,), searched.query, asked.question)
+    whole = rules_of_documents(asked.rule_index, (document,), searched.query, asked.question)
     remaining = tuple(rule for rule in whole if (rule.stance == PROCESS or document in searched.documents) and rule not in passages)
     shown = withhold_verdict(asked.decision, failures)
     if is_recognised:
@@ -274,7 +274,7 @@ def _allowing_topics(decision: Decision, compiled: Sequence[Compiled]) -> list[s
 def _rules(clauses: Sequence[str], asked: Asked) -> list[Rule]:
     """Return the rules with these ids, in their order, as search would show them."""
     try:
-        entries = {entry.rule.clause: entry for entry in asked.index.entries(asked.index.numbers(clauses)).values()}
+        entries = {entry.rule.clause: entry for entry in asked.rule_index.entries(asked.rule_index.numbers(clauses)).values()}
     except NoFullTextSearchError:
         return []
     return [as_shown(entries[clause], asked.found.query, asked.question) for clause in clauses if clause in entries]

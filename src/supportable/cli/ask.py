@@ -14,6 +14,7 @@ from supportable.cli.question import question_arguments, question_of
 from supportable.cli.settings import settings
 from supportable.cli.terminal import MET, colour, exit_code, print_note, print_report, read_line, require_choice, width
 from supportable.errors import UsageError
+from supportable.files.save import free_name
 
 if TYPE_CHECKING:
     from supportable.answer.judgement import Judgement
@@ -103,7 +104,6 @@ def _plan_command(judgement: Judgement, file: Path | None, options: argparse.Nam
     """Return the command that plans for the system of a question; empty if the question is not about one system."""
     from supportable.ask.reading import parse
     from supportable.ask.system_description import name_asked_release
-    from supportable.cli.interview import free_name
 
     if judgement.answer is None or not judgement.answer.next_steps:
         return ""
@@ -238,8 +238,6 @@ def _interview(options: argparse.Namespace) -> tuple[Judgement, Path]:
 
 def _place(named: str | None) -> Path:
     """Return the file for the answers: the one named, `cluster.yaml`, or the next free name if the user declines to resume that."""
-    from supportable.cli.interview import free_name
-
     file = Path(named or "cluster.yaml")
     if named is None and file.exists() and read_line(f"{file} already exists. Continue with it? [yes/no] ").strip().lower() in ("n", "no"):
         return free_name(file)

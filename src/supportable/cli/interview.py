@@ -8,7 +8,6 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Mapping
-from itertools import count
 from pathlib import Path
 
 from supportable.advisor import Advice
@@ -21,7 +20,7 @@ from supportable.evidence.read import Reading, read_evidence
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, Value
 from supportable.facts.field_names import NODES
-from supportable.files.save import save_text
+from supportable.files.save import free_name, save_text
 from supportable.pages.words import counted, printable, wrap_lines
 from supportable.plan.rewrite.deployment import opened
 from supportable.plan.rewrite.rewriting import ADDED, Change, rewritten
@@ -191,11 +190,6 @@ def _understood(question: NextQuestion, typed: str, answer: Mapping[str, Value |
     count = facts.pop(NODES, None)
     nodes = counted(count, "node") if isinstance(count, int) else ""
     return ", ".join(filter(None, (nodes, describe_values(facts))))
-
-
-def free_name(file: Path) -> Path:
-    """Return a numbered variant of a file name that does not exist yet."""
-    return next(candidate for number in count(2) for candidate in [file.with_stem(f"{file.stem}-{number}")] if not candidate.exists())
 
 
 def name_of_file(file: Path) -> str:

@@ -7,6 +7,7 @@ import os
 import stat
 from collections.abc import Sequence
 from contextlib import suppress
+from itertools import count
 from pathlib import Path
 
 from supportable.errors import SupportableError, UsageError, reason_of
@@ -39,6 +40,12 @@ def save_public(path: Path, data: bytes) -> None:
         temporary.replace(path)
     finally:
         temporary.unlink(missing_ok=True)
+
+
+def free_name(file: Path) -> Path:
+    """Return a numbered variant of a file name that does not exist yet."""
+    numbered = (file.with_stem(f"{file.stem}-{number}") for number in count(2))
+    return next(candidate for candidate in numbered if not candidate.exists())
 
 
 def check_places(paths: Sequence[Path], replace: bool) -> None:
