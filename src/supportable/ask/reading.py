@@ -29,8 +29,10 @@ from supportable.evidence.phrases.implied import implied_by
 from supportable.evidence.phrases.matching import Fields
 from supportable.evidence.phrases.phrase_index import phrases_for
 from supportable.facts.deployment import Deployment
+from supportable.facts.fact import Absence, Value
 from supportable.facts.field_names import SYSTEM
 from supportable.facts.fields import family_of
+from supportable.facts.vocabulary import per_catalogue
 from supportable.language.phrases import END_OF_SUPPORT, TOWARDS, WHICH
 from supportable.pages.words import counted, day_in_words
 from supportable.policy.question import PolicyQuery
@@ -87,16 +89,23 @@ def parse(words: str, today: str = "", *, unreleased: Collection[str] = (), abou
     `about` are facts of the system that are known from elsewhere. They decide what the words mean, and are not part of the result.
     """
     words = redact_typed(words)
-    read = partial(_parse, today=today, unreleased=unreleased, about=about)
-    parsed = read(words, ())
+    read = partial(_parse_once, today=today, unreleased=frozenset(unreleased), about=tuple((about or {}).items()))
+    parsed = read(words)
     misread = []
     for own in find_own_words(words):
-        rest = read(without(words, [own]), ())
+        rest = read(without(words, [own]))
         if not _has_read(own, parsed, rest):
             misread.append(own)
     if not misread:
         return parsed
-    return read(without(words, misread), misread)._replace(repeated=tuple(misread))
+    parsed = _parse(without(words, misread), misread, today=today, unreleased=unreleased, about=about)
+    return parsed._replace(repeated=tuple(misread))
+
+
+@partial(per_catalogue, maxsize=8)
+def _parse_once(words: str, *, today: str, unreleased: frozenset[str], about: tuple[tuple[str, Value | Absence], ...]) -> Parsed:
+    """Keep the latest results: a reply reads its question again for each addition that it suggests."""
+    return _parse(words, (), today=today, unreleased=unreleased, about=dict(about))
 
 
 def _has_read(own: OwnWords, parsed: Parsed, rest: Parsed) -> bool:

@@ -6,6 +6,7 @@ Real words one letter away from those, such as `controlled`, `fitness` and `shar
 from __future__ import annotations
 
 import re
+from functools import lru_cache
 
 from supportable.evidence.names.parsing import mentions_in
 from supportable.evidence.names.typos import typo_variants
@@ -33,6 +34,7 @@ def correct_typos(text: str) -> str:
     return _WORD.sub(lambda word: typos.get(word[0], word[0]), text)
 
 
+@lru_cache(maxsize=1024)
 def _meant(word: str) -> str | None:
     if word in word_list("spelling") or word in word_list("not_mistakes") or is_plain(word):
         return None

@@ -22,7 +22,7 @@ def fits(condition: Condition, known: Known) -> bool:
     >>> fits(Not(Is("nodes.virtual", (True,))), {"nodes.virtual": False}), fits(Not(Is("nodes.virtual", (True,))), {})
     (True, False)
     """
-    # Fast path: an answer calls this several hundred times, mostly with these two node types.
+    # Fast path: an answer calls this several hundred times, mostly with these node types.
     if isinstance(condition, Is):
         return known.get(condition.field) in condition.values
     if isinstance(condition, All):
@@ -31,6 +31,8 @@ def fits(condition: Condition, known: Known) -> bool:
             if not is_met:
                 return False
         return True
+    if isinstance(condition, Any):
+        return any(fits(part, known) for part in condition.parts)
     return truth_for(condition, known) is TRUE
 
 

@@ -14,6 +14,8 @@ Template = tuple[Part, ...]
 
 WORD, EXACT, CHOICE, GAP, SLOT, BESIDE, NOT_BEFORE = "word", "exact", "choice", "gap", "slot", "beside", "not-before"
 SMALL_WORDS, ANY_WORDS, NAMES = "~", "...", "names"
+ANY_SLOT = "{}"
+"""Stands for a slot among the first words of a template."""
 
 _PIECE = lazy_pattern(r"\s*(\{[=!]|\{[^{}]*\}|<[^<>]*>|\.\.\.|[()\[\]|}~,]|(?:(?!\.\.\.)[^\s()\[\]|{}<>~,])+)")
 _CLOSING = {"(": ")", "[": "]", "{=": "}", "{!": "}"}
@@ -93,12 +95,18 @@ def slots_of(template: Template) -> Iterator[str]:
 
 
 def first_words(template: Template) -> set[str] | None:
-    """Return the words that can begin a match, or `None` if any word can."""
+    """Return the words that can begin a match, or `None` if any word can.
+
+    >>> sorted(first_words(parse_template("[another] {number} nodes", {})))
+    ['another', '{}']
+    """
     starts: set[str] = set()
     for kind, content in template:
         if kind in (WORD, EXACT):
             return {*starts, content}
-        if kind in (GAP, SLOT):
+        if kind == SLOT:
+            return {*starts, ANY_SLOT}
+        if kind == GAP:
             return None
         options = content if kind == CHOICE else (content,)
         if kind == NOT_BEFORE:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from functools import partial
 
 from supportable.answer.judgement import Judgement
 from supportable.answer.output.follow_up import Addition, OpenPoint
@@ -14,7 +13,6 @@ from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT
 from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, NODES, SERVICE
 from supportable.facts.fields import FIELDS
-from supportable.facts.vocabulary import per_catalogue
 from supportable.files.installation import shell_word
 from supportable.report.reply_values import Stated, choose_values, find_assumed
 
@@ -31,7 +29,7 @@ def spell_words(judgement: Judgement, point: OpenPoint) -> Sequence[Addition]:
         return []
     # A question about a past day was asked later, and its date must still be read with the reply after it.
     today = max(judgement.as_of, judgement.known)
-    before = _parse_question(judgement.asked, today)
+    before = parse(judgement.asked, today)
 
     def states(words: str, wanted: Sequence[Stated]) -> bool:
         after = parse(f"{judgement.asked}, {words}", today)
@@ -69,12 +67,6 @@ def _list_own_words(point: OpenPoint, fact: Stated, deployment: Deployment) -> l
         return []
     wordings = dict.fromkeys((point.assumption.if_so, point.assumption.text))
     return [words for words in wordings if 0 < len(words) <= _WORDS_MAX]
-
-
-@partial(per_catalogue, maxsize=1)
-def _parse_question(words: str, today: str) -> Parsed:
-    """Parse a question once for all points of its reply."""
-    return parse(words, today)
 
 
 def _is_stated(fact: Stated, parsed: Parsed) -> bool:

@@ -37,6 +37,9 @@ _BETWEEN = frozenset({"and", "or", "und", "oder", "to", "bis", "resp", "bzw"})
 _MONTHS = frozenset({"jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec"})
 _PATCH = lazy_pattern(r"([a-z]{3})[a-z]{0,6}(?:20)?([0-9]{2})([sh]u(?:v[0-9])?)")
 
+Heads = Sequence[tuple[int, tuple[Sense, ...]]]
+"""The names that a release may follow: where each ends, and its series."""
+
 
 class Meaning(NamedTuple):
     """The field values that a piece states, and those that it implies."""
@@ -109,9 +112,10 @@ class Segmenter:
         return piece.kind == "name" and all(field in ATTACHED for meaning in piece.meanings for field in meaning.fields)
 
     def _piece(self, at: int) -> Piece:
+        heads = self._heads(at)
         candidates = [
-            self._release(at), self._lone_release(at), self._numbered(at), self._name(at), self._word(at), self._head(at), self._build(at),
-            self._patch(at),
+            self._release(at, heads), self._lone_release(at), self._numbered(at), self._name(at), self._word(at), self._head(at, heads),
+            self._build(at), self._patch(at),
         ]  # fmt: skip
         there = [candidate for candidate in candidates if candidate is not None]
         if not there:
@@ -142,18 +146,20 @@ class Segmenter:
     def _ends(self, at: int, longest: int = _LONGEST) -> range:
         return range(min(at + longest, len(self.atoms)), at, -1)
 
-    def _heads(self, at: int) -> list[tuple[int, tuple[Sense, ...]]]:
+    def _heads(self, at: int) -> Heads:
         """Return the heads that start here, longest first. A single letter is a head only if the number follows immediately."""
         heads = []
         for last in self._ends(at):
             senses = self.index.heads.get(self._text(at, last))
+            if not senses:
+                continue
             alone = last - at == 1 and len(self.atoms[at].text) == 1
-            if senses and not (alone and (last == len(self.atoms) or self.atoms[last].start > self.atoms[at].end)):
+            if not (alone and (last == len(self.atoms) or self.atoms[last].start > self.atoms[at].end)):
                 heads.append((last, senses))
         return heads
 
-    def _release(self, at: int) -> Piece | None:
-        for last, series in self._heads(at):
+    def _release(self, at: int, heads: Heads) -> Piece | None:
+        for last, series in heads:
             for sense in series:
                 piece = self._release_of(sense, at, last)
                 if piece is not None:
@@ -259,8 +265,10 @@ class Segmenter:
             text = self._text(at, last)
             if text == "power" and self._text(last, last + 1).startswith(_NOT_IBM_POWER):
                 return None
-            senses = self.index.values.get(text, ())
-            if senses and senses[0][0] == "workload.edition" and self._ends_in_a_count(last):
+            senses = self.index.values.get(text)
+            if not senses:
+                continue
+            if senses[0][0] == "workload.edition" and self._ends_in_a_count(last):
                 continue
             matching = [sense for sense in senses if sense[0] == self.field]
             weak = text in self.index.words["weak"] or text in self.index.words["silent"]
@@ -377,9 +385,9 @@ class Segmenter:
                 return Piece(self.index.words["open"].get(text, "silent"), at, last)
         return None
 
-    def _head(self, at: int) -> Piece | None:
+    def _head(self, at: int, heads: Heads) -> Piece | None:
         """Match an operating system without a release, if the name is long enough to be unambiguous."""
-        for last, series in self._heads(at):
+        for last, series in heads:
             if (
                 series[0][0] == "nodes.os.release"
                 and last - at + len(self._text(at, last)) > 4

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
+from functools import partial
+from itertools import repeat
 from math import ceil, prod
 
 from supportable.evidence.phrases.matching import Fields, Match, Slot, Text
@@ -10,6 +12,7 @@ from supportable.facts.derived import conclude
 from supportable.facts.fact import ABSENT, Absence, Absent, Fact, Known, Value
 from supportable.facts.fields import FIELDS
 from supportable.facts.scopes import fits
+from supportable.facts.vocabulary import per_catalogue
 from supportable.language.phrases import COUNTS, Formula, Phrase, Setting, Settings
 
 VARIANTS_MAX = 8
@@ -36,7 +39,7 @@ class Context:
         pairs = list(dict.fromkeys(pair for fields in named for pair in fields.items() if pair[0] not in COUNTS))
         first = dict(reversed(pairs))
         others = [{**first, field: value} for field, value in pairs if first[field] != value]
-        self.variants = [_with_derived(variant) for variant in (first, *others[:VARIANTS_MAX])]
+        self.variants = [_with_derived(tuple(variant.items())) for variant in (first, *others[:VARIANTS_MAX])]
 
     def knows(self, field: str) -> bool:
         """Return whether a field was named, or follows."""
@@ -53,7 +56,7 @@ class Context:
         return matches if matches and self._has_its_neighbours(phrase) else []
 
     def _is_about(self, phrase: Phrase) -> bool:
-        return phrase.clustered in (None, self.clustered) and any(fits(phrase.when, variant) for variant in self.variants)
+        return phrase.clustered in (None, self.clustered) and any(map(fits, repeat(phrase.when), self.variants))
 
     def _has_its_neighbours(self, phrase: Phrase) -> bool:
         return all(map(self.text.matches, phrase.near)) and not any(map(self.text.matches, phrase.unless))
@@ -63,8 +66,10 @@ class Context:
         return {place for template in (*phrase.near, *phrase.also) for match in self.text.matches(template) for place in match.taken}
 
 
-def _with_derived(named: Fields) -> _NamedFacts:
-    facts: dict[str, Fact] = {field: Absent(()) if isinstance(value, Absence) else Known(value) for field, value in named.items()}
+@partial(per_catalogue, maxsize=64)
+def _with_derived(named: tuple[tuple[str, Value | Absence], ...]) -> _NamedFacts:
+    """Add what follows from the named facts. Each pass over a text comes back to the same few sets of them."""
+    facts: dict[str, Fact] = {field: Absent(()) if isinstance(value, Absence) else Known(value) for field, value in named}
     node = {field: fact for field, fact in facts.items() if FIELDS[field].listing}
     whole = {field: fact for field, fact in facts.items() if field not in node}
     conclude(whole, [node], usual=True)

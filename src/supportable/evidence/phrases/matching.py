@@ -14,7 +14,20 @@ from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.field_names import HYPERVISOR
 from supportable.facts.fields import FIELDS, family_of
 from supportable.facts.patterns import lazy_pattern
-from supportable.language.templates import ANY_WORDS, BESIDE, CHOICE, EXACT, GAP, NAMES, NOT_BEFORE, WORD, Part, Template, first_words
+from supportable.language.templates import (
+    ANY_SLOT,
+    ANY_WORDS,
+    BESIDE,
+    CHOICE,
+    EXACT,
+    GAP,
+    NAMES,
+    NOT_BEFORE,
+    WORD,
+    Part,
+    Template,
+    first_words,
+)
 from supportable.language.tokens import COMMA, STOP, Token
 from supportable.language.words import word_list
 
@@ -92,13 +105,27 @@ class Text:
         runs = ((place, tuple(words[place : place + length])) for place in range(len(words)) for length in (1, 2, 3))
         return {place: run for place, run in runs if "_".join(run) in towns}
 
+    @cached_property
+    def _slot_starts(self) -> set[int]:
+        """The tokens at which a slot may begin: numbers, domains, and the first of a name or town."""
+        values = {place for place, token in enumerate(self.tokens) if token.stem[0].isdigit() or token.is_domain}
+        return values.union(self._towns, (name.first for name in self.names))
+
     def matches(self, template: Template) -> list[Match]:
         """For each start token, return the match that consumes the most tokens, and among those the shortest."""
-        if template not in self._found:
-            starts = self._starts(template) if self._has_words_for(template) else ()
-            best = (min(self._from(template, place), key=lambda match: (-len(match.taken), match.last), default=None) for place in starts)
-            self._found[template] = [match for match in best if match is not None and match.last > match.first]
-        return self._found[template]
+        found = self._found.get(template)
+        if found is None:
+            found = self._find(template) if self._has_words_for(template) else []
+            self._found[template] = found
+        return found
+
+    def _find(self, template: Template) -> list[Match]:
+        found = []
+        for place in self._starts(template):
+            best = min(self._from(template, place), key=lambda match: (-len(match.taken), match.last), default=None)
+            if best is not None and best.last > best.first:
+                found.append(best)
+        return found
 
     def _has_words_for(self, template: Template) -> bool:
         """Return whether the text has the words that a template needs, in any order. Most templates end here."""
@@ -113,7 +140,10 @@ class Text:
     def _starts(self, template: Template) -> Sequence[int]:
         """Return the tokens at which a template may begin."""
         firsts = first_words(template)
-        return [place for place, token in enumerate(self.tokens) if firsts is None or token.stem in firsts or token.text in firsts]
+        if firsts is None:
+            return range(len(self.tokens))
+        slots = self._slot_starts if ANY_SLOT in firsts else ()
+        return [place for place, token in enumerate(self.tokens) if token.stem in firsts or token.text in firsts or place in slots]
 
     def _from(self, template: Template, place: int) -> Iterator[Match]:
         self._steps = 0

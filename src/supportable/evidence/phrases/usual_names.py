@@ -7,6 +7,7 @@ from collections.abc import Iterable
 from supportable.evidence.names.parsing import mentions_in
 from supportable.evidence.names.table import table
 from supportable.evidence.phrases.matching import Fields, Name, Text
+from supportable.facts.vocabulary import per_catalogue
 from supportable.language.tokens import tokens_of
 
 PRODUCT_FIELDS = ("workload.product", "workload.topology", "cluster.service", "nodes.hypervisor", "nodes.cloud", "nodes.os.release")
@@ -40,8 +41,9 @@ def _usual_name(name: Name) -> str | None:
         return None
     meaning = name.meanings[0]
     entries = (table()[field].get(str(meaning[field])) for field in PRODUCT_FIELDS if field in meaning)
-    return next((entry.short for entry in entries if entry and _means(entry.short, meaning)), None)
+    return next((entry.short for entry in entries if entry and _read_name(entry.short) == [meaning]), None)
 
 
-def _means(words: str, meaning: Fields) -> bool:
-    return [mention.fields for mention in mentions_in(words).mentions] == [meaning]
+@per_catalogue
+def _read_name(usual: str) -> list[Fields]:
+    return [mention.fields for mention in mentions_in(usual).mentions]
