@@ -429,6 +429,21 @@ def test_a_duckdb_file_that_a_kill_has_corrupted_can_be_restored(output):
     assert [path.name for path in folder_of(place).iterdir()] == ["out.db"]
 
 
+@pytest.mark.parametrize(("free_copies", "is_backed_up"), [(3, True), (1.5, False)])
+def test_the_backup_of_a_duckdb_file_leaves_room_for_the_rows(output, monkeypatch, free_copies, is_backed_up):
+    place = output("duckdb")
+    create_database_with_rows("duckdb", place)
+    free = free_copies * (folder_of(place) / "out.db").stat().st_size
+    usage = shutil.disk_usage(folder_of(place))._replace(free=free)
+    monkeypatch.setattr(shutil, "disk_usage", lambda _: usage)
+    copies = []
+    monkeypatch.setattr(shutil, "copyfile", lambda _, copy: copies.append(copy))
+
+    write(place, rows_of(3))
+
+    assert (bool(copies), count("duckdb", place)) == (is_backed_up, 3)
+
+
 def wait_for_disconnect(server: Server, place: str) -> None:
     """Wait until the server has noticed that its client is gone."""
     database = place.rpartition("/")[2].partition("#")[0]

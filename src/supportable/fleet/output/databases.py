@@ -28,8 +28,6 @@ if TYPE_CHECKING:
     from supportable.fleet.output.writer import Writer
 
 BUSY_S = 10.0
-BACKUP_BYTES_MAX = 1_000_000_000
-"""Copying a larger DuckDB file would take more time and space than writing the rows."""
 _BATCH_ROWS = 16_384
 _INTEGERS = {"int8": 0, "uint8": 1, "int16": 1, "uint16": 2, "int32": 2, "uint32": 3, "int64": 3}
 _DUCKDB = ("TINYINT", "SMALLINT", "INTEGER", "BIGINT")
@@ -197,7 +195,7 @@ class _Duckdb(_File):
         """
         with temporary_sibling(self.path, self.place) as temporary:
             with self.explain_errors():
-                if self.path.exists() and self.path.stat().st_size <= BACKUP_BYTES_MAX:
+                if self.path.exists() and _has_room_for_backup(self.path):
                     shutil.copyfile(self.path, temporary.with_name(".backup"))
             super().take(batches)
 
@@ -225,6 +223,11 @@ class _Duckdb(_File):
     def insert(self, connection: Any, batches: Iterator[Any]) -> None:
         with registered_batches(connection, "rows_to_write", self.schema, batches):
             connection.execute(f"INSERT INTO {self.name} SELECT * FROM rows_to_write")  # noqa: S608 - quoted
+
+
+def _has_room_for_backup(file: Path) -> bool:
+    """Return whether a copy would leave as much room again, so that it does not take what the rows need."""
+    return shutil.disk_usage(file.parent).free > 2 * file.stat().st_size
 
 
 class _Sqlite(_File):
