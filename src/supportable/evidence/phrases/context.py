@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 from functools import partial
-from itertools import repeat
 from math import ceil, prod
 
 from supportable.evidence.phrases.matching import Fields, Match, Slot, Text
@@ -56,7 +55,7 @@ class Context:
         return matches if matches and self._has_its_neighbours(phrase) else []
 
     def _is_about(self, phrase: Phrase) -> bool:
-        return phrase.clustered in (None, self.clustered) and any(map(fits, repeat(phrase.when), self.variants))
+        return phrase.clustered in (None, self.clustered) and any(fits(phrase.when, variant) for variant in self.variants)
 
     def _has_its_neighbours(self, phrase: Phrase) -> bool:
         return all(map(self.text.matches, phrase.near)) and not any(map(self.text.matches, phrase.unless))
