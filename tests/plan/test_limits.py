@@ -247,7 +247,7 @@ def test_a_rhel_8_cluster_has_a_way_in_place_with_its_conditions():
 
 def test_what_check_calls_due_is_planned_beyond_the_end_of_what_is_kept():
     planned = plan(SQL.replace("2016 SP3", "2017"), keep=(SYSTEM,))
-    assert summary_of(planned).notes[0].startswith("Despite these steps, support ends on 12 January 2027")
+    assert summary_of(planned).notes[0].startswith("These steps do not move the deadline of 12 January 2027")
 
 
 def test_an_alternative_that_gains_no_time_is_not_offered():

@@ -1,4 +1,4 @@
-"""The entry point for planning: finds the cheapest plan for some evidence, or the reason why there is none, and renders it.
+"""The entry point for planning: finds the cheapest plan for some evidence, or the reason why there is none.
 
 Waivers in the evidence count as they do in `check`.
 """
@@ -20,22 +20,20 @@ from supportable.answer.judgement import Judgement, make_judgement
 from supportable.answer.life_cycle.minor_fixes import find_ended_fixes
 from supportable.answer.make import answer_of
 from supportable.answer.steps.decide import decide
-from supportable.errors import ContradictionError, CostFileError, SupportableError, reason_of, unknown_word
+from supportable.errors import ContradictionError, unknown_word
 from supportable.evidence.read import Reading, read_evidence
 from supportable.evidence.waiver import Waiver
 from supportable.facts.builds import CUMULATIVE_UPDATE, VERSION
-from supportable.facts.dates import NO_DATE
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Unknown
 from supportable.facts.field_names import MINOR, RELEASE, SYSTEM, SYSTEM_EDITION, SYSTEM_SERVICE_PACK
 from supportable.facts.fields import FIELDS
-from supportable.facts.vocabulary import all_vocabularies
-from supportable.files.cache import cached
 from supportable.instances import rank_instances
 from supportable.plan.instances import find_unfit_systems
 from supportable.plan.model.carried_rules import find_carried_rules
 from supportable.plan.model.cost_model import Model
 from supportable.plan.model.dated_packs import PacksByDay
+from supportable.plan.model.loading import load_model as load_model
 from supportable.plan.model.option_values import Allowed as Allowed
 from supportable.plan.model.option_values import field_named as field_named
 from supportable.plan.model.option_values import values_by_field as values_by_field
@@ -43,6 +41,8 @@ from supportable.plan.model.quotients import divisions_of, multiplied_out, with_
 from supportable.plan.model.releases import with_releases, without_false_resets, without_unknown_updates
 from supportable.plan.model.successors import on_successor, with_wanted_successor
 from supportable.plan.model.topics import kept_together, with_topic_moves, without_guessed_numbers
+from supportable.plan.output.formats import FORMATS as FORMATS
+from supportable.plan.output.formats import render as render
 from supportable.plan.path.deadlines import ExpiryFinder
 from supportable.plan.path.path import path_to
 from supportable.plan.schedule.advice import Advice, Phase, advice_of, as_advised, phases_for, stopgap_of
@@ -72,8 +72,6 @@ from supportable.verdict.waivers import WaiverStatus, status_of, waive
 
 YEARS, LONGER = 3, (6, 4)
 """The default lifetime of a plan in years, and the longer ones that are preferred if they cost little more."""
-
-FORMATS = ("text", "json", "markdown", "html", "mermaid", "ics")
 
 
 class Request(NamedTuple):
@@ -420,83 +418,8 @@ def _disputed(deployment: Deployment, fields: Iterable[str]) -> Iterator[tuple[t
     yield from (((listing, ""), deployment.listing(listing).reason) for listing in listings if deployment.listing(listing).disputed)
 
 
-def render(planned: Planned, form: str, width: int = 80, full: bool = False) -> str:
-    """Render a plan in one of `FORMATS`. `full` adds the details to text and Mermaid."""
-    if form == "text" and full:
-        from supportable.plan.output import full as full_text
-
-        return full_text.render(planned, width)
-    if form == "text":
-        from supportable.plan.output import text
-
-        return text.render(planned, width)
-    if form == "mermaid" and full:
-        from supportable.plan.output import mermaid
-
-        return mermaid.render(planned)
-    if form == "mermaid":
-        from supportable.plan.output import chart
-
-        return chart.render(planned)
-    if form == "json":
-        from supportable.plan.output import json
-
-        return json.render(planned)
-    if form == "markdown":
-        from supportable.plan.output import markdown
-
-        return markdown.render(planned)
-    if form == "html":
-        from supportable.plan.output import html
-
-        return html.render(planned)
-    if form == "ics":
-        from supportable.plan.output import ics
-
-        return ics.render(planned)
-    raise unknown_word(form, FORMATS, "format")
-
-
-def load_model(own: Path | None, day: str = NO_DATE) -> Model:
-    """Return the default cost model, overridden by the file `own`, for a date. Without a date, everything counts as released.
-
-    Raise `CostFileError` with every problem in the file.
-    """
-    model = cached("cost-model", ("plan", "policy", "facts"), [vocabulary.digest for vocabulary in all_vocabularies()], _shipped_model)
-    if own is None:
-        return model.on(day)
-    try:
-        text = own.read_bytes()
-    except OSError as error:
-        raise SupportableError(f"`{own}` cannot be read: {reason_of(error)}", None, "specify a cost model file") from None
-    return _parsed(text, str(own), model).on(day)
-
-
-def _shipped_model() -> Model:
-    from supportable.plan.model.from_packs import with_packs
-    from supportable.plan.model.parse_cost_model import EMPTY
-
-    model = _parsed(Path(__file__).with_name("cost_model.yaml").read_text(encoding="utf-8"), "plan/cost_model.yaml", EMPTY)
-    # The default is a read-only view, which cannot be pickled.
-    return with_packs(model)._replace(not_yet={})
-
-
-def _parsed(text: str | bytes, name: str, under: Model) -> Model:
-    from supportable.files import strict_yaml
-    from supportable.files.yaml_checks import Problems
-    from supportable.plan.model.parse_cost_model import parse_changing
-
-    tree, syntax_problems = strict_yaml.read_marked(text, name)
-    problems = Problems(syntax_problems)
-    model = parse_changing(tree, under, problems) if tree is not None and not problems else under
-    if problems:
-        raise CostFileError(problems)
-    return model
-
-
 def planner_for(space: SearchSpace) -> Planner:
     """Return a planner that falls back on the MaxSAT solver if the extra `plan` is installed."""
     from supportable.plan.search import maxsat
-    from supportable.plan.search.search import Planner
 
     return Planner(space, maxsat if maxsat.installed() else None)

@@ -283,7 +283,7 @@ def _notes(planned: Planned, advice: Advice) -> Iterator[str]:
         if any(end.kind is EndKind.STREAM and end.day == expires.day for end in advice.last.deadlines):
             limit = "A later minor release is needed by then."
         has_later_steps = any(phase.by and phase.by > expires.day for phase in advice.phases)
-        opening = "Despite these steps, support ends on" if has_later_steps else "Plan again before"
+        opening = "These steps do not move the deadline of" if has_later_steps else "Plan again before"
         yield f"{opening} {_day_and_reason(expires)}. {limit}".rstrip()
     for warning, *_ in advice.last.forbidden_elsewhere:
         if warning.guide_for:

@@ -1,0 +1,48 @@
+"""Loads the shipped cost model, and a user's own prices over it."""
+
+from pathlib import Path
+
+from supportable.errors import CostFileError, SupportableError, reason_of
+from supportable.facts.dates import NO_DATE
+from supportable.facts.vocabulary import all_vocabularies
+from supportable.files.cache import cached
+from supportable.plan.model.cost_model import Model
+
+_SHIPPED = Path(__file__).parents[1] / "cost_model.yaml"
+
+
+def load_model(own: Path | None, day: str = NO_DATE) -> Model:
+    """Return the default cost model, overridden by the file `own`, for a date. Without a date, everything counts as released.
+
+    Raise `CostFileError` with every problem in the file.
+    """
+    model = cached("cost-model", ("plan", "policy", "facts"), [vocabulary.digest for vocabulary in all_vocabularies()], _shipped_model)
+    if own is None:
+        return model.on(day)
+    try:
+        text = own.read_bytes()
+    except OSError as error:
+        raise SupportableError(f"`{own}` cannot be read: {reason_of(error)}", None, "specify a cost model file") from None
+    return _parsed(text, str(own), model).on(day)
+
+
+def _shipped_model() -> Model:
+    from supportable.plan.model.from_packs import with_packs
+    from supportable.plan.model.parse_cost_model import EMPTY
+
+    model = _parsed(_SHIPPED.read_text(encoding="utf-8"), "plan/cost_model.yaml", EMPTY)
+    # The default is a read-only view, which cannot be pickled.
+    return with_packs(model)._replace(not_yet={})
+
+
+def _parsed(text: str | bytes, name: str, under: Model) -> Model:
+    from supportable.files import strict_yaml
+    from supportable.files.yaml_checks import Problems
+    from supportable.plan.model.parse_cost_model import parse_changing
+
+    tree, syntax_problems = strict_yaml.read_marked(text, name)
+    problems = Problems(syntax_problems)
+    model = parse_changing(tree, under, problems) if tree is not None and not problems else under
+    if problems:
+        raise CostFileError(problems)
+    return model
