@@ -169,10 +169,10 @@ def test_pages_in_any_order_have_each_system_once(database, sort):
         ("supported supported", "All 2 systems are fine, and no known end of support falls within 90 days."),
         ("supported open", "The status of 1 of 2 systems is unknown."),
         ("limited", "The only system needs action now."),
-        ("soon soon supported", "2 of 3 systems reach end of support within 90 days."),
+        ("soon soon supported", "2 of 3 systems have a support deadline within 90 days."),
         (
             "limited ended soon not-covered supported",
-            "2 of 5 systems need action now, 1 more reaches end of support within 90 days, and the status of 1 is unknown.",
+            "2 of 5 systems need action now, 1 more has a support deadline within 90 days, and the status of 1 is unknown.",
         ),
     ],
 )

@@ -74,7 +74,7 @@ class Standing(NamedTuple):
             parts.append(f"{of_all(urgent)} {'needs' if urgent == 1 else 'need'} action now{accepted}")
         if ending := counts[Group.ENDS_SOON]:
             subject = f"{number(ending)} more" if parts else of_all(ending)
-            parts.append(f"{subject} {'reaches' if ending == 1 else 'reach'} end of support within {SOON_DAYS} days")
+            parts.append(f"{subject} {'has' if ending == 1 else 'have'} a support deadline within {SOON_DAYS} days")
         if unknown := counts[Group.UNKNOWN]:
             parts.append(f"the status of {number(unknown) if parts else of_all(unknown)} is unknown")
         sentence = ", and ".join(filter(None, (", ".join(parts[:-1]), parts[-1])))

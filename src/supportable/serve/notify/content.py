@@ -25,8 +25,8 @@ Payload = dict[str, Any]
 
 _TITLES = {
     events.ANSWER_CHANGED: ("1 answer changed", "{} answers changed"),
-    events.SUPPORT_ENDING: ("1 end of support is approaching", "{} ends of support are approaching"),
-    events.SUPPORT_MOVED: ("1 end of support was moved", "{} ends of support were moved"),
+    events.SUPPORT_ENDING: ("1 support deadline is approaching", "{} support deadlines are approaching"),
+    events.SUPPORT_MOVED: ("1 support deadline was moved", "{} support deadlines were moved"),
     events.RISK_RETURNED: ("1 risk is no longer accepted", "{} risks are no longer accepted"),
     events.IMPORT_FAILED: ("1 import failed", "{} imports failed"),
     events.IMPORT_OVERDUE: ("1 export is overdue", "{} exports are overdue"),

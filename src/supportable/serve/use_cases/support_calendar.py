@@ -29,7 +29,7 @@ def calendar(call: Call) -> bytes:
     events = [_event(call, end, chosen) for end in selection.by_term(call.database, chosen, END)]
     nothing = "No end of support is known"
     note = Entry(_identity(call, today, nothing), today, nothing)
-    header = Calendar(name="End-of-support dates", product="console", domain="console.supportable", stamp=today)
+    header = Calendar(name="Support deadlines", product="console", domain="console.supportable", stamp=today)
     return write_calendar(header, events, if_empty=note).encode()
 
 

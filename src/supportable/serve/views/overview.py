@@ -40,7 +40,7 @@ class End(NamedTuple):
 
 
 class Chart(NamedTuple):
-    """End-of-support dates on an axis from today, the position of each new year, and the number of later dates omitted."""
+    """Support deadlines on an axis from today, the position of each new year, and the number of later dates omitted."""
 
     ends: list[End]
     years: list[tuple[int, float]]
