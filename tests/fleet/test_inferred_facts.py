@@ -6,6 +6,7 @@ import pytest
 
 from prerequisites import INPUTS
 from shipped import CACHE
+from supportable import cli
 from supportable.ask.reading import deployment_of_words
 from supportable.errors import MappingError
 from supportable.evidence.names.written import read_value
@@ -68,6 +69,12 @@ def test_a_saved_mapping_infers_no_more_and_no_less_than_it_did():
         assert {key for key, system in systems.items() if system.status == "supported"} == supported
     proposed = check(INVENTORIES / "no-software-column.csv")
     assert proposed["pg"].group == "fine" and "fencing is enabled" in proposed["pg"].conditions
+
+
+def test_the_short_report_says_what_was_inferred(capsys):
+    cli.main(["fleet", "check", str(INVENTORIES / "no-software-column.csv"), "--as-of", DAY])
+
+    assert "For 2 clusters, the cluster software was inferred" in capsys.readouterr().out
 
 
 def test_a_wrong_sign_of_clusters_is_refused():

@@ -69,9 +69,10 @@ def _closing(fleet: FleetCheck, answers: FleetAnswers, plan: str, width: int) ->
 
 
 def _describe_reading(report: InventoryReport) -> Iterator[str]:
-    """Yield what was not understood, the count of rows, and the columns that were guessed."""
+    """Yield what was not understood or only inferred, the count of rows, and the columns that were guessed."""
     caveats = list(data_caveats(report._replace(assumptions=(), grouping=frozenset(), proposal=())))
     yield from caveats
+    yield from report.assumptions
     if report.disagreements:
         fields = ", ".join(f"`{field}`" for field, _ in report.disagreements[:GROUPS_SHOWN])
         yield f"Unknown where rows or columns disagree: {fields}."
