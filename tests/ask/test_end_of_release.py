@@ -30,7 +30,7 @@ def name_entry(entry: DatedRelease) -> str:
     cell = entry.narrowed_by[-1]
     update = cell.values[0] if isinstance(cell, Is) else cell.bound
     if update == 0 and cell.field != MINOR:
-        return f"{name_of(entry.field, entry.value)} {'RTM' if entry.field == RELEASE else 'SP0'}"
+        return f"{name_of(entry.field, entry.value)} RTM"
     return release_name(cell.field, {entry.field: entry.value, cell.field: update})
 
 
@@ -80,6 +80,8 @@ def test_each_release_gets_its_date_in_the_headline(part):
         ("When does mainstream support for SQL Server 2022 end?", "supported", "until 11 January 2028", "11 January 2033"),
         ("When does Debian 12 LTS end?", "limited", "until 30 June 2028", "11 July 2026"),
         ("Is AOS 7.3 still maintained?", "limited", "ended on 30 September 2026", "30 June 2027"),
+        ("AOS 6.7 end of life", "not-supported", "ended on 31 August 2024", "Nutanix AOS 7.6"),
+        ("SLES 15 SP0 EOL", "not-supported", "ended on 31 December 2019", "SLES 15 SP7"),
         ("SLES 15 EOL", "supported", "until 31 July 2031, with SLES 15 SP7", "31 July 2034"),
         ("SLES for SAP 15 SP5 EOL", "supported", "until 31 December 2027", "SP7"),
         ("When does VCF 5.2 go end of life?", "supported", "until 11 October 2027", "may itself end earlier"),
@@ -94,6 +96,12 @@ def test_the_date_leads_and_the_rest_follows(question, status, first_line, below
 
     assert advice.answer.status == status and advice.question is None
     assert first_line in first and below in rest and "https://" in rest
+
+
+def test_mainstream_support_does_not_outlast_a_service_pack():
+    text = ADVISOR.ask("Windows Server 2008 R2 RTM EOL", **DAY).render("text")
+
+    assert "ended on 9 April 2013" in text and "Mainstream" not in text
 
 
 def test_an_unknown_end_is_called_unknown():

@@ -176,6 +176,13 @@ class Answer(NamedTuple):
         return not (self.group is Group.UNKNOWN and (self.status == SUPPORTED or self.in_headline.asked_date))
 
     @property
+    def shown_findings(self) -> tuple[Problem, ...]:
+        """The findings of the short answer. The earlier ends of a release stand in its row, or below a date that was asked for."""
+        if self.in_headline.asked_date:
+            return self.findings[:1]
+        return tuple(finding for finding in self.findings if not any(map(finding.is_earlier_phase_of, self.findings)))
+
+    @property
     def shown_passages(self) -> tuple[Rule, ...]:
         """The rules that people are shown. Beside a verdict, those that unread words found mostly miss the point."""
         # Beside a problem, a rule leads only if it is the point of a question.

@@ -65,6 +65,12 @@ class Problem(NamedTuple):
         remarks = fix.text.removeprefix(self.move).strip()
         return self.with_fix(fix._replace(text=f"{move} {remarks}".strip()))._replace(move=move)
 
+    def is_earlier_phase_of(self, other: "Problem") -> bool:
+        """Return whether it is an end of support, and the other is the final end of the same release."""
+        if not self.last_day or not self.move or self.part_of or other.status != NOT_SUPPORTED or other.unless:
+            return False
+        return self.last_day < other.last_day and (self.issuer, self.cause, self.move) == (other.issuer, other.cause, other.move)
+
     def source_age(self, *, full: bool = False) -> str:
         """Return the year of the source in words, or its `full` date."""
         return source_age_in_words(self.source_date if full else self.source_date[:4], self.source_is_final)

@@ -13,6 +13,7 @@ from supportable.facts.third_party import components_of
 from supportable.language.phrases import END_OF_SUPPORT
 from supportable.policy.question import PolicyQuery
 from supportable.redaction.text import redact
+from supportable.upgrades.successors import SERVICE_PACK_OF
 
 
 def reading_of_words(text: str, question: PolicyQuery) -> Reading:
@@ -43,12 +44,17 @@ def name_asked_release(parsed: Parsed) -> str:
 
     >>> name_asked_release(parse("When does Db2 11.5 support end?"))
     'Db2 11.5'
+    >>> name_asked_release(parse("SLES 15 RTM EOL"))
+    'SLES 15 RTM'
     """
-    named = [phrase.words for phrase in parsed.deployment.words if not phrase.implied]
-    if END_OF_SUPPORT not in parsed.cues or len(named) != 1 or " " not in named[0]:
+    named = [phrase for phrase in parsed.deployment.words if not phrase.implied]
+    if END_OF_SUPPORT not in parsed.cues or not named or " " not in named[0].words:
         return ""
-    is_all = parse(named[0]).deployment.node_views() == parsed.deployment.node_views()
-    return named[0] if is_all else ""
+    if any(dict(phrase.fields).keys().isdisjoint(SERVICE_PACK_OF.values()) for phrase in named[1:]):
+        return ""
+    release = " ".join(phrase.words for phrase in named)
+    is_all = parse(release).deployment.node_views() == parsed.deployment.node_views()
+    return release if is_all else ""
 
 
 def name_system(deployment: Deployment) -> str:

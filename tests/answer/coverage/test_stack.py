@@ -404,3 +404,12 @@ def test_a_release_without_a_known_life_cycle_has_no_supported_row():
 
     assert answer.status == "not-covered"
     assert {row.status for row in answer.stack} == {"not-checked"}
+
+
+def test_a_name_cannot_break_a_row_of_markdown(advisor):
+    nodes = [{"name": "a|b", "os": "Windows Server 2022"}, {"name": "c", "os": "Windows Server 2025"}]
+
+    page = advisor.check({"cluster": "Failover Clustering", "nodes": nodes}, as_of=DAY).render("markdown")
+
+    rows = [line for line in page.splitlines() if line.startswith("|")]
+    assert any("a\\|b" in row for row in rows) and not any("a|b" in row for row in rows)

@@ -84,3 +84,11 @@ def test_unrecognised_words_count_in_every_kind_of_check(advisor):
     words = "RHEL 9 Pacemaker with frobnicated disks"
 
     assert advisor.check(deployment_of_words(words), **DAY).answer.status == advisor.ask(words, **DAY).answer.status == "open"
+
+
+def test_the_phases_of_one_ended_release_are_one_problem(advisor):
+    advice = advisor.ask("2 nodes, Debian 11, Pacemaker", **DAY)
+    text = advice.render("text")
+
+    assert len(advice.answer.findings) == 2 and text.count("  Fix ") == 1
+    assert "31 August 2026" in text and "14 August 2024" in text

@@ -17,8 +17,8 @@ from supportable.policy.tables.release_dates import DatedRelease, dated_releases
 from supportable.upgrades.releases import release_of, releases_for
 from supportable.upgrades.successors import SERVICE_PACK_OF
 
-SUPPORT, _EXTENDED = "support", "extended"
-_NAMES = {"mainstream": "mainstream support", _EXTENDED: "long-term support"}
+SUPPORT, _MAINSTREAM, _EXTENDED = "support", "mainstream", "extended"
+_NAMES = {_MAINSTREAM: "mainstream support", _EXTENDED: "long-term support"}
 
 
 def find_entries(field: str, node: Known) -> list[DatedRelease]:
@@ -44,7 +44,10 @@ def list_phases(entries: list[DatedRelease], rule: ClauseOutcome, known: Deploym
     """Yield regular support, then the other phases that have a date. `rule` is the one that ends regular support."""
     days = {name: history[-1].until for entry in entries for name, history in entry.ends.items()}
     regular = SUPPORT if SUPPORT in days else next(iter(days), SUPPORT)
-    yield Phase(regular.replace("-", " "), days.pop(regular, None))
+    last_day = days.pop(regular, None)
+    yield Phase(regular.replace("-", " "), last_day)
+    if last_day and last_day < (days.get(_MAINSTREAM) or ""):
+        del days[_MAINSTREAM]  # Only a later service pack had it for so long.
     selling = next((clause for clause in rule.pack.clauses if clause.offer and rule.clause.id in clause.offer.lifts), None)
     for name, day in days.items():
         if day and name == _EXTENDED and selling and selling.offer:

@@ -49,8 +49,7 @@ def _break_into_lines(text: str, form: Form, width: int) -> list[str]:
 
 def problem_lines(answer: Answer, width: int, paint: Paint, *, said: str = "") -> list[str]:
     """Return the worst problems, each with its fix and source. If the headline has `said` the first, its fix comes at once."""
-    # Below a date that was asked for, the notes have the other ends.
-    problems = list_problems(answer._replace(findings=answer.findings[:1]) if answer.in_headline.asked_date else answer)
+    problems = list_problems(answer._replace(findings=answer.shown_findings))
     shown = [list(problem_entries(alike)) for alike in problems[:PROBLEMS_MAX]]
     if problems and any(finding.clause == said for finding in problems[0]):
         del shown[0][0]

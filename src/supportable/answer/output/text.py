@@ -45,7 +45,8 @@ def _verdict(answer: Answer, width: int, paint: Paint, follow_up: FollowUp) -> l
     asked, related = (rules, []) if answer.asked_about or answer.only_rule else ([], rules)
     problems = problem_lines(answer, width, paint, said=answer.in_headline.problem)
     others = entry_lines(_entries(answer, follow_up), width, paint)
-    return [asked, stack, [*problems, *others], related] if len(answer.problems) == 1 else [asked, stack, problems, others, related]
+    is_one = len(answer.problems) == 1 or len(answer.shown_findings) == 1
+    return [asked, stack, [*problems, *others], related] if is_one else [asked, stack, problems, others, related]
 
 
 def _entries(answer: Answer, follow_up: FollowUp) -> Iterator[entries.Entry]:

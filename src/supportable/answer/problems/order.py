@@ -68,8 +68,10 @@ def _refers_to(failure: Failure, other: Failure) -> bool:
 
 
 def _distinct(problems: Iterable[Problem]) -> tuple[Problem, ...]:
-    """Remove problems that repeat the text of an earlier problem of the same vendor."""
+    """Remove problems that repeat the text of an earlier problem of the same vendor. Of two ends, the first to come stays."""
     by_text: dict[tuple[str, str], Problem] = {}
     for problem in problems:
-        by_text.setdefault((problem.issuer, problem.text), problem)
+        kept = by_text.setdefault((problem.issuer, problem.text), problem)
+        if problem.last_day and problem.last_day < kept.last_day and problem.status == kept.status:
+            by_text[problem.issuer, problem.text] = problem
     return tuple(by_text.values())

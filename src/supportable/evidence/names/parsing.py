@@ -351,6 +351,8 @@ def _numbered(piece: Piece, subject: str, mentions: Sequence[NameMention]) -> tu
     kind = piece.about[0][0]
     if kind == "update":
         return (Meaning({"nodes.os.minor_release": piece.number}),) if subject == "nodes.os" else ()
+    if kind == "rtm" and subject == "nodes.os":
+        return (Meaning({}, {"nodes.os.service_pack": 0}),)
     if kind == "rtm":
         release = _last(mentions, "workload.release")
         if subject != "workload" or not release:
