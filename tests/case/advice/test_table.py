@@ -130,3 +130,16 @@ def test_letters_name_the_consequence_the_finder_and_no_stale_letter(typed):
     typed("case refer c")
     engage = typed("case letter c --kind engage")
     assert "Microsoft found that SIOS LifeKeeper may be" in engage.stdout and "due" not in engage.stderr.lower()
+
+
+@pytest.mark.parametrize(
+    ("system", "demand", "point"),
+    [
+        ("Exchange 2003 on Windows Server 2003 with Veritas Cluster Server", "remove", "ended on 8 April 2014"),
+        ("Oracle Database 19c on VMware vSphere 8", "reproduce", "was not available"),
+    ],
+)
+def test_a_ruling_does_not_repeat_its_headline(typed, system, demand, point):
+    shown = typed(f"{ADVISE} '{system}' --demand {demand}").stdout
+
+    assert " ".join(shown.split()).count(point) == 1

@@ -104,10 +104,11 @@ def _with_headings(items: Sequence[_Item]) -> list[str]:
 
 
 def _warnings(advice: DemandAdvice) -> Iterator[str]:
-    if advice.status in (NOT_SUPPORTED, LIMITED):
-        yield f"The system: {as_sentence(advice.system)}"
-    else:
+    problem = advice.system.split(": ", 1)[-1]
+    if advice.status not in (NOT_SUPPORTED, LIMITED):
         yield from age_warnings(advice.as_of)
+    elif problem not in advice.headline:
+        yield f"The system: {as_sentence(advice.system)}"
     if advice.not_understood:
         yield f"Unchecked: {', '.join(advice.not_understood)}."
 
@@ -148,7 +149,7 @@ def rule_lines(rule: CitedRule, width: int, *, full: bool) -> Iterator[str]:
     """Yield a rule with its quotation and source."""
     quotation = f' "{rule.quotation}"' if rule.quotation and (full or not rule.our_reading) else ""
     yield from wrap_lines(printable(f"- {'Our reading: ' if rule.our_reading else ''}{rule.text}{quotation}"), width, 2, 4)
-    if rule.note:
+    if rule.note and (full or not rule.is_replaced):
         yield from wrap_lines(f"Note: {rule.note}.", width, 4, 6)
     if rule.document and full:
         yield from wrap_lines(printable(f"{rule.document} ({rule.revision})"), width, 4, 6)

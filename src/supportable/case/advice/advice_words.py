@@ -23,6 +23,8 @@ from supportable.verdict.words import CONFIDENCE_WORDS, cited, dated
 
 EXPECTATIONS_MAX = 4
 
+_REPLACED = "According to a text that is no longer current"
+
 
 class CitedRule(NamedTuple):
     """A rule as a sentence, with its source. `quotation` is empty where the pack has only a paraphrase.
@@ -41,6 +43,11 @@ class CitedRule(NamedTuple):
     note: str
     source_age: str = ""
 
+    @property
+    def is_replaced(self) -> bool:
+        """Whether the sentence itself warns that its text was replaced."""
+        return self.text.startswith(_REPLACED)
+
 
 def cited_rule(duty: DutyStatus, situation: Situation) -> CitedRule:
     """Return a duty with its source."""
@@ -48,7 +55,7 @@ def cited_rule(duty: DutyStatus, situation: Situation) -> CitedRule:
     pack = situation.sources[clause.id]
     text = _sentence(duty, situation)
     if duty.replaced:
-        text = f"According to a text that is no longer current: {text}"
+        text = f"{_REPLACED}: {text}"
     if pack.life_cycle:
         return CitedRule(clause.id, text, "", "", "", "", our_reading=True, note="")
     document = pack.document(clause.citation.document)
