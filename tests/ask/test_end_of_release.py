@@ -104,6 +104,14 @@ def test_mainstream_support_does_not_outlast_a_service_pack():
     assert "ended on 9 April 2013" in text and "Mainstream" not in text
 
 
+@pytest.mark.parametrize("question", ["RHEL 9.4 EOL", "SQL Server 2014 EOL", "Exchange SE EOL"])
+def test_markdown_has_the_date_and_its_source_and_no_other_rules(question):
+    advice = ADVISOR.ask(question, **DAY)
+    page = advice.render("markdown")
+
+    assert page.startswith(f"**{advice.answer.headline}**") and "https://" in page and "not checked" not in page
+
+
 def test_an_unknown_end_is_called_unknown():
     answer = ADVISOR.ask("When does Pacemaker 2.1 go end of life?", **DAY).answer
 

@@ -11,7 +11,7 @@ from collections.abc import Callable, Iterator, Sequence
 from supportable.answer.age import life_cycles_note
 from supportable.answer.answer import Answer
 from supportable.answer.judgement import Judgement
-from supportable.answer.output.entries import describe_expiry, describe_missing_documents, describe_other_ages
+from supportable.answer.output.entries import describe_expiry, describe_missing_documents, describe_other_ages, merge_case_notes
 from supportable.answer.output.evidence_words import describe_evidence
 from supportable.answer.output.headline import NO_RULE
 from supportable.answer.output.rule_text import STANCES, scope_of, source_of
@@ -31,6 +31,11 @@ _LINE_START = re.compile(r"\A(\d*)([-+.)=])")
 def render(judgement: Judgement) -> str:
     """Return the report."""
     page = outline(judgement)
+    if page.answer is not None and page.answer.in_headline.asked_date:
+        # The rules for a whole system were not asked about.
+        addresses = [problem.address for problem in page.answer.findings] + [end.address for end in page.answer.end_pages]
+        sources = [f"Source: {prose(address)}\n" for address in dict.fromkeys(addresses)]
+        return "\n".join([*_summary(page.answer), *sources])
     lines = [*_answer(page)]
     for title, body in (
         ("Reasons", _by_issuer(page, _why)),
@@ -174,7 +179,7 @@ def _summary(answer: Answer) -> Iterator[str]:
     yield from _rules_and_problems(answer)
     yield from (f"- {NO_RULE}: {prose(text)}" for text in answer.not_covered)
     yield from (f"  - {prose(printable(text))}" for text in describe_missing_documents(answer))
-    yield from (f"- {prose(printable(note.text))}" for note in answer.third_party)
+    yield from (f"- {prose(printable(note))}" for note in merge_case_notes(answer))
     yield from (f"- {prose(printable(advice.text))}" for advice in answer.other_advice)
     yield from (f"- {prose(printable(contradiction.text))}" for contradiction in answer.contradictions)
     yield from (f"- Question: {prose(question.text)}" for question in answer.questions)

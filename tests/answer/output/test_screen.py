@@ -92,3 +92,10 @@ def test_the_phases_of_one_ended_release_are_one_problem(advisor):
 
     assert len(advice.answer.findings) == 2 and text.count("  Fix ") == 1
     assert "31 August 2026" in text and "14 August 2024" in text
+
+
+@pytest.mark.parametrize("form", ["text", "markdown", "html"])
+def test_products_that_support_treats_alike_share_a_sentence(advisor, form):
+    advice = advisor.ask("SQL Server 2022 Always On, two Windows Server 2022 nodes, CrowdStrike and Commvault", **DAY)
+
+    assert " ".join(advice.render(form).split()).count("remove CrowdStrike or Commvault") == 1

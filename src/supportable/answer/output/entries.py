@@ -13,7 +13,7 @@ from supportable.answer.output.fix_order import order_by_fixes
 from supportable.answer.output.follow_up import FollowUp
 from supportable.answer.output.headline import NO_RULE, as_sentence
 from supportable.answer.output.next_step_words import describe_due, describe_extensions
-from supportable.answer.parts import Assumption, ComponentNote, OpenQuestion
+from supportable.answer.parts import Assumption, OpenQuestion
 from supportable.answer.problem import Problem
 from supportable.answer.stack_row import Layer
 from supportable.answer.status import LIMITED, NOT_SUPPORTED, OPEN, SUPPORTED
@@ -280,8 +280,7 @@ def unchecked_entry(answer: Answer, *, full: bool = False) -> Entry:
 def case_entries(answer: Answer) -> Iterator[Entry]:
     """Yield the first thing that a vendor does about third parties in a support case."""
     if answer.third_party and not answer.depends_on_purchase and not explain_limited_support(answer):
-        alike = [note for note in answer.third_party if note.template == answer.third_party[0].template]
-        yield Entry("In a case", [_one_note(alike)])
+        yield Entry("In a case", list(merge_case_notes(answer))[:1])
 
 
 def explain_limited_support(answer: Answer) -> list[str]:
@@ -292,13 +291,12 @@ def explain_limited_support(answer: Answer) -> list[str]:
     return [note.text for note in notes if note.address == answer.findings[0].address]
 
 
-def _one_note(alike: Sequence[ComponentNote]) -> str:
-    """Return one sentence for all the components that it is about."""
-    first = alike[0]
-    if len(alike) == 1:
-        return first.text
-    names = joined([note.component.name for note in alike], "or")
-    return as_sentence(first.component._replace(product=names, maker="its vendor").fill(first.template))
+def merge_case_notes(answer: Answer) -> Iterator[str]:
+    """Yield what vendors do about third parties, each sentence once for all the components that it is about."""
+    for template in dict.fromkeys(note.template for note in answer.third_party):
+        first, *others = [note for note in answer.third_party if note.template == template]
+        names = joined([note.component.name for note in (first, *others)], "or")
+        yield as_sentence(first.component._replace(product=names, maker="its vendor").fill(template)) if others else first.text
 
 
 def _limits_the_answer(assumption: Assumption) -> bool:

@@ -169,7 +169,7 @@ def _collect_entries(answer: Answer, follow_up: FollowUp) -> Iterator[Entry]:
     yield from entries.action_entries(answer, follow_up)
     yield entries.confirm_entry(answer)
     yield entries.unchecked_entry(answer, full=True)
-    yield Entry("In a case", [note.text for note in answer.third_party])
+    yield Entry("In a case", list(entries.merge_case_notes(answer)))
     yield entries.assumed_entry(answer)
     # Each question has its reply in the list of questions.
     asked = {question.fields for question in answer.questions}
