@@ -56,9 +56,9 @@ def _fewest(planner: Planner, cost: int, left: frozenset[int], nodes_max: int) -
     for number in sorted(left):
         if number in left and len(left) > 1:
             met = frozenset(range(len(planner.space.requirement_set.requirements))) - left | {number}
-            cheaper = planner.cheapest(cost, met, nodes_max // 10, quickly=False)
-            if cheaper.choice is not None:
-                left = _unmet_after(planner, cheaper.choice)
+            cheaper = planner.find_any(cost, met, nodes_max // 10)
+            if cheaper is not None:
+                left = _unmet_after(planner, cheaper)
     return left
 
 

@@ -34,9 +34,9 @@ def installed() -> bool:
     return find_spec("pysat") is not None
 
 
-def cheapest(planner: Planner, below: int = NEVER, only: Collection[int] | None = None) -> SearchResult:
-    """Return the cheapest choice that costs less than `below`; with `only`, no other requirement counts."""
-    formula = _Formula(planner)
+def cheapest(planner: Planner, below: int = NEVER, only: Collection[int] | None = None, *, priced: bool = True) -> SearchResult:
+    """Return the cheapest choice that costs less than `below`; with `only`, no other requirement counts. Unless `priced`, all is free."""
+    formula = _Formula(planner, priced=priced)
     rounds = 0
     try:
         while True:
@@ -85,11 +85,12 @@ class _State(NamedTuple):
 class _Formula:
     """The formula built so far, and its solver."""
 
-    def __init__(self, planner: Planner) -> None:
+    def __init__(self, planner: Planner, *, priced: bool = True) -> None:
         # Imported here because most plans never need the solver.
         from pysat.formula import WCNF
 
         self.planner, self.space = planner, planner.space
+        self._is_priced = priced
         self._formula: Anything = WCNF()
         self._formula.append([YES])
         self._solver: Anything = None
@@ -180,7 +181,8 @@ class _Formula:
             again = [_State(self._new(), option.value) for option in self.space.options(slot, True)]
         states = (held, *direct, *unset, *again)
         self._exactly_one([state.literal for state in states])
-        self._price([(state.literal, option.cost) for state, option in zip(direct, options, strict=True)])
+        if self._is_priced:
+            self._price([(state.literal, option.cost) for state, option in zip(direct, options, strict=True)])
         self._choosing.update((state.literal, (slot, state.value)) for state in (*direct, *again))
         self._own[slot] = self._either([state.literal for state in direct])
         if resetters:

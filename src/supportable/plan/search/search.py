@@ -110,6 +110,13 @@ class Planner:
         looked_at = result.looked_at + quick.looked_at
         return quick._replace(proven=quick.cost <= result.at_least, at_least=result.at_least, looked_at=looked_at)
 
+    def find_any(self, below: int, only: Collection[int], nodes_max: int) -> Choice | None:
+        """Return a choice that meets these requirements for less than `below`, if one is found. It need not be the cheapest."""
+        if self._solver_started and self.fall_back is not None:
+            # For many nodes, the proof that nothing is cheaper can take minutes.
+            return self.fall_back.cheapest(self, below, only, priced=below < NEVER).choice
+        return self.cheapest(below, only, nodes_max, quickly=False).choice
+
     def _search(
         self, below: int, only: Collection[int] | None, nodes_max: int, greed: int, evaluations_max: int | None = None
     ) -> SearchResult:
@@ -327,7 +334,9 @@ class Planner:
 class Solver(Protocol):
     """An exact solver for searches that take too long. `others` works like `alternatives.others`."""
 
-    def cheapest(self, planner: Planner, below: int = NEVER, only: Collection[int] | None = None) -> SearchResult: ...
+    def cheapest(
+        self, planner: Planner, below: int = NEVER, only: Collection[int] | None = None, *, priced: bool = True
+    ) -> SearchResult: ...
 
     def others(self, planner: Planner, first: SearchResult, limit: int) -> tuple[tuple[Choice, ...], bool]: ...
 
