@@ -257,3 +257,12 @@ def test_an_alternative_that_gains_no_time_is_not_offered():
 
 def test_a_release_given_as_the_level_gets_the_name_of_its_option(command):
     assert "--want" in command("plan", GROUP, "--to", "SQL Server 2022").stderr
+
+
+@pytest.mark.system("plans for a large cluster")
+def test_too_many_members_do_not_keep_an_ended_application_on_a_new_system():
+    """Each release has its own rule on the number of members. Without a known hypervisor, the solver has most to rule out."""
+    planned = plan("workload: Exchange 2010 SP2 DAG\nos: Windows Server 2008 R2 SP1 Enterprise\nhypervisor: Zorbvisor\nnodes: 20\n")
+
+    (remaining,) = planned.advice.meanwhile[-1].after.findings
+    assert not planned.plan.ways and "16" in remaining.text

@@ -9,6 +9,7 @@ from __future__ import annotations
 from typing import NamedTuple
 
 from supportable.answer.answer import Answer
+from supportable.facts.conditions import Count
 from supportable.facts.field_names import MINOR
 from supportable.plan.schedule.after import ResultEvaluator
 from supportable.plan.schedule.escapes import find_escapes
@@ -81,7 +82,11 @@ def plan_despite_blockers(search: TargetSearch, blocked: TargetResult, answers: 
         # A wish that can be carried out keeps its steps, although support for the product has ended.
         ended = [requirement for requirement in failing if requirement.clause.life_cycle]
         is_wish_blocked = ended and any(requirement.pack.issuer == YOU for requirement in failing)
-        search.blockers |= {requirement.clause.id for requirement in (ended if is_wish_blocked else failing)}
+        blockers = ended if is_wish_blocked else failing
+        # A later release may have its own rule for the same fault, which must not keep the system on the old one.
+        faults = [rule.clause.requires for rule in blockers if isinstance(rule.clause.requires, Count)]
+        repeating = [rule for rule in search.requirement_set.requirements if rule.clause.requires in faults]
+        search.blockers |= {rule.clause.id for rule in (*blockers, *repeating)}
         result = plan_for_today(search, answers, before)
     return result
 
