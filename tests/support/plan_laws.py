@@ -42,6 +42,9 @@ def escaped_faults(answer, planned):
         if problem.remedy is None or not problem.remedy.effects.sets or problem.clause in shown:
             continue
         parts = {field for field, _ in (*problem.remedy.effects.sets, *problem.cause)}
+        if "edition" in problem.remedy.text:
+            # The fix offers another edition as its second cure.
+            parts.update(field for field in problem.fields if field.endswith("edition"))
         if changed.isdisjoint(parts):
             yield f"it only escapes: {problem.text}"
 

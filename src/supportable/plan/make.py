@@ -318,7 +318,9 @@ class Planning:
         reached = lasting(now)
         if request.reasons:
             on_progress("searching for alternatives and ruling out cheaper plans")
-        result = plan_of(reached.planner, answers.packs, reached.found, first=first, reasons=request.reasons)
+        result = plan_of(
+            reached.planner, answers.packs, reached.found, first=first, must_ask=baseline.waits_for_system, reasons=request.reasons
+        )
         result = with_due_update(result, reached.planner, answers, until)
         way = result.ways[0] if result.ways else None
         meanwhile: tuple[Phase, ...] = ()

@@ -18,7 +18,7 @@ from supportable.answer.evaluation.judged import ClauseOutcome
 from supportable.answer.evaluation.questions import IDENTITY
 from supportable.answer.judgement import Judgement
 from supportable.answer.locations import UNNAMED
-from supportable.answer.problems.findings import Failure, failing, failures
+from supportable.answer.problems.findings import Failure, Found, failing, failures
 from supportable.answer.targets import moved
 from supportable.facts.collapsed_nodes import CollapsedNodes
 from supportable.facts.conditions import All, Condition, Count, Order, conjuncts, walk
@@ -89,6 +89,11 @@ class Baseline(NamedTuple):
         """The issuers that are involved now, or after a discontinued operating system is replaced."""
         later = self.successor.involved if self.successor is not None else ()
         return tuple(dict.fromkeys((*self.context.involved, *later)))
+
+    @property
+    def waits_for_system(self) -> bool:
+        """Whether there is a problem whose fix depends on the unknown operating system. A plan without that fix would hide it."""
+        return any(failure.found is Found.ON_EVERY_SYSTEM for failure in self.failures)
 
 
 def baseline_of(

@@ -129,11 +129,18 @@ class Plan(NamedTuple):
 
 
 def plan_of(
-    planner: Planner, packs: Sequence[Compiled], found: SearchResult | None = None, *, first: Sequence[str] = (), reasons: bool = True
+    planner: Planner,
+    packs: Sequence[Compiled],
+    found: SearchResult | None = None,
+    *,
+    first: Sequence[str] = (),
+    must_ask: bool = False,
+    reasons: bool = True,
 ) -> Plan:
     """Return the plan for a planner's space. `packs` are used for the verdicts before and after.
 
     `found` is the search result, if already known. `first` are fields that must be known before planning, unless something fails.
+    With `must_ask`, they are asked for even then.
     Without `reasons`, neither alternatives nor the reason against a cheaper plan are searched for.
     """
     space = planner.space
@@ -153,7 +160,7 @@ def plan_of(
         core_smallest=True,
     )
     blocking = planner.unmet_after({})
-    if first and not set(blocking) - {NO_POLICY_APPLIES}:
+    if first and (must_ask or not set(blocking) - {NO_POLICY_APPLIES}):
         return plan._replace(proven=False, all_listed=False, first=tuple(_first(planner, space.slots_of(first))))
     if not blocking:
         return plan._replace(met=True)
