@@ -277,7 +277,7 @@ class Planning:
         involved = named or ((*baseline.involved, *joining) if first == baseline.first else self._issuers)
         answers_on = partial(self._answers_on, deployment=read, involved=involved, brief=among_many)
         divisions = divisions_of(known, model, request.allow, request.want)
-        carried = find_carried_rules(baseline.context)
+        carried = find_carried_rules(baseline.context, baseline.failures)
         answers, key = answers_on(question.as_of), (named, involved, divisions, carried)
         keep = kept_together((*request.keep, *_releases_of_wanted_updates(request, known)), known)
         terms = Constraints(

@@ -6,6 +6,7 @@ from collections.abc import Iterable
 from typing import NamedTuple
 
 from supportable.answer.evaluation.context import Context
+from supportable.answer.problems.findings import Failure, Found
 from supportable.answer.problems.last_guide import find_last_guide
 from supportable.facts.conditions import Condition, Order, Present, fold, holds
 from supportable.facts.field_names import HYPERVISOR_VERSION
@@ -25,12 +26,18 @@ class CarriedRules(NamedTuple):
         return [compiled.derived(_carry_over, self) or compiled for compiled in packs] if self.clauses else list(packs)
 
 
-def find_carried_rules(context: Context) -> CarriedRules:
+def find_carried_rules(context: Context, failures: Iterable[Failure]) -> CarriedRules:
     """Return the rules that a system could escape by an upgrade of its hosts."""
     guide = find_last_guide(context)
     if guide is None or guide.is_outgrown:
         return CarriedRules()
-    return CarriedRules(frozenset(failure.judged.clause.id for failure in guide.list_failures(context)), guide.version)
+    carried = guide.list_failures(context)
+    for failure in failures:
+        # This one shows only with a value in place of a missing fact.
+        if failure.found is Found.FOR_EVERY_VALUE and failure.fails_in is not None:
+            tried = guide.list_failures(context._replace(known=failure.fails_in))
+            carried += [other for other in tried if other.judged.required == failure.judged.required]
+    return CarriedRules(frozenset(failure.judged.clause.id for failure in carried), guide.version)
 
 
 def _carry_over(pack: Pack, rules: CarriedRules) -> Compiled | None:
