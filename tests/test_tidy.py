@@ -121,7 +121,7 @@ OUTER = {
     "language": "words",
     "pages": "html",
     "plan": "apply make",
-    "plan/model": "dated_packs",
+    "plan/model": "dated_packs loading",
     "plan/search": "maxsat",
     "policy": "cache load pack_copies pack_revisions packs question vocabularies",
     "policy/folders": "installed_dates pack_files pack_writing updates",
