@@ -115,3 +115,10 @@ def test_a_product_does_not_contradict_the_hypervisor_it_is_built_on():
     assert value(deployment_with(kvm, proxmox), "nodes.hypervisor") == "proxmox-ve"
     assert value(deployment_with(kvm, kvm), "nodes.hypervisor") == "kvm"
     assert value(deployment_with(xen, proxmox), "nodes.hypervisor") is None
+
+
+def test_broadcast_implies_its_transport():
+    """Otherwise the default transport would be assumed, to which the rule on broadcast does not apply."""
+    deployment = deployment_with(("nodes.os.release", "rhel-9"), ("cluster.broadcast_over_ipv6", True))
+
+    assert value(derive(deployment, for_answer=True), "cluster.transport") == "udp"

@@ -27,3 +27,8 @@ derived:
     why: SBD is named beside fence_kdump
     usual: true
     rank: 350
+
+  - when: {cluster.broadcast_over_ipv6: true}
+    then: {cluster.transport: udp}
+    why: broadcast is a mode of the udp transport
+    usual: true
