@@ -99,3 +99,7 @@ def test_a_pending_move_never_makes_an_ended_release_fine(sweep):
                 cases += [move.format(old=ended[-1], new=names[-1]) for move in PENDING_MOVES]
     fine = [words for words in sweep.of(cases, sample=6, key=str) if ask(words).answer.group == "fine"]
     assert cases and not fine, "\n".join(fine)
+
+
+def test_a_courtesy_is_quoted_beside_a_problem_too():
+    assert not list(find_violations("SAP HANA 2.0 on SIOS LifeKeeper in Azure", COURTESIES[0]))

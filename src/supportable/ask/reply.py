@@ -119,9 +119,10 @@ def reply(
         chosen = add_yes_or_no(chosen, asked)
         if parsed.before_move is not None:
             chosen = add_present_system(chosen, words, _decide_present(parsed.before_move, engine, given))
-    frame = chosen.frame._replace(is_question=any(map(asks, sentences_of(parsed.text))))
-    if chosen.decision.status == SUPPORTED:
-        frame = frame._replace(skipped_words=tuple(quotation.words for quotation in parsed.quotations if quotation.is_stray))
+    frame = chosen.frame._replace(
+        is_question=any(map(asks, sentences_of(parsed.text))),
+        skipped_words=tuple(quotation.words for quotation in parsed.quotations if quotation.is_stray),
+    )
     return Reply(chosen.judgement._replace(asked=redact(words)), _name_unsigned(chosen, compiled), frame)
 
 
