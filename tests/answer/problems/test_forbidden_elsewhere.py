@@ -84,3 +84,10 @@ def test_a_vendor_of_the_system_does_not_warn_with_a_rule_for_its_other_products
     path.write_text(f"workload: Exchange SE\nos: Windows Server 2022\nnodes: 2\ncluster: {{service: mscs, {setting}}}\n")
 
     assert not check([path], as_of=DAY, known=DAY, cache=CACHE).answer.forbidden_elsewhere
+
+
+def test_a_setting_with_a_warning_is_not_called_unchecked(checked):
+    answer = checked("Debian 11", more="hypervisor: ESXi 6.7").answer
+    assert answer.headline.endswith(WARNING)
+    assert "cluster.fencing_enabled" in answer.not_judged
+    assert not answer.unchecked_items

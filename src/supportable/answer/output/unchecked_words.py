@@ -54,7 +54,8 @@ def name_unchecked(decision: Decision, said: Collection[str], skipped: Iterable[
 def _name_facts_without_rule(decision: Decision) -> Iterator[str]:
     """Yield the stated facts that no rule reads, in the user's words where those say nothing else."""
     fields = decision.details.not_judged
-    for field in fields:
+    warned = {field for alike in decision.forbidden_elsewhere for problem in alike for field in problem.fields}
+    for field in (field for field in fields if field not in warned):
         if field.startswith(OF_THE_SYSTEM):
             continue  # An edition or a minor release comes with the name of a system, which has its row.
         if field == SERVES and decision.words.warnings:
