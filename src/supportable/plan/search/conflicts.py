@@ -42,10 +42,10 @@ def _irreducible(planner: Planner, cost: int, numbers: frozenset[int], nodes_max
     left = numbers
     while left:
         numbers |= left
-        cheaper = planner.cheapest(cost, numbers, nodes_max, quickly=False)
+        cheaper = planner.find_any(cost, numbers, nodes_max)
         left = _unmet_after(planner, cheaper.choice) if cheaper.choice is not None else frozenset()
     for number in sorted(numbers):
-        without = planner.cheapest(cost, numbers - {number}, nodes_max // 10, quickly=False)
+        without = planner.find_any(cost, numbers - {number}, nodes_max // 10)
         if without.choice is None and without.proven:
             numbers -= {number}
     return tuple(sorted(numbers))
@@ -56,7 +56,7 @@ def _fewest(planner: Planner, cost: int, left: frozenset[int], nodes_max: int) -
     for number in sorted(left):
         if number in left and len(left) > 1:
             met = frozenset(range(len(planner.space.requirement_set.requirements))) - left | {number}
-            cheaper = planner.find_any(cost, met, nodes_max // 10)
+            cheaper = planner.find_any(cost, met, nodes_max // 10).choice
             if cheaper is not None:
                 left = _unmet_after(planner, cheaper)
     return left

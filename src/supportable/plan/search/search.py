@@ -110,12 +110,12 @@ class Planner:
         looked_at = result.looked_at + quick.looked_at
         return quick._replace(proven=quick.cost <= result.at_least, at_least=result.at_least, looked_at=looked_at)
 
-    def find_any(self, below: int, only: Collection[int], nodes_max: int) -> Choice | None:
-        """Return a choice that meets these requirements for less than `below`, if one is found. It need not be the cheapest."""
+    def find_any(self, below: int, only: Collection[int], nodes_max: int) -> SearchResult:
+        """Search for a choice that meets these requirements for less than `below`. It need not be the cheapest."""
         if self._solver_started and self.fall_back is not None:
             # For many nodes, the proof that nothing is cheaper can take minutes.
-            return self.fall_back.cheapest(self, below, only, priced=below < NEVER).choice
-        return self.cheapest(below, only, nodes_max, quickly=False).choice
+            return self.fall_back.cheapest(self, below, only, priced=below < NEVER)
+        return self.cheapest(below, only, nodes_max, quickly=False)
 
     def _search(
         self, below: int, only: Collection[int] | None, nodes_max: int, greed: int, evaluations_max: int | None = None
