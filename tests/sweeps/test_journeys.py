@@ -55,6 +55,9 @@ def click(console, page, question):
         if find_form(page.text, button):
             return console.press(page.text, button)
     if form := find_form(page.text, "Don't know"):
+        if "None of these" in form.buttons:
+            # The first button of the usual faults sends the ticked boxes, and none is ticked.
+            return console.press(page.text, "None of these")
         if choices := [text for text in form.buttons if text != "Don't know"]:
             # The first is the usual one. A fault would give a verdict without settling anything.
             return console.press(page.text, choices[0])
