@@ -93,6 +93,16 @@ def test_a_cluster_that_cannot_fence_is_not_fine(tmp_path):
         assert (advice.answer.status, advice.answer.group, listed.group(DAY[1])) == ("supported", group, group)
 
 
+@pytest.mark.parametrize(("service", "group"), [("none", "fine"), ("Pacemaker", "unknown")])
+def test_only_a_cluster_can_lose_its_quorum(tmp_path, service, group):
+    path = tmp_path / "one.yaml"
+    path.write_text(f"workload: file server\nos: RHEL 9\nnodes: 1\ncluster: {{service: {service}, have_quorum: false}}\n")
+    answer = Advisor().check(read_evidence([path]), as_of=DAY[1], known=DAY[1]).answer
+
+    assert answer.group == group
+    assert ("has no quorum" in " ".join(answer.notes)) == (group == "unknown")
+
+
 @pytest.mark.parametrize(
     ("name", "fitting", "unfit"),
     [

@@ -40,7 +40,9 @@ def observe_fault(kind: FaultKind, name: str, source: Source) -> Observation:
 def find_faults(deployment: Deployment) -> tuple[Fault, ...]:
     """Return the faults that a deployment's facts show."""
     faults = []
-    if deployment.values.get(FaultKind.NO_QUORUM.value) is False:
+    # An inventory may say "quorum: no" of a machine that is in no cluster, and so has no quorum to lose.
+    is_alone = isinstance(deployment.fact(SERVICE), Absent) and len(deployment.nodes) == 1
+    if deployment.values.get(FaultKind.NO_QUORUM.value) is False and not is_alone:
         faults.append(Fault(FaultKind.NO_QUORUM))
     kinds = [FaultKind.OFFLINE_NODE, FaultKind.FAILED_DEVICE]
     # The resource of a witness that was given up may be left behind.
