@@ -17,10 +17,10 @@ from supportable import Known, deployment_from, load_packs
 from supportable.cli.settings import Settings, settings_of
 from supportable.policy.folders.updates import is_signed, updated_packs
 
-COMMITS = ("6a6ff35", "38bc4d2b", "a02f2cf6", "6cdb5850", "cc02afd8", "0c9d3b25", "6d637e06")
+COMMITS = ("6a6ff35", "38bc4d2b", "a02f2cf6", "6cdb5850", "cc02afd8", "0c9d3b25", "6d637e06", "75946d48")
 DAYS = ("--as-of", "2026-12-18", "--known", "2026-12-18")
-SINCE_38BC4D2B = pytest.mark.parametrize("made", ["38bc4d2b", "a02f2cf6", "6cdb5850", "cc02afd8", "0c9d3b25", "6d637e06"], indirect=True)
-SINCE_A02F2CF6 = pytest.mark.parametrize("made", ["a02f2cf6", "6cdb5850", "cc02afd8", "0c9d3b25", "6d637e06"], indirect=True)
+SINCE_38BC4D2B = pytest.mark.parametrize("made", COMMITS[COMMITS.index("38bc4d2b") :], indirect=True)
+SINCE_A02F2CF6 = pytest.mark.parametrize("made", COMMITS[COMMITS.index("a02f2cf6") :], indirect=True)
 """For what earlier commits did not record."""
 
 
