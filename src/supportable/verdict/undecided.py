@@ -60,6 +60,34 @@ class _Remainder(NamedTuple):
         return _Run(self.pack, runs, _joined(shared, lenient), _joined(shared, strict))
 
 
+class _Runner:
+    """Runs each pack once for the same values of the facts that it reads: probes differ in one fact, which most packs do not read."""
+
+    def __init__(self, remainders: Sequence[_Remainder], deployment: Deployment, missing: Sequence[FactRef]) -> None:
+        self._remainders = remainders
+        self._deployment = deployment
+        self._slots_read = [_list_slots_read(remainder, missing) for remainder in remainders]
+        self._known_runs: dict[object, _Run] = {}
+
+    def run(self, assignment: Assignment) -> list[_Run]:
+        """Return the run of each pack, with these values for missing facts."""
+        facts = None
+        runs = []
+        for number, slots in enumerate(self._slots_read):
+            key = (number, *map(assignment.get, slots))
+            run = self._known_runs.get(key)
+            if run is None:
+                facts = facts or assigned(self._deployment, assignment)
+                run = self._known_runs[key] = self._remainders[number].run(*facts)
+            runs.append(run)
+        return runs
+
+
+def _list_slots_read(remainder: _Remainder, slots: Sequence[FactRef]) -> list[FactRef]:
+    fields = _index_clauses_by_field([remainder])
+    return [(field, item) for field, item in slots if field in fields]
+
+
 def _joined(first: Outcomes, other: Outcomes) -> Outcomes:
     """Return the bounds of two sets of clauses together. A higher number is a worse tier."""
     _, applies, best, worst, literal = other
@@ -114,11 +142,10 @@ def search_for(deployment: Deployment, packs: list[Compiled], cache: Remainders 
     undecided = [(clause, remainder.pack.matrices) for remainder in remainders for clause in remainder.unknown]
     ambiguous = tuple(clause.id for remainder in remainders for clause in remainder.parts.lenient.pack.clauses)
     clauses_by_field = _index_clauses_by_field(remainders)
+    runner = _Runner(remainders, padded, missing)
 
     def probe(assignment: Assignment) -> Probe:
-        values, listings = assigned(padded, assignment)
-        runs = [remainder.run(values, listings) for remainder in remainders]
-        return _judge_runs(remainders, runs, has_two_readings=bool(ambiguous))
+        return _judge_runs(remainders, runner.run(assignment), has_two_readings=bool(ambiguous))
 
     def find_clauses_reading(slot: FactRef) -> frozenset[int]:
         field, _ = slot
