@@ -41,8 +41,9 @@ test-system: $(VENV)/.dev prebuilt
 	@$(BIN)/mypy
 
 sweep: $(VENV)/.test prebuilt
-	@# All cases of every sweep, or of one: `make sweep SWEEP=cases`.
-	@$(BIN)/python -m pytest -n logical --maxprocesses 8 --whole -rfEs $(if $(SWEEP),tests/sweeps/test_$(SWEEP).py,tests/sweeps)
+	@# All cases of the tests that CI samples. `SWEEP=cases` selects a file of tests/sweeps, and `SWEEP=tests/plan` any path.
+	@$(BIN)/python -m pytest -n logical --maxprocesses 8 --whole -m swept -rfEs \
+	  $(foreach name,$(or $(SWEEP),tests),$(or $(wildcard tests/sweeps/test_$(name).py),$(name)))
 
 test-lowest: $(VENV)/.python
 	@# The tests that depend most on libraries, with the lowest declared versions.

@@ -39,7 +39,7 @@ import command_runs  # noqa: E402 - after the loader is replaced
 from postgresql_server import Server, shared_server  # noqa: E402
 from prerequisites import EVIDENCE, HAS_EVIDENCE, NO_EVIDENCE, SHARED, check_system_marker  # noqa: E402
 
-pytest_plugins = ["pytester", "sampling", "selection", "sweeping"]
+pytest_plugins = ["pytester", "sampling", "sweeping", "selection"]
 
 # Generating whole packs takes its time; on a busy machine that is no failure.
 settings.register_profile("fixed", deadline=None, derandomize=True, print_blob=True, suppress_health_check=[HealthCheck.too_slow])

@@ -1,4 +1,4 @@
-"""Each test and each case of a law runs in exactly one of `make test` and `make test-system`."""
+"""Each case of a law runs in exactly one of `make test` and `make test-system`, or is left to `make sweep`."""
 
 from __future__ import annotations
 
@@ -32,13 +32,41 @@ def test_loop(part):
     for value in part.of(range(12), one_in=4):
         print(f"<loop {value}>")
 """
+SWEPT_LAWS = """
+import pytest
+from hypothesis import given, settings, strategies as st
+
+@pytest.mark.swept(sample=8)
+@pytest.mark.sampled(one_in=4)
+@settings(max_examples=20, derandomize=True)
+@given(st.uuids())
+def test_examples(value):
+    print(f"<example {value}>")
+
+@pytest.mark.swept(sample=8)
+@pytest.mark.sampled(one_in=4)
+@pytest.mark.parametrize("value", range(20))
+def test_parameters(value):
+    print(f"<parameter {value}>")
+
+@pytest.fixture
+def values(part, sweep):
+    return part.of(sweep.of(range(20), sample=8), one_in=4)
+
+def test_loop(values):
+    for value in values:
+        print(f"<loop {value}>")
+
+def test_ordinary():
+    print("<ordinary>")
+"""
 
 
 @pytest.fixture
 def run_tests(pytester, monkeypatch):
     """Return a function that runs a file of tests with this project's plugins and markers."""
     monkeypatch.setenv("PYTHONPATH", str(TESTS / "support"))
-    options = ["-c", TESTS.parent / "pyproject.toml", "--rootdir=.", "-p", "sampling", "-p", "selection", "-s"]
+    options = ["-c", TESTS.parent / "pyproject.toml", "--rootdir=.", "-p", "sampling", "-p", "sweeping", "-p", "selection", "-s"]
     return lambda text, *more: pytester.runpytest_subprocess(pytester.makepyfile(text), *options, *more)
 
 
@@ -61,6 +89,16 @@ def test_the_two_commands_divide_the_cases_of_a_law(run_tests):
         assert (len(sample), len(rest)) == (3, 9)
         # Hypothesis begins every run with its simplest example.
         assert len({*sample, *rest}) >= (11 if kind == "example" else 12)
+
+
+@pytest.mark.system("starts pytest three times")
+def test_ci_divides_the_sample_of_a_swept_law_and_make_sweep_runs_all_its_cases(run_tests):
+    commands = [("-m", "not system"), ("-m", "system"), ("-m", "swept", "--whole")]
+    outputs = [run_tests(SWEPT_LAWS, *options).stdout.str() for options in commands]
+
+    for kind in ("example", "parameter", "loop"):
+        assert [output.count(f"<{kind} ") for output in outputs] == [2, 6, 20], kind
+    assert ["<ordinary>" in output for output in outputs] == [True, False, False]
 
 
 def test_a_system_test_needs_a_reason(run_tests):

@@ -1,13 +1,15 @@
-"""A pytest plugin that splits a law into a seeded sample for `make test`, and the rest."""
+"""A pytest plugin that divides the cases that CI runs: a seeded sample for `make test`, and the rest for `make test-system`."""
 
 from __future__ import annotations
 
 import hashlib
 from collections import defaultdict
 from collections.abc import Callable, Iterable
+from contextlib import AbstractContextManager
 from enum import Enum
 from math import ceil
 from typing import TypeVar
+from unittest.mock import patch
 
 import pytest
 from hypothesis import is_hypothesis_test, settings
@@ -72,14 +74,17 @@ def pytest_pyfunc_call(pyfuncitem):
     if not marker or not is_hypothesis_test(test):
         return (yield)
     part = pyfuncitem.callspec.params["part_of_examples"]
-    # Hypothesis has no public way to change the settings of a test that already has some.
     whole = test._hypothesis_internal_use_settings
     count = len(part.of(range(whole.max_examples), **marker.kwargs))
-    with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(test, "_hypothesis_internal_use_settings", settings(whole, max_examples=count))
-        if part is Part.SAMPLE:
-            patch.setattr(test, "_hypothesis_internal_use_seed", 1)
+    seed = 1 if part is Part.SAMPLE else test._hypothesis_internal_use_seed
+    with limit_examples(test, count), patch.object(test, "_hypothesis_internal_use_seed", seed):
         return (yield)
+
+
+def limit_examples(test: Callable, count: int) -> AbstractContextManager:
+    """Hypothesis has no public way to change the settings of a test that already has some."""
+    limited = settings(test._hypothesis_internal_use_settings, max_examples=count)
+    return patch.object(test, "_hypothesis_internal_use_settings", limited)
 
 
 def mark_cases_outside_samples(items: list[pytest.Item]) -> None:

@@ -1,4 +1,4 @@
-"""A pytest plugin that assigns each test to `make test` or `make test-system`, and to a worker."""
+"""A pytest plugin that assigns each test to `make test`, `make test-system` and `make sweep`, and to a worker."""
 
 from __future__ import annotations
 
@@ -11,6 +11,7 @@ from xdist.scheduler import LoadGroupScheduling
 
 import prerequisites
 from sampling import mark_cases_outside_samples
+from sweeping import drop_cases_outside_samples
 
 TESTS = Path(__file__).parents[1]
 
@@ -32,7 +33,14 @@ def pytest_ignore_collect(collection_path, config):
             return True
         case "recorded" if "mark.recorded" not in collection_path.read_text(encoding="utf-8"):
             return True
+        case "swept" if not mentions_sweep(collection_path):
+            return True
     return None
+
+
+def mentions_sweep(file: Path) -> bool:
+    """Return whether a file may have tests for `make sweep`, without importing it."""
+    return re.search(r"\b(sweep|swept)\b", file.read_text(encoding="utf-8")) is not None
 
 
 @pytest.hookimpl(wrapper=True)
@@ -61,6 +69,8 @@ def pytest_itemcollected(item):
         item.add_marker(pytest.mark.quick)
         if imports_spark(item.path):
             item.add_marker(pytest.mark.system("needs PySpark"))
+    if "sweep" in item.fixturenames:
+        item.add_marker(pytest.mark.swept)
     if "server" in item.fixturenames:
         item.add_marker(prerequisites.needs_postgresql)
     if "spark" in item.fixturenames:
@@ -73,6 +83,9 @@ def pytest_collection_modifyitems(config, items):
     for item in items:
         if any(not marker.args for marker in item.iter_markers("system")):
             raise pytest.UsageError(f'{item.nodeid}: give a reason, as in `mark.system("needs Wine")`')
+        if "sweep" in item.fixturenames and not mentions_sweep(item.path):
+            raise pytest.UsageError(f"{item.nodeid}: `make sweep` would miss this test; take the fixture `sweep` in its own file")
+    drop_cases_outside_samples(config, items)
     mark_cases_outside_samples(items)
     if hasattr(config, "workerinput"):
         items.sort(key=rank_by_length)

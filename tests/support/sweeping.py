@@ -1,15 +1,20 @@
-"""A pytest plugin for `tests/sweeps/`: CI runs a seeded sample of each sweep, and `make sweep` all its cases."""
+"""A pytest plugin for laws with too many cases: CI runs a seeded sample, and `make sweep` all of them.
+
+A loop takes the fixture `sweep`. Parameters and Hypothesis examples take the marker `swept`.
+"""
 
 from __future__ import annotations
 
 import re
+from collections import defaultdict
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
 from typing import TypeVar
 
 import pytest
+from hypothesis import is_hypothesis_test
 
-from sampling import seeded_order
+from sampling import limit_examples, seeded_order
 
 T = TypeVar("T")
 
@@ -39,6 +44,10 @@ class Sweep:
         chosen = seeded_order(map(key, cases))[:sample]
         return [cases[position] for position in sorted(chosen)]
 
+    def at_least(self, count: int) -> int:
+        """Return how often something must occur for a law not to be empty: once, unless every case runs."""
+        return count if self.is_whole else 1
+
     def report(self, line: str) -> None:
         """Print a line of figures at the end of `make sweep`."""
         self.figures.append(line)
@@ -60,6 +69,41 @@ def pytest_configure(config):
 def sweep(pytestconfig) -> Sweep:
     """A test or fixture takes its cases from `sweep.of(...)`."""
     return pytestconfig.stash[_SWEEP]
+
+
+def _sample_size(item: pytest.Item) -> int | None:
+    """Return how many parameters or examples of a test this run takes, or `None` for all."""
+    marker = item.get_closest_marker("swept")
+    if marker is None or not item.config.stash[_SWEEP].is_sampled:
+        return None
+    return marker.kwargs.get("sample")
+
+
+def drop_cases_outside_samples(config: pytest.Config, items: list[pytest.Item]) -> None:
+    """Deselect the parameters that are left to `make sweep`."""
+    by_function = defaultdict(list)
+    for item in items:
+        if _sample_size(item) is None or is_hypothesis_test(item.obj):
+            continue
+        if not hasattr(item, "callspec"):
+            raise pytest.UsageError(f"{item.nodeid} has no parameters to sample: use the fixture `sweep`")
+        by_function[item.function].append(item)
+    dropped = set()
+    for cases in by_function.values():
+        shuffled = seeded_order(case.callspec.id for case in cases)
+        dropped.update(cases[position] for position in shuffled[_sample_size(cases[0]) :])
+    config.hook.pytest_deselected(items=list(dropped))
+    items[:] = [item for item in items if item not in dropped]
+
+
+@pytest.hookimpl(wrapper=True, tryfirst=True)
+def pytest_pyfunc_call(pyfuncitem):
+    """Limit a Hypothesis test to its sample, before `sampled` divides that between the two commands."""
+    size = _sample_size(pyfuncitem)
+    if size is None or not is_hypothesis_test(pyfuncitem.obj):
+        return (yield)
+    with limit_examples(pyfuncitem.obj, size):
+        return (yield)
 
 
 def pytest_sessionfinish(session):
