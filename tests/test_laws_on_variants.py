@@ -25,7 +25,7 @@ from supportable.plan.schedule.planned import Planned
 from supportable.plan.schedule.schedule import ScheduledStep
 from supportable.plan.search.steps import StepKind
 from supportable.policy.engine.topics import topics_of
-from variants import DAY, EDITS, Variant, variants
+from variants import DAY, EDITS, Variant, list_saved_variants, variants
 
 advisor = cache(Advisor)
 
@@ -206,10 +206,11 @@ def violations(law: Law, case: Case) -> list[str]:
 
 
 @pytest.fixture(scope="module", params=[edit.__name__.replace("_", "-") for edit in EDITS])
-def cases(request, tmp_path_factory, part) -> list[Case]:
-    """Return the variants of one kind, each planned once for all laws."""
+def cases(request, tmp_path_factory, sweep) -> list[Case]:
+    """Return the variants of one kind, each planned once for all laws. Those that once broke a law are always among them."""
     of_kind = [variant for variant in variants() if variant.kind == request.param]
-    chosen = part.of(of_kind, one_in=60, key=lambda variant: variant.name)
+    chosen = sweep.of(of_kind, sample=5, key=lambda variant: variant.name)
+    chosen += [variant for variant in list_saved_variants() if variant.kind == request.param and variant not in chosen]
     return [case_of(variant, tmp_path_factory.mktemp("variant")) for variant in chosen]
 
 

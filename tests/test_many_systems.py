@@ -44,6 +44,7 @@ def save(folder, **groups):
     (folder / "all.csv").write_text(HEADER + "".join(rows), encoding="utf-8")
 
 
+@pytest.mark.swept(sample=18)
 @pytest.mark.sampled(one_in=12)
 @pytest.mark.parametrize(("way", "group", "fail_on"), list(product(WAYS, GROUPS, GROUPS[:3])))
 def test_the_exit_code_follows_the_group(run, tmp_path, way, group, fail_on):

@@ -88,9 +88,11 @@ def origin(request) -> Part | str:
 
 
 @pytest.fixture(scope="module")
-def checked(origin, request, tmp_path_factory) -> list[Checked]:
+def checked(origin, request, tmp_path_factory, sweep) -> list[Checked]:
     if isinstance(origin, Part):
-        paths = dict(origin.of(typical_systems(tmp_path_factory.mktemp("systems")).items(), one_in=12))
+        typical = typical_systems(tmp_path_factory.mktemp("systems"))
+        names = sweep.of(typical, sample=28)
+        paths = {name: typical[name] for name in origin.of(names, one_in=5)}
     else:
         paths = real_evidence(request.getfixturevalue("evidence_folder"))
     packs, found = load.compiled_packs(QUESTION), {}

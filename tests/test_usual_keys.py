@@ -117,9 +117,9 @@ def describe(facts):
 
 
 @pytest.mark.system("needs many answers")
-def test_each_documented_value_gives_one_status(command, tmp_path):
+def test_each_documented_value_gives_one_status(command, tmp_path, sweep):
     """Each is also recognised in the file and the question."""
-    systems = list(documented_systems())
+    systems = sweep.of(documented_systems(), sample=25)
     in_cells = fleet_statuses([(as_row(facts), 2) for facts in systems], command, tmp_path, DAY, NAME_TABLES)
     different = []
     for facts, in_cell in zip(systems, in_cells, strict=True):
@@ -129,5 +129,5 @@ def test_each_documented_value_gives_one_status(command, tmp_path):
         if len(statuses) > 1 or in_file.not_understood or asked.not_understood:
             different.append(f"{describe(facts)}: {in_file.headline} | {in_cell} | {asked.headline}")
 
-    assert len(systems) > 100
+    assert len(systems) > sweep.at_least(100)
     assert not different, "\n".join(different)

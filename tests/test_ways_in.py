@@ -96,9 +96,10 @@ def test_an_assistant_gets_the_inferences_of_a_file(system):
     assert (reply["status"], reply["headline"]) == ("supported", answer.headline)
 
 
-def test_the_same_facts_give_the_same_status_on_every_way_in(command, tmp_path, part):
+@pytest.mark.system("a sweep")
+def test_the_same_facts_give_the_same_status_on_every_way_in(command, tmp_path, sweep):
     """A file, plain values, a fleet row and MCP agree, also about a word that means nothing."""
-    systems = [system for system in part.of((*typical(), *generated(150)), one_in=25) if status_of(as_values(*system)) != REFUSED]
+    systems = [system for system in sweep.of((*typical(), *generated(150)), sample=40) if status_of(as_values(*system)) != REFUSED]
     tools, different = Tools(advisor()), []
     for (facts, nodes), in_fleet in zip(systems, fleet_statuses(systems, command, tmp_path, DAY), strict=True):
         values = as_values(facts, nodes)
@@ -108,7 +109,7 @@ def test_the_same_facts_give_the_same_status_on_every_way_in(command, tmp_path, 
         if len(set(statuses.values())) > 1 or (NONSENSE in facts.values() and statuses["file"] == "supported"):
             different.append((facts, statuses))
 
-    assert len(systems) >= part.at_least(190)
+    assert len(systems) >= sweep.at_least(190)
     assert not different, "\n".join(map(str, different))
 
 
@@ -160,7 +161,8 @@ def is_name_of_a_thing(field: str) -> bool:
     return field.startswith((THIRD_PARTY, "components."))
 
 
-def test_nonsense_in_place_of_a_failing_value_is_never_supported(part):
+@pytest.mark.system("a sweep")
+def test_nonsense_in_place_of_a_failing_value_is_never_supported(sweep):
     """The first failing example of each rule, with a value that the rule requires replaced by a word that means nothing."""
     with_a_wrong_word = {}
     for pack in map(with_all_topics, shipped_packs()):
@@ -170,7 +172,7 @@ def test_nonsense_in_place_of_a_failing_value_is_never_supported(part):
             examples = [example.deployment for example in clause.examples if example.kind == "fails"]
             for values in with_nonsense(examples[0], fields) if examples else ():
                 with_a_wrong_word.setdefault(json.dumps(values), (clause.id, values))
-    cases = part.of(with_a_wrong_word.values(), one_in=50)
+    cases = sweep.of(with_a_wrong_word.values(), sample=100)
     supported = [(clause, values) for clause, values in cases if status_of(values) == "supported"]
 
     assert len(with_a_wrong_word) > 1000

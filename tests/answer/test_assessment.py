@@ -34,9 +34,10 @@ def patroni(*releases):
 
 
 @pytest.fixture(scope="module")
-def incomplete(part):
+def incomplete(part, sweep):
     """Half of the variants, each with its assessment and its answer."""
-    written = [yaml.safe_load(variant.text) for variant in part.of(variants()[::2], one_in=10)]
+    chosen = sweep.of(variants()[::2], sample=70, key=lambda variant: variant.name)
+    written = [yaml.safe_load(variant.text) for variant in part.of(chosen, one_in=10)]
     return [(facts, *assessed(facts)) for facts in written]
 
 

@@ -32,6 +32,7 @@ def decide_instances(*years):
     return {name: whole_decision(check(facts).judgement) for name, facts in systems.items()}
 
 
+@pytest.mark.swept(sample=40)
 @pytest.mark.sampled(one_in=10)
 @pytest.mark.parametrize("release", release_names())
 def test_a_release_has_one_end_however_it_is_asked_about(release):

@@ -49,12 +49,14 @@ def disagreements(advice):
         yield f"the system is {answer.status}, but {everything.status} with all its facts in focus"
 
 
+@pytest.mark.system("a sweep")
 @pytest.mark.parametrize("systems", [typical_systems, failing_examples])
-def test_a_focus_agrees_with_the_answer(systems, part):
+def test_a_focus_agrees_with_the_answer(systems, sweep):
     """A reported problem fails in focus too, and all facts together are neither better nor worse than the system."""
-    advices = {name: ADVISOR.check(facts, as_of=DAY, known=DAY) for name, facts in part.of(systems().items(), one_in=10)}
+    chosen = sweep.of(systems().items(), sample=20, key=lambda named: named[0])
+    advices = {name: ADVISOR.check(facts, as_of=DAY, known=DAY) for name, facts in chosen}
 
-    assert sum(bool(advice.answer.findings) for advice in advices.values()) >= part.at_least(19)
+    assert sum(bool(advice.answer.findings) for advice in advices.values()) >= sweep.at_least(19)
     assert [f"{name}: {text}" for name, advice in advices.items() for text in disagreements(advice)] == []
 
 

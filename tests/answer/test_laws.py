@@ -36,6 +36,7 @@ def known_fields(facts):
     return set(made.values).union(*(node.values for node in made.listing("nodes").items))
 
 
+@pytest.mark.swept(sample=30)
 @pytest.mark.sampled(one_in=10)
 @settings(max_examples=120)
 @given(facts=systems())

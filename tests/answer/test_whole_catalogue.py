@@ -83,16 +83,18 @@ def faults() -> Iterator[tuple[str, Deployment]]:
 
 
 @pytest.mark.system("needs many answers")
-def test_a_fault_on_one_release_is_not_supported_on_the_next():
+def test_a_fault_on_one_release_is_not_supported_on_the_next(sweep):
     """A configuration that fails on the second-newest release of any product or system is not supported on the newest."""
+    chosen = sweep.of(faults(), sample=300, key=lambda named: named[0])
     passed = set()
-    for (clause, fault), (*_, before, newest) in product(faults(), (*RELEASES, *OF_SYSTEMS)):
+    for (clause, fault), (*_, before, newest) in product(chosen, (*RELEASES, *OF_SYSTEMS)):
         named = {fault.values.get(RELEASE), *(node.values.get(SYSTEM) for node in fault.listing("nodes").items)}
         if before in named and newest not in named:
             found = ADVISOR.check(on_release(fault, before, newest), as_of=DAY, known=DAY).answer
             passed |= {clause} if found.status == "supported" else set()
 
-    assert passed == set(ALLOWED_SINCE)
+    assert passed <= set(ALLOWED_SINCE)
+    assert passed == set(ALLOWED_SINCE) or not sweep.is_whole
 
 
 @pytest.mark.sampled(one_in=5)
@@ -190,12 +192,12 @@ def findings():
 
 
 @pytest.mark.system("loads all packs again")
-def test_an_earlier_cut_off_never_makes_an_expired_release_supported(findings):
+def test_an_earlier_cut_off_never_makes_an_expired_release_supported(findings, sweep):
     """For every product and system, an expired release is not supported by the data that was published on that date."""
     ended = [release for release, found in findings.items() if any(" ended " in finding.text for finding in found)]
 
     assert len(ended) > 40
-    assert [release for release in ended if answer(release, day=PAST, known=PAST).status == "supported"] == []
+    assert [release for release in sweep.of(ended, sample=20) if answer(release, day=PAST, known=PAST).status == "supported"] == []
 
 
 @pytest.mark.system("answers for every ended release")

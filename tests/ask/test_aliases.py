@@ -65,10 +65,11 @@ def reading(question):
     return systems, unread, len(parsed.deployment.listing("nodes").items)
 
 
-def test_every_name_of_a_product_gives_the_same_status(part):
+@pytest.mark.system("a sweep")
+def test_every_name_of_a_product_gives_the_same_status(sweep):
     """Each name takes the place of another in the test questions. The engine runs only where the facts differ."""
     differing, swapped = [], 0
-    for names in part.of(synonyms(), one_in=20):
+    for names in sweep.of(synonyms(), sample=12, key=min):
         for _, (question, (start, end)) in zip(range(QUESTIONS_PER_PRODUCT), places_of(names), strict=False):
             expected = reading(question)
             others = {question[:start] + name + question[end:]: name for name in names}
@@ -79,7 +80,7 @@ def test_every_name_of_a_product_gives_the_same_status(part):
                 if answer.status != usual.status and not is_withheld:
                     differing.append(f"{question!r} is {usual.status}, {other!r} is {answer.status}")
 
-    assert swapped >= part.at_least(450)
+    assert swapped >= sweep.at_least(450)
     assert not differing, "\n".join(differing)
 
 

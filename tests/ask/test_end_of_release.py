@@ -54,10 +54,10 @@ def list_ends() -> Iterator[tuple[str, str | None]]:
             yield f"{name} {name_of(SYSTEM_EXTENDED_SUPPORT, stream)}", days[stream]
 
 
-def test_each_release_gets_its_date_in_the_headline(part):
+def test_each_release_gets_its_date_in_the_headline(part, sweep):
     cases = [(form.format(name), day) for (name, day), form in zip(list_ends(), cycle(FORMS))]
     wrong = []
-    for question, day in part.of(cases, one_in=15):
+    for question, day in part.of(sweep.of(cases, sample=80), one_in=15):
         answer = ADVISOR.ask(question, **DAY).answer
         expected = day_in_words(day) if day else "no end date has been announced"
         if expected not in answer.headline or answer.questions or answer.assumed or answer.asked_about:

@@ -53,9 +53,9 @@ def generate_questions(number):
         yield chance.choice(ORDERS).format(product=product, release=release, other=other, machines=machines, count=count)
 
 
-def test_an_ended_release_is_never_fine(part):
+def test_an_ended_release_is_never_fine(part, sweep):
     """In any word order, and beside counts and the versions of other products."""
-    questions = part.of(list(generate_questions(160)), one_in=10)
+    questions = part.of(sweep.of(generate_questions(160), sample=50), one_in=10)
 
     assert [words for words in questions if ask(words).answer.group == "fine"] == []
 

@@ -73,11 +73,11 @@ def list_cases():
                     yield application.name, system.name, f"{words} for {sold.name}", [{sold.field: offer}]
 
 
-def test_each_offer_goes_to_one_product_that_sells_and_needs_it(part):
+def test_each_offer_goes_to_one_product_that_sells_and_needs_it(part, sweep):
     cases = list(list_cases())
     assert len(cases) > 100
     wrong = []
-    for application, system, words, allowed in part.of(cases, one_in=10):
+    for application, system, words, allowed in part.of(sweep.of(cases, sample=50, key=lambda case: str(case[:3])), one_in=10):
         question = f"{application} on {system}, we bought {words}"
         readings = {question: parse(question, DAY).deployment}
         for line in (f"extended_support: {words}", f"subscription: {words}"):

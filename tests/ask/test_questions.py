@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import csv
 from functools import cache
+from operator import itemgetter
 from pathlib import Path
 
 import pytest
@@ -47,9 +48,10 @@ def faults_of(case):
 
 
 @pytest.mark.parametrize("file", FILES)
-def test_a_typed_question_agrees_with_the_document_and_with_check(file, part):
+def test_a_typed_question_agrees_with_the_document_and_with_check(file, part, sweep):
     """The status is as expected and as in the released version (or the deciding rule is shown), and the saved file gets the same."""
-    cases = part.of(FILES[file], one_in=60, key=lambda case: case["ask"])
+    chosen = sweep.of(FILES[file], sample=30, key=itemgetter("ask"))
+    cases = part.of(chosen, one_in=15)
 
     assert [f"{case['ask']!r} {fault}" for case in cases for fault in faults_of(case)] == []
 

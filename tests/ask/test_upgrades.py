@@ -41,6 +41,7 @@ def ask(words):
     return ADVISOR.ask(words, as_of=DAY, known=DAY)
 
 
+@pytest.mark.swept(sample=20)
 @pytest.mark.sampled(one_in=12)
 @pytest.mark.parametrize(("product", "old", "new"), PAIRS)
 def test_the_reply_agrees_with_the_way(product, old, new):

@@ -94,6 +94,7 @@ def as_change(field, value):
     return f"{field}={absent_text(field) if value is ABSENT else str(value).lower() if isinstance(value, bool) else value}"
 
 
+@pytest.mark.swept(sample=6)
 @pytest.mark.sampled(one_in=10)
 @pytest.mark.parametrize("file", CLUSTERS, ids=lambda file: file.stem)
 def test_present_values_change_nothing_and_a_plan_keeps_its_promise(advisor, file):

@@ -178,6 +178,7 @@ def named(fleet):
     return [deployment._replace(name=f"k/{number}") for number, deployment in enumerate(fleet)]
 
 
+@pytest.mark.swept(sample=7)
 @pytest.mark.sampled(one_in=15)
 @pytest.mark.parametrize("kind", ["csv", "jsonl.gz", "parquet", "sqlite", "duckdb"])
 @pytest.mark.parametrize("layout", ["nested", "spread", "nodes"])

@@ -189,6 +189,7 @@ def test_a_proposed_mapping_works_unedited(written):
         assert sum(batch.num_rows for batch in Fleet(opened, mapping)) > 0
 
 
+@pytest.mark.swept(sample=30)
 @pytest.mark.sampled(one_in=10)
 @given(
     st.lists(st.tuples(st.text(max_size=20), st.lists(st.text(max_size=30), max_size=4)), max_size=6, unique_by=lambda column: column[0])

@@ -41,6 +41,7 @@ def test_bar_segments_are_contiguous_and_add_up(found, missing):
     assert [part.name for part in parts] == [level for level, count in found.items() if count]
 
 
+@pytest.mark.swept(sample=30)
 @pytest.mark.sampled(one_in=10)
 @given(forecasts())
 def test_the_columns_of_a_curve_fill_the_chart(found):

@@ -112,12 +112,13 @@ def case(name: str, deployment: Deployment, day: str = DAY) -> Case:
     )
 
 
-def handwritten_cases(part) -> Iterator[Case]:
+def handwritten_cases(part, sweep) -> Iterator[Case]:
     tree, _ = read_marked((files("supportable") / "packs" / "systems.yaml").read_bytes(), "systems.yaml")
     written = [(system.name, system.deployment, system.day or DAY) for system in parse_systems(tree, Problems())]
     written += [(path.name, read_evidence([path]).deployment, DAY) for path in CLUSTERS]
     written += [(str(facts), deployment_from({**facts, "nodes": ["a", "b", "c"]}), DAY) for facts in OLD]
-    for name, deployment, day in part.of(written, one_in=10):
+    chosen = sweep.of(written, sample=40, key=lambda named: named[0])
+    for name, deployment, day in part.of(chosen, one_in=5):
         yield case(name, deployment, day)
 
 
@@ -139,12 +140,12 @@ def real_cases(evidence: Path) -> Iterator[Case]:
 
 
 @pytest.fixture(scope="module", params=[*PARTS, pytest.param("real", marks=pytest.mark.system("plans all real evidence"))])
-def cases(request) -> list[Case]:
+def cases(request, sweep) -> list[Case]:
     """Return the planned cases for a part of the handwritten deployments, or for the real evidence."""
     if request.param == "real":
         planned = list(real_cases(request.getfixturevalue("evidence_folder")))
     else:
-        planned = list(handwritten_cases(request.param))
+        planned = list(handwritten_cases(request.param, sweep))
     assert len(with_steps(planned)) >= (2 if request.param is Part.SAMPLE else 10)
     return planned
 

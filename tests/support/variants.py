@@ -258,10 +258,14 @@ def distinct_variants(names: Iterable[str]) -> Iterator[Variant]:
                 yield variant
 
 
+def list_saved_variants() -> list[Variant]:
+    return [Variant(*path.stem.rsplit(".", 1), path.read_text(encoding="utf-8")) for path in sorted(SAVED.glob("*.yaml"))]
+
+
 @cache
 def variants() -> tuple[Variant, ...]:
     """Return the variants on which the laws are tested: two of each typical system, one of every fifth pack case, and the saved ones."""
-    chosen = [Variant(*path.stem.rsplit(".", 1), path.read_text(encoding="utf-8")) for path in sorted(SAVED.glob("*.yaml"))]
+    chosen = list_saved_variants()
     for system in systems():
         if system.startswith("typical-"):
             chosen += islice(variants_of(system), 2)

@@ -91,6 +91,7 @@ def test_no_single_cause_can_be_left_out_whatever_the_issue_depends_on(size, dat
     assert len(step.tried) <= 2**size
 
 
+@pytest.mark.swept(sample=30)
 @pytest.mark.sampled(one_in=10)
 @settings(max_examples=100)
 @given(st.integers(2, 5), st.data())

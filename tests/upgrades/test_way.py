@@ -99,6 +99,7 @@ def advisor():
     return Advisor()
 
 
+@pytest.mark.swept(sample=4)
 @pytest.mark.sampled(one_in=11)
 @pytest.mark.parametrize("line", LINES)
 def test_no_rule_forbids_a_way(advisor, line, monkeypatch):

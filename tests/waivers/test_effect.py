@@ -49,6 +49,7 @@ def report(judgement, form):
     return " ".join(render(judgement, form, width=300, full=False).split())
 
 
+@pytest.mark.swept(sample=8)
 @pytest.mark.sampled(one_in=11)
 @pytest.mark.parametrize(("vendor", "number"), CASES)
 def test_a_valid_waiver_gives_the_answer_without_the_fault(judge, vendor, number):

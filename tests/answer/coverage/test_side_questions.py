@@ -44,6 +44,7 @@ def asked(answer):
     return {field for question in answer.questions for field in question.fields}
 
 
+@pytest.mark.swept(sample=8)
 @pytest.mark.sampled(one_in=10)
 @pytest.mark.parametrize("agents", ["third_party: []", "third_party: [CrowdStrike]"])
 @pytest.mark.parametrize("cluster", [RHEL_HA, SLES_HA, *DATABASES])

@@ -221,15 +221,18 @@ def test_vendors_without_a_case_policy_are_listed(tmp_path):
 
 
 @pytest.mark.system("rehearses every course of a case")
-def test_all_packs_are_searched_exhaustively_and_every_witness_is_realistic():
+def test_all_packs_are_searched_exhaustively_and_every_witness_is_realistic(sweep):
     """The witnesses cover several products, and the provider is involved in each deployment."""
-    found = find_gaps(prepare(shipped_packs(), (), DAY, DAY))
+    issuers = sweep.of(sorted({pack.issuer for pack in shipped_packs()}), sample=10)
+    packs_of_issuers = [pack for pack in shipped_packs() if pack.issuer in issuers]
+    found = find_gaps(prepare(packs_of_issuers, (), DAY, DAY))
     witnesses = [(gap.provider, dict(gap.witness)) for gap in found.gaps if gap.provider]
     systems = {"red-hat": "rhel", "suse": "sles"}
 
-    assert found.combinations == found.of
-    assert {"cluster-service", "storage-software", "kernel-module", "hypervisor"} <= {gap.component.id for gap in found.gaps}
-    assert {"exchange-server", "sql-server", "oracle-database"} <= {facts["workload.product"] for _, facts in witnesses}
+    assert found.combinations == found.of and witnesses
+    if sweep.is_whole:
+        assert {"cluster-service", "storage-software", "kernel-module", "hypervisor"} <= {gap.component.id for gap in found.gaps}
+        assert {"exchange-server", "sql-server", "oracle-database"} <= {facts["workload.product"] for _, facts in witnesses}
     for provider, facts in witnesses:
         system = facts.get("nodes.os.release", "")
         assert system.startswith(systems.get(provider, "")) and (provider != "broadcom" or facts["nodes.hypervisor"] == "vmware")

@@ -277,6 +277,7 @@ def life_cycles(draw):
     return LifeCycle(product, tuple(rows), (), draw(st.none() | st.just("2026-01-01")))
 
 
+@pytest.mark.swept(sample=30)
 @pytest.mark.sampled(one_in=10)
 @given(life_cycles())
 def test_any_life_cycle_gives_a_valid_pack_whose_examples_pass(life):

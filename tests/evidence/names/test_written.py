@@ -182,7 +182,8 @@ def test_a_conflict_in_plain_values_names_both_places():
     assert "None" not in str(raised.value) and "nodes.workload_release" in raised.value.problems[0].hint
 
 
-def test_any_mixture_of_keys_and_values_gives_a_deployment_or_problems(part):
+@pytest.mark.system("a sweep")
+def test_any_mixture_of_keys_and_values_gives_a_deployment_or_problems(sweep):
     """Seeded values of every shape, under the keys that take several."""
     chance = random.Random(3)
     keys = ("storage", "witness", "fencing", "fence_agent", "dcs", "sites", "site", "server", "type", "version", "nodes", "uses", "os")
@@ -198,7 +199,7 @@ def test_any_mixture_of_keys_and_values_gives_a_deployment_or_problems(part):
         return {key: value(depth) for key in chance.sample(keys, chance.randint(1, 2))}
 
     accepted = 0
-    chosen = part.of([mapping(2) for _ in range(2000)], one_in=10)
+    chosen = sweep.of([mapping(2) for _ in range(2000)], sample=400)
     for values in chosen:
         try:
             accepted += bool(deployment_from(values))

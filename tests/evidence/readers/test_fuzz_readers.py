@@ -125,6 +125,7 @@ def test_a_truncated_sample_is_read_or_has_a_reason(module: str, name: str, data
 FILLERS = [b" ", b"\n", b"(", b"{", b'"', b"a", b"a: b\n", b"<a>", b"\\", b"a ", b"Stack: a\n", b"include ", b"node:a|name=a\n"]
 
 
+@pytest.mark.swept(sample=15)
 @pytest.mark.sampled(one_in=102)
 @pytest.mark.parametrize(("module", "name", "data"), MADE)
 def test_time_grows_with_the_size_not_faster(module: str, name: str, data: bytes):

@@ -102,6 +102,7 @@ def changed(lines: list[str], module: str, chance: random.Random) -> Iterator[tu
             yield f"line {at + 1} wrapped at {place}", [*lines[:at], line[:place], line[place + 1 :], *lines[at + 1 :]]
 
 
+@pytest.mark.swept(sample=40)
 @pytest.mark.sampled(one_in=108)
 @pytest.mark.parametrize(("module", "number", "name", "data"), ALL)
 def test_a_damaged_text_gives_fewer_facts_and_no_false_ones(module: str, number: int, name: str, data: bytes):

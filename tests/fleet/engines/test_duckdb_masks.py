@@ -61,7 +61,7 @@ def test_generated_packs_have_the_same_masks(fleet):
 
 
 @pytest.mark.system("works on large tables")
-def test_the_shipped_packs_have_the_same_masks():
+def test_the_shipped_packs_have_the_same_masks(sweep):
     """All packs of each issuer, joined, over random deployments of all fields; a batch that is one row, and none."""
     by_issuer: dict[str, list[Pack]] = {}
     for compiled in prepare(shipped_packs(), (), "2026-11-25", "2026-11-25"):
@@ -69,7 +69,7 @@ def test_the_shipped_packs_have_the_same_masks():
     batch = batch_of(table_of(sample_of_all_fields(), schema_of()))
 
     assert len(by_issuer) > 0
-    for issuer, same in by_issuer.items():
+    for issuer, same in sweep.of(by_issuer.items(), sample=5, key=lambda named: named[0]):
         for part in (batch, batch.slice(17, 1), batch.slice(0, 0)):
             assert differing(same, part) == [], issuer
 

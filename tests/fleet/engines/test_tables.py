@@ -294,10 +294,10 @@ def _random_deployment(random: Random, number: int) -> Deployment:
 
 
 @pytest.mark.system("works on large tables")
-def test_the_shipped_packs_over_random_deployments():
+def test_the_shipped_packs_over_random_deployments(sweep):
     """A thousand deployments over all fields, most of them Exchange: as the compiled evaluator; fifty also as the reference."""
     random, seen = Random(810986), set()
-    fleet = [_random_deployment(random, number) for number in range(1000)]
+    fleet = [_random_deployment(random, number) for number in sweep.of(range(1000), sample=200)]
     batch = _batch(fleet, SCHEMA)
     for whole in shipped_packs():
         pack = select(whole, (), "2012-06-30")

@@ -277,6 +277,7 @@ def lines_lost(old: str, new: str) -> int:
     return (Counter(old.splitlines(keepends=True)) - Counter(new.splitlines(keepends=True))).total()
 
 
+@pytest.mark.swept(sample=60)
 @pytest.mark.sampled(one_in=10)
 @settings(max_examples=150, deadline=None)
 @given(st.data())

@@ -44,10 +44,11 @@ def random_deployments(requirement_set, model, numbers, copies=4):
         yield from ((seed, deployment) for deployment in found or [with_placeholders(deployment_for(seed, requirement_set))])
 
 
-def test_search_and_solver_find_the_same_cost_and_the_level_is_reached(full_support, model, part):
+@pytest.mark.system("a sweep")
+def test_search_and_solver_find_the_same_cost_and_the_level_is_reached(full_support, model, sweep):
     """For 500 deployments, the search and RC2 find plans of equal cost or none, and every plan reaches the level."""
     compared = Counter()
-    for seed, deployment in random_deployments(full_support, model, part.of(range(720), one_in=60)):
+    for seed, deployment in random_deployments(full_support, model, sweep.of(range(720), sample=50)):
         planner = Planner(SearchSpace(full_support, deployment, model, certain=seed % 5 == 0))
         search, solver = planner.cheapest(nodes_max=NODES_MAX, quickly=False), maxsat.cheapest(planner)
         assert solver.proven
@@ -64,7 +65,7 @@ def test_search_and_solver_find_the_same_cost_and_the_level_is_reached(full_supp
                 assert all(verdict.worst is Level.FULL for verdict in after if verdict.applies), seed
         if compared.total() >= 500 and min(compared["a plan"], compared["none"]) >= 20:
             return
-    assert part is Part.SAMPLE and compared, f"too few were compared: {compared}"
+    assert compared and not sweep.is_whole, f"too few were compared: {compared}"
 
 
 def test_a_planner_that_can_fall_back_proves_every_answer(full_support, model, part):

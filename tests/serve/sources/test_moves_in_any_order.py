@@ -119,11 +119,6 @@ class Moves(RuleBasedStateMachine):
             assert {finding["clause"] for finding in whole["findings"]} == {finding.clause for finding in answer.findings}, system
 
 
-def test_a_few_steps():
-    """A sample of the runs below."""
-    short = settings(max_examples=1, stateful_step_count=3, phases=[Phase.generate])
-    run_state_machine_as_test(Moves, settings=short)
-
-
-TestMoves = pytest.mark.system("long runs of a console")(Moves.TestCase)
-TestMoves.settings = settings(max_examples=4, stateful_step_count=12, phases=[Phase.generate])
+def test_the_laws_hold_after_every_step(sweep):
+    runs = len(sweep.of(range(4), sample=2))
+    run_state_machine_as_test(Moves, settings=settings(max_examples=runs, stateful_step_count=12, phases=[Phase.generate]))

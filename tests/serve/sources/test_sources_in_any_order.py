@@ -247,11 +247,6 @@ class Sources(RuleBasedStateMachine):
         return system
 
 
-def test_a_few_steps():
-    """A sample of the runs below."""
-    short = settings(max_examples=2, stateful_step_count=3, phases=[Phase.generate])
-    run_state_machine_as_test(Sources, settings=short)
-
-
-TestSources = pytest.mark.system("long runs of a console")(Sources.TestCase)
-TestSources.settings = settings(max_examples=8, stateful_step_count=20, phases=[Phase.generate])
+def test_the_laws_hold_after_every_step(sweep):
+    runs = len(sweep.of(range(8), sample=3))
+    run_state_machine_as_test(Sources, settings=settings(max_examples=runs, stateful_step_count=20, phases=[Phase.generate]))
