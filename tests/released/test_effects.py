@@ -30,9 +30,10 @@ def releases_in(packs):
 
 
 @pytest.mark.system("parses the packs in a new process")
-def test_installed_dates_keep_their_effect(process, tmp_path):
+@pytest.mark.parametrize("commit", ["6cdb5850", "75946d48"])
+def test_installed_dates_keep_their_effect(process, tmp_path, commit):
     """They give way only to a pack with other data, and then still apply to the pack of their time."""
-    shutil.unpack_archive(MADE / "effects/dates.zip", tmp_path)
+    shutil.unpack_archive(MADE.with_name(commit) / "effects/dates.zip", tmp_path)
     words = [*DATES["line"].split(), *EFFECT_FLAGS]
     if releases_in(SHIPPED) != releases_in(tmp_path):
         words += ["--pack", tmp_path / PACK]

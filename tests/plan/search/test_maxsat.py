@@ -8,7 +8,6 @@ from itertools import islice
 import pytest
 
 from plan_cases import deployment_for, faulty_copies
-from sampling import Part
 from shipped import shipped_packs
 from supportable.plan.make import load_model
 from supportable.plan.search import maxsat

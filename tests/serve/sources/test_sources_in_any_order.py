@@ -11,7 +11,6 @@ from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from typing import NamedTuple
 
-import pytest
 import time_machine
 from hypothesis import Phase, settings
 from hypothesis import strategies as st
