@@ -134,8 +134,17 @@ def topics_in(names: Iterable[str]) -> list[str]:
 def topic_called(text: str) -> str | None:
     """Return the field of the topic that has this id, name or former name, in any letter case."""
     name = USES + "-".join(text.lower().replace("_", " ").split())
-    named = (topic.name for topic in TOPICS.values() if text.lower() in map(str.lower, (topic.meaning, *topic.formerly)))
-    return name if name in TOPICS else next(named, None)
+    return name if name in TOPICS else _index_topics_by_name().get(text.lower())
+
+
+@per_catalogue
+def _index_topics_by_name() -> dict[str, str]:
+    """Return the field of the first topic that has each name or former name, in lower case."""
+    by_name: dict[str, str] = {}
+    for topic in TOPICS.values():
+        for name in (topic.meaning, *topic.formerly):
+            by_name.setdefault(name.lower(), topic.name)
+    return by_name
 
 
 def in_order(names: Collection[str]) -> list[str]:
