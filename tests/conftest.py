@@ -73,6 +73,24 @@ def catalogue_as_shipped():
     command_runs.reset_catalogue()
 
 
+@pytest.fixture(scope="session", autouse=True)
+def _tables_compiled_once():
+    """Cache the compiled tables of fleets: they are immutable, and dozens of tests use the same packs and date."""
+    from supportable.facts import vocabulary
+    from supportable.fleet.engines import snapshots
+
+    compile_tables, compiled_tables = snapshots.compile_tables, {}
+
+    def once(pack):
+        plain = pack._replace(clauses=tuple(clause._replace(examples=()) for clause in pack.clauses))
+        key = (plain, tuple(added.digest for added in vocabulary.added_vocabularies()))
+        return compiled_tables.get(key) or compiled_tables.setdefault(key, compile_tables(pack))
+
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(snapshots, "compile_tables", once)
+        yield
+
+
 @pytest.fixture(scope="session")
 def evidence_folder() -> Path:
     """The folder of real evidence."""

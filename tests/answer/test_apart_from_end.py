@@ -1,9 +1,8 @@
 """An end of support does not hide what the other rules say, and chosen documents give a short answer."""
 
-import json
-
 import pytest
 
+from command_runs import json_answer
 from supportable import Advisor
 
 DAY = "2026-12-29"
@@ -48,7 +47,7 @@ def test_no_table_of_an_application_is_cited_for_a_system_without_one(advisor):
 def test_a_move_that_cures_two_ends_is_printed_once(command):
     """JSON has it in both fixes."""
     text = " ".join(command("ask", VERITAS, "--as-of", DAY).stdout.split())
-    answer = json.loads(command("ask", VERITAS, "--as-of", DAY, "--format", "json").stdout)["answer"]
+    answer = json_answer("ask", VERITAS, "--as-of", DAY)
 
     assert text.count("Exchange Server SE") == 1 and "The same as for the problem above." in text
     assert all("Exchange Server SE" in finding["fix"] for finding in answer["findings"][:2])
@@ -67,4 +66,4 @@ def test_a_chosen_document_leads_and_the_end_of_support_is_named(command, tmp_pa
     assert "limited support" in asked.stdout.splitlines()[1]
     assert all("ended on 8 April 2014" in " ".join(run.stdout.split()) for run in (checked, asked))
     assert (checked.returncode, asked.returncode) == (11, 10)
-    assert json.loads(command("check", file, *options, "--format", "json").stdout)["answer"] is None
+    assert json_answer("check", file, *options) is None

@@ -2,12 +2,11 @@
 
 from __future__ import annotations
 
-import json
-
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+from command_runs import json_answer
 from headline_rule import without_quotation
 from supportable import Advisor
 from supportable.search.query import TEXT_MAX
@@ -153,7 +152,7 @@ def test_rules_on_availability_groups_do_not_apply_to_earlier_releases():
 def test_an_undecided_answer_gives_programs_rules_related_to_the_unrecognised_words(command):
     """They are about the named product, have their source, and do not change the status."""
     words = "SQL Server 2022 availability group with a Klingon collation"
-    found = json.loads(command("ask", words, "--as-of", DAY, "--format", "json").stdout)["answer"]
+    found = json_answer("ask", words, "--as-of", DAY)
 
     assert found["status"] == "open"
     assert "collation" in found["passages"][0]["text"] and found["passages"][0]["address"]

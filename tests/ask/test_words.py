@@ -2,12 +2,11 @@
 
 from __future__ import annotations
 
-import json
-
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from command_runs import json_answer
 from supportable.ask.reading import deployment_of_words, parse
 from supportable.facts.fact import ABSENT
 
@@ -117,9 +116,9 @@ def test_any_text_can_be_parsed(text):
         ("replicas of a SQL Server 2022 availability group on domain controllers", "not-supported"),
     ],
 )
-def test_ask_answers_without_an_interview(words, status, command):
+def test_ask_answers_without_an_interview(words, status):
     """`ask` prints the same JSON as `check`, with the question's words as the source of each fact."""
-    found = json.loads(command("ask", words, "--format", "json", "--as-of", "2026-12-18", "--known", "2026-12-18").stdout)["answer"]
+    found = json_answer("ask", words, "--as-of", "2026-12-18", "--known", "2026-12-18")
 
     assert found["status"] == status
     # What was implied has its reason in place of words.

@@ -9,13 +9,13 @@ import threading
 from functools import partial
 from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
-from unittest.mock import patch
 
 import pytest
 import yaml
 
 from accessibility import faults
 from cluster_files import INVENTORY, MOSS, OAK, VERSION_AND_SENTENCE
+from command_runs import without_verdicts
 from evidence_table import PARTS, bundles_of
 from prerequisites import library, program
 from supportable.answer.groups import Group
@@ -158,8 +158,7 @@ def press(page, name, role="button"):
 
 def of_command(command, *arguments, day=DAY):
     """Return what `check` returns, for the command. The page shows quotation marks where the terminal has backticks."""
-    # The strict verdicts are not compared, and writing them would take most of the time.
-    with patch("supportable.report.json.verdict_of", lambda *_, **__: {}):
+    with without_verdicts():
         answer = json.loads(command(*arguments, "--as-of", day, "--format", "json").stdout).get("answer")
     if not answer:
         return None

@@ -10,9 +10,13 @@ import sqlite3
 import subprocess
 import sys
 import zipfile
+from functools import partial
 from pathlib import Path
 
 import pytest
+
+from command_runs import without_verdicts
+from supportable.case import casework
 
 STORIES = Path(__file__).parents[1] / "scenarios" / "cases"
 RELEASED = Path(__file__).parents[1] / "released" / "37ef321"
@@ -211,8 +215,9 @@ def test_a_store_that_cannot_be_used_is_reported_in_a_sentence(name, case, place
         assert_clear_error(case(*arguments), "cases.sqlite")
 
 
-def test_a_locked_store_is_reported_in_a_sentence(case, place):
+def test_a_locked_store_is_reported_in_a_sentence(case, place, monkeypatch):
     """While another program locks the database, a command times out with a clear error; afterwards it succeeds."""
+    monkeypatch.setattr(casework, "open_store", partial(casework.open_store, busy_s=0.1))
     case(*OPEN)
     holder = sqlite3.connect(place, isolation_level=None)
     holder.execute("BEGIN EXCLUSIVE")
@@ -272,6 +277,7 @@ def test_check_does_not_import_the_code_for_cases(command):
 
 
 @pytest.mark.system("a long scenario of cases")
+@without_verdicts()
 def test_a_case_shows_the_overall_answer_but_follows_its_own_vendors_policy(case, tmp_path):
     """An expired host comes first, even if only new evidence names it; Microsoft must still help, and the packet omits why."""
     file, days = tmp_path / "shop.yaml", ("--as-of", "2026-12-18", "--known", "2026-12-18")

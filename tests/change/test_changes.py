@@ -3,12 +3,11 @@
 from __future__ import annotations
 
 import json
-from importlib.resources import files
 from pathlib import Path
 
 import pytest
-from jsonschema import Draft202012Validator
 
+from schema_checks import validator
 from supportable import Advisor, check_change, read_evidence
 from supportable.cli.commands import main
 from supportable.errors import UsageError
@@ -195,7 +194,7 @@ def test_the_command_gives_the_code_of_the_effect_and_valid_json(tmp_path, capsy
     file.write_text(json.dumps({"deployment": "erp", **sql("SQL Server 2019 CU32")}))
     assert main(["check", str(file), "--change", change, "--format", "json", "--as-of", DAY, "--known", DAY]) == code
     document = json.loads(capsys.readouterr().out)
-    Draft202012Validator(json.loads(files("supportable.report").joinpath("schema.json").read_text())).validate(document)
+    validator("verdict").validate(document)
     assert document["change"]["effect"] == effect
     assert document["change"]["before"]["status"] == "supported"
 

@@ -14,6 +14,7 @@ from urllib.parse import unquote
 import pytest
 import yaml
 
+from command_runs import json_answer
 from prerequisites import program
 from supportable import Advisor, read_evidence
 from supportable.cli import main
@@ -179,7 +180,7 @@ def test_other_formats_need_a_single_deployment(repository, command):
     refused = command("check", "--each", first, second, "--format", "json")
 
     assert refused.returncode == 2 and "once for each deployment" in refused.stderr
-    assert json.loads(command("check", "--each", first, "--format", "json").stdout)["answer"]["status"] == "not-supported"
+    assert json_answer("check", "--each", first)["status"] == "not-supported"
 
 
 @pytest.mark.parametrize(

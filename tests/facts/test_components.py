@@ -8,6 +8,7 @@ import jsonschema
 import pytest
 import yaml
 
+from command_runs import json_answer
 from supportable.ask.start_file import start_file
 from supportable.ask.system_description import reading_of_words
 from supportable.authoring.showing.schemas import deployment_schema
@@ -199,10 +200,10 @@ def test_components_in_a_question_are_saved_to_the_start_file():
 
 @pytest.mark.sampled(one_in=2)
 @pytest.mark.parametrize("item", ["kernel module", "{kind: kernel module, product: Acme FS}"])
-def test_a_listed_kernel_module_is_not_assumed_away(command, tmp_path, item):
+def test_a_listed_kernel_module_is_not_assumed_away(tmp_path, item):
     """SUSE supports such a module only with its flag, so the answer asks for that."""
     (tmp_path / "d.yaml").write_text(f"cluster: Pacemaker\nos: SLES 15 SP7\nnodes: [a, b]\nthird_party: [{item}]\n")
-    answer = json.loads(command("check", tmp_path / "d.yaml", "--as-of", "2026-12-18", "--format", "json").stdout)["answer"]
+    answer = json_answer("check", tmp_path / "d.yaml", "--as-of", "2026-12-18")
 
     assert (answer["status"], answer["questions"][0]["fields"]) == ("open", ["nodes.kernel_module_support"])
 

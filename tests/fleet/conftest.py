@@ -7,24 +7,6 @@ from collections.abc import Iterator
 
 import pytest
 
-from supportable.facts import vocabulary
-
-
-@pytest.fixture(scope="session", autouse=True)
-def _tables_compiled_once() -> Iterator[None]:
-    """Cache the compiled tables: they are immutable, and dozens of tests use the same packs and date."""
-    snapshots = pytest.importorskip("supportable.fleet.engines.snapshots")
-    compile_tables, compiled_tables = snapshots.compile_tables, {}
-
-    def once(pack):
-        plain = pack._replace(clauses=tuple(clause._replace(examples=()) for clause in pack.clauses))
-        key = (plain, tuple(added.digest for added in vocabulary.added_vocabularies()))
-        return compiled_tables.get(key) or compiled_tables.setdefault(key, compile_tables(pack))
-
-    with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(snapshots, "compile_tables", once)
-        yield
-
 
 @pytest.fixture
 def nobody() -> Iterator[str]:

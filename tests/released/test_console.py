@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from running_console import DAY, Console, as_far_as
+from running_console import DAY, REUSE_WORKERS, Console, as_far_as
 from shipped import CACHE
 from supportable import Advisor
 from supportable.policy.question import PolicyQuery
@@ -64,7 +64,7 @@ def test_the_database_is_judged_at_the_start_and_again_when_a_date_passes(tmp_pa
     folder.path.mkdir()
     folder.database.write_bytes(gzip.decompress((HERE / commit / "console.sqlite.gz").read_bytes()))
 
-    with Console(folder.path) as console:
+    with Console(folder.path, before=REUSE_WORKERS) as console:
         console.ready("/systems.csv")
         now = {path: console.api.get(path).json() for path in then}
         assert as_far_as(now, then) == then

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from running_console import Console, as_far_as
+from running_console import REUSE_WORKERS, Console, as_far_as
 
 MADE = Path(__file__).parent / "e48bb9c"
 
@@ -19,7 +19,7 @@ def test_the_backup_is_restored_completely_and_remains_usable(command, tmp_path)
     events = then.pop("/cases/mail-1")["events"]
 
     assert "all intact" in command("serve", "restore", MADE / "console.zip", "--data", tmp_path / "data").stdout
-    with Console(tmp_path / "data", day="2026-12-19") as console:
+    with Console(tmp_path / "data", before=REUSE_WORKERS, day="2026-12-19") as console:
         assert as_far_as({path: console.api.get(path).json() for path in then}, then) == then
         assert console.api.get("/cases/mail-1").json()["events"] == events
         assert {console.api.get(f"/deployments/{name}").json()["answer"]["status"] for name in ("files", "asked")} == {"not-supported"}

@@ -12,6 +12,7 @@ import pytest
 import time_machine
 
 import interface
+from command_runs import without_verdicts
 from every_command import command_lines, run_all
 from supportable import Known, deployment_from, load_packs
 from supportable.cli.settings import Settings, settings_of
@@ -110,6 +111,7 @@ def test_a_deployment_accepts_every_released_field_and_value():
 
 
 @pytest.mark.sampled(one_in=10)
+@without_verdicts()
 def test_deployment_files_are_judged(recorded, run):
     """The examples of that commit, and the files that its `init` and `ask --keep` wrote."""
     statuses = recorded["statuses"]
@@ -136,6 +138,7 @@ def test_a_pack_with_its_own_vocabulary_and_topics_passes_its_examples(run):
 
 @pytest.mark.sampled(one_in=3)
 @SINCE_38BC4D2B
+@without_verdicts()
 def test_a_waiver_file_applies(run):
     """The waiver of a built-in rule lifts the only problem of a deployment."""
     checked = json.loads(run("check", "examples/file-server/today.yaml", "waivers.yaml", *DAYS, "--format", "json"))

@@ -8,6 +8,7 @@ from xml.etree import ElementTree
 
 import pytest
 
+from command_runs import without_verdicts
 from supportable.cli import main
 
 ROOT = Path(__file__).parents[2]
@@ -54,6 +55,7 @@ def check(tmp_path, capsys):
         ("empty", ACTION, 3, {"supportable.no-answer"}),
     ],
 )
+@without_verdicts()
 def test_the_alerts_are_those_of_the_answer(check, name, arguments, code, own_rules):
     """Each finding of the answer is one result, each with a location and a rule; JUnit fails exactly where the command does."""
     exit_code, answer, run, junit = check(name, *arguments)

@@ -16,6 +16,8 @@ for (const list of document.querySelectorAll('tbody, ul, ol')) {
 }
 """
 """Axe takes a tenth of a second for a row. Rows with the same elements and classes come from one template, so three stand for all."""
+RULES = {"light": {}, "dark": {"runOnly": ["color-contrast", "link-in-text-block"]}}
+"""The dark theme changes only colours."""
 
 
 def faults(page):
@@ -26,9 +28,10 @@ def faults(page):
         page.set_viewport_size({"width": width, "height": 900})
         found += [(width, "wider than the screen")] if page.evaluate("document.documentElement.scrollWidth") > width else []
     page.evaluate(WITHOUT_REPEATS)
-    for width, scheme in product((1400, 375), ("light", "dark")):
+    for width, scheme in product((1400, 375), RULES):
         page.set_viewport_size({"width": width, "height": 900})
         page.emulate_media(color_scheme=scheme)
         run = "options => axe.run(options).then(all => all.violations.map(one => [one.id, one.nodes[0].html]))"
-        found += [(width, scheme, *violation) for violation in page.evaluate(run, {"resultTypes": ["violations"], "preload": False})]
+        options = {"resultTypes": ["violations"], "preload": False, **RULES[scheme]}
+        found += [(width, scheme, *violation) for violation in page.evaluate(run, options)]
     return found

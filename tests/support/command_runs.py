@@ -54,9 +54,16 @@ def this_process(*arguments: object, cwd: Path | None = None, **more: str) -> su
     return subprocess.CompletedProcess(words, code, _written(out), _written(err))
 
 
-def json_answer(*arguments: object) -> dict | None:
-    """Return `answer` in a command's JSON. The strict verdicts, which take far longer, are left out."""
+@contextmanager
+def without_verdicts() -> Iterator[None]:
+    """Leave the strict verdicts out of JSON, because they take far longer than the rest. Also works as a test's decorator."""
     with patch("supportable.report.json.verdict_of", lambda *_, **__: {}):
+        yield
+
+
+def json_answer(*arguments: object) -> dict | None:
+    """Return `answer` in a command's JSON."""
+    with without_verdicts():
         return json.loads(this_process(*arguments, "--format", "json").stdout)["answer"]
 
 

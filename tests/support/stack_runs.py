@@ -7,6 +7,7 @@ import re
 from pathlib import Path
 from typing import NamedTuple
 
+from command_runs import without_verdicts
 from stacks import DAY
 from supportable import Advisor, SupportableError, check_change
 from supportable.answer.next_step import NextStep, Target
@@ -126,6 +127,7 @@ def _steps_of(planned):
             )
 
 
+@without_verdicts()
 def _try_change(advisor, path, target) -> Change:
     words = [*target.through, *target.together_with, target.release]
     try:

@@ -62,7 +62,14 @@ class Server:
     """By default it trusts a proxy; `config` and `url` replace that."""
 
     def __init__(
-        self, folder: Path, *arguments: str, config: str = "", url: str = f"https://{HOST}", day: str = DAY, database: str = ""
+        self,
+        folder: Path,
+        *arguments: str,
+        config: str = "",
+        url: str = f"https://{HOST}",
+        day: str = DAY,
+        database: str = "",
+        before: str = "",
     ) -> None:
         self.folder, self.url, self._clients = folder, url, []
         database = database or database_for(folder)
@@ -71,7 +78,7 @@ class Server:
         folder.with_name("secret").write_text(SECRET)
         file = folder.with_suffix(".yaml")
         file.write_text(config or "sign_in: {proxy: {secret_file: secret}}" + ACCESS)
-        self.process = serve(folder, "--url", url, "--config", str(file), *arguments, day=day, database=database)
+        self.process = serve(folder, "--url", url, "--config", str(file), *arguments, before=before, day=day, database=database)
         listening = re.search(r"127\.0\.0\.1:\d+", self.process.stdout.readline())
         assert listening, self.log()
         self.address = f"http://{listening[0]}"

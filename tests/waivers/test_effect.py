@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 import yaml
 
+from command_runs import without_verdicts
 from shipped import CACHE
 from supportable.checking import check
 from supportable.report.rendering import render
@@ -45,6 +46,7 @@ def outcome(answer):
     return answer.status, answer.group, problems, len(answer.forbidden_elsewhere)
 
 
+@without_verdicts()
 def report(judgement, form):
     return " ".join(render(judgement, form, width=300, full=False).split())
 

@@ -2,10 +2,9 @@
 
 from __future__ import annotations
 
-import json
-
 import pytest
 
+from command_runs import json_answer
 from supportable import Advisor, read_evidence
 from supportable.evidence.names import name_of
 from supportable.facts.fields import FIELDS
@@ -57,13 +56,13 @@ def test_other_numbers_are_not_called_newer(name):
 
 
 @pytest.mark.system("writes several full reports")
-def test_evidence_of_a_newer_release_is_not_asked_for_again(command, tmp_path):
+def test_evidence_of_a_newer_release_is_not_asked_for_again(tmp_path):
     """A stated release still overrides the file."""
     (tmp_path / "os-release").write_text('ID="rhel"\nVERSION_ID="15.0"\n')
     headlines = []
     for stated in ("", "os: RHEL 9\n"):
         (tmp_path / "cluster.yaml").write_text(f"cluster: Pacemaker\nnodes: [a, b]\n{stated}")
-        headlines.append(json.loads(command("check", tmp_path, "--format", "json").stdout)["answer"]["headline"])
+        headlines.append(json_answer("check", tmp_path)["headline"])
 
     assert ["RHEL 15 is newer" in headline for headline in headlines] == [True, False]
 

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-import json
-
 import pytest
+
+from command_runs import json_answer
 
 STATUS = """Cluster name: c
 Stack: corosync
@@ -37,11 +37,11 @@ def test_the_answer_shows_the_result_for_the_likely_system(command, tmp_path):
         ("2.1.2-4.db2pcmk.el8-ada5c3b36e2", "Which operating system"),
     ],
 )
-def test_a_build_suggests_only_the_system_of_its_maker(command, tmp_path, build, question):
+def test_a_build_suggests_only_the_system_of_its_maker(tmp_path, build, question):
     """SUSE's builds name a service pack. AlmaLinux's and Db2's have Red Hat's tag, but are not Red Hat's."""
     status = tmp_path / "status.txt"
     status.write_text(STATUS.replace("2.1.7-5.el9_4-0f7f88312", build))
-    found = json.loads(command("check", str(status), "--as-of", "2026-06-01", "--format", "json").stdout)["answer"]
+    found = json_answer("check", str(status), "--as-of", "2026-06-01")
 
     assert found["status"] == "open"
     assert found["questions"][0]["text"].startswith(question)

@@ -14,6 +14,7 @@ from itertools import count
 import pytest
 import time_machine
 
+from command_runs import without_verdicts
 from supportable.authoring.feeds.commands import update_from_feed
 from supportable.authoring.feeds.revisions import needs_revision
 from supportable.authoring.updating import files_of, undo_updates
@@ -80,6 +81,7 @@ def feed(command, tmp_path):
 
 
 @pytest.mark.system("loads all packs again")
+@without_verdicts()
 def test_a_trusted_feed_is_installed_and_shows_what_changed(feed, tmp_path):
     """Updates work from a server or a copied folder, and the key is remembered; answers flag only an unsigned or edited pack."""
     (tmp_path / "cluster.yaml").write_text("cluster: Pacemaker\nos: RHEL 9\nnodes: [A, B]\n")

@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-import json
 import re
 import subprocess
 
 import pytest
 
 from collecting import everything_in
+from command_runs import json_answer
 from real_databases import PASSWORD, servers, start_galera, start_patroni
 from shell_collecting import SHELLS, assert_same_bundle, collect_by_script, facts_of
 from supportable.evidence.names import name_of
@@ -69,7 +69,7 @@ def test_a_real_cluster_is_known_from_its_bundles(start, expected, query, comman
             assert collection.cluster and not collection.manifest.ended("failed", "timed-out")
             assert (f"commands/{query}.txt" in [entry.name for entry in collection.manifest.collected_items]) == (collection is not plain)
             assert not [word for word in PASSWORD.split() if word in everything_in(collection)]
-        answer = json.loads(command("check", *places, "--as-of", DAY, "--format", "json").stdout)["answer"]
+        answer = json_answer("check", *places, "--as-of", DAY)
         assert not [question for question in answer["questions"] if ASKED_OF_THE_NODE.intersection(question["fields"])]
         said = " ".join(command("check", plain.place, "--as-of", DAY).stdout.split())
         assert name_of("workload.release", facts["workload.release"]) in said and "Check the evidence of all nodes together" in said

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 import re
 import shutil
 import time
@@ -11,6 +10,7 @@ from pathlib import Path
 import pytest
 
 from ansible_lab import ODD_VALUE, SETTINGS, UNITS, ansible_lab
+from command_runs import json_answer
 from fenced_clusters import Design, write_bans, write_devices
 from prerequisites import program
 from real_cluster import COMMAND, Cluster, alone, cluster_script
@@ -136,7 +136,7 @@ def test_the_hosts_of_each_device_are_those_of_stonith_admin(cluster):
     assert ours == theirs
 
 
-def test_a_forbidden_resource_and_a_disabled_fence_device_reach_the_answer(cluster, command):
+def test_a_forbidden_resource_and_a_disabled_fence_device_reach_the_answer(cluster):
     """The lab runs Debian, for which no vendor has these rules, so the cluster's own files are judged as those of SLES 16."""
     system = cluster.folder / "system.yaml"
     system.write_text("nodes: [{name: node1, os: SLES 16}, {name: node2, os: SLES 16}, {name: node3, os: SLES 16}]\n")
@@ -147,7 +147,7 @@ def test_a_forbidden_resource_and_a_disabled_fence_device_reach_the_answer(clust
         files = [cluster.folder / f"{name}-{Path(member.name).name}" for member in members]
         for file, member in zip(files, members, strict=True):
             file.write_bytes(member.data)
-        answer = json.loads(command("check", *files, system, "--as-of", "2026-12-01", "--format", "json").stdout)["answer"]
+        answer = json_answer("check", *files, system, "--as-of", "2026-12-01")
         return {finding["text"] for finding in answer["findings"]}
 
     def change(operation: str, resource: str) -> None:

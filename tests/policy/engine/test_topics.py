@@ -8,7 +8,8 @@ from pathlib import Path
 import pytest
 import yaml
 
-from running_console import Console
+from command_runs import without_verdicts
+from running_console import REUSE_WORKERS, Console
 from schema_checks import validator
 from supportable import Advisor
 from supportable.authoring.coverage import packs_table
@@ -55,6 +56,11 @@ def checked(run, *files, **options):
     return json.loads(run("check", *files, "--format", "json", **options))
 
 
+@without_verdicts()
+def answer_of(run, *files, **options):
+    return checked(run, *files, **options)["answer"]
+
+
 def outcomes(report):
     """Return the outcome of each clause of the example's issuer."""
     verdict = next(verdict for verdict in report["verdicts"] if verdict["issuer"] == "contoso-power")
@@ -69,7 +75,7 @@ def test_a_topic_clause_applies_only_if_the_topic_is_stated(run, tmp_path):
     assert plain == checked(run, "plain.yaml", pack=without_topics)
     assert outcomes(checked(run, "condition-failed.yaml")) == [*outcomes(plain), (f"power-care.features.{LPM}", "false")]
     assert outcomes(checked(run, "denied.yaml")) == outcomes(plain)
-    assert checked(run, "allowed.yaml", pack=without_topics)["answer"]["status"] == "not-covered"
+    assert answer_of(run, "allowed.yaml", pack=without_topics)["status"] == "not-covered"
 
 
 def test_check_library_timeline_and_plan_give_one_status(run, part):
@@ -100,7 +106,7 @@ def test_every_format_shows_the_topic(run):
     assert "that the volume groups are of the enhanced kind" in allowed
     assert allowed.partition("Passed checks")[2].count("Live Partition Mobility is covered") == 1
     assert "of 1 document checked" in run("check", "allowed.yaml", "--format", "markdown")
-    assert Path("wrong.yaml").read_text().count("powerha 1") == 1 and checked(run, "wrong.yaml")["answer"]["status"] == "not-supported"
+    assert Path("wrong.yaml").read_text().count("powerha 1") == 1 and answer_of(run, "wrong.yaml")["status"] == "not-supported"
 
 
 @pytest.mark.system("compiles a pack twice")
@@ -108,10 +114,10 @@ def test_a_changed_pack_changes_the_answer(run, changed):
     """Raising a limit, or adding `unless_uses` to a rule, changes the status."""
     Path("both.yaml").write_text(yaml.safe_dump({**facts_of("forbidden"), "uses": [WPAR, LPM]}))
     higher = changed("topics/power-care.yaml", "at_most: 64", "at_most: 65")
-    assert checked(run, "many.yaml", pack=higher)["answer"]["status"] == "supported"
+    assert answer_of(run, "many.yaml", pack=higher)["status"] == "supported"
 
     unless = changed("topics/power-care.yaml", f"{{uses: {WPAR},", f"{{uses: {WPAR}, unless_uses: [{LPM}],")
-    assert [checked(run, file, pack=unless)["answer"]["status"] for file in ("forbidden.yaml", "both.yaml")] == [
+    assert [answer_of(run, file, pack=unless)["status"] for file in ("forbidden.yaml", "both.yaml")] == [
         "not-supported",
         "not-covered",
     ]
@@ -121,7 +127,7 @@ def test_a_topic_on_which_sources_disagree_is_open(run):
     """A disputed topic leaves the answer open, instead of being assumed to be unused."""
     Path("other.yaml").write_text(f"deployment: forbidden\nuses: {{{WPAR}: false}}\n")
 
-    assert checked(run, "forbidden.yaml", "other.yaml")["answer"]["status"] == "open"
+    assert answer_of(run, "forbidden.yaml", "other.yaml")["status"] == "open"
 
 
 def test_an_unknown_topic_is_reported_with_file_line_and_suggestion(run, changed):
@@ -173,7 +179,7 @@ def test_a_clause_about_a_topic_can_be_waived(run):
     Path("waivers.yaml").write_text(yaml.safe_dump({"waivers": [waiver]}))
 
     assert clause in run("explain", "--why-not", "full", "forbidden.yaml") and digest in run("waiver", "request", clause, "forbidden.yaml")
-    assert checked(run, "forbidden.yaml", "waivers.yaml")["answer"]["status"] == "supported"
+    assert answer_of(run, "forbidden.yaml", "waivers.yaml")["status"] == "supported"
     assert "No change is needed" in run("plan", "forbidden.yaml", "waivers.yaml")
     assert "(now): supported" in run("timeline", "forbidden.yaml", "waivers.yaml", "--from", DAY)
 
@@ -187,7 +193,7 @@ def test_a_plan_drops_a_topic_or_meets_its_condition(run):
         run("plan", f"{name}.yaml", "--apply-to", f"{name}.yaml", "--yes")
 
         assert yaml.safe_load(Path(f"{name}.yaml").read_text()) == {**facts_of(name), "uses": uses}
-        assert checked(run, f"{name}.yaml")["answer"]["status"] == "supported"
+        assert answer_of(run, f"{name}.yaml")["status"] == "supported"
 
 
 @pytest.mark.parametrize(
@@ -259,7 +265,7 @@ def test_the_other_fleet_commands_support_topics(run):
 def test_the_console_and_its_api_support_topics(tmp_path):
     """Topics appear in answers, stored deployments, the clause endpoint, the policy page and the mapping form."""
     clause = f"power-care.features.{WPAR}"
-    with Console(tmp_path / "data", "--pack", str(POWERHA)) as console:
+    with Console(tmp_path / "data", "--pack", str(POWERHA), before=REUSE_WORKERS) as console:
         answers = {name: console.api.post("/judgements", json={"facts": facts_of(name)}).json()["answer"]["status"] for name in CLUSTERS}
         kept = console.keep("forbidden", [("forbidden.yaml", yaml.safe_dump(facts_of("forbidden")).encode())])
         mapping = MAPPING.replace(f"  mobility: uses.{LPM}\n", "")
@@ -314,7 +320,7 @@ def test_diff_table_and_schema_cover_topic_rules(run, changed):
 def test_an_unquoted_rule_shows_no_words_of_the_vendor_and_keeps_its_digest(run, changed):
     """So a waiver of the rule stays valid."""
     unquoted = changed("topics/power-care.yaml", "failed: Workload partitions", "unquoted: true, failed: Workload partitions")
-    before, after = (checked(run, "forbidden.yaml", pack=pack)["answer"]["findings"][0] for pack in (POWERHA, unquoted))
+    before, after = (answer_of(run, "forbidden.yaml", pack=pack)["findings"][0] for pack in (POWERHA, unquoted))
     digests = [[rule.digest for rule in load_pack(pack).topic_rules] for pack in (POWERHA, unquoted)]
 
     assert before["words"] and not after["words"] and after["document"] == before["document"]
@@ -325,7 +331,7 @@ def test_a_rule_shows_its_own_citation_and_keeps_its_digest(run, changed):
     """One clause often sums up several sentences, and a problem should quote the one that it breaks."""
     cited = "section: Exclusions, words: partitions are excluded, failed: Workload partitions"
     quoted = changed("topics/power-care.yaml", "failed: Workload partitions", cited)
-    problem = checked(run, "forbidden.yaml", pack=quoted)["answer"]["findings"][0]
+    problem = answer_of(run, "forbidden.yaml", pack=quoted)["findings"][0]
     digests = [[rule.digest for rule in load_pack(pack).topic_rules] for pack in (POWERHA, quoted)]
 
     assert problem["words"] == "partitions are excluded" and problem["document"].endswith(", Exclusions")

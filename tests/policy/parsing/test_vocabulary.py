@@ -11,6 +11,7 @@ from pathlib import Path
 import pytest
 import yaml
 
+from command_runs import without_verdicts
 from running_console import Console
 from schema_checks import validator
 
@@ -36,6 +37,7 @@ def old(tmp_path):
         ("Informix on PowerHA, AIX 7.2", "not-covered"),
     ],
 )
+@without_verdicts()
 def test_ask_and_check_of_the_saved_file_know_the_new_product(command, tmp_path, words, status):
     """Both give the same status; a product that no clause mentions is not covered."""
     ask_result = command("ask", words, *ON, "--keep", tmp_path / "kept.yaml", "--format", "json")

@@ -13,6 +13,7 @@ import pytest
 import yaml
 
 from arrow_tables import row_of
+from command_runs import without_verdicts
 from schema_checks import validator
 from shipped import shipped_packs
 from supportable.authoring.checks.default_flaws import default_flaws
@@ -137,6 +138,7 @@ derived:
 
 
 @pytest.mark.system("writes several full reports")
+@without_verdicts()
 def test_a_default_of_a_users_pack_overrides_a_shipped_one(command, tmp_path):
     """A user's default without a rank takes precedence over the built-in defaults."""
     pack = shutil.copytree(SHIPPED / "hpe-serviceguard", tmp_path / "hpe-serviceguard")

@@ -8,7 +8,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from running_console import FENCING_OFF, MAIL, consoles_time
+from running_console import FENCING_OFF, MAIL, REUSE_WORKERS, consoles_time
 from supportable.serve.access.roles import Who
 from supportable.serve.running.application import ROUTES
 from supportable.serve.storage import keys
@@ -115,7 +115,7 @@ def everything_seen(sender, parts):
 
 @pytest.fixture(scope="module")
 def team(tmp_path_factory):
-    with Server(tmp_path_factory.mktemp("team") / "data") as server:
+    with Server(tmp_path_factory.mktemp("team") / "data", before=REUSE_WORKERS) as server:
         senders = {group: Sender(server, group, group) for group in RANKS}
         team = SimpleNamespace(server=server, senders=senders, export=HEADER, administrators=senders["administrators"])
         team.limited = senders["contoso-engineers"]

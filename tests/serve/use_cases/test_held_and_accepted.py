@@ -6,7 +6,7 @@ import re
 import pytest
 
 from mail_server import MailServer, eventually
-from running_console import Console
+from running_console import REUSE_WORKERS, Console
 
 pytestmark = pytest.mark.system("waits for a console to judge several exports")
 
@@ -31,7 +31,7 @@ def smtp():
 def console(tmp_path_factory, smtp):
     folder = tmp_path_factory.mktemp("held")
     (folder / "team.yaml").write_text(f"notifications: {{mail: {smtp.settings}, recipients: [{{mail: a@example.com, events: {EVENTS}}}]}}")
-    with Console(folder / "data", "--config", str(folder / "team.yaml")) as running:
+    with Console(folder / "data", "--config", str(folder / "team.yaml"), before=REUSE_WORKERS) as running:
         yield running
 
 
