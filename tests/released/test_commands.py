@@ -17,6 +17,8 @@ LINES = sorted({line for file in Path(__file__).parent.glob("*/commands.txt") fo
 ARGUMENT = re.compile(
     r"(?P<optional>\[)?((?P<option>-[^\s\]]+)(?: (?P<value>[^\s\]\[-][^\s\]]*))?|(?P<place>[A-Z_|]+))\]?(?P<many>\.\.\.)?(?: |$)"
 )
+VALUES = {"--fail-on": "act-now"}
+"""For options whose value is checked while the command line is parsed."""
 
 
 class Argument(NamedTuple):
@@ -37,7 +39,7 @@ def arguments_of(synopsis: str) -> list[Argument]:
     found = []
     for match in ARGUMENT.finditer(synopsis):
         names = tuple((match["option"] or "").split("|"))
-        taken = ("1",) if match["value"] or match["place"] else ()
+        taken = (VALUES.get(names[-1], "1"),) if match["value"] or match["place"] else ()
         found.append(Argument(names, taken, optional=bool(match["optional"]), many=bool(match["many"])))
     return found
 
