@@ -112,7 +112,7 @@ def is_run(typed: Typed) -> bool:
     return typed.is_example and not any(re.search(words, " ".join(typed.words)) for words in ELSEWHERE)
 
 
-@pytest.mark.sampled(one_in=25)
+@pytest.mark.system("runs many commands")
 @pytest.mark.parametrize("page", sorted({typed.page for typed in TYPED if is_run(typed)}))
 def test_the_examples_of_a_page_run(page, place):
     """The commands of a page run in order, in one folder, without an error or incorrect usage."""

@@ -17,6 +17,8 @@ from supportable.serve.storage.database import open_database, upgrade
 from supportable.serve.storage.selection import Selection, systems
 from supportable.serve.work.fleet_answers import renew_fleet
 
+pytestmark = pytest.mark.system("judges fleets")
+
 LAST_DAY, NEXT_DAY, KNOWN = "2026-06-30", "2026-07-01", "2026-12-18"
 # Microsoft helps on a hypervisor that is not validated only with a Premier contract (KB 897615).
 CLUSTER = """\

@@ -15,6 +15,8 @@ import pytest
 
 from command_runs import environment
 
+pytestmark = pytest.mark.system("reads large or many inputs")
+
 MIB = 1024 * 1024
 LAUGHS = (
     '<?xml version="1.0"?><!DOCTYPE cib [<!ENTITY a "ha">'
@@ -53,7 +55,6 @@ def bomb() -> bytes:
     return made.getvalue()
 
 
-@pytest.mark.sampled(one_in=10)
 @pytest.mark.parametrize(
     ("name", "data", "part"),
     [
@@ -82,7 +83,6 @@ def test_a_hostile_file_is_listed_with_a_reason(name, data, part, tmp_path):
     assert [path.name for path in tmp_path.iterdir()] == [name]
 
 
-@pytest.mark.sampled(one_in=5)
 @pytest.mark.parametrize("piece", [b"{", b"[", b"- ", b"? ", b"{a: ", b"[\n", b"{ # }\n"])
 def test_megabytes_of_nesting_are_rejected_with_a_location(piece, tmp_path):
     """An endlessly nested deployment file is rejected with a message and a location, in less than quadratic time."""

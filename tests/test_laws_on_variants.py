@@ -27,6 +27,8 @@ from supportable.plan.search.steps import StepKind
 from supportable.policy.engine.topics import topics_of
 from variants import DAY, EDITS, Variant, list_saved_variants, variants
 
+pytestmark = pytest.mark.system("a sweep")
+
 advisor = cache(Advisor)
 
 

@@ -9,6 +9,8 @@ import pytest
 
 from supportable import read_files
 
+pytestmark = pytest.mark.system("judges fleets")
+
 DAY = ("--as-of", "2026-12-30", "--known", "2026-12-30")
 STACKS = {
     "act-now": ("Windows Server 2019", "SQL Server 2016"),
@@ -45,7 +47,6 @@ def save(folder, **groups):
 
 
 @pytest.mark.swept(sample=18)
-@pytest.mark.sampled(one_in=12)
 @pytest.mark.parametrize(("way", "group", "fail_on"), list(product(WAYS, GROUPS, GROUPS[:3])))
 def test_the_exit_code_follows_the_group(run, tmp_path, way, group, fail_on):
     save(tmp_path, good="fine", it=group)
@@ -89,7 +90,6 @@ def test_every_list_has_the_most_urgent_first(run, tmp_path):
     assert len(fleet.splitlines()) <= 20 and "8 of 8 rows read. Read `Cluster` as cluster" in fleet
 
 
-@pytest.mark.system("judges a large fleet")
 def test_a_large_fleet_fits_in_sixty_lines_and_its_rows_add_up(run, tmp_path):
     systems = [f"{name}{minor}" for name in ("RHEL 8.", "RHEL 9.", "SLES 15 SP", "Acme ") for minor in range(1, 8)]
     systems += ["Windows Server 2016", "Windows Server 2022"]
@@ -104,7 +104,6 @@ def test_a_large_fleet_fits_in_sixty_lines_and_its_rows_add_up(run, tmp_path):
         assert re.search(r"166  Windows Server 2016 ends on 12 January 2027\n +srv\d+, .* and 163 more; 7 owners", text)
 
 
-@pytest.mark.system("judges a fleet on several dates")
 @pytest.mark.parametrize("form", ["text", "html", "ics"])
 def test_a_forecast_names_its_systems_beside_their_owner(run, tmp_path, form):
     names = [f"erp-{letter}" for letter in "abcdefg"]
@@ -183,7 +182,6 @@ def test_the_exact_release_is_used_unless_a_saved_mapping_leaves_it_out(run, tmp
     assert groups == {"app": "unknown"} and "Add `exact: " in notes
 
 
-@pytest.mark.sampled(one_in=2)
 @pytest.mark.parametrize("case", [str.lower, str.upper])
 def test_the_hosts_are_joined_in_any_letter_case(run, tmp_path, case):
     book = openpyxl.Workbook(write_only=True)

@@ -216,6 +216,7 @@ def console(tmp_path_factory):
         yield running
 
 
+@pytest.mark.system("starts a console")
 def test_api(checked, console):
     """The facts are sent as plain values."""
     reported = {}
@@ -225,6 +226,7 @@ def test_api(checked, console):
     assert_agrees(checked, reported, lambda entry: entry.expected[0])
 
 
+@pytest.mark.system("starts a console")
 def test_pages(checked, console, origin):
     """Each upload and report needs a process, so only the deployment with the most files and facts is tested for each status."""
     by_size = sorted(checked, key=lambda entry: (len(entry.reading.read), len(entry.reading.deployment.facts)))

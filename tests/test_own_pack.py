@@ -225,6 +225,7 @@ def test_the_examples_in_the_docs_make_a_pack():
     assert [len(table.rows) for table in pack.matrices] == [2, 3] and pack.clauses[0].life_cycle
 
 
+@pytest.mark.system("judges a fleet by all packs")
 def test_the_end_of_a_pair_in_a_dated_table_has_a_next_step_and_is_in_a_fleets_list(command, tmp_path):
     """Such a table is no life cycle."""
     table = TABLE.replace("[workload.release]", "[workload.release, nodes.os.release]").replace(

@@ -40,6 +40,7 @@ def printed_line(advice):
     return re.search(r"`(accept_unchecked: .*?)`", " ".join(advice.render().split()))[1]
 
 
+@pytest.mark.sampled(one_in=5)
 @pytest.mark.parametrize(
     "line",
     [
@@ -117,6 +118,7 @@ def test_an_assistant_can_accept():
     assert not second.get("problems") and second["not_checked"] == ["Zork", "zork_count"]
 
 
+@pytest.mark.system("writes every format")
 @pytest.mark.parametrize("line", ["password: %s", "ilo: %s", "token: %s", "bmc: {login: [%s]}", "storage: [{chap: %s}]", "uses: {pin: %s}"])
 def test_the_value_of_an_unknown_key_is_never_printed_or_stored(line):
     advice = check(f"{LINUX}|{line % 'Sommer12'}")

@@ -79,8 +79,8 @@ def test_a_sentence_is_found_before_and_after_output(between):
 _PIECES = ["Can we go to ", "RHEL 8", " or ", "5 nodes", "one node ", "not ", "DRBD", "? ", ". ", "\n", "SQL Server", "which ", "a,OS\n"]
 
 
+@pytest.mark.system("needs many answers")
 @pytest.mark.swept(sample=15)
-@pytest.mark.sampled(one_in=5)
 @settings(max_examples=40, deadline=None)
 @given(st.lists(st.sampled_from(_PIECES) | st.text(max_size=8), max_size=8).map("".join))
 def test_no_text_changes_a_fact_of_the_files(text):

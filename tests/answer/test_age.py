@@ -104,7 +104,7 @@ def test_an_import_of_dates_makes_no_reading_of_a_text_old():
     assert read_revision(imported) == read_revision(document) != ""
 
 
-@pytest.mark.sampled(one_in=10)
+@pytest.mark.system("runs many commands")
 @pytest.mark.parametrize(
     "arguments",
     [

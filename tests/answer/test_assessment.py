@@ -34,13 +34,14 @@ def patroni(*releases):
 
 
 @pytest.fixture(scope="module")
-def incomplete(part, sweep):
+def incomplete(sweep):
     """Half of the variants, each with its assessment and its answer."""
     chosen = sweep.of(variants()[::2], sample=70, key=lambda variant: variant.name)
-    written = [yaml.safe_load(variant.text) for variant in part.of(chosen, one_in=10)]
+    written = [yaml.safe_load(variant.text) for variant in chosen]
     return [(facts, *assessed(facts)) for facts in written]
 
 
+@pytest.mark.system("needs many answers")
 def test_problems_are_the_failures_that_nothing_lifts(incomplete):
     """Rules with the same text are shown once, so there may be fewer problems."""
     for facts, assessment, answer in incomplete:
@@ -51,6 +52,7 @@ def test_problems_are_the_failures_that_nothing_lifts(incomplete):
         assert answer.status == decide_status(assessment), facts
 
 
+@pytest.mark.system("needs many answers")
 def test_every_date_that_is_shown_is_in_the_list(incomplete):
     """No row ends before the answer does."""
     for facts, assessment, answer in incomplete:

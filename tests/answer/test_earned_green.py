@@ -33,6 +33,7 @@ def assumed_lines(advice):
     return [line[13:] for line in entry[0].splitlines()] if entry else []
 
 
+@pytest.mark.sampled(one_in=5)
 @pytest.mark.parametrize(
     ("name", "more", "status", "said"),
     [

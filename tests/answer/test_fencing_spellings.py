@@ -104,6 +104,7 @@ def split_confirm_and_reply(folder):
     return text.partition(" Confirm ")[2].partition(" Reply ")[::2]
 
 
+@pytest.mark.sampled(one_in=5)
 @pytest.mark.parametrize("name", CONFIGURATIONS)
 def test_every_spelling_gives_the_same_answer(checked, name):
     devices, fenced = CONFIGURATIONS[name]

@@ -75,7 +75,7 @@ def test_every_ended_release_with_a_successor_has_a_fix_that_names_one():
     assert unnamed == [] and checked > 100
 
 
-@pytest.mark.sampled(one_in=2)
+@pytest.mark.system("needs many answers")
 @pytest.mark.parametrize("day", [DAY, "2029-03-01"])
 def test_a_named_release_is_in_support_and_fits_or_the_fix_says_what_else_must_change(day):
     """Each target is applied as `--change` does it, and the system is checked again."""

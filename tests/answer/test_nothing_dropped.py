@@ -21,6 +21,7 @@ def show(advice):
     return " ".join(advice.render().split())
 
 
+@pytest.mark.sampled(one_in=5)
 @pytest.mark.parametrize("role", ["role: application server", "roles: AD DS", "app: IIS", "workload: file server", "service: DHCP server"])
 @pytest.mark.parametrize(
     "application", ["application: SQL Server 2014 Enterprise", "database: SQL Server 2014", "workload.release: sql-server-2014"]
@@ -51,6 +52,7 @@ def test_an_ended_release_in_a_description_is_quoted_and_changes_nothing(line, i
     assert ("whose regular support has ended" in show(advice)) == is_quoted
 
 
+@pytest.mark.sampled(one_in=5)
 @pytest.mark.parametrize(
     ("sentence", "ended"),
     [

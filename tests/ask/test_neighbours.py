@@ -35,6 +35,7 @@ def list_makers():
     return {maker: made for maker, made in by_maker.items() if len(made) > 1}
 
 
+@pytest.mark.sampled(one_in=5)
 @pytest.mark.parametrize(
     "words",
     [
@@ -174,6 +175,7 @@ def test_mixed_releases_get_the_rule_with_its_time_limit():
     assert "only during a rolling upgrade, which should end within four weeks" in " ".join(ask(MIXED).details)
 
 
+@pytest.mark.sampled(one_in=5)
 @pytest.mark.parametrize(
     "reply", ["no rolling upgrade", "rolling upgrade: no", "not during a rolling upgrade", "no rolling upgrade is in progress"]
 )

@@ -39,7 +39,7 @@ def is_right(case):
     return answer.status in STATUSES[case["is"]] and (case["is"] != "verdict" or (answer.kind == "verdict" and not is_withheld(answer)))
 
 
-@pytest.mark.sampled(one_in=7)
+@pytest.mark.system("needs many answers")
 @pytest.mark.parametrize("rule", WORDINGS)
 def test_a_rule_of_grammar_holds_in_any_wording(rule):
     """What is negated, removed, left behind or said of something else fails nothing; what is stated still does."""

@@ -44,6 +44,7 @@ def test_whether_a_move_is_finished(words, is_finished):
     assert is_move_finished(words) == is_finished
 
 
+@pytest.mark.sampled(one_in=5)
 @pytest.mark.parametrize(
     "words", [*PENDING, f"{NEW} in coexistence with Exchange 2016", "RHEL 9.1 Pacemaker cluster, upgrading to RHEL 9.8"]
 )

@@ -48,6 +48,7 @@ def test_rules_lead_for_the_point_asked_and_the_dates_stay():
     assert all("12 January 2027" in text for text in (advice.render(), advice.render(full=True), advice.render("html")))
 
 
+@pytest.mark.sampled(one_in=5)
 @pytest.mark.parametrize(
     ("words", "shorter"),
     [

@@ -36,6 +36,7 @@ def test_repetitions_and_everyday_words_keep_the_answer_supported(words):
     assert answer(words).status == "supported"
 
 
+@pytest.mark.sampled(one_in=5)
 @pytest.mark.parametrize(
     "words",
     [

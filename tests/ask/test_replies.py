@@ -213,7 +213,7 @@ def test_an_unknown_rule_is_refused_with_a_hint(rule):
     assert refused.value.hint
 
 
-@pytest.mark.sampled(one_in=4)
+@pytest.mark.system("writes every format")
 @pytest.mark.parametrize(("words", "rule"), [(REMOVAL, None), (WITNESS, None), (WITNESS, 1), ("RHEL 9 HA without fencing", None)])
 def test_every_format_shows_the_same_reply(words, rule):
     """JSON conforms to its schema; text, Markdown and HTML show the headline and, unless it is a plain verdict, the top rule."""

@@ -7,6 +7,8 @@ from zipfile import ZipFile
 
 import pytest
 
+pytestmark = pytest.mark.system("long scenarios of cases")
+
 DAY = "--as-of 2026-12-31 --known 2026-12-31"
 FREE_TEXT = {
     "ticket number": "S-2041",

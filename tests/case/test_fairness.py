@@ -35,6 +35,8 @@ from supportable.policy.load import compiled_packs
 from supportable.policy.question import PolicyQuery
 from supportable.verdict.judge import judge
 
+pytestmark = pytest.mark.system("long scenarios of cases")
+
 RELEASED = Path(__file__).parent / "released"
 MAIL = Path(__file__).parents[1] / "scenarios" / "cases" / "mail.yaml"
 COMMANDS = [line for line in (RELEASED / "commands.txt").read_text().splitlines() if not line.startswith("#")]
@@ -88,7 +90,6 @@ def every_objection() -> Iterator[tuple[str, Component, Objection | None]]:
                 yield from ((issuer, component, held) for held in objections(duties, state, party, act, component))
 
 
-@pytest.mark.system("a long scenario of cases")
 def test_advice_and_a_case_with_the_same_facts_agree():
     """For each vendor, kind of component and demand: the rules of "no" and "depends" are those on which the case's log objects.
 
@@ -114,7 +115,6 @@ def test_advice_and_a_case_with_the_same_facts_agree():
     assert results == set(Allowed)
 
 
-@pytest.mark.system("a long scenario of cases")
 def test_each_objection_cites_a_current_document_of_that_vendor_on_this_subject():
     """The clause is one that a pack states and quotes, about this kind of component and this very action, or a complete procedure."""
     written = {clause.id: (pack, clause) for pack in shipped_packs() for clause in pack.clauses}
@@ -174,7 +174,6 @@ ALLOWED_BY_NEWER_PACKS = ("scanner", "mirror")
 """A stored case keeps its packs, which lack the duties of KB 250355 and of the introduction of KB 841696."""
 
 
-@pytest.mark.sampled(one_in=10)
 @pytest.mark.parametrize("name", WITHOUT_RULE)
 def test_an_action_without_a_rule_is_no_problem_and_its_letter_only_asks(name, opened, typed):
     """A gap, a replaced text, a paraphrase, a "will", our own reading and a life-cycle source are never held against the vendor."""
@@ -202,7 +201,6 @@ def test_a_replaced_text_gives_no_step_and_no_letter(opened, typed):
     assert (letter.returncode, letter.stdout) == (10, "") and "no letter is due" in letter.stderr
 
 
-@pytest.mark.system("a long scenario of cases")
 def test_a_case_of_kb_810986_has_the_results_that_the_release_gave(opened, typed):
     """A stored copy of the packs does not mark the procedure as complete, but the installed one does.
 
@@ -225,7 +223,6 @@ def test_a_case_of_kb_810986_has_the_results_that_the_release_gave(opened, typed
     assert found["no_rule"] == [] and typed("case verify kb810986").returncode == 0
 
 
-@pytest.mark.system("a long scenario of cases")
 def test_every_report_says_that_no_rule_is_known(opened, typed):
     """Neither a report nor the packet presents our reading of Red Hat's page as the reason for a referral."""
     opened("rhel")
@@ -250,7 +247,6 @@ def test_a_quoted_promise_holds_until_the_third_party_is_the_cause(typed):
     assert late["objections"] == [] and [action["act"] for action in late["no_rule"]] == ["end-help"]
 
 
-@pytest.mark.system("a long scenario of cases")
 def test_the_list_shows_the_present_step_of_a_stored_case(typed, tmp_path):
     """An earlier version stored the step of its own day."""
     (tmp_path / "cases.sqlite").write_bytes(lzma.decompress((RELEASED / "cases.sqlite.xz").read_bytes()))

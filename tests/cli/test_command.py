@@ -37,6 +37,7 @@ def file(tmp_path):
     return write
 
 
+@pytest.mark.system("starts slow processes")
 def test_exit_codes_reflect_the_answer(process, file):
     """0 met, 10 not met, 11 undecided, 3 nothing to check, whatever the format."""
     full, limited = file(FULL), file(VCS, "v.yaml")

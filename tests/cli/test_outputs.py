@@ -23,6 +23,8 @@ from supportable.cli.terminal import parser_of
 from supportable.policy.folders.pack_files import SHIPPED
 from supportable.serve.storage.database import upgrade
 
+pytestmark = pytest.mark.system("runs every command that writes")
+
 EDIT = b"# Edited by hand.\n"
 STORE = "data/cases.sqlite"
 CASE = f"mail-1 --store {STORE}"
@@ -104,12 +106,10 @@ ONLY_READ = re.compile(
 )
 STORES = re.compile(r".* (--store|--data)|collect --token-file")
 """The program keeps its own data there; `tests/case/stores/` and `tests/serve/` test them."""
-SLOW = ("policy update --into", "serve site folder", "policy gaps --witnesses", "policy table --output")
 
 
 def options_of(*kinds: Kind) -> list:
-    slow = pytest.mark.system("loads all packs")
-    return [pytest.param(option, marks=[slow] * (option in SLOW)) for option, writer in WRITERS.items() if writer.kind in kinds]
+    return [option for option, writer in WRITERS.items() if writer.kind in kinds]
 
 
 def read_tree(folder: Path) -> dict[Path, bytes]:

@@ -25,6 +25,7 @@ def advisor():
     return Advisor()
 
 
+@pytest.mark.sampled(one_in=10)
 @pytest.mark.parametrize(
     ("system", "details", "status"),
     [

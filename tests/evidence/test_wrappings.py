@@ -11,6 +11,8 @@ import pytest
 from supportable.evidence.readers import READERS, open_reader
 from wrappings import CUTS, WRAPPINGS, WRITTEN, outcomes, table
 
+pytestmark = pytest.mark.system("a sweep")
+
 PAGE = Path(__file__).parents[2] / "docs" / "reference/evidence.md"
 
 

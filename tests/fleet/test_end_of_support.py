@@ -10,6 +10,8 @@ import pytest
 from supportable.fleet import judging, over_time
 from supportable.fleet.judging import FleetQuestion
 
+pytestmark = pytest.mark.system("judges fleets")
+
 MAPPING = """\
 mapping: m
 rows: node
@@ -73,7 +75,6 @@ def test_a_level_drop_without_an_end_of_support_is_also_reported(forecast):
     assert "From 13 January 2027: a requirement of Microsoft" in over_time.render_forecast(forecast._replace(losses=()), "text", 100)
 
 
-@pytest.mark.system("judges a fleet by all packs")
 def test_extended_support_expires_too(fleet_question):
     """Extended support is reported with its last day. A fleet without answers says why, and how to get them."""
     bought = fleet_question.mapping.with_name("bought.yaml")
@@ -86,7 +87,6 @@ def test_extended_support_expires_too(fleet_question):
     assert "More than 3 systems differ" in judging.render(found, "html", 100)
 
 
-@pytest.mark.system("judges a fleet by all packs")
 def test_the_report_opens_with_the_status_and_the_next_end_of_support(fleet_question):
     """The table also lists expired releases with their customers."""
     found = judging.check_fleet(fleet_question, None, lambda _: None, None)
@@ -100,7 +100,6 @@ def test_the_report_opens_with_the_status_and_the_next_end_of_support(fleet_ques
     assert any(problem.text.startswith("Support for SQL Server 2014 ended") for problem in found.answers.problems)
 
 
-@pytest.mark.system("judges a fleet by all packs")
 def test_nothing_is_assumed_where_rows_disagree(fleet_question, tmp_path):
     """A conflicting or unrecognised validation result is asked for; a missing one is assumed to have passed."""
     rows = [("A", "a1", ""), ("A", "a2", ""), ("B", "b1", "passed"), ("B", "b2", "failed"), ("C", "c1", "ask Jim")]
@@ -115,7 +114,6 @@ def test_nothing_is_assumed_where_rows_disagree(fleet_question, tmp_path):
     assert "1 cell not recognised, such as `ask Jim`" in judging.render(found, "text", 100)
 
 
-@pytest.mark.system("judges a fleet by all packs")
 def test_each_deployment_has_a_row_with_its_answer(fleet_question, tmp_path):
     """The table of answers has each deployment once, with its owner, and its statuses add up to those in the report."""
     found = judging.check_fleet(fleet_question, None, lambda _: None, None, answers=tmp_path / "answers.jsonl")
@@ -133,7 +131,6 @@ def test_each_deployment_has_a_row_with_its_answer(fleet_question, tmp_path):
     assert rows[0]["until"] == "2027-01-12" and rows[0]["ends"] == "Windows Server 2016 reaches end of support"
 
 
-@pytest.mark.system("judges a fleet by all packs")
 def test_the_end_of_limited_support_is_an_upcoming_date(fleet_question, tmp_path):
     """Each answer's `until` is listed, and the earliest is next. The date also counts systems that have another end before it."""
     rows = "A,X,a,Windows Server 2022,,ESXi 7.0,\nB,X,b,Windows Server 2016,,ESXi 7.0,\nD,X,d,RHEL 7,,,\n"

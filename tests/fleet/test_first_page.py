@@ -14,6 +14,8 @@ from supportable.fleet.engines.answers import AnswerCollector
 from supportable.fleet.reports import summary
 from supportable.plan.make import Request
 
+pytestmark = pytest.mark.system("judges fleets")
+
 DAY = "2026-12-26"
 OWNER = "<b>North</b> & `co`"
 ROWS = [
@@ -69,7 +71,6 @@ def test_every_count_of_the_page_adds_up(checked):
     ]
 
 
-@pytest.mark.system("plans for a whole fleet")
 def test_the_actions_match_the_plan(fleet_question, checked):
     """They have the same steps, numbers of machines and hours as `fleet plan`."""
     jobs = plan.plan_fleet(fleet_question, Request(), None, quietly, None).jobs
@@ -128,7 +129,6 @@ def test_a_single_owner_gives_no_breakdown(checked):
     assert not re.search('class="(owners|split)"', "".join(parts_of(found._replace(answers=alone))))
 
 
-@pytest.mark.system("judges a fleet on several dates")
 def test_a_forecast_shows_findings_instead_of_clause_ids(fleet_question):
     """This holds whether or not the forecast lists an end of support."""
     coming = over_time.forecast_fleet(fleet_question, "2029-12-31", quietly, None)

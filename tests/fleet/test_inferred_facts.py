@@ -17,6 +17,8 @@ from supportable.fleet.inventory.doubts import with_doubts
 from supportable.fleet.inventory.mapping_files import read_mapping
 from supportable.fleet.rows import doubted_deployment
 
+pytestmark = pytest.mark.system("judges fleets")
+
 DAY = "2026-12-30"
 INVENTORIES = INPUTS / "inventories"
 
@@ -61,7 +63,6 @@ def test_nothing_is_inferred_from_a_cluster_of_hosts(tmp_path, header, cells):
     assert systems and not any(SERVICE in system.values for system in systems.values())
 
 
-@pytest.mark.system("checks three fleets")
 def test_a_saved_mapping_infers_no_more_and_no_less_than_it_did():
     """`fleet init` of 0c9d3b25 wrote these mappings."""
     for name, supported in (("no-software-column", set()), ("availability-groups", {"CL01", "CL04"})):

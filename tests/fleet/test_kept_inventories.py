@@ -11,6 +11,8 @@ from supportable.fleet.inventory.secret_removal import remove_secrets
 from supportable.fleet.inventory.workbooks import read_all_sheets
 from supportable.fleet.judging import FleetQuestion, opened_fleet
 
+pytestmark = pytest.mark.system("judges fleets")
+
 MAPPING = "mapping: m\nrows: node\nkey: Server\ncolumns:\n  Server: nodes.name\n  OS: {names: operating-systems}\n"
 
 

@@ -9,6 +9,8 @@ from shipped import CACHE
 from supportable.evidence.names.written import read_value
 from supportable.fleet import judging
 
+pytestmark = pytest.mark.system("judges fleets")
+
 INVENTORIES = INPUTS / "inventories"
 DAY = "2026-12-30"
 GROUPS = {
@@ -35,7 +37,6 @@ def check(path, **options):
     return judging.check_fleet(question, None, lambda _: None, CACHE)
 
 
-@pytest.mark.sampled(one_in=3)
 @pytest.mark.parametrize("file", GROUPS)
 def test_each_system_is_in_its_group(file):
     """`NULL` owns none of them."""
@@ -45,7 +46,6 @@ def test_each_system_is_in_its_group(file):
     assert "NULL" not in {system.whose for system in systems}
 
 
-@pytest.mark.system("checks two fleets")
 @pytest.mark.parametrize(
     ("file", "healthy"),
     [("availability-groups.csv", {"CL01", "CL04"}), ("platforms.csv", {"Alder/SQLCL1", "Dune/DAG1", "Dune/HVCL"})],
@@ -73,7 +73,6 @@ def test_a_role_hides_no_release_and_a_kernel_is_none():
     assert [read_value(text, "nodes.os.release").facts.get("nodes.os.release") for text in texts] == [None] * 3 + ["rhel-5", "centos-7"]
 
 
-@pytest.mark.system("writes two reports")
 def test_an_unread_sheet_stands_directly_below_the_headline():
     """The address that is printed reads it."""
     found = check(INVENTORIES / "two-sheets.xlsx")
@@ -83,7 +82,6 @@ def test_an_unread_sheet_stands_directly_below_the_headline():
     assert check(INVENTORIES / "two-sheets.xlsx#Linux").standing == "not met"
 
 
-@pytest.mark.system("plans a fleet")
 def test_an_unknown_application_does_not_stop_the_plan(command):
     """All three servers share one job, and the caveat stands once."""
     text = command("fleet", "plan", INVENTORIES / "unknown-applications.csv", "--as-of", DAY).stdout
@@ -92,7 +90,6 @@ def test_an_unknown_application_does_not_stop_the_plan(command):
     assert text.count("First check") == 1
 
 
-@pytest.mark.system("checks a change for five systems")
 def test_a_rollout_takes_machines_for_single_servers(command, tmp_path):
     """It says so. The extension of `-o` chooses the format."""
     command("fleet", "check", INVENTORIES / "machines.csv", "--change", "Windows Server 2022", "--as-of", DAY, "-o", tmp_path / "a.json")
@@ -102,7 +99,6 @@ def test_a_rollout_takes_machines_for_single_servers(command, tmp_path):
     assert "single server" in rollout["notes"][0]
 
 
-@pytest.mark.system("checks three fleets")
 def test_strict_verdicts_count_each_vendor_and_say_what_they_ignore():
     """With answers, included extended support fails no gate."""
     text = judging.render(check(INVENTORIES / "two-vendors.csv", different_max=0), "text", 500)
@@ -112,7 +108,6 @@ def test_strict_verdicts_count_each_vendor_and_say_what_they_ignore():
     assert check(INVENTORIES / "sap.csv").standing == "undecided"
 
 
-@pytest.mark.system("compares two fleets")
 def test_an_upgrade_that_has_ended_too_is_not_worse(command, tmp_path):
     """Two of twenty upgrades make a system worse. So does a further node with an old problem, unlike one that leaves."""
 

@@ -78,8 +78,8 @@ def checked_alone(rows: list[dict[str, str]], packs):
     return answer_of(Judgement(deployment=deployment, verdicts=judge(deployment, packs), as_of=DAY, known=DAY))
 
 
+@pytest.mark.system("judges a fleet by all packs")
 @pytest.mark.swept(sample=4)
-@pytest.mark.sampled(one_in=12)
 @pytest.mark.parametrize(("seed", "key"), list(enumerate([*KEYS, *reversed(KEYS)])))
 def test_each_system_gets_the_answer_of_its_cells_alone(seed, key, packs, tmp_path):
     """With empty cells, odd keys, truth words, repeated names and several sheets; through the saved mapping and without one."""

@@ -25,6 +25,8 @@ from supportable.plan.schedule.due_dates import nameless
 from supportable.policy.load import compiled_packs
 from supportable.verdict.judge import judge
 
+pytestmark = pytest.mark.system("judges fleets")
+
 DAY = "2026-12-18"
 COLUMNS = (
     "nodes.os.release",
@@ -121,7 +123,6 @@ def test_check_gives_each_cluster_its_answer(fleet, tmp_path):
     assert judging.render(found, "html", 80).count("All conditions: ") == listed["conditional"]
 
 
-@pytest.mark.system("plans a whole fleet")
 def test_a_plan_begins_with_the_answer(fleet, tmp_path):
     """This includes clusters that get no plan."""
     fleet_question, answers = fleet
@@ -133,7 +134,6 @@ def test_a_plan_begins_with_the_answer(fleet, tmp_path):
     assert_opens_with_the_answers(lambda form: plan.render(found, form, 80), answers)
 
 
-@pytest.mark.system("checks a fleet on many dates")
 def test_a_forecast_begins_with_the_answer_and_gives_findings(fleet):
     """Each date until which an answer is valid is in the forecast. A drop is explained by a finding, not by its rule."""
     fleet_question, answers = fleet
@@ -149,7 +149,6 @@ def test_a_forecast_begins_with_the_answer_and_gives_findings(fleet):
         assert "not past its final date" not in words
 
 
-@pytest.mark.system("needs many answers")
 def test_cached_results_of_other_clusters_change_no_answer(tmp_path):
     """In a messy inventory, where nodes differ and findings recur, each cluster has the answer that it gets by itself."""
     messy_inventory.write(tmp_path / "a.csv", messy_inventory.rows_of_nodes(300))

@@ -35,6 +35,8 @@ from supportable.fleet.output.cells import csv_lines
 from supportable.fleet.output.outputs import open_output
 from supportable.pages.spreadsheet import escape_formula
 
+pytestmark = pytest.mark.system("starts slow processes")
+
 FILES = ["parquet", "csv", "jsonl", "ndjson", "csv.gz", "jsonl.gz", "ndjson.gz"]
 DATABASES = ["duckdb", "sqlite", "postgresql"]
 EACH_DATABASE = ["duckdb", "sqlite", POSTGRESQL]
@@ -138,7 +140,6 @@ def output(request, tmp_path):
     return make
 
 
-@pytest.mark.sampled(one_in=3)
 @pytest.mark.parametrize("kind", ["parquet", "csv", "csv.gz", "jsonl", "ndjson.gz", *EACH_DATABASE])
 def test_rows_round_trip(kind, request):
     """Texts, NULLs and lists are read back as written, within each format's limits (`docs/fleets/reports.md`)."""
@@ -179,7 +180,6 @@ def rows_of(count: int, first: int = 0) -> pyarrow.Table:
     return pyarrow.table(columns | {"key": keys, "many": lists}, SCHEMA)
 
 
-@pytest.mark.sampled(one_in=3)
 @pytest.mark.parametrize("kind", FILES)
 def test_the_same_rows_give_the_same_bytes(kind, output):
     """The bytes depend neither on the file name nor on how the rows are batched, within or across row groups."""
@@ -348,7 +348,6 @@ KILLED = [
 KILLED.append(pytest.param("postgresql", False, id="postgresql-new", marks=needs_postgresql))
 
 
-@pytest.mark.sampled(one_in=10)
 @pytest.mark.parametrize(("kind", "there"), KILLED)
 def test_a_killed_writer_leaves_a_complete_output_or_none(kind, there, output, writing, request):
     """After `kill -9` at ten random moments, the old data is unchanged or everything is written."""

@@ -16,6 +16,8 @@ from supportable.fleet.inventory.inventories import open_mapped
 from supportable.fleet.inventory.mapping_files import load_mapping
 from supportable.fleet.inventory.normalise import Fleet
 
+pytestmark = pytest.mark.system("judges fleets")
+
 MAPPING = """\
 mapping: export
 rows: node
@@ -84,7 +86,6 @@ SAVED = {
 }
 
 
-@pytest.mark.sampled(one_in=10)
 @pytest.mark.parametrize("saved", SAVED)
 def test_a_file_gives_the_same_rows_however_it_was_saved(saved, clean, tmp_path):
     """Encoding, line endings, delimiter, titles and unnamed columns change nothing, and no row is skipped."""
@@ -185,7 +186,6 @@ def test_repeated_headers_and_machines_without_a_cluster_are_not_lost_nodes(clea
     assert rows == clean and (report.rows, report.rows_set_aside) == (6, 2)
 
 
-@pytest.mark.sampled(one_in=3)
 @pytest.mark.parametrize("name", ["a[1].csv", "a*.csv", "it's.csv"])
 def test_a_file_name_is_not_a_glob(name, clean, tmp_path):
     """An existing file is read, and no other that its name would match."""
@@ -195,7 +195,6 @@ def test_a_file_name_is_not_a_glob(name, clean, tmp_path):
     assert read(tmp_path / name)[0] == clean
 
 
-@pytest.mark.sampled(one_in=3)
 @pytest.mark.parametrize("ending", ["csv", "jsonl"])
 @pytest.mark.parametrize("rows", ["node", "deployment"])
 def test_column_names_and_cells_cannot_inject_sql(rows, ending, tmp_path):

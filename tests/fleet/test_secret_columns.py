@@ -14,6 +14,8 @@ from supportable.fleet.inventory.secret_columns import is_secret_column, make_ps
 from supportable.fleet.inventory.secret_removal import remove_secrets
 from supportable.fleet.judging import FleetQuestion, opened_fleet, start_mapping
 
+pytestmark = pytest.mark.system("judges fleets")
+
 INVENTORIES = INPUTS / "inventories"
 SECRET_HEADERS = """Password, Admin password, root_pw, iLO PW (old), PWD, Password (2), Kennwort, Root Pass, User/Pass, P/W,
     API Key, apiToken, Token (prod), vars.ansible_ssh_pass,
@@ -79,7 +81,6 @@ def test_headers_that_name_a_secret():
     assert [name for name in OTHER_HEADERS.split(",") if is_secret_column(name.strip())] == []
 
 
-@pytest.mark.sampled(one_in=3)
 @pytest.mark.parametrize("name", [*TEXTS, "book.xlsx", "table.parquet"])
 def test_a_cleaned_file_has_no_secret_and_the_same_rows(tmp_path, name):
     """It also has the same remarks and skipped lines."""
@@ -124,7 +125,6 @@ def test_a_mapping_that_reads_such_columns_keeps_its_effect(tmp_path):
     assert "Madeup" not in str([rows, report]) and "pseudonyms" in report.omissions[-1]
 
 
-@pytest.mark.system("runs each fleet command")
 def test_no_command_prints_a_password(command):
     """Each says that the column was left out, and the address names the system."""
     file, dated = INVENTORIES / "by-address.csv", ("--as-of", "2026-12-30")

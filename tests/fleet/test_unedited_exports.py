@@ -25,6 +25,8 @@ from supportable.policy.load import compiled_packs
 from supportable.policy.question import PolicyQuery
 from supportable.verdict.judge import judge
 
+pytestmark = pytest.mark.system("judges fleets")
+
 SAMPLES = Path(__file__).parent / "exports"
 DAY = "2026-12-26"
 SYSTEM, RELEASE = "nodes.os.release", "workload.release"
@@ -74,7 +76,6 @@ def answers(batches, packs):
     return answering.by_key()
 
 
-@pytest.mark.system("works on large tables")
 def test_four_of_five_systems_get_a_useful_answer_and_no_fact_is_invented(packs):
     """An answer is useful unless its status is `open`; an end of support or a supported-until date counts as useful."""
     standings = []
@@ -88,10 +89,10 @@ def test_four_of_five_systems_get_a_useful_answer_and_no_fact_is_invented(packs)
     assert standings.count("open") <= 0.2 * len(standings)
 
 
-def test_other_layouts_give_the_release_of_each_system(part):
+def test_other_layouts_give_the_release_of_each_system():
     """Columns are chosen by what their values yield, with the mapping unedited."""
     expected = yaml.safe_load((SAMPLES / "expected.yaml").read_text(encoding="utf-8"))
-    for name, releases in part.of(expected.items(), one_in=5):
+    for name, releases in expected.items():
         known = {key: facts(row) for key, row in read(SAMPLES / name)[1].items()}
         assert {key: own.get(RELEASE) or own.get(SYSTEM, "none") for key, own in known.items()} == releases, name
 
@@ -121,7 +122,7 @@ def test_a_single_machine_gets_its_life_cycle_and_a_cluster_gets_a_verdict(tmp_p
         assert answer_of(Judgement(deployment, judge(deployment, packs), DAY, DAY)).headline == found[key].headline
 
 
-def test_keys_and_facts_of_small_exports(tmp_path, part):
+def test_keys_and_facts_of_small_exports(tmp_path):
     """The proposed mapping groups the rows as a person would, and invents no fact."""
     cases = {
         "Name,Cluster,vCPUs,OS\na,prod,2,RHEL 9\nb,prod,2,RHEL 8\n": {"a": {SYSTEM: "rhel-9"}, "b": {SYSTEM: "rhel-8"}},
@@ -142,7 +143,7 @@ def test_keys_and_facts_of_small_exports(tmp_path, part):
             for number in ("16", "11")
         },
     }
-    for content, expected in part.of(cases.items(), one_in=5):
+    for content, expected in cases.items():
         assert {key: facts(row) for key, row in read(written(tmp_path, content))[1].items()} == expected, content
 
 
@@ -184,7 +185,6 @@ def test_a_numeric_cell_gives_no_minor_release_if_it_may_have_lost_a_zero(tmp_pa
     ]
 
 
-@pytest.mark.system("judges a fleet by all packs")
 def test_every_report_opens_with_a_warning_if_no_release_was_read(tmp_path, command):
     """Missing data must never look like good news."""
     written(tmp_path, "name,instance,version\na,MSSQLSERVER,SQL Server 2012\n")
@@ -195,7 +195,6 @@ def test_every_report_opens_with_a_warning_if_no_release_was_read(tmp_path, comm
         assert not any(words in text for words in ("known to be unsupported", "No known component", "No change is known")), text
 
 
-@pytest.mark.system("plans for a whole fleet")
 def test_an_unknown_application_hides_no_failure_in_the_plan(tmp_path, command):
     """A system past end of support needs a change now, whatever runs on it."""
     written(tmp_path, "name,os,application\ntime1,Windows Server 2008 R2,Kasse\n")

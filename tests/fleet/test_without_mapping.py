@@ -18,6 +18,8 @@ from supportable.fleet.inventory.doubts import with_doubts
 from supportable.fleet.inventory.proposing import NO_MAPPING, mapping_for
 from supportable.fleet.rows import doubted_deployment
 
+pytestmark = pytest.mark.system("judges fleets")
+
 DAY = ("--as-of", "2026-12-27")
 SYSTEM, RELEASE = "nodes.os.release", "workload.release"
 SERVERS = "Hostname,OS,OS Version,Rack\nledger01,Windows Server,2012,4\nstock01,,,4\nrota01,RHEL,9.4,5\n"
@@ -42,7 +44,6 @@ def headlines(command, folder: Path, *arguments: object) -> dict[str, str]:
         return {row["key"]: row["headline"] for row in csv.DictReader(lines)}
 
 
-@pytest.mark.system("judges a fleet by all packs")
 def test_check_says_how_it_read_the_columns_and_how_to_save_that(command, tmp_path):
     """The saved mapping gives the same report, without these two sentences."""
     (tmp_path / "a.csv").write_text(SERVERS)
@@ -59,7 +60,6 @@ def test_check_says_how_it_read_the_columns_and_how_to_save_that(command, tmp_pa
     assert before + after == " ".join(" ".join(saved).split()).replace(" --mapping mapping.yaml", "")
 
 
-@pytest.mark.system("plans for a whole fleet")
 def test_the_other_commands_need_no_mapping_either(command, tmp_path):
     """Each that summarises the fleet says how it read the columns."""
     (tmp_path / "a.csv").write_text("Hostname,OS\nrota01,RHEL 9\n")
@@ -79,7 +79,6 @@ def test_a_header_alone_has_no_rows(command, tmp_path, name):
     assert "a.csv:2: no row could be read" in command("fleet", name, "a.csv", cwd=tmp_path).stderr
 
 
-@pytest.mark.sampled(one_in=5)
 @pytest.mark.parametrize("words", ["Y N", "1 0", "TRUE FALSE", "ja nein", "Yes ?"])
 def test_a_yes_no_column_is_never_the_cluster(tmp_path, words):
     """Its yes is not the name of cluster software either."""
@@ -97,14 +96,12 @@ def test_a_version_is_joined_from_its_major_and_minor_columns(tmp_path):
     assert of_node(found, SYSTEM, "nodes.os.minor_release") == expected
 
 
-@pytest.mark.system("judges a fleet by all packs")
 def test_wide_json_rows_fit_the_memory_limit(tmp_path):
     """Each line is parsed once, however many keys it has."""
     rows = [{"hostname": f"h{row}", "os": "RHEL 9", **{f"key*{key}": 7 for key in range(220)}} for row in range(1200)]
     assert len(systems(tmp_path / "a.json", json.dumps(rows))[0]) == 1200
 
 
-@pytest.mark.sampled(one_in=4)
 @pytest.mark.parametrize(
     ("other", "release"), [("Server 2019", "windows-server-2012-r2"), ("8.1", None), ("10.0.19045", None), ("10.0.17763", None)]
 )
@@ -126,7 +123,6 @@ def test_an_r2_after_the_edition_belongs_to_the_release(tmp_path):
     assert of_node(found, SYSTEM) == {"a": ("windows-server-2012-r2",), "b": ("windows-server-2012",)}
 
 
-@pytest.mark.sampled(one_in=2)
 @pytest.mark.parametrize(("header", "azure", "other"), [("Edition", "SQL Azure", "Standard Edition"), ("EngineEdition", "8", "2")])
 def test_azure_sql_is_not_the_release_that_it_reports(tmp_path, header, azure, other):
     """It is named as an application that was not checked."""
@@ -136,7 +132,6 @@ def test_azure_sql_is_not_the_release_that_it_reports(tmp_path, header, azure, o
     assert [(words.words, words.field) for words in found["a"].words] == [("Azure SQL", "workload.product")]
 
 
-@pytest.mark.system("judges a fleet by all packs")
 def test_the_answer_says_that_a_release_is_only_a_setting(command, tmp_path):
     """What the guest reports needs no warning."""
     header = "VM,OS according to the configuration file,OS according to the VMware Tools\n"
@@ -145,7 +140,6 @@ def test_the_answer_says_that_a_release_is_only_a_setting(command, tmp_path):
     assert found["a"] == f"{found['b']} (the release comes only from the virtual machine's settings)"
 
 
-@pytest.mark.system("judges a fleet by all packs")
 def test_a_cell_that_was_not_understood_blocks_supported_and_is_named(command, tmp_path):
     """It costs only its own system. Host names and labels are never read as facts."""
     cells = {"a": "Standard,", "b": "Zorblax,", "c": "Standard,Quux Mail", "d": "n/a,-"}
@@ -192,7 +186,6 @@ def test_a_pack_brings_the_headers_of_a_new_tool(command, tmp_path):
     assert "did you mean `machine`?" in command("fleet", "init", "a.csv", "--pack", "acme", cwd=tmp_path).stderr
 
 
-@pytest.mark.sampled(one_in=5)
 @pytest.mark.parametrize(
     ("file", "expected"),
     [
@@ -214,7 +207,6 @@ def test_exports_that_once_failed_give_their_answers(command, tmp_path, file, ex
     assert done.returncode == 10 or {"limited", "not-supported"}.isdisjoint(row["status"] for row in rows.values())
 
 
-@pytest.mark.sampled(one_in=5)
 @pytest.mark.parametrize(
     ("header", "value", "is_owner"),
     [("Owner", "Web", True), ("support_group", "Web", True), ("Team", "Web", True), ("Rack", "Web", False), ("Owner", "a1", False)],
@@ -228,7 +220,6 @@ def test_the_owner_is_who_is_responsible_and_never_the_environment(tmp_path, hea
     assert labels == ([header, "Environment"] if is_owner else [])
 
 
-@pytest.mark.sampled(one_in=2)
 @pytest.mark.parametrize("order", [1, -1])
 def test_letter_case_does_not_split_a_cluster(tmp_path, order):
     """Its key does not depend on the order of the rows, and another owner's cluster stays apart."""
@@ -262,7 +253,6 @@ def test_a_list_of_desktops_is_not_blamed_on_an_unrelated_version(tmp_path):
     assert report.likely_column == "OS according to the VMware Tools"
 
 
-@pytest.mark.sampled(one_in=3)
 @pytest.mark.parametrize("header", ["Anwendung", "Purpose", "Notes"])
 def test_a_release_in_any_column_is_used_or_named(tmp_path, header):
     """A cell that repeats the release, or names none, changes nothing."""
@@ -308,7 +298,6 @@ def test_a_release_with_its_own_build_is_recognised_and_every_other_cell_is_list
     assert named == {name.text for name in report.unknown_names} == {"Windows Server 2019 10.0.20348", "RHEL 9 Zorblax"}
 
 
-@pytest.mark.sampled(one_in=3)
 @pytest.mark.parametrize(
     ("header", "second", "keys"),
     [("ci_id", "Q", "ab"), ("Deployment ID", "Q", "ab"), ("ci_id", "P", "P"), ("Cluster", "Q", "PQ"), ("DAG", "Q", "PQ")],

@@ -14,6 +14,8 @@ from supportable.plan import make
 from supportable.plan.output.summary import summary_of
 from supportable.policy.question import PolicyQuery
 
+pytestmark = pytest.mark.system("makes many plans")
+
 DAY = "2026-12-31"
 DATES = ("--as-of", DAY, "--known", DAY)
 QUESTION = PolicyQuery(as_of=DAY, known=DAY)
@@ -131,7 +133,6 @@ def test_a_target_without_a_start_is_refused():
         read_request("upgrade our Exchange DAG on Windows Server 2022 to Exchange SE", QUESTION)
 
 
-@pytest.mark.sampled(one_in=2)
 @pytest.mark.parametrize(
     ("limit", "option"),
     [
@@ -259,7 +260,6 @@ def test_a_release_given_as_the_level_gets_the_name_of_its_option(command):
     assert "--want" in command("plan", GROUP, "--to", "SQL Server 2022").stderr
 
 
-@pytest.mark.system("plans for a large cluster")
 def test_too_many_members_do_not_keep_an_ended_application_on_a_new_system():
     """Each release has its own rule on the number of members. Without a known hypervisor, the solver has most to rule out."""
     planned = plan("workload: Exchange 2010 SP2 DAG\nos: Windows Server 2008 R2 SP1 Enterprise\nhypervisor: Zorbvisor\nnodes: 20\n")

@@ -10,6 +10,8 @@ import pytest
 from command_runs import json_answer
 from schema_checks import validator
 
+pytestmark = pytest.mark.system("makes many plans")
+
 INPUTS = {path.stem: path.read_text() for path in sorted((Path(__file__).parent / "inputs").glob("*.yaml"))}
 DATES = ("--as-of", "2026-12-28", "--known", "2026-12-28")
 NOW = None
@@ -45,7 +47,6 @@ def steps(plan):
     return of
 
 
-@pytest.mark.system("makes long plans")
 def test_the_second_upgrade_of_the_hosts_waits_for_the_new_cluster(steps, plan):
     """vSphere 8 lasts nine months, while SQL Server 2016 has ended and Windows Server 2016 ends in 15 days."""
     assert steps(INPUTS["sql-2016-vsphere-7"]) == [
@@ -74,7 +75,6 @@ def test_one_question_names_all_agents(plan):
     assert "Are your versions of Trend Micro Deep Security and Commvault supported with SQL Server 2025 and Windows Server 2025?" in asked
 
 
-@pytest.mark.sampled(one_in=3)
 @pytest.mark.parametrize(
     ("version", "release", "first"),
     [
@@ -154,7 +154,6 @@ def test_an_unknown_application_stays_unchecked(plan):
     assert "Result: supported" not in output and "support Zorbledger on this system?" in output
 
 
-@pytest.mark.sampled(one_in=5)
 @pytest.mark.parametrize("name", INPUTS)
 def test_check_of_the_changed_file_gives_the_promised_result(plan, file, name):
     """These files count their nodes and state one system for all, or have the release on the nodes."""
@@ -167,7 +166,6 @@ def test_check_of_the_changed_file_gives_the_promised_result(plan, file, name):
 FIVE_GUESTS = "deployment: a\ncluster: {service: pacemaker, fencing_enabled: true}\nos: RHEL 9.6\nhypervisor: z/VM\nnodes: 5\n"
 
 
-@pytest.mark.system("makes long plans")
 def test_guests_of_ibm_z_are_not_moved_to_vsphere(command, file):
     """The file need not state their architecture. The plan has the rule's own fix."""
     file.write_text(FIVE_GUESTS)

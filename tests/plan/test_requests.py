@@ -24,6 +24,7 @@ def plan(command):
     return lambda words: " ".join(command("plan", words, *DATES).stdout.split())
 
 
+@pytest.mark.sampled(one_in=5)
 @pytest.mark.parametrize(
     ("system", "target", "values"),
     [

@@ -13,6 +13,8 @@ from supportable import Advisor
 from supportable.plan.output.step_words import OMITTED_PAIR, UNCONFIRMED_PAIR
 from supportable.upgrades.outdated import outdated_by_upgrade
 
+pytestmark = pytest.mark.system("makes many plans")
+
 INPUTS = Path(__file__).parents[1] / "inputs" / "stacks"
 ROUTES = {
     "rac-standard": (
@@ -57,7 +59,6 @@ def run(tmp_path):
     return run_on_copy
 
 
-@pytest.mark.sampled(one_in=5)
 @pytest.mark.parametrize("name", sorted({*ROUTES, *INSTRUCTIONS}))
 def test_route_and_instructions(run, name):
     result = run(name)

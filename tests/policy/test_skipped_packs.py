@@ -92,7 +92,7 @@ def test_a_built_in_pack_is_skipped_only_if_it_does_not_apply(cache):
                 assert truths == {Truth.FALSE}
 
 
-@pytest.mark.sampled(one_in=4)
+@pytest.mark.system("writes every format")
 @pytest.mark.parametrize("story", REPORTED_STORIES)
 def test_every_format_is_identical_whether_or_not_packs_are_skipped(cache, story, monkeypatch):
     """Skipping packs changes no report, and a text report loads none of them; with a waiver, no pack is skipped."""

@@ -17,6 +17,8 @@ from supportable.errors import SupportableError
 from supportable.mcp.tools import Tools
 from supportable.redaction.text import Redactor
 
+pytestmark = pytest.mark.system("tries every secret on every way out")
+
 DAY = "2026-12-29"
 SYSTEM = "RHEL 9.6 with Pacemaker and CrowdStrike"
 FACTS = {"deployment": "d", "os": "RHEL 9.6", "service": "Pacemaker", "nodes": 2}
@@ -52,11 +54,11 @@ def damaged(text):
     return [words for words in LOOK_ALIKES if "".join(words.split()) not in joined]
 
 
-def test_commands_repeat_no_typed_secret(run, tmp_path, part):
+def test_commands_repeat_no_typed_secret(run, tmp_path):
     """Neither in answers and errors, nor in the file that `ask` saves."""
     (tmp_path / "d.json").write_text(json.dumps(FACTS))
     found = []
-    for number, secret in enumerate(part.of(TYPED, one_in=24)):
+    for number, secret in enumerate(TYPED):
         for words in (
             ("ask", f"Is {SYSTEM} supported with {secret} ?", "--format", "html", "--keep", f"{number}.yaml"),
             ("ask", f"{SYSTEM}, {secret} . May Red Hat ask us to remove CrowdStrike?", "--format", "json"),
@@ -71,7 +73,6 @@ def test_commands_repeat_no_typed_secret(run, tmp_path, part):
     assert found == []
 
 
-@pytest.mark.sampled(one_in=8)
 @pytest.mark.parametrize("key", ["uses", "third_party", "storage", "fence_agent", "workload", "cluster.name", "deployment", "sites"])
 def test_a_deployment_file_repeats_no_secret(key, run, tmp_path):
     """Whether the value is a name, free text or a mistake."""
@@ -82,7 +83,7 @@ def test_a_deployment_file_repeats_no_secret(key, run, tmp_path):
     assert "secret" in output and not leaks(output)
 
 
-def test_redaction_changes_no_status(advisor, part):
+def test_redaction_changes_no_status(advisor):
     """Questions and facts get the status that they have with the redactor turned off."""
 
     def statuses(text):
@@ -91,7 +92,7 @@ def test_redaction_changes_no_status(advisor, part):
         answers.append(advisor.check({**FACTS, "fence_agent": f"fence_ipmilan {text}"}, as_of=DAY).answer)
         return [answer.status for answer in answers]
 
-    texts = part.of([*TYPED, *LOOK_ALIKES], one_in=20)
+    texts = [*TYPED, *LOOK_ALIKES]
     with no_redaction():
         before = {text: statuses(text) for text in texts}
 
@@ -106,10 +107,10 @@ def test_a_fact_after_a_label_is_read(label, advisor):
     assert any("RHEL 6" in problem.text for problem in answer.findings)
 
 
-def test_tools_for_assistants_repeat_no_secret(advisor, part):
+def test_tools_for_assistants_repeat_no_secret(advisor):
     """As a value, a key, a change or pasted evidence."""
     tools = Tools(advisor)
-    for secret in part.of(TYPED, one_in=12):
+    for secret in TYPED:
         for arguments in (
             {"facts": {**FACTS, "storage": secret}},
             {"facts": {**FACTS, secret: True}},
@@ -124,10 +125,10 @@ def test_tools_for_assistants_repeat_no_secret(advisor, part):
             assert not leaks(json.dumps(reply, indent=1)), arguments
 
 
-def test_the_page_repeats_no_secret(part):
+def test_the_page_repeats_no_secret():
     """With words alone, and with words beside a file."""
     session, data = Session(), json.dumps(FACTS).encode()
-    for number, secret in enumerate(part.of(TYPED, one_in=12)):
+    for number, secret in enumerate(TYPED):
         for listed in ([], [{"name": "d.json", "size": len(data)}]):
             box = {"number": 2 * number + len(listed), "text": f"We run {SYSTEM} with {secret}", "as_of": DAY, "files": listed}
             reply = session.reply(json.dumps({"box": box, "inputs": None}), lambda _: data)
@@ -135,7 +136,6 @@ def test_the_page_repeats_no_secret(part):
             assert "RHEL" in reply and not leaks(reply), secret
 
 
-@pytest.mark.system("one long scenario")
 def test_an_inventory_repeats_no_secret(run, tmp_path):
     """The report quotes unrecognised cells without their secrets."""
     with (tmp_path / "a.csv").open("w", newline="") as file:
@@ -175,7 +175,6 @@ def is_stored(folder):
     return MARK.encode() in data or MARK.encode("utf-16-le") in data
 
 
-@pytest.mark.system("one long scenario")
 def test_a_case_stores_and_sends_no_secret(run, tmp_path):
     """Look-alikes stay, and an archive is stored whole with a warning."""
     open_case(run, tmp_path, f"{SYSTEM} --password {MARK}1")
@@ -191,7 +190,6 @@ def test_a_case_stores_and_sends_no_secret(run, tmp_path):
     assert not is_stored(tmp_path)
 
 
-@pytest.mark.system("one long scenario")
 def test_a_secret_that_was_stored_stays_in_the_log_until_it_is_erased(run, tmp_path):
     """Nothing sent has it, and the commands that `verify` prints remove it from the disk."""
     with no_redaction():

@@ -19,13 +19,15 @@ from supportable.cli.settings import Settings, settings_of
 from supportable.policy.folders.updates import is_signed, updated_packs
 
 COMMITS = ("6a6ff35", "38bc4d2b", "a02f2cf6", "6cdb5850", "cc02afd8", "0c9d3b25", "6d637e06", "75946d48")
+EARLIER = pytest.mark.system("`make test` runs only the last release")
+RELEASES = [*(pytest.param(commit, marks=EARLIER) for commit in COMMITS[:-1]), COMMITS[-1]]
 DAYS = ("--as-of", "2026-12-18", "--known", "2026-12-18")
-SINCE_38BC4D2B = pytest.mark.parametrize("made", COMMITS[COMMITS.index("38bc4d2b") :], indirect=True)
-SINCE_A02F2CF6 = pytest.mark.parametrize("made", COMMITS[COMMITS.index("a02f2cf6") :], indirect=True)
+SINCE_38BC4D2B = pytest.mark.parametrize("made", RELEASES[COMMITS.index("38bc4d2b") :], indirect=True)
+SINCE_A02F2CF6 = pytest.mark.parametrize("made", RELEASES[COMMITS.index("a02f2cf6") :], indirect=True)
 """For what earlier commits did not record."""
 
 
-@pytest.fixture(scope="module", params=COMMITS)
+@pytest.fixture(scope="module", params=RELEASES)
 def made(request) -> Path:
     """The folder of a released commit."""
     return Path(__file__).parent / request.param
@@ -110,7 +112,6 @@ def test_a_deployment_accepts_every_released_field_and_value():
     assert wrong == []
 
 
-@pytest.mark.sampled(one_in=10)
 @without_verdicts()
 def test_deployment_files_are_judged(recorded, run):
     """The examples of that commit, and the files that its `init` and `ask --keep` wrote."""
@@ -136,7 +137,6 @@ def test_a_pack_with_its_own_vocabulary_and_topics_passes_its_examples(run):
     assert json.loads(run("policy", "lint", "examples/powerha", "--format", "json"))
 
 
-@pytest.mark.sampled(one_in=3)
 @SINCE_38BC4D2B
 @without_verdicts()
 def test_a_waiver_file_applies(run):
@@ -206,7 +206,6 @@ def test_the_released_cost_model_is_still_valid(run):
     assert plan["ways"][0]["cost"] > 0
 
 
-@pytest.mark.sampled(one_in=3)
 def test_the_released_mapping_gives_the_same_rows(run, tmp_path):
     """The mapping that `fleet init` proposed gives every value of the normal form that was stored with it."""
     from pyarrow.parquet import read_table
@@ -220,7 +219,6 @@ def test_the_released_mapping_gives_the_same_rows(run, tmp_path):
     assert len(then) == 5 and list(interface.lost(then, now)) == []
 
 
-@pytest.mark.sampled(one_in=4)
 @pytest.mark.parametrize("name", ["mail-1", "mail-2"])
 def test_the_released_case_store_and_export_are_read_completely(run, tmp_path, name):
     """A case with trials, and one that was reopened, corrected and erased: same events and state, and the old receipt verifies."""

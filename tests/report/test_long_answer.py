@@ -16,6 +16,8 @@ from supportable.authoring.work_lists import load_systems
 from supportable.evidence.names import issuer_name
 from supportable.report.content import STRICT_TITLE
 
+pytestmark = pytest.mark.system("writes several full reports")
+
 ADVISOR = Advisor()
 DAY = "2026-12-28"
 WIDE = 10_000
@@ -49,13 +51,13 @@ def missing(needed, text):
 
 
 @pytest.fixture(scope="module")
-def sample(part):
+def sample():
     """Return each advice with its long text."""
     chance = random.Random(5)
     stored = yaml.safe_load((Path(__file__).parents[1] / "ask" / "questions.yaml").read_bytes())
-    questions = [*KINDS_OF_REPLY, *(case["ask"] for case in part.of(chance.sample(stored, 30), one_in=6))]
+    questions = [*KINDS_OF_REPLY, *(case["ask"] for case in chance.sample(stored, 30))]
     advices = [*map(ask, questions), ADVISOR.check(read_files(FILES), as_of=DAY, known=DAY)]
-    for system in part.of(chance.sample(load_systems(), 30), one_in=6):
+    for system in chance.sample(load_systems(), 30):
         advices.append(ADVISOR.check(system.deployment, as_of=system.day or DAY, known=DAY))
     return [(advice, long_text(advice)) for advice in advices]
 

@@ -19,6 +19,8 @@ from supportable import Advisor, read_files
 from supportable.serve.use_cases.entries import ENTRIES
 from team_server import bundle
 
+pytestmark = pytest.mark.system("long sessions with a console")
+
 SQL = "SQL Server 2019 availability group on Windows Server 2016"
 
 
@@ -31,7 +33,6 @@ def stored_rows(console):
     return rows
 
 
-@pytest.mark.system("a long session with a console")
 def test_every_operation_matches_its_description_and_reads_write_nothing(console):
     """The description is valid OpenAPI 3.1, every operation succeeds, and no GET except an export changes the stored data."""
     api, document = console.api, console.anybody.get("/api/v1/openapi.json").json()
@@ -124,7 +125,6 @@ def test_all_errors_are_reported_with_their_locations(console):
     assert (unread["status"], unread["errors"][1]["file"]) == (422, "a.txt")
 
 
-@pytest.mark.system("one long scenario")
 def test_pagination_is_stable_while_the_list_changes(console):
     """Every remaining deployment is listed once, even if the one at the cursor is deleted."""
     made = [console.api.post("/deployments", json={"words": SQL, "name": f"0 page {number}"}).json()["id"] for number in range(5)]
@@ -170,7 +170,6 @@ def test_evidence_adds_to_what_is_known(console):
     assert console.api.get("/deployments/grows?reading=1").json()["answer"]["status"] == "not-supported"
 
 
-@pytest.mark.system("one long scenario")
 def test_a_waiver_applies_after_it_was_saved(console):
     """An uploaded waiver suppresses its finding until it expires."""
     clause = console.api.get(f"/deployments/{console.keep('waived')}").json()["answer"]["findings"][0]["clause"]
@@ -192,7 +191,6 @@ def test_a_waiver_applies_after_it_was_saved(console):
     assert "does not count: it expired on 30 June 2026" in console.pages.get("/deployments/waived").text
 
 
-@pytest.mark.system("starts two consoles")
 def test_the_status_follows_the_calendar_and_keys_expire(tmp_path):
     """Weeks later the status is current, dated from the day after the end of support; a token and a sign-in have expired."""
     with Console(tmp_path / "data") as first:
@@ -234,7 +232,6 @@ def test_case_entries_use_optimistic_locking(console):
     assert console.api.post(f"/cases/{case}/events", json=act).status_code == 428
 
 
-@pytest.mark.system("records every kind of entry")
 def test_every_kind_of_entry_can_be_recorded_and_verified(console, command):
     """Each kind has a form and is stored with a valid hash chain; erased text is nowhere in the data."""
     case = console.open_case("all kinds")
@@ -281,7 +278,6 @@ def test_a_case_opened_by_the_command_is_found_whatever_its_id(console, command,
     assert zipfile.ZipFile(io.BytesIO(console.api.post(f"{path}/packets", json={"to": "customer"}).content)).testzip() is None
 
 
-@pytest.mark.system("waits for a console to judge an export")
 def test_an_export_is_read_however_it_was_saved(console):
     """An unusual file name, UTF-16 and semicolons give the same rows as the clean file."""
     saved = INVENTORY.decode().replace(",", ";").encode("utf-16")

@@ -20,6 +20,8 @@ from supportable.serve.refusals import Refusal
 from supportable.serve.running.application import ROUTES
 from supportable.serve.work.workers import AT_ONCE, WAITING, Limits, Workers
 
+pytestmark = pytest.mark.system("long sessions with a console")
+
 
 def path_of(route, **parts):
     return re.sub(r"{(\w+)}", lambda found: {"tenant": "local", **parts}.get(found[1], "x"), route.path)
@@ -169,7 +171,6 @@ def test_markup_is_escaped_and_a_refused_form_keeps_its_input(console):
     assert stale.status_code == 412 and f"my {odd}" in html.unescape(stale.text)
 
 
-@pytest.mark.system("fuzzes every route")
 def test_no_input_causes_a_server_error(console):
     """Odd values of every type in the inputs of every route get an answer or a refusal, never 500."""
     draw, case = random.Random(1), console.open_case("odd")
@@ -209,7 +210,6 @@ def test_no_input_causes_a_server_error(console):
             assert reply.status_code < 500, (route.at, sent, console.log())
 
 
-@pytest.mark.sampled(one_in=3)
 @pytest.mark.parametrize(
     ("task", "limits", "said"),
     [
@@ -225,7 +225,6 @@ def test_a_worker_is_stopped_at_its_limits(tmp_path, task, limits, said):
     assert list(tmp_path.iterdir()) == []
 
 
-@pytest.mark.system("starts a console of its own")
 def test_long_plans_do_not_block_questions(tmp_path):
     """While endless plans fill their queue, further plans are rejected, but questions and uploads are still answered."""
     endless = "import time, functools, supportable.serve.console as c; c.WAIT_S = 0; report = c.Console.report\n"

@@ -9,6 +9,7 @@ from functools import cache
 from pathlib import Path
 from typing import NamedTuple
 
+import pytest
 import yaml
 
 from support_archives import packed
@@ -26,6 +27,8 @@ from supportable.language.templates import CHOICE, EXACT, WORD
 from supportable.language.words import word_list
 from supportable.policy.tables.defaults import defaults, defaults_of, traps
 from variants import PACKS
+
+pytestmark = pytest.mark.system("a sweep")
 
 DAY = "2026-12-30"
 ROOT = Path(__file__).parents[2]

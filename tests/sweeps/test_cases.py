@@ -246,7 +246,7 @@ def test_every_course_of_a_case_keeps_the_laws(sweep, tmp_path_factory):
     """Each kind of fault is reported once, with the shortest course that shows it."""
     faults: dict[str, str] = {}
     texts: dict[str, Stage] = {}
-    for name, surprise in sweep.of(COURSES, sample=2, key=lambda course: " ".join((course[0], *course[1]))):
+    for name, surprise in sweep.of(COURSES, sample=3, key=lambda course: " ".join((course[0], *course[1]))):
         system, lab = SYSTEMS[name]
         desk = Desk(tmp_path_factory.mktemp("case"), system, lab)
         stages = desk.explore(surprise, STATES_IN_SAMPLE if sweep.is_sampled and not sweep.matching else None)

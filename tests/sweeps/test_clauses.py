@@ -3,6 +3,7 @@
 from functools import cache
 from pathlib import Path
 
+import pytest
 import yaml
 
 from supportable import Advisor
@@ -11,6 +12,8 @@ from supportable.evidence.names import name_of
 from supportable.facts.fields import FIELDS
 from supportable.search.query import LONG_POST_WORDS
 from variants import PACKS
+
+pytestmark = pytest.mark.system("a sweep")
 
 DAY = "2026-12-31"
 ADVISOR = Advisor()

@@ -46,7 +46,7 @@ def max_wrong_answers(risk: float, cases: int) -> float:
     return risk * cases + 3.8 * (risk * (1 - risk) * cases) ** 0.5
 
 
-@pytest.mark.sampled(one_in=6)
+@pytest.mark.system("simulates many series of trials")
 @pytest.mark.parametrize("goal", GOALS)
 def test_both_error_rates_hold_when_checked_after_every_trial(goal):
     """At or below the background, P("reproduced") is at most beta; at or above the rate, P("not reproduced") is at most alpha."""
@@ -65,7 +65,7 @@ def test_both_error_rates_hold_when_checked_after_every_trial(goal):
     assert wrong_not[goal.rate] > 0, "a test that is never wrong here asks for more trials than its goal"
 
 
-@pytest.mark.sampled(one_in=6)
+@pytest.mark.system("simulates many series of trials")
 @pytest.mark.parametrize("goal", GOALS)
 def test_the_sequential_test_needs_fewer_trials_than_the_fixed_size_test(goal):
     """At the background and at the rate, the mean number of trials matches the plan and does not exceed the fixed size."""

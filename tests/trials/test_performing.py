@@ -20,6 +20,8 @@ from supportable.trials.perform import order_of_trials, perform
 from supportable.trials.trial import APPEARED, NO_OUTCOME, NOT_APPEARED, Trial
 from trial_folders import changed_evidence, read_trials
 
+pytestmark = pytest.mark.system("starts slow processes")
+
 
 @pytest.mark.parametrize(
     ("trigger", "probe", "outcome", "reason"),
@@ -170,7 +172,6 @@ def test_a_tear_down_that_fails_is_reported_and_keeps_the_outcome(lab):
     assert "`tear_down` ended with exit code 9" in next(report.sentence for report in progress if report.sentence)
 
 
-@pytest.mark.sampled(one_in=3)
 @pytest.mark.parametrize("ask", [signal.SIGINT, signal.SIGTERM, signal.SIGHUP])
 def test_an_interrupt_ends_the_command_tears_down_and_loses_nothing(lab, ask):
     """The running command is killed, both tear-down steps run, finished trials are saved, and a second run completes the rest."""
@@ -209,7 +210,6 @@ def _journal_lines(lab) -> int:
     return journal.read_bytes().count(b"\n") if journal.exists() else 0
 
 
-@pytest.mark.system("starts slow processes")
 def test_a_run_killed_at_any_moment_continues_and_gives_every_trial_once(lab):
     """After repeated `kill -9` at random moments, no command survives, and each trial is recorded once, complete and in order."""
     marker = f"6{os.getpid()}.5"

@@ -99,8 +99,8 @@ def advisor():
     return Advisor()
 
 
+@pytest.mark.system("needs many answers")
 @pytest.mark.swept(sample=4)
-@pytest.mark.sampled(one_in=11)
 @pytest.mark.parametrize("line", LINES)
 def test_no_rule_forbids_a_way(advisor, line, monkeypatch):
     """For every pair of releases: no rule forbids a hop in place, nor the mixed cluster of a rolling one."""

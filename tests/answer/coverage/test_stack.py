@@ -85,6 +85,7 @@ def rows(answer: Answer) -> dict[str, tuple[str | None, str]]:
     return {row.product: (row.vendor, row.status) for row in answer.stack}
 
 
+@pytest.mark.system("needs many answers")
 def test_every_product_has_exactly_one_row(answered):
     """Each layer has as many rows as the system has products and releases in it."""
     for judgement, answer in answered:
@@ -127,6 +128,7 @@ def test_a_supported_row_has_a_passed_rule_that_reads_its_product(answered):
     assert len(seen) >= 6
 
 
+@pytest.mark.system("needs many answers")
 def test_the_status_is_never_better_than_a_row(answered):
     """An unchecked application, cluster software or operating system also rules out "supported"."""
     allowed = {"not-supported": {"not-supported"}, "limited": {"not-supported", "limited"}, "open": set(Status) - {"supported"}}
@@ -139,6 +141,7 @@ def test_the_status_is_never_better_than_a_row(answered):
     assert len(seen) == 5
 
 
+@pytest.mark.system("needs many answers")
 def test_the_headline_names_only_vendors_that_support_a_row(answered):
     """An involved vendor whose rules affirmed nothing is not named."""
     supported = [answer for _, answer in answered if answer.status == "supported"]

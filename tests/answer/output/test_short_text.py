@@ -44,6 +44,7 @@ def sql_server(windows: str, *, as_of: str = DAY, **more: object) -> Advice:
     return ADVISOR.check({"workload": "SQL Server 2019", "cluster": "WSFC", "nodes": nodes, **more}, as_of=as_of, known=DAY)
 
 
+@pytest.mark.system("needs many answers")
 def test_typical_answers_are_short(typical):
     """At 100 columns the median is at most 16 lines, an answer with at most one problem takes 24, and a headline two."""
     assert median(short(answer).count("\n") for answer in typical) <= 16

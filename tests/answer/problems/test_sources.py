@@ -64,7 +64,7 @@ def test_a_contradiction_is_shown_only_where_it_affects_the_answer(words, disput
     assert bool(ADVISOR.ask(words, **DAY).answer.contradictions) == disputed
 
 
-@pytest.mark.sampled(one_in=2)
+@pytest.mark.system("validates a full report")
 @pytest.mark.parametrize("words", [SILENT, DISPUTED])
 def test_document_notes_conform_to_the_schema(words):
     """JSON with silent, missing or contradicting documents validates against the verdict schema."""

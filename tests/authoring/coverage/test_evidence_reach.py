@@ -17,6 +17,8 @@ from supportable.facts.fields import FIELDS, THIRD_PARTY
 from supportable.facts.truth import FALSE, TRUE
 from supportable.facts.vocabulary import table
 
+pytestmark = pytest.mark.system("lints whole packs")
+
 READERS = Path(supportable.evidence.readers.__file__).parent
 WRITTEN_BY_PEOPLE = ("deployment_", "waiver_")
 NAMED_OUTSIDE_THE_READERS = {
@@ -77,7 +79,6 @@ def test_coverage_adds_up_its_rows(command):
     assert output.startswith(f"Evidence can reach {reached:,} of the {rules:,} rules")
 
 
-@pytest.mark.system("lints whole packs")
 def test_lint_lists_the_forbidden_topics_without_a_sign_and_passes(command):
     """No file shows that a host is being renamed."""
     short, long = command("policy", "lint", "proxmox-ve-clusters"), command("policy", "lint", "proxmox-ve-clusters", "--format", "json")
@@ -87,7 +88,6 @@ def test_lint_lists_the_forbidden_topics_without_a_sign_and_passes(command):
     assert short.returncode == 0
 
 
-@pytest.mark.sampled(one_in=3)
 @pytest.mark.parametrize("form", ["text", "html", "json"])
 def test_only_a_supported_from_evidence_says_that_other_features_were_not_checked(command, tmp_path, form):
     """A person who writes a deployment file states the features, and a failure is no good news to qualify."""
@@ -102,7 +102,6 @@ def test_only_a_supported_from_evidence_says_that_other_features_were_not_checke
     assert (says_so("nodes.yaml", "good.xml"), says_so("nodes.yaml", "bad.xml"), says_so("nodes.yaml")) == (True, False, False)
 
 
-@pytest.mark.system("lints whole packs")
 def test_the_notes_say_what_to_do_about_a_topic_without_a_sign(command):
     """The author may leave it, or add a sign."""
     output = " ".join(command("policy", "lint", "proxmox-ve-clusters", "--notes").stdout.split())

@@ -56,6 +56,7 @@ def outcomes():
     return {system.system: system for system in typical_systems((), CACHE)}
 
 
+@pytest.mark.system("needs many answers")
 def test_most_typical_systems_are_decided(outcomes):
     """Of at least 40 systems, 75% are decided, and 90% are either decided or have a recorded search for a missing document."""
     assert len(outcomes) >= 40

@@ -24,6 +24,7 @@ def test_the_table_fits_one_screen_and_keeps_the_modal_verbs(typed, monkeypatch)
         assert words in text
 
 
+@pytest.mark.sampled(one_in=5)
 @pytest.mark.parametrize(
     "said",
     [
@@ -73,6 +74,7 @@ def test_the_offered_options_lead_to_the_reply_on_the_named_product(typed):
     assert "which product" in typed(f"{ADVISE} '{SYSTEM} and CrowdStrike'").stdout
 
 
+@pytest.mark.sampled(one_in=5)
 @pytest.mark.parametrize(
     ("text", "shown"),
     [

@@ -145,6 +145,7 @@ def test_a_nonzero_exit_code_is_accepted_if_the_item_allows_it():
     assert (kept.data, kept.entry.exit_code, lost.data) == (b"none\n", 1, None)
 
 
+@pytest.mark.system("waits for a time limit")
 def test_a_hanging_command_is_killed_with_its_children_and_collection_continues(tmp_path):
     """At the time limit the process group is killed, the item's alternatives are skipped, and the next item runs."""
     mark = tmp_path / "pids"

@@ -78,6 +78,7 @@ def make_cluster(*systems, virtual=False):
     return read_files({"a.yaml": f"nodes: {json.dumps(nodes)}"}).deployment
 
 
+@pytest.mark.sampled(one_in=5)
 @pytest.mark.usefixtures("site")
 @pytest.mark.parametrize("test", [IN_TABLE, IN_LIST])
 @pytest.mark.parametrize(

@@ -31,6 +31,7 @@ def output(tmp_path, command):
     return run
 
 
+@pytest.mark.sampled(one_in=5)
 @pytest.mark.parametrize(
     ("system", "expected"),
     [

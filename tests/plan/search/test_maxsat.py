@@ -20,6 +20,8 @@ from supportable.policy.load import prepare
 from supportable.verdict.judge import judge
 from supportable.verdict.undecided import with_placeholders
 
+pytestmark = pytest.mark.system("a sweep")
+
 DATES = {"as_of": "2026-11-25", "known": "2026-11-25"}
 NODES_MAX = 25
 
@@ -43,7 +45,6 @@ def random_deployments(requirement_set, model, numbers, copies=4):
         yield from ((seed, deployment) for deployment in found or [with_placeholders(deployment_for(seed, requirement_set))])
 
 
-@pytest.mark.system("a sweep")
 def test_search_and_solver_find_the_same_cost_and_the_level_is_reached(full_support, model, sweep):
     """For 500 deployments, the search and RC2 find plans of equal cost or none, and every plan reaches the level."""
     compared = Counter()
@@ -67,9 +68,9 @@ def test_search_and_solver_find_the_same_cost_and_the_level_is_reached(full_supp
     assert compared and not sweep.is_whole, f"too few were compared: {compared}"
 
 
-def test_a_planner_that_can_fall_back_proves_every_answer(full_support, model, part):
+def test_a_planner_that_can_fall_back_proves_every_answer(full_support, model):
     """With MaxSAT as a fallback, every cheapest plan is proven, and its core is minimal and cannot be met at a lower cost."""
-    for seed, deployment in random_deployments(full_support, model, part.of(range(0, 40, 4), one_in=10)):
+    for seed, deployment in random_deployments(full_support, model, range(0, 40, 4)):
         space = SearchSpace(full_support, deployment, model)
         planner = Planner(space, maxsat)
         found = planner.cheapest()

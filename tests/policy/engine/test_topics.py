@@ -22,6 +22,8 @@ from supportable.policy.packs import load_pack
 from supportable.policy.vocabularies import load_vocabularies
 from topic_clusters import CLUSTERS, DAY, GROUPS, LEVELS, LPM, MAPPING, POWERHA, STATUSES, WPAR, column, export, facts_of
 
+pytestmark = pytest.mark.system("runs every command with a user's pack")
+
 
 @pytest.fixture
 def run(tmp_path, monkeypatch, capsys):
@@ -78,11 +80,11 @@ def test_a_topic_clause_applies_only_if_the_topic_is_stated(run, tmp_path):
     assert answer_of(run, "allowed.yaml", pack=without_topics)["status"] == "not-covered"
 
 
-def test_check_library_timeline_and_plan_give_one_status(run, part):
+def test_check_library_timeline_and_plan_give_one_status(run):
     """Files and reports conform to their schemas, and a plan has steps exactly when something fails."""
     advisor = Advisor(packs=[POWERHA])
     valid = {name: validator(name) for name in ("deployment", "verdict", "plan")}
-    for name, (_, _, status) in part.of(CLUSTERS.items(), one_in=10):
+    for name, (_, _, status) in CLUSTERS.items():
         report = checked(run, f"{name}.yaml")
         valid["deployment"].validate(facts_of(name))
         valid["verdict"].validate(report)
@@ -109,7 +111,6 @@ def test_every_format_shows_the_topic(run):
     assert Path("wrong.yaml").read_text().count("powerha 1") == 1 and answer_of(run, "wrong.yaml")["status"] == "not-supported"
 
 
-@pytest.mark.system("compiles a pack twice")
 def test_a_changed_pack_changes_the_answer(run, changed):
     """Raising a limit, or adding `unless_uses` to a rule, changes the status."""
     Path("both.yaml").write_text(yaml.safe_dump({**facts_of("forbidden"), "uses": [WPAR, LPM]}))
@@ -228,7 +229,6 @@ def test_a_case_stores_topics(process, run):
     assert load_copy(copy_pack(POWERHA)).topic_rules == load_pack(POWERHA, examples=False).topic_rules
 
 
-@pytest.mark.system("judges a fleet by all packs")
 @pytest.mark.parametrize("engine", ["tables", "duckdb"])
 def test_a_fleet_agrees_with_check(run, engine):
     """An empty cell means that the topic is not used, for both the strict levels and the answers."""
@@ -241,7 +241,6 @@ def test_a_fleet_agrees_with_check(run, engine):
     assert column(["rows.csv"], "level", issuer="contoso-power") == {name: LEVELS[status] for name, status in STATUSES.items()}
 
 
-@pytest.mark.system("judges a fleet by all packs")
 def test_the_other_fleet_commands_support_topics(run):
     """Topics are reflected in `fleet normalise`, `plan`, `forecast`, `explain` and `diff`."""
     Path("aix.csv").write_text(export())
@@ -261,7 +260,6 @@ def test_the_other_fleet_commands_support_topics(run):
     assert f"power-care.features.{WPAR}" in diff
 
 
-@pytest.mark.system("starts slow processes")
 def test_the_console_and_its_api_support_topics(tmp_path):
     """Topics appear in answers, stored deployments, the clause endpoint, the policy page and the mapping form."""
     clause = f"power-care.features.{WPAR}"

@@ -17,6 +17,8 @@ from supportable.serve.storage.database import open_database, upgrade
 from supportable.serve.storage.folder import Folder
 from supportable.serve.storage.summaries import CONDITIONAL, summary_of
 
+pytestmark = pytest.mark.system("long sessions with a console")
+
 SETTINGS = Settings(notifications=Notifications((Recipient(MAIL, "all"),)))
 
 

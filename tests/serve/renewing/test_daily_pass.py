@@ -23,6 +23,8 @@ from supportable.serve.storage.knowledge import Knowledge, knowledge_from_json, 
 from supportable.serve.storage.selection import Selection
 from supportable.serve.storage.summaries import summary_of
 
+pytestmark = pytest.mark.system("long sessions with a console")
+
 
 def cluster(name, system, service, *, nodes=("first", "second"), domains=("a.example",) * 2, node=None, **more):
     items = [
@@ -84,7 +86,6 @@ def contracted():
     return Reading(deployment_from(facts), (), ())
 
 
-@pytest.mark.system("follows a system through many years")
 def test_evaluating_only_what_is_due_matches_a_full_evaluation(tmp_path, advisor):
     """This is checked on consecutive dates around ends of support and waiver expiries, and on random dates over three years."""
     readings = {

@@ -13,6 +13,8 @@ from prerequisites import INPUTS
 from running_console import DAY
 from team_server import bundle
 
+pytestmark = pytest.mark.system("long sessions with a console")
+
 NODES = ("fs1", "fs2")
 FIELD = "cluster.fencing_enabled"
 READINGS = "/deployments/fs/readings"
@@ -81,14 +83,12 @@ def expect(first, second):
 
 
 @pytest.mark.swept(sample=40)
-@pytest.mark.sampled(one_in=20)
 @pytest.mark.parametrize(("first", "second"), list(product(OLD + FRESH + STATEMENTS + UNDATED, repeat=2)))
 def test_only_what_may_be_newer_replaces_a_fact(arrive, first, second):
     assert arrive(first, False) is False
     assert arrive(second, True) is expect(first, second)
 
 
-@pytest.mark.sampled(one_in=5)
 @pytest.mark.parametrize("report", ["old upload", "old report"])
 @pytest.mark.parametrize("settling", ["answer", "file", "fresh upload", "fresh report"])
 def test_a_disagreement_can_be_settled_for_good(arrive, report, settling):
@@ -99,7 +99,6 @@ def test_a_disagreement_can_be_settled_for_good(arrive, report, settling):
     assert arrive("old upload", True) is not True
 
 
-@pytest.mark.sampled(one_in=4)
 @pytest.mark.parametrize("report", OLD)
 @pytest.mark.parametrize(("side", "fencing"), [("entered", False), ("reported", True)])
 def test_a_button_says_which_source_holds(arrive, console, report, side, fencing):

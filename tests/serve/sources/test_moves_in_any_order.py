@@ -10,6 +10,7 @@ from contextlib import ExitStack
 from itertools import count
 from pathlib import Path
 
+import pytest
 from hypothesis import Phase, settings
 from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, invariant, rule, run_state_machine_as_test
@@ -17,6 +18,8 @@ from hypothesis.stateful import RuleBasedStateMachine, invariant, rule, run_stat
 from console_in_process import advisor
 from moving_nodes import HEADER, inventory, site_in
 from supportable.evidence.read import read_files
+
+pytestmark = pytest.mark.system("long sessions with a console")
 
 NODES = ("a", "b", "c", "d", "e")
 ROWS = {"post": ("Windows Server 2019", "WSFC", "Exchange 2016"), "crm": ("Windows Server 2008 R2", "WSFC", "SQL Server 2012")}

@@ -8,6 +8,8 @@ from prerequisites import INPUTS
 from running_console import DAY
 from team_server import bundle
 
+pytestmark = pytest.mark.system("long sessions with a console")
+
 NODES = ("fs1", "fs2")
 
 
@@ -48,7 +50,6 @@ def arrive(console, way, data):
     return console.get("/deployments/fs")["facts"]["cluster"]["fencing_enabled"]
 
 
-@pytest.mark.sampled(one_in=5)
 @pytest.mark.parametrize("node", NODES)
 @pytest.mark.parametrize("ways", ["upload upload", "report upload", "upload report", "upload merge", "upload join"])
 def test_the_newest_report_decides(console, ways, node):

@@ -11,6 +11,7 @@ from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from typing import NamedTuple
 
+import pytest
 import time_machine
 from hypothesis import Phase, settings
 from hypothesis import strategies as st
@@ -22,6 +23,8 @@ from supportable.evidence.read import read_files
 from supportable.serve.notify.settings import SILENT_AFTER_HOURS
 from supportable.serve.storage.summaries import STATUSES, listed_status
 from team_server import bundle_of
+
+pytestmark = pytest.mark.system("long sessions with a console")
 
 OWNERS, NODES, FENCING, MEMBERS = ("Red", "Blue"), ("n1", "n2"), "fencing", "members"
 """Each owner has one cluster, and both use the same host names."""

@@ -7,6 +7,8 @@ from prerequisites import INPUTS
 from supportable import Advisor, SupportableError, deployment_from
 from supportable.serve.api.facts import export_facts
 
+pytestmark = pytest.mark.system("long sessions with a console")
+
 RHEL = "RHEL 9.6 Pacemaker cluster with two nodes"
 DOUBTED = f"{RHEL}, fencing is planned"
 FENCING = "cluster.fencing_enabled"

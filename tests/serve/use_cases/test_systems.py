@@ -11,6 +11,8 @@ from icalendar import Calendar
 
 from running_console import DAY, FIXED, INVENTORY
 
+pytestmark = pytest.mark.system("long sessions with a console")
+
 ODD = "=1+<script>"
 FIRST = INVENTORY.replace(b"Fabrikam", b"@Fabrikam") + b"".join(
     f"Contoso,{name},{name}{node},Windows Server 2016 Standard,WSFC,,physical,Installed\n".encode()
@@ -37,7 +39,6 @@ def page_of(console, path):
     return reply.raise_for_status().text
 
 
-@pytest.mark.system("checks every system of the console again")
 def test_the_stored_answer_matches_a_fresh_evaluation(console, systems):
     """Each row has the status and headline of a fresh answer for its facts, and of the deployment that is created from it."""
     for system in systems.values():
@@ -69,7 +70,6 @@ def test_the_stored_answer_matches_a_fresh_evaluation(console, systems):
     assert console.api.get("/system-counts").json()["count"] == len(systems) == 8 and counted() == before
 
 
-@pytest.mark.system("follows every link of the overview")
 def test_every_count_links_to_that_many_systems(console, systems):
     """On the overview, the calendar and the pages of fleets, each link with a number opens the table with that many rows."""
     for path in (
@@ -140,7 +140,6 @@ def test_the_table_shows_an_end_of_support_that_has_passed(console, systems):
     assert cell.split()[:3] == ["14", "January", "2020"] and ">ended<" in cell
 
 
-@pytest.mark.system("a long session with a console")
 def test_every_system_can_be_checked_with_a_change(console, systems):
     """Fleet rows and deployments have the tab. A change that is not recognised is refused, and its words stay text."""
     for system in systems.values():

@@ -13,6 +13,8 @@ from supportable.serve.refusals import Refusal
 from supportable.serve.work import workers as pool
 from supportable.serve.work.workers import Limits, Workers
 
+pytestmark = pytest.mark.system("starts slow processes")
+
 
 @pytest.fixture
 def workers(tmp_path):

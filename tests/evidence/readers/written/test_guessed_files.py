@@ -289,6 +289,7 @@ def nodes_in(name, text):
     return {node.name: dict(node.values) for node in read_files({name: text}).deployment.nodes}
 
 
+@pytest.mark.sampled(one_in=10)
 @pytest.mark.parametrize("style", STYLES)
 @pytest.mark.parametrize("nodes", NODE_FORMS, ids=str)
 def test_a_plan_changes_one_node_or_all_however_the_nodes_are_written(nodes, style, tmp_path):

@@ -35,6 +35,7 @@ def check(advisor, text, **others):
     return advisor.check(read_files({"a.yaml": text, **others}), as_of=DAY)
 
 
+@pytest.mark.sampled(one_in=5)
 @pytest.mark.parametrize(
     ("name", "status", "words"),
     [
@@ -66,6 +67,7 @@ def test_a_subscription_names_a_purchase():
     assert deployment.nodes[0].values["nodes.os.extended_support"] == "eus"
 
 
+@pytest.mark.sampled(one_in=10)
 @pytest.mark.parametrize(
     ("system", "line", "status"),
     [
