@@ -291,6 +291,15 @@ def test_any_life_cycle_gives_a_valid_pack_whose_examples_pass(life):
     assert {(date.fromisoformat(end) + timedelta(1)).isoformat() for end in ends} <= {example.as_of for example in fails}
 
 
+@pytest.mark.parametrize(("oldest", "earlier"), [(6, [4, 5]), (5, [4]), (4, [])])
+def test_only_releases_before_the_oldest_listed_one_count_as_earlier(oldest, earlier):
+    row = ReleaseRow(str(oldest), f"oracle-linux-{oldest}", None, "2020-01-01")
+    files = pack_files("made", [LifeCycle(PRODUCTS["oracle-linux"], (row,), (), None)], "2026-11-25")
+    scope = files.get("clauses/oracle-linux-earlier.yaml", "").partition("clauses:")[0]
+
+    assert [number for number in (4, 5, 6) if f"oracle-linux-{number}" in scope] == earlier
+
+
 def test_importing_again_keeps_the_vocabulary_and_the_topics(command, sources, tmp_path):
     """The vocabulary and topics are written by hand, so a new import must not overwrite them."""
     pack = tmp_path / "pack"

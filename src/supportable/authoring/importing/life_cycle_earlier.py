@@ -20,17 +20,21 @@ def earlier_releases(life_cycle: LifeCycle, tier: str) -> str | None:
         return None
     oldest = min((row.release for row in life_cycle.rows), key=numbers_in)
     last_day = max(row.added_until or row.until or NO_DATE for row in life_cycle.rows if row.release == oldest)
-    if last_day == NO_DATE:
+    earlier = list(product.earlier)
+    if oldest in earlier:
+        # The data reaches further back than usual, and dates some of these releases itself.
+        earlier = [release for release in earlier if numbers_in(release) < numbers_in(oldest)]
+    if last_day == NO_DATE or not earlier:
         return None
     since = day_after(life_cycle, oldest, last_day)
-    test = f"{field}: {product.earlier[0]}" if len(product.earlier) == 1 else f"{field}: [{', '.join(product.earlier)}]"
+    test = f"{field}: {earlier[0]}" if len(earlier) == 1 else f"{field}: [{', '.join(earlier)}]"
     if product.workload:
         applies, unknown = f"{{workload.product: {product.workload}, {test}}}", f"workload: {{product: {product.workload}}}"
-        *fails, passes = (f"workload: {{product: {product.workload}, release: {release}}}" for release in (*product.earlier, oldest))
-        others = [passes, f"workload: {{product: other, release: {product.earlier[0]}}}"]
+        *fails, passes = (f"workload: {{product: {product.workload}, release: {release}}}" for release in (*earlier, oldest))
+        others = [passes, f"workload: {{product: other, release: {earlier[0]}}}"]
     else:
         applies, unknown = f"{{some: {{nodes: {{{test}}}}}}}", "nodes: [{name: A}]"
-        *older, listed = (f"{{os: {{release: {release}}}}}" for release in (*product.earlier, oldest))
+        *older, listed = (f"{{os: {{release: {release}}}}}" for release in (*earlier, oldest))
         fails, others = [f"nodes: [{old}, {listed}]" for old in older], [f"nodes: [{listed}]"]
     return f"""\
 document: {document}
