@@ -46,8 +46,9 @@ def save(folder, **groups):
     (folder / "all.csv").write_text(HEADER + "".join(rows), encoding="utf-8")
 
 
-@pytest.mark.swept(sample=18)
-@pytest.mark.parametrize(("way", "group", "fail_on"), list(product(WAYS, GROUPS, GROUPS[:3])))
+# DuckDB takes seconds to plan its queries. The other ways stay whole, because few cases tell their gates apart.
+@pytest.mark.parametrize("way", [pytest.param(way, marks=pytest.mark.swept(sample=2)) if way == "duckdb" else way for way in WAYS])
+@pytest.mark.parametrize(("group", "fail_on"), list(product(GROUPS, GROUPS[:3])))
 def test_the_exit_code_follows_the_group(run, tmp_path, way, group, fail_on):
     save(tmp_path, good="fine", it=group)
     fails = GROUPS.index(group) <= GROUPS.index(fail_on)

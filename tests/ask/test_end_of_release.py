@@ -130,3 +130,9 @@ def test_the_margin_after_a_planned_end_is_not_called_the_vendors_end(node, uses
     answer = ADVISOR.check({"cluster": {"service": "none"}, "nodes": [{"name": "a", **node}], "uses": uses}, **DAY).answer
 
     assert answer.until == day and answer.ends.startswith("the time to update from RHEL 9.")
+
+
+def test_the_last_minor_release_keeps_its_name_and_has_the_end_of_its_major_release():
+    answer = ADVISOR.ask("When does support for RHEL 8.10 end?", **DAY).answer
+
+    assert answer.headline == "RHEL 8.10 is in support until 31 May 2029"

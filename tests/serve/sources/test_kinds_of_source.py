@@ -112,6 +112,13 @@ def test_a_button_says_which_source_holds(arrive, console, report, side, fencing
     assert arrive("old upload", not fencing) is fencing
 
 
+def test_an_edit_of_the_file_outlasts_an_older_report(arrive, console):
+    written = "cluster: {service: Pacemaker, fencing_enabled: false}\n"
+    console.submit("/deployments/fs/edit", written=written, reading="1")
+
+    assert arrive("old report", True) is False
+
+
 def test_reports_from_june_resolve_nothing_that_was_corrected_today(console):
     web1, web2 = ([("files", (path.name, path.read_bytes()))] for path in sorted((INPUTS / "older-reports" / "june").iterdir()))
     console.send("POST", "/deployments", data={"name": "fs"}, files=web1)
