@@ -1,4 +1,7 @@
-"""The laws of `test_laws_on_variants.py` hold on every variant of every typical system and pack case."""
+"""The laws of `test_laws_on_variants.py` hold on every variant of the typical systems, and of one case of each case file.
+
+`--matching .` takes all cases of the packs, which is seven times the work.
+"""
 
 from __future__ import annotations
 
@@ -15,7 +18,7 @@ from variants import Variant, distinct_variants, systems
 pytestmark = pytest.mark.system("a sweep")
 
 BATCHES = 8
-"""This sweep takes longer than all others together, so several workers share it."""
+"""This is the longest sweep, so several workers share it."""
 
 
 def broken_laws(variant, folder):
@@ -53,9 +56,18 @@ def test_no_plan_escapes_a_fault_of_a_system_as_it_is_written(sweep, tmp_path):
     assert not found, "\n".join(found)
 
 
+def list_representative_systems():
+    chosen = {}
+    for name in systems():
+        origin = name.rpartition("-")[0]
+        chosen.setdefault(name if origin == "typical" else origin, name)
+    return list(chosen.values())
+
+
 @pytest.fixture(scope="session")
 def all_variants(sweep):
-    return list(distinct_variants(sweep.of(systems(), sample=1)))
+    names = systems() if sweep.matching else list_representative_systems()
+    return list(distinct_variants(sweep.of(names, sample=1)))
 
 
 @pytest.mark.parametrize("batch", [pytest.param(batch, marks=pytest.mark.xdist_group(f"variants {batch}")) for batch in range(BATCHES)])
