@@ -7,7 +7,6 @@ import json
 import pytest
 
 from answer.systems import DAY, SYSTEMS, deployment
-from command_runs import without_verdicts
 from schema_checks import validator
 from supportable.advisor import Advisor
 from supportable.evidence.read import Reading
@@ -46,7 +45,6 @@ def test_each_format_dates_the_evidence_and_names_its_gaps(of_archives, form, fu
 
 
 @pytest.mark.system("writes several full reports")
-@without_verdicts()
 def test_json_has_the_same(of_archives):
     """The dates and gaps are under `answer.evidence`, as the schema says."""
     report = json.loads(render(of_archives, "json"))
