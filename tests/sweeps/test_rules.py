@@ -68,7 +68,7 @@ def describe(outcomes) -> str:
 @pytest.fixture(scope="module")
 def results(sweep):
     found = []
-    for case in sweep.of(list_failing(), sample=30, key=lambda case: case.clause.id):
+    for case in sweep.of(list_failing(), sample=80, key=lambda case: case.clause.id):
         stated = case.read()
         file = identifiers = run(case, ADVISOR.check, write_file(stated, in_words=True))
         if file is not Outcome.REACHED:

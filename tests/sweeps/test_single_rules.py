@@ -45,7 +45,7 @@ def decide_each_rule(words):
 
 def test_no_supported_system_fails_a_single_rule(sweep):
     failed, runs = [], 0
-    for words in sweep.of(descriptions(), sample=10):
+    for words in sweep.of(descriptions(), sample=20):
         answer = ADVISOR.ask(words, **DAY).answer
         if answer.status != "supported":
             continue

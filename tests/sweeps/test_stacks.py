@@ -38,7 +38,7 @@ KNOWN_VIOLATIONS = {
 def runs(sweep, tmp_path_factory):
     advisor, path = Advisor(), tmp_path_factory.mktemp("stacks") / "stack.yaml"
     by_stack = {}
-    for stack in sweep.of(list_stacks(), sample=12, key=lambda stack: stack.name):
+    for stack in sweep.of(list_stacks(), sample=30, key=lambda stack: stack.name):
         path.write_text(stack.text, encoding="utf-8")
         by_stack[stack] = run_commands(advisor, path)
     return by_stack
