@@ -20,6 +20,7 @@ from supportable.facts.vocabulary import table
 
 if TYPE_CHECKING:
     from supportable.evidence.names.parsing import NameMention, ParsedText
+    from supportable.facts.system_roles import SystemRole
 
 Facts = Mapping[str, Value | Absence]
 
@@ -138,8 +139,9 @@ def is_system_role(text: str) -> bool:
     (True, False)
     """
     versioned = _WITH_VERSION.fullmatch(text.removesuffix(" R2"))
-    name = (versioned[1] if versioned else text).casefold()
-    return name in map(str.casefold, table("system_roles"))
+    name, version = versioned.groups() if versioned else (text, "")
+    roles: Sequence[SystemRole] = table("system_roles")
+    return any(role.is_named(name, version) for role in roles)
 
 
 def _read_with_update(text: str, known: Mapping[str, Value] | None) -> WrittenValue | None:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from supportable.facts.conditions import Condition
 from supportable.facts.field_names import SYSTEM_EXTENDED_SUPPORT
 from supportable.facts.fields import FIELDS
+from supportable.facts.system_roles import SystemRole
 from supportable.files.yaml_checks import Problems, one_of
 from supportable.files.yaml_nodes import Table
 from supportable.policy.engine.templates import placeholders_of, unknown_placeholders
@@ -28,7 +29,7 @@ CANDIDATES: Keys = {"field": required(TEXT), "when": CONDITION, "values": TEXTS,
 CLUSTER_SERVICE: Keys = {"id": required(TEXT), "built_in": FLAG, "kept_by_plans": FLAG}
 OTHER_SYSTEM: Keys = {"name": required(TEXT), "words": TEXTS, "dated": FLAG, "collect": TEXT}
 RELEASE_FIELD: Keys = {"field": required(TEXT), "name": required(TEXT)}
-SYSTEM_ROLE: Keys = {"name": required(TEXT), "aliases": TEXTS}
+SYSTEM_ROLE: Keys = {"name": required(TEXT), "aliases": TEXTS, "versions": TEXTS}
 LAYER: Keys = {"layer": required(TEXT), "field": required(TEXT), "name": required(TEXT), "also": TEXTS, "other": TEXT}
 MAKER: Keys = {"field": required(TEXT), "when": CONDITION, "issuer": TEXT, "with_system": FLAG, "name": TEXT}
 MINOR_RELEASES: Keys = {
@@ -85,10 +86,13 @@ def parse_release_fields(file: Table, problems: Problems) -> list[ReleaseField]:
     return [ReleaseField(field_of(entry, problems), text_of(entry, "name", problems)) for entry in entries]
 
 
-def parse_system_roles(file: Table, problems: Problems) -> list[str]:
-    """Return all names in `system_roles`."""
-    entries = table_entries(file, "system_roles", SYSTEM_ROLE, problems)
-    return [name for entry in entries for name in (text_of(entry, "name", problems), *texts_of(entry, "aliases", problems))]
+def parse_system_roles(file: Table, problems: Problems) -> list[SystemRole]:
+    """Return the entries of `system_roles`."""
+    roles = []
+    for entry in table_entries(file, "system_roles", SYSTEM_ROLE, problems):
+        names = (text_of(entry, "name", problems), *texts_of(entry, "aliases", problems))
+        roles.append(SystemRole(tuple(map(str.casefold, names)), tuple(texts_of(entry, "versions", problems))))
+    return roles
 
 
 def parse_layers(file: Table, problems: Problems) -> list[LayerField]:

@@ -36,14 +36,16 @@ def test_a_row_quotes_the_application_that_is_not_known(check):
     assert "m0* Not checked: MongoDB 4.4; Windows" in text and "Fine m5*" in text and "mapping says" not in text
 
 
-@pytest.mark.parametrize("text", ["IIS 10", "iis 8.5", "Microsoft IIS v10.0.17763", "RDS", "Remote Desktop Services 2012 R2"])
+@pytest.mark.parametrize(
+    "text", ["IIS 10", "iis 8.5", "Microsoft IIS v10.0.17763", "RDS", "RDS 2012 R2", "Remote Desktop Services 2012 R2"]
+)
 def test_a_role_of_windows_may_have_any_version(text):
     value = read_value(text, "workload.product")
 
     assert (value.facts, value.unread) == ({"workload.product": "other"}, ())
 
 
-@pytest.mark.parametrize("text", ["Amazon RDS", "RDS for MySQL 5.7 x", "IIS 10, MongoDB 4.4"])
+@pytest.mark.parametrize("text", ["Amazon RDS", "RDS 5.7", "RDS for MySQL 5.7 x", "IIS 10, MongoDB 4.4"])
 def test_no_other_software_passes_as_such_a_role(text):
     assert read_value(text, "workload.product").facts != {"workload.product": "other"} or read_value(text, "workload.product").unread
 

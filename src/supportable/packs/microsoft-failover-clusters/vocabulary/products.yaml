@@ -33,7 +33,9 @@ numbered_releases:
 
 system_roles:
   - {name: Internet Information Services, aliases: [IIS, Microsoft IIS, MS IIS, Microsoft Internet Information Services]}
-  - {name: Remote Desktop Services, aliases: [RDS, Microsoft RDS, Remote Desktop Session Host, Terminal Services, Terminal Server]}
+  - {name: Remote Desktop Services, aliases: [Microsoft RDS, Remote Desktop Session Host, Terminal Services, Terminal Server]}
+  # With another number, as in `RDS 5.7`, people mean Amazon's database service.
+  - {name: RDS, versions: ["2008", "2012", "2016", "2019", "2022", "2025"]}
 
 makers:
   - field: workload.product
