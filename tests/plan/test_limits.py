@@ -95,6 +95,20 @@ def test_a_target_is_read_as_the_file_is(system, wish, wanted):
     assert make.values_by_field([wish], (), "--want", read_files({"system.yaml": system}).deployment) == wanted
 
 
+def test_keeping_the_system_of_hosts_keeps_their_hypervisor(command, tmp_path):
+    (tmp_path / "hosts.yaml").write_text("os: ESXi 7.0\nhosts: 3\n")
+
+    by_system = command("plan", "hosts.yaml", "--keep", "os", *DATES, cwd=tmp_path)
+    by_field = command("plan", "hosts.yaml", "--keep", HYPERVISOR_VERSION, *DATES, cwd=tmp_path)
+    with_target = command("plan", "hosts.yaml", "--keep", "os", "--want", "os=ESXi 8", *DATES, cwd=tmp_path)
+    in_words = command("plan", "3 ESXi 7.0 hosts, we cannot change the operating system", *DATES)
+
+    assert by_system.stdout == by_field.stdout
+    assert "You asked for: no change to vSphere 7.0." in in_words.stdout and "Upgrade the hosts" not in in_words.stdout
+    assert "Unchecked" not in in_words.stdout
+    assert "is given to both" in with_target.stderr
+
+
 def test_a_problem_that_only_gets_milder_is_not_listed_as_fixed():
     system = read_files({"system.yaml": SQL.replace("2016 SP3", "2012 SP4").replace("2016", "2012 R2")})
     assert "1 problem fixed" in check_change(Advisor(), system, "SQL Server 2019", as_of=DAY, known=DAY).render("text")

@@ -135,6 +135,7 @@ def read_request(text: str, question: PolicyQuery) -> RequestedPlan:
         reading, target = _undo_pending_move(reading, described, today)
     unread = []
     stated = [read_limit(limit, reading.deployment, today) for limit in limits if limit.kind is not Kind.IN_PLACE]
+    reading = _without_read_limits(reading, stated)
     if not target and (wish := _find_unread_wish(described)):
         unread.append(UnreadLimit(wish, WANT))
         reading = _without_request_words(reading)
@@ -212,6 +213,13 @@ def _describe_today(text: str) -> str:
     for pattern in (_SAME_MACHINES, _AROUND_GAP, _IN_PLACE, _REQUEST):
         text = pattern.sub("", text)
     return re.sub(r" (?=[,;:.?])", "", " ".join(text.split())).strip(" ,;:.?")
+
+
+def _without_read_limits(reading: Reading, limits: Sequence[ReadLimit]) -> Reading:
+    """Do not call the words of a limit unchecked if the plan keeps to it."""
+    understood = {limit.quoted.words for limit in limits if limit.meaning is not None}
+    unchecked = [words for words in reading.deployment.unchecked if words not in understood]
+    return reading._replace(deployment=reading.deployment.with_unchecked(unchecked))
 
 
 def _without_request_words(reading: Reading) -> Reading:

@@ -14,6 +14,7 @@ from supportable.evidence.names import name_of
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, RELEASE, SYSTEM
 from supportable.facts.scopes import Known
+from supportable.plan.make import field_named
 from supportable.plan.schedule.limits import ANY_FIELD, Limits, UnreadLimit
 from supportable.upgrades.releases import UPDATES_OF, release_name, releases_between
 
@@ -155,4 +156,4 @@ def _find_kept_field(words: str, system: Deployment) -> str:
         if field in node:
             name = release_name(field, node) or name_of(field, node[field])
             fields[name.split()[0].casefold()] = field
-    return next((fields[word] for word in words.casefold().split() if word in fields), ANY_FIELD)
+    return next((field_named(fields[word], system) for word in words.casefold().split() if word in fields), ANY_FIELD)

@@ -95,9 +95,9 @@ def run(options: argparse.Namespace) -> int:
     require_choice(options.to, _LEVELS, "target level")
     require_choice(options.format, make.FORMATS, "format")
     outputs = [output(target, _BY_SUFFIX) for target in options.output]
-    keep = tuple(make.field_named(name) for name in options.keep)
     requested = read_requested_plan(options.paths, question)
     reading = requested.reading if requested else read_system(options.paths, question)
+    keep = tuple(make.field_named(name, reading.deployment) for name in options.keep)
     wish = make.Request(
         level=Level[options.to.upper()],
         issuers=tuple(options.issuer),

@@ -74,7 +74,7 @@ def plan_upgrade(
         reading = as_reading("facts", facts)
         if reading.has_several_clusters:
             raise UsageError(reading.unread[0].reason)
-        kept = tuple(make.field_named(name) for name in as_texts("keep", keep))
+        kept = tuple(make.field_named(name, reading.deployment) for name in as_texts("keep", keep))
         request = make.Request(
             issuers=tuple(issuer_called(name) for name in as_texts("issuers", issuers)),
             keep=kept,

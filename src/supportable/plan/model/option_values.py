@@ -18,11 +18,14 @@ from supportable.upgrades.releases import UPDATES_OF, release_of, releases_for
 Allowed = Mapping[str, tuple[Value | Absence, ...]]
 
 
-def field_named(text: str) -> str:
-    """Return a field name, or raise `UsageError` if it is unknown."""
+def field_named(text: str, deployment: Deployment | None = None) -> str:
+    """Return the field that a name means for a deployment, or raise `UsageError` if it is unknown."""
     field = resolve_field(text, FIELDS)
     # A plan brings all nodes to one version, so a limit on theirs is one on the cluster's.
     field = OF_CLUSTER.get(field, field)
+    # As in a deployment file, the operating system of a host is its hypervisor.
+    if field == SYSTEM and {value for name, value in _list_facts(deployment) if name == SYSTEM} == {ABSENT}:
+        return HYPERVISOR_VERSION
     # A plan never replaces the product, so `application` stands for its release.
     return RELEASE if field == PRODUCT and text != PRODUCT else field
 
@@ -33,17 +36,11 @@ def values_by_field(texts: Iterable[str], keep: Sequence[str], option: str, depl
     Values are identifiers or names. With a `deployment`, a bare `2025` is that release of its product.
     A name with an update, such as a service pack, limits that field too.
     """
-    around = () if deployment is None else (deployment.values, *(node.values for node in deployment.nodes))
-    facts = [(OF_CLUSTER.get(field, field), value) for values in around for field, value in values.items()]
-    known = {field: value for field, value in facts if not isinstance(value, Absence)}
-    # As in a deployment file, the operating system of a host is its hypervisor.
-    are_hosts = (SYSTEM, ABSENT) in facts and SYSTEM not in known
+    known = {field: value for field, value in _list_facts(deployment) if not isinstance(value, Absence)}
     written: dict[str, list[str]] = {}
     for text in texts:
         key, equals, values = text.partition("=")
-        name = field_named(key)
-        if name == SYSTEM and are_hosts:
-            name = HYPERVISOR_VERSION
+        name = field_named(key, deployment)
         if not equals or not values:
             raise UsageError(f"`{option} {text}` has no value", None, f"write `{name}=VALUE` or `{name}=VALUE,VALUE`")
         if name in keep:
@@ -61,6 +58,12 @@ def values_by_field(texts: Iterable[str], keep: Sequence[str], option: str, depl
             by_field[name] = by_field[name][:1]
             by_field.setdefault(update, tuple(numbers))
     return by_field
+
+
+def _list_facts(deployment: Deployment | None) -> list[tuple[str, Value | Absence]]:
+    """Return the facts of the cluster and of all its nodes."""
+    around = () if deployment is None else (deployment.values, *(node.values for node in deployment.nodes))
+    return [(OF_CLUSTER.get(field, field), value) for values in around for field, value in values.items()]
 
 
 def _read_updates(release: str, texts: Sequence[str], known: Mapping[str, Value]) -> dict[str, list[Value]]:

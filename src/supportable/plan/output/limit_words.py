@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 
 from supportable.evidence.names import name_of
 from supportable.evidence.names.keys import label
-from supportable.facts.fact import Absence, Value
+from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.scopes import Known
 from supportable.pages.words import day_in_words, joined, printable
 from supportable.plan.schedule.in_place import Barrier
@@ -49,7 +49,7 @@ def _list_limits(limits: Limits, nodes: Sequence[Known]) -> Iterator[str]:
         if len(values) > 1 or field not in map(UPDATES_OF.get, limits.allow):
             yield f"only {_name_values(field, values, target)}"
     for field in limits.keep:
-        present = list(dict.fromkeys(node[field] for node in nodes if field in node))
+        present = list(dict.fromkeys(node[field] for node in nodes if node.get(field, ABSENT) is not ABSENT))
         yield f"no change to {_name_values(field, present, nodes[0]) if present else label(field)}"
     if limits.in_place:
         yield "no new cluster or machine"
