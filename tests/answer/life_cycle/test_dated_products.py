@@ -167,6 +167,7 @@ def test_a_name_in_an_inventory_raises_an_alarm_only_if_it_has_ended(check_rows)
         ("SharePoint 2019 end of life", ACT_NOW, "14 July 2026"),
         ("SQL Server 2022 for SharePoint 2019", UNKNOWN, "`SharePoint 2019`"),
         ("Windows 7 guests on Hyper-V 2022", FINE, "Supported by Microsoft"),
+        ("Windows 8.1, 1 node", ACT_NOW, "Windows 8.1 ended"),
         ("Windows 8 node cluster", FINE, "Supported by Microsoft"),
         ("RHEL 9 Pacemaker cluster, NFS server for AIX 7.1 clients", UNKNOWN, "AIX 7.1 clients"),
         ("openSUSE Leap 15 end of life", ACT_NOW, "openSUSE 15.6 ended"),

@@ -32,7 +32,7 @@ def drop_secondary_names(text: str, pieces: list[Piece], atoms: Sequence[Atom], 
     if not secondary:
         return pieces
     others = [piece for piece in pieces if piece not in secondary]
-    dropped = [piece for piece in secondary if not _is_the_subject(piece, others, atoms, is_value=is_value)]
+    dropped = [piece for piece in secondary if not _is_the_subject(piece, others, atoms, text, is_value=is_value)]
     dropped += [piece for piece in secondary if _names_a_part(piece, atoms, names) or _was_left_behind(piece, atoms, text)]
     return [Piece("elsewhere", piece.first, piece.last) if piece in dropped else piece for piece in pieces]
 
@@ -69,7 +69,13 @@ def _was_left_behind(piece: Piece, atoms: Sequence[Atom], text: str) -> bool:
     return text[atoms[piece.first].start : atoms[piece.last - 1].end] not in remove_former_systems(text)
 
 
-def _is_the_subject(piece: Piece, others: Sequence[Piece], atoms: Sequence[Atom], *, is_value: bool) -> bool:
+def _precedes_count(piece: Piece, atoms: Sequence[Atom], text: str) -> bool:
+    """Whether the number after a name counts machines: `Windows 7, 2 nodes`."""
+    following = [atom.text for atom in atoms[piece.last : piece.last + 2]]
+    return text.startswith(",", atoms[piece.last - 1].end) and following[0].isdecimal() and following[-1] in COUNTED
+
+
+def _is_the_subject(piece: Piece, others: Sequence[Piece], atoms: Sequence[Atom], text: str, *, is_value: bool) -> bool:
     facts = _facts_of(piece)
     named = {field for other in others for field in _facts_of(other)}
     unread = [other for other in others if other.kind in ("unknown", "elsewhere")]
@@ -81,7 +87,7 @@ def _is_the_subject(piece: Piece, others: Sequence[Piece], atoms: Sequence[Atom]
         return SYSTEM not in named
     # `Windows 7/10` also names a release that may be in support, and `Windows 8 node cluster` names none.
     following = [atoms[other.first] for other in others if other.first == piece.last and other.kind != "name"]
-    is_doubtful = any(atom.text.isdecimal() or atom.text in COUNTED for atom in following)
+    is_doubtful = any(atom.text.isdecimal() or atom.text in COUNTED for atom in following) and not _precedes_count(piece, atoms, text)
     if is_doubtful or any(other.kind == "elsewhere" for other in others):
         return False
     return named.isdisjoint({SYSTEM} if is_value else _OF_A_SERVER)
