@@ -76,6 +76,12 @@ def test_only_a_single_server_is_called_one():
     assert BACK_UP in plan("hosts").steps[0].checklist.before
 
 
+def test_no_cluster_stops_where_the_words_name_a_single_server(command):
+    shown = command("plan", "standalone SQL Server 2017 on Windows Server 2019", "--as-of", DAY).stdout
+
+    assert "The service stops." in shown and "cluster" not in shown.partition("  1. ")[2]
+
+
 def test_each_instruction_begins_a_line_with_a_dash():
     """No wrapped line does."""
     made = plan("no fencing")

@@ -33,6 +33,7 @@ _ALL_NODES = Assumption(
     ask=False,
     why="No other nodes were mentioned.",
 )
+FOR_OTHER_NODES = " (for the other nodes)"
 
 
 class Weight(IntEnum):
@@ -80,7 +81,8 @@ def _listed(fields: Sequence[str], entries: Mapping[str, Default], known: Deploy
     for (says, value), (entry, names) in together.items():
         text = _with_values(says, known) + " (except as stated)" * _is_contradicted(entry, known, objected)
         is_asked = _is_asked(entry, known)
-        assumption = Assumption(text=text, fields=tuple(names), value=value, ask=is_asked, why=entry.why, if_so=entry.if_so)  # type: ignore[arg-type]
+        if_so = entry.if_so + FOR_OTHER_NODES * _is_stated_for_some_nodes(entry, known)
+        assumption = Assumption(text=text, fields=tuple(names), value=value, ask=is_asked, why=entry.why, if_so=if_so)  # type: ignore[arg-type]
         yield assumption._replace(is_release_choice=is_asked and RELEASE in names)
 
 
@@ -106,6 +108,13 @@ def _is_contradicted(entry: Default, known: Deployment, objected: Collection[str
     around = (known.values, *(node.values for node in known.nodes))
     stated = [(name, values[name]) for values in around for name in entry.values if name in values]
     return any(_differs(value, entry.usual(name)) if entry.usual(name) else name in objected for name, value in stated)
+
+
+def _is_stated_for_some_nodes(entry: Default, known: Deployment) -> bool:
+    """Return whether a condition is "as required" for only some nodes. The others' values are judged, and may fail."""
+    if not entry.if_so or entry.usual(entry.subject):
+        return False
+    return {entry.subject in node.values for node in known.nodes} == {True, False}
 
 
 def _differs(value: Value | Absence, usual: Sequence[Value | Absence]) -> bool:

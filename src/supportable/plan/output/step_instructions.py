@@ -85,10 +85,10 @@ def ask_about_pair(done: ScheduledStep, *, has_unknown_application: bool) -> Che
     return Checklist()
 
 
-def list_backup(done: ScheduledStep, *, is_one_server: bool) -> Checklist:
+def list_backup(done: ScheduledStep, *, machine: bool) -> Checklist:
     """Return what a change of release begins with. One backup precedes all work on a new cluster."""
     if done.changes_release and (not done.beside or done.step.field == SYSTEM):
-        return Checklist(before=(BACK_UP_MACHINE if is_one_server else BACK_UP,))
+        return Checklist(before=(BACK_UP_MACHINE if machine else BACK_UP,))
     return Checklist()
 
 

@@ -10,7 +10,6 @@ from supportable.answer.stack_row import Layer, RowStatus
 from supportable.answer.status import NOT_COVERED, OPEN, SUPPORTED
 from supportable.evidence.names import issuer_name
 from supportable.facts.field_names import RELEASE, SYSTEM
-from supportable.facts.single_server import is_single_server
 from supportable.pages.status import label_of
 from supportable.pages.words import day_in_words, joined, printable
 from supportable.plan.model.estimates import takes
@@ -42,7 +41,6 @@ class StepWords:
         self._has_unknown_application = _has_unknown_application(advice.last)
         self._names = [node.name for node in deployment.nodes]
         self._machines = Machines(len(self._names), is_counted=advice.start.node_list.complete, is_single=advice.machine)
-        self._is_one_server = advice.machine or is_single_server(advice.start)
         self._fixes = StepFixes(advice.before.findings, deployment.node_views())
         self._packs = [compiled for verdict in planned.plan.now for compiled in verdict.packs]
 
@@ -64,7 +62,7 @@ class StepWords:
             instructions.list_other_ways(done, leading, self._names),
             instructions.ask_about_pair(done, has_unknown_application=self._has_unknown_application),
             confirmation,
-            instructions.list_backup(done, is_one_server=self._is_one_server),
+            instructions.list_backup(done, machine=machine),
             _list_minimums(minimums, done, stated),
             stated,
             instructions.list_warnings(done, self._model),

@@ -14,7 +14,7 @@ from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Value
 from supportable.facts.field_names import MINOR, RELEASE, SERVICE, SYSTEM, TOPOLOGY
 from supportable.facts.fields import FIELDS
-from supportable.facts.single_server import implies_cluster, is_machine
+from supportable.facts.single_server import implies_cluster, is_machine, is_single_server
 from supportable.plan.schedule.after import ResultEvaluator
 from supportable.plan.schedule.due_dates import Deadline, deadline_of, earliest, end_of_replaced, first_deadline
 from supportable.plan.schedule.hazards import Hazard, find_hazards
@@ -147,6 +147,7 @@ def advice_of(way: Alternative | None, order: Order, planner: Planner, answers: 
         # Future extended support is of no use if a migration is due now and can be finished in time.
         offers = [offer for offer in offers if offer.bought or offer.ends is None or (short_time and short_time.needs(offer))]
     offers = [offer for offer in offers if not _comes_too_late(offer, phases, short_time)]
+    is_one_server = is_machine(answers.known) or is_single_server(answers.read)
     works_on_a_cluster = any(implies_cluster(done.step.field) for done in _steps_of(phases))
     return Advice(
         start=answers.read,
@@ -155,7 +156,7 @@ def advice_of(way: Alternative | None, order: Order, planner: Planner, answers: 
         offers=tuple(offers),
         settled=_settled(way, planner, answers),
         expires=phases[-1].expires if phases else first_deadline({}, planner, answers),
-        machine=is_machine(answers.known) and not works_on_a_cluster,
+        machine=is_one_server and not works_on_a_cluster,
         newer=_newer_release(way, planner),
         hazards=order.hazards,
         meanwhile=meanwhile,
