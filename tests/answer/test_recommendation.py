@@ -114,3 +114,9 @@ def test_a_plan_reaches_the_recommended_releases_that_no_rule_confirms(advisor, 
 
     assert all(release in checked for release in releases)
     assert sorted(releases, key=titles.index) == releases
+
+
+def test_the_end_of_a_monthly_release_has_a_next_step(advisor):
+    answer = advisor.check({"os": "Azure Local 2606", "nodes": 2}, as_of="2026-12-01", known="2026-12-30").answer
+
+    assert dict(next_entries(answer))["Next"] == "By 31 December 2026: Update to a current release."

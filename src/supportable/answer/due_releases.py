@@ -78,7 +78,8 @@ def _find_fixes(assessment: Assessment, moves: Mapping[tuple[str, str], NextStep
     """Yield a step for each end of an update stream or of a dated table, unless what it is about is replaced by then."""
     updated = any(failure.judged.is_about_minor_updates for failure in assessment.failures)
     for end in assessment.list_deadlines(as_of):
-        if end.day > add_days(as_of, NOTICE_DAYS) or end.kind is EndKind.WAIVER or dated_field(end.rule) or end.rule.clause.part_of:
+        is_part_of_a_life_cycle = end.rule.clause.part_of and end.kind is not EndKind.RULE
+        if end.day > add_days(as_of, NOTICE_DAYS) or end.kind is EndKind.WAIVER or dated_field(end.rule) or is_part_of_a_life_cycle:
             continue
         if any(field in end.rule.required and (step.day or "") <= end.day for (field, _), step in moves.items()):
             continue
