@@ -120,3 +120,10 @@ def test_the_end_of_a_monthly_release_has_a_next_step(advisor):
     answer = advisor.check({"os": "Azure Local 2606", "nodes": 2}, as_of="2026-12-01", known="2026-12-30").answer
 
     assert dict(next_entries(answer))["Next"] == "By 31 December 2026: Update to a current release."
+
+
+def test_a_fault_that_the_next_guide_forbids_too_does_not_change_the_target(advisor):
+    healthy = {"os": "SLES 12 SP5", "cluster": {"service": "Pacemaker", "sbd": True}, "nodes": 3}
+    answers = [advisor.check(system, **DATES).answer for system in (healthy, {**healthy, "uses": ["sbd-disk-not-shared"]})]
+
+    assert [answer.next_steps[0].recommended.release for answer in answers] == ["SLES 15 SP7", "SLES 15 SP7"]

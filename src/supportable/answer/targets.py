@@ -28,7 +28,7 @@ from supportable.facts.scopes import Known
 from supportable.facts.truth import FALSE, TRUE
 from supportable.facts.updating import derive_again
 from supportable.facts.vocabulary import per_catalogue, table
-from supportable.policy.engine.clauses import fields_in
+from supportable.policy.engine.clauses import Clause, fields_in
 from supportable.policy.engine.evaluate import evaluate
 from supportable.policy.tables.moves import COMPATIBILITY
 from supportable.upgrades.catching_up import is_behind
@@ -237,11 +237,10 @@ class Targets:
 
     def _try(self, moves: _Moves) -> _Trial:
         after = assess(moved(self._before.stated, {**self._cluster_software_for(moves), **_facts(moves)}), self._context_for)
-        failed_before = {failure.judged.clause.id for failure in self._before.failures}
         conflicts = []
         for failure in after.evaluated.counting:
             is_about_the_move = not failure.judged.required.isdisjoint(_facts(moves))
-            if not failure.judged.gives_end_date and (is_about_the_move or failure.judged.clause.id not in failed_before):
+            if not failure.judged.gives_end_date and (is_about_the_move or not self._fails_today(failure.judged.clause)):
                 conflicts.append(failure)
         if _makes_omitted_pair(moves, after):
             return _Trial(moves, after, _last_day(after, (), moves), conflicts, new_gaps=1, gap_fields=(SYSTEM, RELEASE), is_omitted=True)
@@ -259,6 +258,11 @@ class Targets:
         new_gaps = _gaps(assumed) if is_unlisted else _gaps(assumed) - _gaps(self._before.assumed)
         gap_fields = assumed.review.completeness.about if new_gaps else ()
         return _Trial(moves, after, _last_day(after, assumed.end_dates, moves), [], len(new_gaps), gap_fields)
+
+    def _fails_today(self, clause: Clause) -> bool:
+        """Return whether a rule fails before any move, perhaps as that of an older release's guide, with the same problem and fix."""
+        failing = (failure.judged.clause for failure in self._before.failures)
+        return any(old.id == clause.id or (old.failed and (old.failed, old.fix) == (clause.failed, clause.fix)) for old in failing)
 
     def _cluster_software_for(self, moves: _Moves) -> Known:
         """Return the version of the cluster software that the way to a new application installs first, if it does."""
