@@ -45,6 +45,7 @@ KNOWN_WHEN_FOLLOWED = {
     ],
     # A RAC with 19c and 21c goes to 26ai in one step.
     "typical-36817d5b.application-ahead": ["B is ahead, and gets oracle-database-26ai"],
+    "typical-36817d5b.new-node": ["B is ahead, and gets oracle-database-26ai"],
     # No way in place is known from SLES 11 to 12, so both nodes go to 15 while the cluster is stopped.
     "typical-b4b76b0a.system-behind": ["A is ahead, and gets sles-15"],
     # The other node has Exchange 2019 CU16, which does not exist.
