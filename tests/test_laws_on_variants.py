@@ -149,8 +149,11 @@ def worse_targets(case: Case) -> Iterator[str]:
     """Yield the targets of `check` that `--change` calls worse, other than for a problem whose fix `check` prints."""
     reported = {problem.cause for problem in case.answer.findings if problem.cause}
     targets = {frozenset(target.facts): target for step in case.answer.next_steps for target in step.targets}
+    # An unfinished upgrade comes before any other.
+    finished = {field: value for step in case.answer.next_steps if step.behind is not None for field, value in step.targets[0].facts}
     for target in targets.values():
-        comparison = changed(case, case.deployment, [f"{field}={value}" for field, value in target.facts]).comparison
+        facts = finished | dict(target.facts)
+        comparison = changed(case, case.deployment, [f"{field}={value}" for field, value in facts.items()]).comparison
         further_changes = {problem.fix or problem.text for problem in comparison.new_problems if problem.cause not in reported}
         is_announced = comparison.new_problems and further_changes <= set(target.also)
         if comparison.effect == "worse" and not is_announced:
@@ -249,8 +252,6 @@ def test_a_law_holds_on_every_variant(cases, law):
 KNOWN_WHERE_NODES_DIFFER = {
     # A fault: after a node has caught up with SQL Server 2016, the alternative in place omits SP3.
     "typical-c4a84855.application-behind": "This service pack of SQL Server 2016 cannot be upgraded in place",
-    # On the newer Windows, a later SQL Server fits than the one that `check` names today.
-    "typical-c4a84855.system-ahead": "check names ['SQL Server 2022']",
     # The service pack of the node with SLES 16 is unknown, so `--change` cannot rule out that it goes back.
     "typical-552de86c.system-ahead": "It goes back to an earlier release",
     # The other node has Exchange 2019 CU16, which does not exist.
@@ -269,10 +270,10 @@ def test_the_laws_hold_where_nodes_differ(tmp_path, sweep):
     for mix in mixes:
         case = case_of(mix.variant(), tmp_path)
         broken = [f"{mix.name}: {text}" for law in LAWS.values() for text in violations(law, case)]
-        if mix.name in KNOWN_WHERE_NODES_DIFFER:
-            assert len(broken) == 1 and KNOWN_WHERE_NODES_DIFFER[mix.name] in broken[0], (mix.name, broken)
-        else:
+        if mix.name not in KNOWN_WHERE_NODES_DIFFER:
             found += broken
+        elif len(broken) != 1 or KNOWN_WHERE_NODES_DIFFER[mix.name] not in broken[0]:
+            found.append(f"{mix.name} is known to break one law, but has {broken}")
 
     assert not found, "\n".join(found)
     assert sweep.matching or {mix.difference for mix in mixes} == {mix.difference for mix in chosen}

@@ -42,7 +42,8 @@ def test_a_release_has_one_end_however_it_is_asked_about(release):
         named = re.search(r" until (\d+ \w+ \d{4})", answer.headline)
         if answer.status == "supported" and named:
             assert named[1] == day_in_words(answer.until), words
-        due = {row.until for row in answer.stack if row.until and row.until <= IN_A_YEAR}
+        # The step for a release with limited support has the day on which full support ended.
+        due = {row.ended or row.until for row in answer.stack if row.until and row.until <= IN_A_YEAR}
         assert due <= {step.day for step in answer.next_steps}, words
 
 

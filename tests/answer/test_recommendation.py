@@ -127,3 +127,10 @@ def test_a_fault_that_the_next_guide_forbids_too_does_not_change_the_target(advi
     answers = [advisor.check(system, **DATES).answer for system in (healthy, {**healthy, "uses": ["sbd-disk-not-shared"]})]
 
     assert [answer.next_steps[0].recommended.release for answer in answers] == ["SLES 15 SP7", "SLES 15 SP7"]
+
+
+def test_a_fix_that_needs_the_newer_system_says_to_finish_its_upgrade_first(advisor):
+    nodes = [{"name": "a", "os": "Windows Server 2016"}, {"name": "b", "os": "Windows Server 2019"}]
+    answer = advisor.check({"application": "SQL Server 2016 SP3", "cluster": "WSFC", "nodes": nodes}, **DATES).answer
+
+    assert answer.findings[0].fix.startswith("First finish the upgrade to Windows Server 2019. Then move to SQL Server 2025")

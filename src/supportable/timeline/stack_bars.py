@@ -41,11 +41,13 @@ class RowSpan(NamedTuple):
     @property
     def words(self) -> str:
         """The status with the date on which it ends or, for the last span, begins."""
-        status = f"{self.status} (support ended on {day_in_words(self.ended)})" if self.ended and self.is_first else self.status
+        status = self.status
         if last := self.last or self.until:
             status = f"{status} until {day_in_words(last)}"
         elif self.first and not self.is_first:
             status = f"{status} from {day_in_words(self.first)}"
+        if self.ended and self.is_first:
+            status = f"{status} (support ended on {day_in_words(self.ended)})"
         return f"{status}, {self.condition}" if self.condition and not self.last else status
 
 

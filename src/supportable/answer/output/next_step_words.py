@@ -13,6 +13,7 @@ from supportable.answer.output.route_words import Move, describe_move, describe_
 from supportable.answer.problem import Problem
 from supportable.answer.status import NOT_SUPPORTED
 from supportable.pages.words import capitalised, day_in_words, joined
+from supportable.upgrades.parts import Method
 
 
 def next_entries(answer: Answer) -> list[tuple[str, str]]:
@@ -98,10 +99,18 @@ def name_targets(problem: Problem, steps: Sequence[NextStep]) -> Problem:
         if any(problem.clause in step.cures for step in move.steps):
             # The entry "Now" has the day of an end that needs an extension first.
             replaced = [step for step in move.not_yet_ended if not (step.is_time_short and step.extension)]
-            sentences = [capitalised(describe_move(move)), *map(_say_that_it_replaces, replaced)]
+            sentences = [_describe_fixing_move(move, steps), *map(_say_that_it_replaces, replaced)]
             named = problem.with_move(" ".join(sentences)).with_second_route(describe_second_route(move))
             return named._replace(general_fix=problem.fix or "")
     return problem
+
+
+def _describe_fixing_move(move: Move, steps: Sequence[NextStep]) -> str:
+    """Return the move of a fix. Its target may fit only after an unfinished upgrade, whose instruction stands further down."""
+    begun = [step.recommended.release for step in steps if step.recommended and step.behind is not None and not step.ended]
+    if begun and move.first.behind is None and move.target.method is not Method.NEW_CLUSTER:
+        return f"First finish the upgrade to {joined(begun)}. Then {describe_move(move)}"
+    return capitalised(describe_move(move))
 
 
 def _say_that_it_replaces(step: NextStep) -> str:
