@@ -49,6 +49,12 @@ def disagreements(advice):
         yield f"the system is {answer.status}, but {everything.status} with all its facts in focus"
 
 
+def test_a_rule_that_fails_on_one_kind_of_node_fails_in_focus():
+    nodes = [{"name": "a", "cloud": "aws"}, {"name": "b", "cloud": "none", "live_migration": True}]
+
+    assert list(disagreements(ADVISOR.check({"cluster": "Pacemaker", "os": "RHEL 9", "nodes": nodes}, as_of=DAY, known=DAY))) == []
+
+
 @pytest.mark.system("a sweep")
 @pytest.mark.parametrize("systems", [typical_systems, failing_examples])
 def test_a_focus_agrees_with_the_answer(systems, sweep):

@@ -94,9 +94,11 @@ class Inspection:
 
     @cached_property
     def _reads(self) -> Reads:
-        # The answer also reports a rule that fails whatever an unstated fact is. By the known facts alone it is undecided.
+        # The answer also reports a rule that fails whatever an unstated fact is, or that applies to only one kind of node.
         reported = {problem.clause for problem in self._answer.findings}
-        failed = [judged._replace(code=CODE_FALSE) for judged in self._assessment.evaluated.strict if judged.clause.id in reported]
+        outcomes = (*self._assessment.evaluated.strict, *(failure.judged for failure in self._assessment.failures))
+        by_clause = {judged.clause.id: judged for judged in outcomes if judged.clause.id in reported}
+        failed = [judged._replace(code=CODE_FALSE) for judged in by_clause.values()]
         others = [judged for judged in self._with_defaults.judged if judged.clause.id not in reported]
         return reads_of(self._context, [*failed, *others])
 
