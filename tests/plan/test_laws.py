@@ -168,6 +168,7 @@ def with_steps(cases: list[Case]) -> list[Case]:
 
 
 def with_general_fix(problem):
+    problem = problem.with_second_route("")
     remarks = problem.fix.removeprefix(problem.move)
     return problem._replace(fix=problem.general_fix, move=problem.general_fix.removesuffix(remarks), general_fix="")
 

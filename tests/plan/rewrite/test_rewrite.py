@@ -291,8 +291,10 @@ def test_a_rewrite_makes_exactly_the_requested_changes(data):
     # Some generated values have the wrong kind, and stay unread.
     assume(all(isinstance(entry, Observation | Listed) for entry in before))
     changes = data.draw(changes_of(text))
+    # An empty value is read as an omitted one.
+    assume(all(change.value != "" for change in changes))
     new = rewritten(text, "d.yaml", changes)
-    # So does a product beside another product's release.
+    # A product beside another product's release stays unread.
     facts, _ = plain(changed(before, changes))
     product, release = facts.get("workload.product"), facts.get("workload.release")
     if product in FIELDS["workload.product"].values and release in FIELDS["workload.release"].values:
