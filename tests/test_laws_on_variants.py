@@ -252,8 +252,6 @@ def test_a_law_holds_on_every_variant(cases, law):
 KNOWN_WHERE_NODES_DIFFER = {
     # A fault: after a node has caught up with SQL Server 2016, the alternative in place omits SP3.
     "typical-c4a84855.application-behind": "This service pack of SQL Server 2016 cannot be upgraded in place",
-    # A fault: the node catches up with a Windows that ends soon. `check` has one step for each product, and names the plan's second route.
-    "typical-c4a84855.system-behind": "check names ['SQL Server 2022']",
     # The service pack of the node with SLES 16 is unknown, so `--change` cannot rule out that it goes back.
     "typical-552de86c.system-ahead": "It goes back to an earlier release",
     # The other node has Exchange 2019 CU16, which does not exist.

@@ -39,8 +39,6 @@ EXTENSIONS = {"RHEL 7.9": "ELS", "RHEL 8.10": "ELS", "SLES 1": "LTSS", "Windows 
 KNOWN_VIOLATIONS = {
     # The packs know only SLES 16.0. Once it has ended, the answer asks for the minor release, without a warning.
     "SAP S/4HANA, Pacemaker, SLES for SAP 16",
-    # Only a phrase reads the month of this release, and cells are read by names. Its row is Unknown, and quotes the cell.
-    "Azure Local 2606",
 }
 PLAN_DATE = re.compile(r"(?:By|needed until|finished by|next upgrade before) (\d{1,2} [A-Z][a-z]+ \d{4})")
 
