@@ -84,6 +84,16 @@ def test_later_moves_start_from_the_finished_upgrade(advisor):
     assert entries["Later"] == "By 1 June 2027, move to Ubuntu 24.04 (in place)."
 
 
+def test_a_release_that_nodes_catch_up_with_is_replaced_in_turn_if_it_ends_soon(advisor):
+    nodes = [{"name": "a", "os": "Windows Server 2012 R2"}, {"name": "b", "os": "Windows Server 2016"}]
+    answer = advisor.check({"application": "file server", "cluster": "WSFC", "nodes": nodes}, **DATES).answer
+    entries = dict(next_entries(answer))
+
+    assert answer.findings[0].fix.startswith("Finish the upgrade: move a to Windows Server 2016")
+    assert entries["Now"].startswith("Arrange Extended Security Updates for Windows Server 2016")
+    assert "Windows Server 2025" in entries["Next"]
+
+
 def test_old_nodes_beside_new_ones_get_the_extension_and_are_told_once_that_they_may_leave(advisor):
     text = " ".join(advisor.check(MIXED / "new-nodes.yaml", **DATES).render("text").split())
 

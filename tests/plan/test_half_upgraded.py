@@ -144,6 +144,15 @@ def test_an_offer_has_the_date_of_its_own_product(plan):
     assert "for Windows Server 2016, available from 13 January 2027 until 8 January 2030" in text(plan("old-and-new.yaml"))
 
 
+def test_a_node_without_a_service_pack_gets_that_of_the_other_and_the_offer_for_its_own_release(plan):
+    nodes = [{"name": "a", "os": "SLES 15 SP6 for SAP"}, {"name": "b", "os": "SLES 12 for SAP"}]
+    made = plan(f"app: SAP HANA 2.0\ncluster: Pacemaker\nnodes: {json.dumps(nodes)}")
+
+    assert titles(made) == ["Upgrade b to SLES 15 SP6"]
+    assert "does not reach full support" not in text(made)
+    assert "for SLES 12, available until 31 October 2027" in text(made)
+
+
 def test_the_library_gives_the_plan_of_the_command(plan, command):
     done = command("plan", str(MIXED / "half-sql.yaml"), "--format", "json", *DATES)
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from functools import partial
 from typing import TYPE_CHECKING, NamedTuple
 
@@ -70,18 +70,18 @@ def find_next_steps(
     """
     moves = _find_moves(decision, assessment, waivers, among_many=among_many)
     fixes = _find_fixes(assessment, moves, decision.as_of)
-    steps = sorted((*moves.values(), *fixes), key=lambda step: "" if step.ended or step.behind is not None else step.day or "")
+    steps = sorted((*(step for _, step in moves), *fixes), key=lambda step: "" if step.ended or step.behind is not None else step.day or "")
     return recommend(steps, decision.as_of)
 
 
-def _find_fixes(assessment: Assessment, moves: Mapping[tuple[str, str], NextStep], as_of: str) -> Iterator[NextStep]:
+def _find_fixes(assessment: Assessment, moves: Sequence[tuple[str, NextStep]], as_of: str) -> Iterator[NextStep]:
     """Yield a step for each end of an update stream or of a dated table, unless what it is about is replaced by then."""
     updated = any(failure.judged.is_about_minor_updates for failure in assessment.failures)
     for end in assessment.list_deadlines(as_of):
         is_part_of_a_life_cycle = end.rule.clause.part_of and end.kind is not EndKind.RULE
         if end.day > add_days(as_of, NOTICE_DAYS) or end.kind is EndKind.WAIVER or dated_field(end.rule) or is_part_of_a_life_cycle:
             continue
-        if any(field in end.rule.required and (step.day or "") <= end.day for (field, _), step in moves.items()):
+        if any(field in end.rule.required and (step.day or "") <= end.day for field, step in moves):
             continue
         if MINOR not in end.rule.required:
             yield NextStep(end.product, end.day, ended=False, targets=(), fix=_choose_fix(end.rule.clause))
@@ -106,10 +106,48 @@ def _choose_fix(clause: Clause) -> str:
 
 def _find_moves(
     decision: Decision, assessment: Assessment, waivers: Sequence[WaiverStatus], *, among_many: bool
-) -> dict[tuple[str, str], NextStep]:
-    """Return a step for each release that is due, by its field and vendor, with the later releases that fit the system."""
+) -> list[tuple[str, NextStep]]:
+    """Return a step for each release that is due, after its field, with the later releases that fit the system."""
+    as_of = decision.as_of
+    by_release = _choose_first((*_ended(decision, assessment), *_ending(assessment, as_of)))
+    if not by_release:
+        return []
+    # Imported lazily for fast startup: a system that lasts needs no targets.
+    from supportable.answer.targets import Targets
+
+    context_for = partial(_context_after, assessment.context, waivers, assessment.context.memory or SharedCache())
+    targets = Targets(assessment, context_for, due={field for field, _ in by_release}, as_of=as_of)
+    steps = {key: _describe_due(due, assessment, as_of) for key, due in by_release.items()}
+    in_order = sorted(steps, key=lambda key: (key[0] != RELEASE, key[0] != SYSTEM))
+    finishing = {}
+    for key in in_order if assessment.normalised.kinds else ():
+        is_named = not among_many or _is_named_among_many(steps[key], as_of)
+        if is_named and (finished := _finish_upgrade(steps[key], by_release[key], targets, assessment, as_of)):
+            finishing[key] = finished
+            del steps[key]
+    # The release that the nodes catch up with may be due itself.
+    for key, due in _choose_first(_ending(targets.start, as_of) if finishing else ()).items():
+        if key in finishing:
+            by_release[key], steps[key] = due, _describe_due(due, targets.start, as_of)
+            targets.add_due(due.field)
+    if among_many:
+        steps = {key: step for key, step in steps.items() if _is_named_among_many(step, as_of)}
+
+    left = [key for key in in_order if key in steps]
+    # A new operating system is installed on hosts that are already upgraded.
+    hosts = [key for key in left if steps[key].on_hosts and steps[key].ended and any(field == SYSTEM for field, _ in left)]
+    for key in dict.fromkeys((*hosts, *left)):
+        due = by_release[key]
+        steps[key] = steps[key]._replace(targets=targets.of(due.field, due.nodes, max(due.day or "", as_of)))
+        if key in hosts and steps[key].targets:
+            targets.start_after_first_stop(steps[key].targets[0], due.nodes)
+    return [(field, _name_vendor(step, issuer)) for (field, issuer), step in (*finishing.items(), *steps.items())]
+
+
+def _choose_first(dues: Iterable[_Due]) -> dict[tuple[str, str], _Due]:
+    """Return the release that is due first, by its field and vendor."""
     by_release: dict[tuple[str, str], _Due] = {}
-    for due in (*_ended(decision, assessment), *_ending(assessment, decision.as_of)):
+    for due in dues:
         key = (due.field, due.rule.pack.issuer)
         first = by_release.setdefault(key, due)
         # Of several ended releases, the oldest has the longest way. A later one may add a stop to it.
@@ -117,31 +155,11 @@ def _find_moves(
             by_release[key] = due._replace(nodes=[*due.nodes, *first.nodes])
         elif due.ended and is_behind(first.nodes[0], due.nodes[0], due.field):
             by_release[key] = first._replace(nodes=[*first.nodes, *due.nodes])
-    if not by_release:
-        return {}
-    # Imported lazily for fast startup: a system that lasts needs no targets.
-    from supportable.answer.targets import Targets
+    return by_release
 
-    context_for = partial(_context_after, assessment.context, waivers, assessment.context.memory or SharedCache())
-    targets = Targets(assessment, context_for, due={field for field, _ in by_release}, as_of=decision.as_of)
-    steps = {key: _describe_due(by_release[key], assessment, decision.as_of) for key in by_release}
-    if among_many:
-        steps = {key: step for key, step in steps.items() if not step.on_hosts or step.ended or is_soon(step.day, decision.as_of)}
-    in_order = sorted(steps, key=lambda key: (key[0] != RELEASE, key[0] != SYSTEM))
-    finishing = {}
-    for key in in_order if assessment.normalised.kinds else ():
-        if finished := _finish_upgrade(steps[key], by_release[key], targets, assessment, decision.as_of):
-            finishing[key] = finished
-    left = [key for key in in_order if key not in finishing]
-    # A new operating system is installed on hosts that are already upgraded.
-    hosts = [key for key in left if steps[key].on_hosts and steps[key].ended and any(field == SYSTEM for field, _ in left)]
-    for key in dict.fromkeys((*hosts, *left)):
-        due = by_release[key]
-        steps[key] = steps[key]._replace(targets=targets.of(due.field, due.nodes, max(due.day or "", decision.as_of)))
-        if key in hosts and steps[key].targets:
-            targets.start_after_first_stop(steps[key].targets[0], due.nodes)
-    steps = finishing | {key: step for key, step in steps.items() if key not in finishing}
-    return {(field, issuer): _name_vendor(step, issuer) for (field, issuer), step in steps.items()}
+
+def _is_named_among_many(step: NextStep, as_of: str) -> bool:
+    return not step.on_hosts or step.ended or is_soon(step.day, as_of)
 
 
 def _name_vendor(step: NextStep, issuer: str) -> NextStep:

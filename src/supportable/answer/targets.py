@@ -92,6 +92,15 @@ class Targets:
         self._finished: dict[str, Value] = {}
         """The releases to which nodes catch up before all else."""
 
+    @property
+    def start(self) -> Assessment:
+        """The system from which the next targets are reached."""
+        return self._before
+
+    def add_due(self, field: str) -> None:
+        """Note that the release in a field has to change once more."""
+        self._due = {*self._due, field}
+
     def of(self, field: str, nodes: Sequence[Known], deadline: str) -> tuple[Target, ...]:
         """Return the release that is easiest to reach from that of some nodes, and one that lasts longer if there is one.
 

@@ -83,6 +83,7 @@ def _product(known: Deployment, field: str, nodes: Collection[str | None]) -> st
     items = known.nodes
     around = (known.values, *(node.values for node in [item for item in items if item.name in nodes] or items))
     name = joined(names_of(field, [values[field] for values in around if field in values])[:1])
-    numbers = [values.get(SYSTEM_SERVICE_PACK) for values in around] if field == SYSTEM else []
+    having_it = [values for values in around if field not in values or name in names_of(field, [values[field]])]
+    numbers = [values.get(SYSTEM_SERVICE_PACK) for values in having_it] if field == SYSTEM else []
     packs = names_of(SYSTEM_SERVICE_PACK, [number for number in numbers if isinstance(number, int) and number])
     return f"{name} {packs[0]}" if len(packs) == 1 else name

@@ -6,7 +6,7 @@ the plan chooses a value.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, Absence, Known, Value
@@ -80,6 +80,14 @@ class SearchSpace:
         for slot, value in excluded:
             out[slot] = out.get(slot, frozenset()) | {value}
         other.excluded, other.runs = out, self.runs
+        return other
+
+    def changing(self, slots: Collection[FactRef]) -> SearchSpace:
+        """Return the space in which a value for these slots is work, even if it is the one that was assumed."""
+        usual = {slot: values for slot, values in self.exceptions.usual.items() if slot not in slots}
+        exceptions = self.exceptions._replace(usual=usual)
+        other = SearchSpace(self.requirement_set, self.deployment, self.model, self.keep, self.allow, self.certain, exceptions)
+        other.excluded, other.runs = self.excluded, self.runs
         return other
 
     def allowing_only(self, field: str, value: Value) -> SearchSpace:

@@ -68,8 +68,8 @@ def _is_on_the_way(change: Known, newest: Known, request: Request) -> bool:
 
 
 def _schedule(begun: CatchUp, scope: Scope) -> Finishing | None:
-    planner, answers = scope.search.planner(None, frozenset()), scope.answers
-    space, changing = planner.space, next(iter(begun.change))
+    space, answers = scope.search.planner(None, frozenset()).space, scope.answers
+    changing = next(iter(begun.change))
     if space.move(changing) is None:
         return None
     choice = {}
@@ -78,6 +78,7 @@ def _schedule(begun: CatchUp, scope: Scope) -> Finishing | None:
         has_it = field == changing and space.current_value(slot) == begun.change[field]
         if node in (None, *begun.behind) and not has_it:
             choice[slot] = begun.change[field]
+    planner = scope.search.planner_for(space.changing(choice))
     way = alternative_of(planner, choice, answers.packs, scope.search.terms.issuers)
     # What still fails afterwards is no reason for these steps.
     left = planner.unmet_after(choice)

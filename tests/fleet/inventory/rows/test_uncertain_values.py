@@ -66,3 +66,13 @@ def test_the_mapping_can_say_that_other_applications_have_no_rules(fleet_questio
     fleet_question.mapping.write_text(MAPPING.replace("names: products", "names: products, others: ignored"))
 
     assert statuses(fleet_question) == STATUSES | {"app on Windows": "supported", "app on Linux": "supported"}
+
+
+def test_the_month_of_a_release_is_read_and_is_asked_for_where_nodes_differ(tmp_path):
+    months = {"old": (2504, 2504), "current": (2610, 2610), "mixed": (2504, 2610)}
+    rows = "".join(f"{key},Azure Local {month}\n" for key, of_nodes in months.items() for month in of_nodes)
+    (tmp_path / "a.csv").write_text(f"cluster,os\n{rows}")
+    (tmp_path / "m.yaml").write_text("mapping: m\nrows: node\nkey: cluster\ncolumns: {os: {names: operating-systems}}\n")
+    question = judging.FleetQuestion(str(tmp_path / "a.csv"), tmp_path / "m.yaml", as_of=DAY, known=DAY, searches=0, alone=False)
+
+    assert statuses(question) == {"old": "not-supported", "current": "supported", "mixed": "open"}

@@ -221,7 +221,8 @@ def _completed(columns: Sequence[Column], dates: str | None, *, rows_are_nodes: 
         read_fields = [field for field in column.reads or column.fields if not is_name_of_item(field)]
         # A row of a node has facts of both the node and its cluster.
         listings = (None, "nodes") if rows_are_nodes and column.listing is None else (column.listing,)
-        stated = {other for field in read_fields for other in fields_stated_with(field) if listing_of(other) in listings}
+        stated = {other for field in read_fields for other in fields_stated_with(field)}
+        stated = {other for other in stated if listing_of(other) in listings or (rows_are_nodes and other in TOPICS)}
         implied = {other for field in read_fields for other in implied_fields(field) if listing_of(other) == column.listing}
         also = (stated.union(column.also) | implied.difference(TOPICS)).difference(column.fields)
         completed.append(column._replace(dates=dates, also=in_order(also)))

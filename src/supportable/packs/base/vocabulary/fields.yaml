@@ -602,7 +602,7 @@ fields:
       - {how: "run `systeminfo`", platform: windows}
       - {how: "run `cat /etc/os-release`", platform: linux}
     families: {}
-    or_else: [nodes.os.feature_update, nodes.os.extended_support]
+    or_else: [nodes.os.feature_update, nodes.os.extended_support, uses.azure-local-release]
   nodes.os.edition:
     kind: name
     meaning: the operating system edition

@@ -58,6 +58,7 @@ topics:
   azure-local-release:
     name: Azure Local release (year and month)
     formerly: release of Azure Local (year and month)
+    question: Which release of Azure Local is installed (year and month)?
     kind: integer
     # A release lasts six months, so the one to install depends on the day of the work.
     change: {work: update, to: none, does: Update to a current release of Azure Local}
