@@ -82,6 +82,18 @@ def test_no_cluster_stops_where_the_words_name_a_single_server(command):
     assert "The service stops." in shown and "cluster" not in shown.partition("  1. ")[2]
 
 
+def test_a_title_names_no_node_of_a_single_server(command):
+    shown = command("plan", "standalone SQL Server 2016 on Windows Server 2016", "--as-of", DAY).stdout
+
+    assert "Upgrade the machine to Windows Server 2019" in shown and "node 1" not in shown
+
+
+def test_a_title_names_a_service_pack_as_its_vendor_does(command):
+    shown = command("plan", "Pacemaker on SLES 15 SP7", "--want", "os=SLES 16.1", "--as-of", "2027-06-01", "--known", DAY).stdout
+
+    assert "1. Upgrade the nodes to SLES 16.1" in shown
+
+
 def test_each_instruction_begins_a_line_with_a_dash():
     """No wrapped line does."""
     made = plan("no fencing")

@@ -18,7 +18,7 @@ from supportable.plan.schedule.phases import ROLE
 from supportable.plan.schedule.schedule import ScheduledStep
 from supportable.plan.search.baseline import ANOTHER
 from supportable.plan.search.steps import Step
-from supportable.upgrades.releases import UPDATES_OF
+from supportable.upgrades.releases import UPDATES_OF, release_name
 
 NAMED_MAX = 4
 """The most nodes named in a step. If it covers all nodes and there are more, only their number is shown."""
@@ -38,6 +38,8 @@ class Machines(NamedTuple):
         names, is_every = named(items), len(items) == self.number
         if is_every and not self.is_counted and tuple(items) == UNNAMED_NODES:
             return ""  # These two stand for any number of nodes.
+        if self.is_single and is_only_counted(names):
+            return ""
         if names and ANOTHER in items and not self.is_single:
             names.append("the other nodes")
         if is_every and (len(names) > NAMED_MAX or (len(names) > 1 and is_only_counted(names))):
@@ -55,7 +57,7 @@ class Machines(NamedTuple):
 
 def write_title(done: ScheduledStep, phase: Sequence[ScheduledStep], machines: Machines, cure: str) -> str:
     """Return a step's title. `cure` is the first sentence of a fix, for a step that has no words of its own."""
-    step, along = done.step, _describe_along(done.along)
+    step, along = done.step, _describe_along(done.step, done.along)
     value = (printable(done.name) or done_words("{value}", step.field, step.values[0])) + along
     if cure:
         action = cure
@@ -103,17 +105,29 @@ def _name_work(done: ScheduledStep, machines: Machines, *, value: str, action: s
     return f"On {targets}: {inside(action)}" if machines.name(items) else action
 
 
-def _describe_along(along: Sequence[Step]) -> str:
+def _describe_along(main: Step, along: Sequence[Step]) -> str:
     """Describe the changes that come with a step, as a suffix: an update as part of the name, the rest in brackets."""
     # Component versions come with the release; the details list them.
     steps = [step for step in along if FIELDS[step.field].kind != "version" and step.values[0] is not ABSENT]
     # Service pack 0 is none, but minor release 0 may be the only one that fits.
     steps = [step for step in steps if step.values[0] != 0 or step.field == MINOR]
-    words = {step.field: f".{step.values[0]}" if step.field == MINOR else done_words("", step.field, step.values[0]) for step in steps}
-    updates = "".join(name if field == MINOR else f" {name}" for field, name in words.items() if field in UPDATES_OF)
+    words = {step.field: done_words("", step.field, step.values[0]) for step in steps}
+    updates = "".join(_describe_update(main, step) for step in steps if step.field in UPDATES_OF)
     others = [
         f"{name} edition" if field.endswith(".edition") else name for field, name in words.items() if field not in (*UPDATES_OF, TOPOLOGY)
     ]
     others += [f"version {step.values[0]} or later" for step in along if step.field == VERSION]
     kind = f", configured as {words[TOPOLOGY]}" if TOPOLOGY in words else ""
     return updates + (f" ({', '.join(dict.fromkeys(others))})" if others else "") + kind
+
+
+def _describe_update(main: Step, update: Step) -> str:
+    """Return what an update adds to the name of a release: `.4`, or ` SP7`."""
+    value = update.values[0]
+    if main.field == SYSTEM == UPDATES_OF[update.field]:
+        # The vendor may number its service packs like minor releases.
+        release = done_words("{value}", SYSTEM, main.values[0])
+        whole = release_name(update.field, {SYSTEM: main.values[0], update.field: value})
+        if whole.startswith(release):
+            return whole.removeprefix(release)
+    return f".{value}" if update.field == MINOR else f" {done_words('', update.field, value)}"
