@@ -20,7 +20,7 @@ from supportable.upgrades.pairs import Pair
 from supportable.upgrades.parts import Method
 
 DATES = {"as_of": DAY, "known": DAY}
-_NODES = re.compile(r"( to replace)? (node 1(, node \d)*( and node \d)?|both nodes|all \w+ nodes)")
+_NODES = re.compile(r"( to replace)? (node 1(, node \d)*( and node \d)?|both nodes|all \w+ nodes|the machine)")
 
 
 class State(NamedTuple):
