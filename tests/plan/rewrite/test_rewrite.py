@@ -294,10 +294,10 @@ def test_a_rewrite_makes_exactly_the_requested_changes(data):
     # An empty value is read as an omitted one.
     assume(all(change.value != "" for change in changes))
     new = rewritten(text, "d.yaml", changes)
-    # A product beside another product's release stays unread.
+    # A product, or `none`, beside another product's release stays unread.
     facts, _ = plain(changed(before, changes))
     product, release = facts.get("workload.product"), facts.get("workload.release")
-    if product in FIELDS["workload.product"].values and release in FIELDS["workload.release"].values:
+    if product is not None and release in FIELDS["workload.release"].values:
         assume(product in FIELDS["workload.release"].family_names and release in FIELDS["workload.release"].family(product))
 
     assert plain(observations(new)) == plain(changed(before, changes))
